@@ -154,14 +154,18 @@ static void add_order_of(const struct group_context *g, uint32_t i, struct state
 {
     const struct group_context *other = replica_of(g, i);
     const struct group_report *report = other == NULL ? report_of(g, i) : NULL;
-    if (other != NULL) {
+    /* What is older than the group's last batch in the database may be from before a rewind. */
+    uint64_t stored = g->flush.last_batches != NULL ? g->flush.last_batches[i] : 0;
+    bool current =
+        other != NULL ? other->state.applied_index >= stored : report != NULL && report->last_batch >= stored;
+    if (!current && !has_settled(g, i)) {
+        *order = (struct state_order){0};
+    } else if (other != NULL) {
         state_order_add(&other->state, !list_empty(&g->state.remakes), order);
     } else if (report != NULL) {
         order->rewrites_us =
             report->rewrites_us < order->rewrites_us ? report->rewrites_us : order->rewrites_us;
         order->remakes_us = report->remakes_us < order->remakes_us ? report->remakes_us : order->remakes_us;
-    } else if (!has_settled(g, i)) {
-        *order = (struct state_order){0};
     }
 }
 

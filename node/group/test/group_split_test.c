@@ -568,3 +568,24 @@ TABLES_TEST(a_cascading_delete_waits_for_batches_that_were_flushed_during_a_slow
     assert_string_equal(f->sent_rows, "user:{b} deleted;");
     split_node_deinit(f, &n);
 }
+
+/* The database has a batch of the other group that this node has not heard of, such as one after a rewind. */
+TABLES_TEST(a_cascading_delete_does_not_trust_a_replica_or_report_that_is_behind_the_database,
+    {.prefix = "user:", .fields = "name2", .cascades = true})
+{
+    struct split_node n;
+    struct group_report report = {.last_batch = 49, .rewrites_us = UINT64_MAX, .remakes_us = UINT64_MAX};
+    f->db_last_batches = last_batches;
+    split_node_init(f, &n);
+    assert_in_range(group_state(n.child.group)->applied_index, 1, 49);
+    delete_row(f);
+    assert_true(rows_still_wait(f) && rows_still_wait(f));
+
+    group_set_held(n.child.group, false);
+    f->report = &report;
+    assert_true(rows_still_wait(f) && rows_still_wait(f));
+    report.last_batch = 50;
+    assert_false(rows_still_wait(f) && rows_still_wait(f));
+    assert_string_equal(f->sent_rows, "user:{b} deleted;");
+    split_node_deinit(f, &n);
+}
