@@ -93,6 +93,8 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_LATE_BATCH_IGNORED] = "late-batch-ignored",
         [SIM_MISSED_SPLIT_KEPT] = "missed-split-kept",
         [SIM_FLOOR_WITHOUT_GAP] = "floor-without-gap",
+        [SIM_TERM_WITHOUT_GAP] = "term-without-gap",
+        [SIM_FRESH_IGNORED] = "fresh-ignored",
         [SIM_LIST_WITHOUT_GAP] = "list-without-gap",
         [SIM_VOTES_IN_OLD_RECOVERY] = "votes-in-old-recovery",
         [SIM_EMPTIED_SEEDS] = "emptied-seeds",

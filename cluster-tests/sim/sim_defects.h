@@ -77,6 +77,8 @@ enum sim_defect {
     SIM_LATE_BATCH_IGNORED,    /* ... if a lost node has flushed after the plan was made */
     SIM_MISSED_SPLIT_KEPT,     /* a seeder that has missed a split keeps its slots */
     SIM_FLOOR_WITHOUT_GAP,     /* the floor is just above the known indexes */
+    SIM_TERM_WITHOUT_GAP,      /* ... or just above the known terms */
+    SIM_FRESH_IGNORED,         /* the plan is made before an emptied node has met the seeder */
     SIM_LIST_WITHOUT_GAP,      /* the list has the next version, although group 0 has lost lists */
     SIM_VOTES_IN_OLD_RECOVERY, /* an emptied node votes in a recovery from before its start */
     SIM_EMPTIED_SEEDS,         /* a seeder that has lost its folder seeds again */

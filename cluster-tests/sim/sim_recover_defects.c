@@ -30,6 +30,9 @@ void sim_recover_spoil_view(
     for (uint32_t g = 0; active == SIM_FENCE_UNWATCHED && g < view->groups; g++) {
         view->fences[g].use = RECOVERY_FENCE_SILENT;
     }
+    for (unsigned i = 0; active == SIM_FRESH_IGNORED && i < view->n_nodes; i++) {
+        view->nodes[i].is_fresh = false;
+    }
     for (unsigned i = 0; active == SIM_SILENT_IS_EMPTY && i < list->n_nodes; i++) {
         uint64_t id = list->nodes[i].id;
         if (find_in_view(view, id) == NULL && !member_ids_has(lost, id)) {
@@ -54,6 +57,9 @@ void sim_recover_spoil_plan(const struct recovery_view *view, struct recovery *p
         }
         if (active == SIM_FLOOR_WITHOUT_GAP) {
             row->floor.index -= RECOVERY_FLOOR_INDEX_GAP - 1;
+        }
+        if (active == SIM_TERM_WITHOUT_GAP) {
+            row->floor.term -= RECOVERY_FLOOR_TERM_GAP - 1;
         }
     }
 }

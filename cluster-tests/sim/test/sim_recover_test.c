@@ -36,6 +36,8 @@ TEST(the_defects_of_the_plan_are_caught)
     assert_caught(25, SIM_SILENT_IS_EMPTY, "is lost, although it was left");
     assert_caught(8, SIM_SECOND_LOG_SEEDS, "is lost, although it was left");
     assert_caught(1, SIM_FLOOR_WITHOUT_GAP, "have different states");
+    assert_caught(88, SIM_TERM_WITHOUT_GAP, "is lost, although it was left");
+    assert_caught(31, SIM_FRESH_IGNORED, "must be repeated without another fault");
     assert_caught(1, SIM_LIST_WITHOUT_GAP, "is used twice");
 }
 
