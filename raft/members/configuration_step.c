@@ -9,6 +9,7 @@ struct seat {
     uint64_t id;
     enum member_role role, wanted;
     enum member_wait lacks; /* why the server cannot serve as a voter now; MEMBER_SETTLED: it can */
+    bool may_return;        /* see member_target.leavers_may_return */
 };
 
 /* The comparison of the configuration with the target. */
@@ -22,7 +23,6 @@ struct census {
     /* A fit voter that the target keeps, and that could take over as the leader. */
     const struct seat *successor;
     bool differs;
-    bool leavers_may_return; /* see struct member_target */
 };
 
 enum member_role member_role_in(const struct member_view *view, uint64_t node_id)
@@ -40,6 +40,7 @@ static struct seat seat_of(
 {
     struct seat seat = {
         .id = server->id, .role = server->role, .wanted = MEMBER_ABSENT, .lacks = MEMBER_SETTLED};
+    seat.may_return = target->leavers_may_return && !member_ids_has(&target->gone, server->id);
     bool no_vote = false;
     for (unsigned i = 0; i < target->n_nodes; i++) {
         if (target->nodes[i].id == server->id) {
@@ -107,7 +108,7 @@ static void count_voter(struct census *c, const struct seat *seat, uint64_t lead
 
 static void take_census(const struct member_view *view, const struct member_target *target, struct census *c)
 {
-    *c = (struct census){.n_seats = view->n_servers, .leavers_may_return = target->leavers_may_return};
+    *c = (struct census){.n_seats = view->n_servers};
     for (unsigned i = 0; i < view->n_servers; i++) {
         struct seat *seat = &c->seats[i];
         *seat = seat_of(view, &view->servers[i], target);
@@ -156,7 +157,7 @@ static bool has_voter_to_spare(const struct census *c)
      * first: with two voters, a single lost folder would end the quorum for good. */
     if (seat_is_down(c->outgoing)) {
         return c->voters > MEMBER_VOTERS_MIN ||
-               (c->outgoing->wanted == MEMBER_ABSENT && !c->leavers_may_return && seat_is_fit(c->incoming));
+               (c->outgoing->wanted == MEMBER_ABSENT && !c->outgoing->may_return && seat_is_fit(c->incoming));
     }
     return c->voters > MEMBER_VOTERS_MIN && c->voters > c->wanted_voters && !seat_is_fit(c->incoming);
 }

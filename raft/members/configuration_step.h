@@ -16,6 +16,7 @@
 #include <stdint.h>
 
 #include "proto/limits.h"
+#include "proto/members_change.h"
 
 enum {
     MEMBER_VOTERS_MIN = 3, /* there is one voter fewer while a lost voter is being replaced */
@@ -32,7 +33,8 @@ enum member_role {
 /* What the configuration should be. A server that is not named is removed. */
 struct member_target {
     uint64_t version;        /* of the list of members; 0: there is none, and nothing changes */
-    bool leavers_may_return; /* the servers that are not named are still members of the cluster */
+    bool leavers_may_return; /* the servers that are not named are still members of the cluster, ... */
+    struct member_ids gone;  /* ... except these */
     unsigned n_nodes;
     struct member_target_node {
         uint64_t id;

@@ -67,7 +67,7 @@ static void add_leaving_nodes(
     for (unsigned i = row->n_voters; i < row->n_nodes; i++) {
         const struct roster_peer *peer = roster_find_peer(r, row->nodes[i]);
         if (members_find(&r->copy.members, row->nodes[i]) == NULL) {
-            target->leavers_may_return = false;
+            member_ids_add(&target->gone, row->nodes[i]);
         } else if (peer != NULL && peer->standing != STANDING_VOTER &&
                    roster_peer_reports(peer, r->polled_ms)) {
             target->nodes[target->n_nodes++] =

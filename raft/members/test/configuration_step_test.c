@@ -79,6 +79,19 @@ TEST(a_silent_voter_that_may_return_goes_only_after_the_promotion)
     assert_step(&s, "voter 4");
 }
 
+/* Server 2 was replaced while it was only cut off from the leader of group 0. It will end at any moment. */
+TEST(a_voter_that_may_return_is_not_removed_in_place_of_one_that_is_gone)
+{
+    struct situation s = situation_of("VVVs", "..x.", "V--V");
+    s.target.leavers_may_return = true;
+    member_ids_add(&s.target.gone, 2);
+    assert_step(&s, "voter 4");
+    s = situation_of("VVVs", ".x..", "V--V");
+    s.target.leavers_may_return = true;
+    member_ids_add(&s.target.gone, 2);
+    assert_step(&s, "absent 2");
+}
+
 TEST(nothing_changes_unless_the_leader_is_sure)
 {
     struct situation s = situation_of("VVVs", "..x.", "VV-V");
