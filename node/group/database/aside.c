@@ -99,6 +99,45 @@ static bool earlier_batch_is_in_flight(const struct aside *a)
     return false;
 }
 
+/* Has group @i lost batches in the database, which it may still take for flushed? That group may have rows to
+ * write again that this node cannot see yet. Comparing once for each acquisition of the fence is enough,
+ * because a database that goes back in time ends every connection. */
+static bool is_unaware(const struct aside *a, uint32_t i)
+{
+    const struct group_context *g = a->context;
+    struct aside_known known = a->last_batches[i];
+    uint64_t needed = known.outdated && !has_settled(g, i) ? UINT64_MAX : known.batch;
+    /* A batch in flight may have committed on the server before this one, and be reported later. */
+    if (a->incarnation != g->flush.incarnation && !has_settled(g, i) && known.in_flight > needed) {
+        needed = known.in_flight;
+    }
+    return i != g->config.group && g->flush.last_batches[i] < needed;
+}
+
+/* The batch that a replica or report of group @i must have reached, or it may be from before a rewind. */
+static uint64_t batch_to_reach(const struct aside *a, uint32_t i)
+{
+    const uint64_t *stored = a->context->flush.last_batches;
+    if (stored == NULL) {
+        return 0;
+    }
+    return i < a->n_last_batches && a->last_batches[i].aware_at < stored[i] ? a->last_batches[i].aware_at
+                                                                            : stored[i];
+}
+
+/* The aside_known.aware_at of group @i for the next acquisition. */
+static uint64_t find_aware_at(const struct aside *a, uint32_t i)
+{
+    const uint64_t *stored = a->context->flush.last_batches;
+    if (stored == NULL || i >= a->n_last_batches || a->found_incarnation != a->context->flush.incarnation) {
+        return UINT64_MAX;
+    }
+    if (a->last_batches[i].aware_at <= stored[i]) {
+        return a->last_batches[i].aware_at;
+    }
+    return is_unaware(a, i) ? UINT64_MAX : stored[i];
+}
+
 void aside_note_acquisition(struct aside *a)
 {
     struct group_context *g = a->context;
@@ -109,40 +148,34 @@ void aside_note_acquisition(struct aside *a)
     if (g->siblings == NULL || (!began && a->found_incarnation == g->flush.incarnation)) {
         return;
     }
-    a->acquisitions = g->flush.acquisitions;
-    a->found_incarnation = g->flush.incarnation;
+    struct aside_known *known = xmalloc(g->siblings->n * sizeof *known);
+    for (uint32_t i = 0; i < g->siblings->n; i++) {
+        known[i] = expected_batch_of(g, i);
+        known[i].aware_at = find_aware_at(a, i);
+    }
     if (began && !earlier_batch_is_in_flight(a)) {
         a->incarnation = g->flush.incarnation;
     }
-    a->refresh_at_ms = g->now_ms + REFRESH_MS;
+    free(a->last_batches);
+    a->last_batches = known;
     a->n_last_batches = g->siblings->n;
-    a->last_batches = xrealloc(a->last_batches, a->n_last_batches * sizeof *a->last_batches);
-    for (uint32_t i = 0; i < a->n_last_batches; i++) {
-        a->last_batches[i] = expected_batch_of(g, i);
-    }
+    a->acquisitions = g->flush.acquisitions;
+    a->found_incarnation = g->flush.incarnation;
+    a->refresh_at_ms = g->now_ms + REFRESH_MS;
 }
 
-/* Find another group that has lost batches in the database, and may still take them for flushed. That group
- * may have rows to write again that this node cannot see yet. Comparing once for each acquisition of the
- * fence is enough, because a database that goes back in time ends every connection. */
+/* Find a group of which is_unaware holds, or of which this node knows nothing. */
 static uint32_t find_unaware_group(const struct aside *a)
 {
     struct group_context *g = a->context;
-    const uint64_t *stored = g->flush.last_batches;
-    if (stored == NULL || a->last_batches == NULL) {
+    if (g->flush.last_batches == NULL || a->last_batches == NULL) {
         return NO_GROUP;
     }
     if (g->flush.n_last_batches > a->n_last_batches) {
         return a->n_last_batches; /* the database has the row of a child that this node had not heard of */
     }
     for (uint32_t i = 0; i < a->n_last_batches; i++) {
-        struct aside_known known = a->last_batches[i];
-        uint64_t needed = known.outdated && !has_settled(g, i) ? UINT64_MAX : known.batch;
-        /* A batch in flight may have committed on the server before this one, and be reported later. */
-        if (a->incarnation != g->flush.incarnation && !has_settled(g, i) && known.in_flight > needed) {
-            needed = known.in_flight;
-        }
-        if (i != g->config.group && stored[i] < needed) {
+        if (is_unaware(a, i)) {
             return i;
         }
     }
@@ -150,14 +183,14 @@ static uint32_t find_unaware_group(const struct aside *a)
 }
 
 /* Lower *@order to the times of group @i. */
-static void add_order_of(const struct group_context *g, uint32_t i, struct state_order *order)
+static void add_order_of(const struct aside *a, uint32_t i, struct state_order *order)
 {
+    const struct group_context *g = a->context;
     const struct group_context *other = replica_of(g, i);
     const struct group_report *report = other == NULL ? report_of(g, i) : NULL;
-    /* What is older than the group's last batch in the database may be from before a rewind. */
-    uint64_t stored = g->flush.last_batches != NULL ? g->flush.last_batches[i] : 0;
+    uint64_t batch = batch_to_reach(a, i);
     bool current =
-        other != NULL ? other->state.applied_index >= stored : report != NULL && report->last_batch >= stored;
+        other != NULL ? other->state.applied_index >= batch : report != NULL && report->last_batch >= batch;
     if (!current && !has_settled(g, i)) {
         *order = (struct state_order){0};
     } else if (other != NULL) {
@@ -182,7 +215,7 @@ static struct state_order find_rewrite_order(const struct aside *a)
         return (struct state_order){0};
     }
     for (uint32_t i = 0; i < count_groups(g); i++) {
-        add_order_of(g, i, &order);
+        add_order_of(a, i, &order);
     }
     return order;
 }
@@ -196,7 +229,7 @@ bool aside_awaits_other(const struct aside *a, uint32_t *other)
     *other = find_unaware_group(a);
     for (uint32_t i = 0; *other == NO_GROUP && i < count_groups(g); i++) {
         struct state_order order = {UINT64_MAX, UINT64_MAX};
-        add_order_of(g, i, &order);
+        add_order_of(a, i, &order);
         if (i != g->config.group && (order.rewrites_us != UINT64_MAX || order.remakes_us != UINT64_MAX)) {
             *other = i;
         }

@@ -29,7 +29,11 @@ struct aside {
     struct aside_known {
         uint64_t batch;
         uint64_t in_flight; /* the newest batch in flight; 0: none, or not known */
-        bool outdated;      /* the group's leader was not heard, and may have flushed later batches */
+        /* The group's last batch in the database at the first earlier acquisition in this incarnation at which
+         * the group had noticed any rewind; UINT64_MAX: there was none. The reports of a busy group are
+         * always behind its last batch at the newest acquisition. */
+        uint64_t aware_at;
+        bool outdated; /* the group's leader was not heard, and may have flushed later batches */
     } * last_batches;
     uint32_t n_last_batches;
     uint64_t acquisitions;      /* flush_session.acquisitions at that time */

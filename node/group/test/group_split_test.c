@@ -589,3 +589,21 @@ TABLES_TEST(a_cascading_delete_does_not_trust_a_replica_or_report_that_is_behind
     assert_string_equal(f->sent_rows, "user:{b} deleted;");
     split_node_deinit(f, &n);
 }
+
+/* Groups that share few connections acquire their fences again for almost every batch. */
+TABLES_TEST(a_cascading_delete_does_not_wait_for_ever_for_the_reports_of_a_busy_group,
+    {.prefix = "user:", .fields = "name2", .cascades = true})
+{
+    struct split_node n;
+    uint64_t stored[] = {0, 50};
+    struct group_report report = {.last_batch = 49, .rewrites_us = UINT64_MAX, .remakes_us = UINT64_MAX};
+    f->db_last_batches = stored;
+    f->report = &report;
+    split_and_delete_row(f, &n);
+    report.last_batch = 59;
+    stored[1] = 60;
+    db_failed(f, FLUSH_ERROR_OUTAGE, "the server has closed the connection");
+    assert_false(rows_still_wait(f) && rows_still_wait(f) && rows_still_wait(f));
+    assert_string_equal(f->sent_rows, "user:{b} deleted;");
+    split_node_deinit(f, &n);
+}
