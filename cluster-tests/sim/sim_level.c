@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "cluster-tests/sim/sim_internal.h"
+#include "cluster-tests/sim/sim_members.h"
 #include "node/group/admin/upgrade.h"
 
 enum { OLD_AT_FIRST_PERMILLE = 600, OLD_AT_RESTART_PERMILLE = 200 };
@@ -83,7 +84,7 @@ static bool entry_needs_level_2(const Wblog__Entry *entry, uint64_t index)
 static void note_level_entry(struct sim *sim, uint32_t group, uint32_t level)
 {
     for (unsigned i = 0; i < sim->n_nodes; i++) {
-        if (sim->nodes[i].level_offered < level) {
+        if (sim_node_is_member(&sim->nodes[i]) && sim->nodes[i].level_offered < level) {
             sim_history_fail(
                 &sim->history, "level %" PRIu32 " is in the log, but node %u never offered it", level, i);
         }
