@@ -182,8 +182,9 @@ void sim_travel_check_commit(struct sim *sim, uint32_t group)
         sim_history_fail(
             &sim->history, "group %u writes to server %u, which it has left", group, s->answering);
     }
+    s->used[s->answering] = true;
     if (s->written[group] != s->answering) {
-        s->left[group][s->written[group]] = true;
+        s->left[group][s->written[group]] = s->used[s->written[group]];
         s->written[group] = s->answering;
     }
     const struct sim_replica *leader = sim_ready_leader(sim, group);
