@@ -145,8 +145,10 @@ static void add_expiry(struct sim_table *t, unsigned id, uint64_t index, uint64_
         (expires_ms == 0 || expires_ms > stamp_ms)) {
         sim_history_fail(&t->sim->history, "user:%u expires at %" PRIu64 ", before its time", id, index);
     }
-    if (t->rows[id].created > later_of(w->deleted, t->sim->db.content.table.batches[id])) {
-        t->rows[id].excused = index; /* the value was never the table's row, so that row must stay */
+    struct sim_row *row = &t->rows[id];
+    if (later_of(row->created, row->still_new) > later_of(w->deleted, t->sim->db.content.table.batches[id])) {
+        row->excused = index; /* the value was never the table's row, so that row must stay */
+        row->still_new = row->in_batch ? index : 0;
     }
     /* An expiry that the row has not got yet is as good as a delete. */
     w->deleted = later_of(w->deleted, w->expiry_set);
@@ -301,6 +303,7 @@ void sim_table_check_state(
         const struct state_entry *e = state_find(state, fake_user_key(id));
         bool was_in_quarantine = row->in_quarantine;
         row->in_quarantine = e != NULL && state_entry_quarantine(e) != NULL;
+        row->in_batch = e != NULL && state_entry_batch(e) != NULL;
         row->quarantined = was_in_quarantine || row->in_quarantine ? index : row->quarantined;
         row->set_aside = e != NULL && state_entry_aside(e) != NULL ? index : row->set_aside;
         row->unretained = e == NULL || state_entry_flushed(e) == NULL ? index : row->unretained;
@@ -329,7 +332,7 @@ struct row_commit {
     bool remade;        /* the key was deleted since that batch, and the row may be inserted again */
     uint64_t may, must; /* commands behind these log indexes may take effect, and must */
     uint64_t created;   /* see struct sim_row */
-    bool foreign;       /* see is_foreign_row */
+    bool may_stay;      /* the row, although the key was deleted: see is_foreign_row, and backup.md */
     uint64_t batch, stamp_ms;
 };
 
@@ -356,7 +359,7 @@ static const char *judge_existence(const struct row_commit *r)
     }
     bool ends = w->ended > r->must || (w->ended_by_expiry > r->must && expired) ||
                 (!r->rewound && expired_before_blind_write(w, r->before, r->must));
-    if (r->after->exists && r->after->inserted_in != r->batch && ends && !(r->rewound && r->foreign)) {
+    if (r->after->exists && r->after->inserted_in != r->batch && ends && !r->may_stay) {
         return "keeps the row that the key had before its delete";
     }
     if (!r->after->exists && !w->gone && row_kind_of(r->id) != ROW_SHARED) {
@@ -440,7 +443,7 @@ static void check_row_commit(struct sim_table *t, const struct fake_commit *comm
         .wish = wish,
         .rewound = rewound,
         .remade = may_be_remade(t, commit->group, id, wish),
-        .foreign = is_foreign_row(t, id, wish),
+        .may_stay = rewound && (t->doubtful[commit->group] || is_foreign_row(t, id, wish)),
         .may = rewound ? 0 : before->batches[id],
         .must = later_of(before->batches[id], t->rows[id].excused),
         .created = rewound ? 0 : t->rows[id].created,

@@ -62,7 +62,8 @@ struct sim_row {
     uint64_t superseded;   /* at which another program inserted or deleted it, or set its expiry */
     uint64_t acknowledged; /* of a command whose client has the answer */
     uint64_t created;      /* at which it was created as a key without a mapping */
-    bool in_quarantine;
+    uint64_t still_new;    /* at which that key expired in a batch: if refused, it stays taken for new */
+    bool in_quarantine, in_batch;
     bool changed_by_others; /* since the last batch that had it */
 };
 

@@ -81,6 +81,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         /* Send nothing, and reload the row. The expired value was written before this mapping existed, and
          * never reached the table, so its expiry must not delete the row that the table may have. */
         row->changed = row->batched = 0;
+        e->pin->created = false;
         state_additions_give_up(s, row);
         state_order_forget(row);
         state_row_request_reload(s, row, true);

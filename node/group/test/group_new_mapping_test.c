@@ -51,6 +51,26 @@ TABLES_TEST(a_delete_after_the_mapping_is_sent_although_the_key_was_taken_for_ne
     assert_sends(f, "account:1 deleted;");
 }
 
+/* Otherwise the next change of the mapping would send its later writes to the quarantine. */
+TABLES_TEST(a_key_that_has_expired_is_no_longer_taken_for_new, {PAGES})
+{
+    struct bytes key = bytes_from_text("account:1");
+    struct buf snapshot = {0};
+    struct state s;
+    create_account(f);
+    state_init(&s, 1);
+    state_snapshot(group_state(f->group), &snapshot);
+    assert_int_equal(state_restore(&s, buf_bytes(&snapshot)), STATUS_OK);
+    state_apply_maps(&s, test_tables_create(9, (struct test_table[]){{PAGES}, {ACCOUNTS}, {0}}));
+    assert_true(state_find(&s, key)->pin->created);
+    state_apply_begin(&s, s.applied_index + 1, s.stamp_ms);
+    state_apply_write(&s, 0, key, VALUE_STRING, NULL, 0);
+    state_apply_changed_columns(&s, key, CHANGED_EXPIRED);
+    assert_false(state_find(&s, key)->pin->created);
+    state_deinit(&s);
+    buf_deinit(&snapshot);
+}
+
 TABLES_TEST(a_key_that_wb_map_has_moved_replaces_its_row, {PAGES})
 {
     create_account(f);
