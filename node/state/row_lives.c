@@ -40,14 +40,27 @@ bool timeline_surely_has(const struct timeline *t, uint64_t last, uint64_t batch
     return (t->n < TIMELINE_FORKS_MAX || batch > t->newest[0]) && timeline_has(t, last, batch);
 }
 
+/* The number of steps up to the one that holds for a database whose last batch is @last_batch. */
+static size_t steps_up_to(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch)
+{
+    size_t n = lives->n;
+    while (n > 0 && !timeline_has(t, last_batch, lives->steps[n - 1] / LIFE_KINDS)) {
+        n--;
+    }
+    return n;
+}
+
 enum row_life row_lives_at(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch)
 {
-    for (size_t i = lives->n; i > 0; i--) {
-        if (timeline_has(t, last_batch, lives->steps[i - 1] / LIFE_KINDS)) {
-            return (enum row_life)(lives->steps[i - 1] % LIFE_KINDS);
-        }
+    size_t n = steps_up_to(lives, t, last_batch);
+    return n > 0 ? (enum row_life)(lives->steps[n - 1] % LIFE_KINDS) : LIFE_CURRENT;
+}
+
+void row_lives_adopt(struct row_lives *lives, const struct timeline *t, uint64_t batch)
+{
+    if (row_lives_at(lives, t, batch) == LIFE_NONE) {
+        lives->steps[steps_up_to(lives, t, batch) - 1] += LIFE_CURRENT - LIFE_NONE;
     }
-    return LIFE_CURRENT;
 }
 
 void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t batch, enum row_life life)

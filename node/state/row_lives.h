@@ -48,6 +48,9 @@ enum row_life row_lives_at(const struct row_lives *lives, const struct timeline 
 /* Record that the newest batch, @batch, has left @life in the database. @batch 0 stands for the time before
  * all batches. */
 void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t batch, enum row_life life);
+/* The newest batch, @batch, deletes whatever row has the key. If that is no row of ours, count it as the
+ * current life from now on, so that a rewind repeats its delete. */
+void row_lives_adopt(struct row_lives *lives, const struct timeline *t, uint64_t batch);
 /* The key was deleted: its current life becomes an earlier one. False: it had no current life. */
 bool row_lives_end(struct row_lives *lives);
 

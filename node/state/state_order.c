@@ -116,7 +116,12 @@ static void past_record_batch(const struct state *s, struct state_row *row)
         row_lives_add(&past->lives, &s->timeline, 0, LIFE_NONE);
     }
     bool remade = past->remake.batched != 0 && past->remake.expired_by_ms == 0;
-    if (((past->flags & PAST_ENDING) != 0 || remade) && row_lives_end(&past->lives)) {
+    bool ends = (past->flags & PAST_ENDING) != 0 || remade;
+    if (ends && s->level >= LEVEL_REMAKES && (past->flags & PAST_EXCLUSIVE) == 0 &&
+        (row->batched & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED) {
+        row_lives_adopt(&past->lives, &s->timeline, batch);
+    }
+    if (ends && row_lives_end(&past->lives)) {
         /* Add 1, so that the delete counts as later than the writes of its round. */
         past->deleted_us = round_us(s, past->remake.delete_round) + 1;
     }

@@ -139,6 +139,27 @@ TABLES_TEST(a_rewind_repeats_the_delete_only_if_the_database_lacks_it, {USERS})
     assert_sends(f, ANEW ";");
 }
 
+/* The application may have inserted a row between the two deletes. */
+TABLES_TEST(a_rewind_repeats_a_delete_although_the_cache_had_left_no_row_before_it, {USERS})
+{
+    load(f, "user:1", "name Ann");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    uint64_t deleted = assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    struct call c;
+    call_init_update(&c, "set user:1 name Cy");
+    call_submit(f, &c);
+    loader_answer_row(f, NULL, deleted);
+    fixture_commit(f, UINT32_MAX);
+    call_end(f, &c, STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, ANEW " rounds 0/1;");
+    settle_batches(f);
+    rewind_group(f, deleted);
+    assert_sends(f, ANEW ";");
+}
+
 TABLES_TEST(a_delete_that_a_rewind_cannot_repeat_for_an_insert_of_others_is_counted,
     {.prefix = "user:", .fields = "name2"})
 {
