@@ -681,7 +681,7 @@ static void commit_claim(struct backend *b)
     for (unsigned g = 0; g < SIM_GROUPS_MAX; g++) {
         struct fake_fence *fence = &b->db->content.fences[g];
         if (g >= id->group_count) {
-            fence->present = false;
+            fence->present = fence->present && now.found == FLUSH_DB_OURS; /* a late claim leaves children */
         } else if (!fence_is_ours(fence, id)) {
             fence->present = true;
             memcpy(fence->cluster_id, id->cluster_id, CLUSTER_ID_BYTES);

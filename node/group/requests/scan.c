@@ -339,7 +339,8 @@ void scans_evaluate(struct scans *s, struct group_request *r)
         evaluate_listing(s, r);
         return;
     }
-    struct listing_step step = {.scan = r->scan, .stamp_ms = g->state.stamp_ms};
+    /* The leader's state lags behind the committed log while a snapshot is taken, and so does its stamp. */
+    struct listing_step step = {.scan = r->scan, .stamp_ms = r->stale ? g->state.stamp_ms : group_stamp(g)};
     r->scan->cursor = state_scan(&g->state, r->scan->cursor, r->scan->looks, scan_visit_entry, &step);
     r->age_ms = r->stale ? g->env.contact_age_ms(g->env.data) : 0;
     request_finish(r, STATUS_OK, NULL);
