@@ -26,8 +26,11 @@ static void loads_finish_held(struct read_through *t)
     list_for_each (it, next, &g->loads.held) {
         struct load *load = list_entry(it, struct load, link);
         const struct state_entry *e = state_find(&g->state, load->key);
-        if (e == NULL || !e->maybe_changed || e->version != load->old_version ||
-            (load->reloads && load->written)) {
+        /* A load that ended before its Reload would invalidate the copy too early: the Reload would then put
+         * the outdated row in, for good. */
+        bool done = load->reloads ? g->state.applied_index >= load->held_for_index
+                                  : e == NULL || !e->maybe_changed || e->version != load->old_version;
+        if (done) {
             stale_rows_wake(&g->stale_rows, load->key);
             loads_finish(&g->loads, load, &ready);
         }

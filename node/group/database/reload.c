@@ -170,9 +170,11 @@ static void reload_dirty(struct open_entry *entry, const struct load *load, stru
 static void propose_and_hold(
     struct request_queue *queue, Wblog__Entry *command, struct load *const *loads, uint32_t n)
 {
-    enum status status = group_propose(queue->context, command, LOG_ESSENTIAL, NULL);
+    struct log_mark mark = {0};
+    enum status status = group_propose(queue->context, command, LOG_ESSENTIAL, &mark);
     for (uint32_t i = 0; i < n; i++) {
         if (status == STATUS_OK) {
+            loads[i]->held_for_index = mark.index;
             loads_hold(&queue->context->loads, loads[i]);
         } else {
             request_queue_fail_load(queue, loads[i], status, NULL);
