@@ -152,6 +152,7 @@ static void add_expiry(struct sim_table *t, unsigned id, uint64_t index, uint64_
     }
     /* An expiry that the row has not got yet is as good as a delete. */
     w->deleted = later_of(w->deleted, w->expiry_set);
+    w->deleted = later_of(w->deleted, w->expired); /* a key that is made again sets its expiry, to none */
     wish_clear_columns(w, 1U << COLUMN_EXTRA);
     w->expired = index;
     if (deletes_are_kept(t, &t->rows[id])) {
@@ -331,8 +332,8 @@ struct row_commit {
     bool rewound;       /* since the last batch that had the row */
     bool remade;        /* the key was deleted since that batch, and the row may be inserted again */
     uint64_t may, must; /* commands behind these log indexes may take effect, and must */
-    uint64_t created;   /* see struct sim_row */
-    bool may_stay;      /* the row, although the key was deleted: see is_foreign_row, and backup.md */
+    uint64_t created, superseded; /* see struct sim_row */
+    bool may_stay; /* the row, although the key was deleted: see is_foreign_row, and backup.md */
     uint64_t batch, stamp_ms;
 };
 
@@ -357,7 +358,7 @@ static const char *judge_existence(const struct row_commit *r)
     if (r->after->exists && w->gone && w->deleted > r->must) {
         return "does not delete it";
     }
-    bool ends = w->ended > r->must || (w->ended_by_expiry > r->must && expired) ||
+    bool ends = w->ended > r->must || (w->ended_by_expiry > later_of(r->must, r->superseded) && expired) ||
                 (!r->rewound && expired_before_blind_write(w, r->before, r->must));
     if (r->after->exists && r->after->inserted_in != r->batch && ends && !r->may_stay) {
         return "keeps the row that the key had before its delete";
@@ -447,6 +448,7 @@ static void check_row_commit(struct sim_table *t, const struct fake_commit *comm
         .may = rewound ? 0 : before->batches[id],
         .must = later_of(before->batches[id], t->rows[id].excused),
         .created = rewound ? 0 : t->rows[id].created,
+        .superseded = t->rows[id].superseded,
         .batch = commit->batch,
         .stamp_ms = h->groups[commit->group].stamp_ms};
     sim_table_trace_row(t, "the batch leaves", id, r.after);
