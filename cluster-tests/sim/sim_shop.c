@@ -36,8 +36,7 @@ struct sim_replica *sim_shop_leader(const struct sim_shop *shop, unsigned id)
 static bool row_is_foreign(const struct shop_clerk *c, struct bytes value)
 {
     uint32_t life = shop_row_of_hash(value).life;
-    return life == SHOP_FOREIGN_LIFE ||
-           (c->shop->wishes[c->id].contested && c->row.life != 0 && life != c->row.life);
+    return life == SHOP_FOREIGN_LIFE || (c->shop->wishes[c->id].contested && life != c->own_life);
 }
 
 /* Clerks leave the rows of others alone. */
@@ -117,6 +116,7 @@ static void clerk_begin(struct shop_clerk *c, unsigned id, struct shop_row row)
     c->step = CLERK_WRITES;
     c->id = id;
     c->makes = wish->row.life == 0;
+    c->own_life = row.life != 0 ? row.life : wish->row.life;
     c->row = wish->row = row;
     c->name = shop_key(id);
     c->key = bytes_from_text(c->name.chars);

@@ -20,6 +20,7 @@ struct shop_clerk {
     bool pending;                                               /* a group has the request */
     unsigned id;
     struct shop_row row; /* to write */
+    uint32_t own_life;   /* the life that it writes, or deletes */
     bool makes;
     bool hasty; /* it does not wait for the flush of this write */
     struct fake_text name;

@@ -10,6 +10,13 @@ TEST(the_seeds_pass_reach_every_count_and_repeat)
     assert_seed_repeats((struct sim_config){.collections = true}, 1);
 }
 
+/* The log refuses a write of a row whose Reload is in flight, and whose notification has come meanwhile. */
+TEST(a_refused_write_does_not_leave_an_outdated_reload_in_memory)
+{
+    struct sim_result r;
+    assert_seeds_pass((struct sim_config){.collections = true}, 50911485, 50911485, &r);
+}
+
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
 {
     assert_defect_caught((struct sim_config){.collections = true, .node_defect = defect}, first, words);

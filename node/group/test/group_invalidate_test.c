@@ -211,6 +211,21 @@ GROUP_TEST(a_scan_omits_stale_copies)
     buf_deinit(&a.scan.keys);
 }
 
+GROUP_TEST(a_scan_omits_a_key_that_has_expired_since_the_last_applied_entry)
+{
+    struct ask a;
+    set_flushed(f, "one", "v");
+    struct state *s = &f->group->context.state;
+    state_apply_write(
+        s, 1, bytes_from_text("two"), VALUE_STRING, value_create(bytes_from_text("v")), s->stamp_ms + 1);
+    fixture_pass(f, 5); /* the delete is proposed, and does not apply */
+    ask_scan(f, &a, 0, "", 1000);
+    fixture_turn(f);
+    assert_done(&a, STATUS_OK);
+    assert_int_equal(a.scan.n, 1);
+    buf_deinit(&a.scan.keys);
+}
+
 GROUP_TEST(a_stale_read_returns_the_stale_copy)
 {
     struct ask a;
