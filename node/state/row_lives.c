@@ -56,6 +56,16 @@ enum row_life row_lives_at(const struct row_lives *lives, const struct timeline 
     return n > 0 ? (enum row_life)(lives->steps[n - 1] % LIFE_KINDS) : LIFE_CURRENT;
 }
 
+bool row_lives_ended_after(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch)
+{
+    for (size_t i = steps_up_to(lives, t, last_batch); i < lives->n; i++) {
+        if (lives->steps[i] % LIFE_KINDS == LIFE_EARLIER) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void row_lives_adopt(struct row_lives *lives, const struct timeline *t, uint64_t batch)
 {
     if (row_lives_at(lives, t, batch) == LIFE_NONE) {

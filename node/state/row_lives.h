@@ -45,6 +45,8 @@ struct row_lives {
 
 /* Which life of the key a database has whose last batch is @last_batch. */
 enum row_life row_lives_at(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch);
+/* Has a life begun and ended that such a database has not seen? */
+bool row_lives_ended_after(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch);
 /* Record that the newest batch, @batch, has left @life in the database. @batch 0 stands for the time before
  * all batches. */
 void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t batch, enum row_life life);

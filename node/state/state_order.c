@@ -184,6 +184,12 @@ static void past_choose_write(struct state *s, struct state_row *row, uint64_t b
     enum row_life life = row_lives_at(&past->lives, &s->timeline, batch);
     bool exclusive = (past->flags & PAST_EXCLUSIVE) != 0;
     past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
+    /* The delete of a life that the database lacks is repeated for the sake of its place in the order. A
+     * child of that life is then refused, and counted, instead of joining the current life unnoticed. */
+    if (life == LIFE_NONE && !exclusive && s->level >= LEVEL_REMAKES && map_starts_cascades(row->map) &&
+        row_lives_ended_after(&past->lives, &s->timeline, batch)) {
+        life = LIFE_EARLIER;
+    }
     if (life == LIFE_CURRENT) {
         row->changed &= ~CHANGED_NEW;
     } else if (life == LIFE_EARLIER || (life == LIFE_FORGOTTEN && !exclusive)) {

@@ -29,9 +29,9 @@ struct aside {
     struct aside_known {
         uint64_t batch;
         uint64_t in_flight; /* the newest batch in flight; 0: none, or not known */
-        /* The group's last batch in the database at the first earlier acquisition in this incarnation at which
-         * the group had noticed any rewind; UINT64_MAX: there was none. The reports of a busy group are
-         * always behind its last batch at the newest acquisition. */
+        /* The group's last batch in the database when, in this incarnation, an earlier acquisition first
+         * found the group aware; UINT64_MAX: none did. The newest acquisition would not do, because the
+         * reports of a busy group are always behind that. */
         uint64_t aware_at;
         bool outdated; /* the group's leader was not heard, and may have flushed later batches */
     } * last_batches;

@@ -424,6 +424,27 @@ CASCADE_TEST(a_write_waits_for_a_delete_that_a_rewind_has_undone)
     assert_int_equal(set.r.status, STATUS_NOT_LEADER);
 }
 
+/* Without that delete, a child of Ann would join Bo. */
+CASCADE_TEST(a_rewind_repeats_the_delete_of_a_life_that_the_database_never_had)
+{
+    delete_user(f);
+    uint64_t deleted = assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    load(f, "user:1", NULL);
+    update_now(f, "set user:1 name Ann", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made name=Ann;");
+    settle_batches(f);
+    delete_user(f);
+    assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    load(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made name=Bo;");
+    settle_batches(f);
+    rewind_group(f, deleted);
+    assert_sends(f, ANEW ";");
+}
+
 CASCADE_TEST(a_child_that_was_flushed_after_the_cascade_is_only_updated)
 {
     delete_user(f);
