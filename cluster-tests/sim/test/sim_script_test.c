@@ -9,6 +9,12 @@ TEST(the_seeds_pass_reach_every_count_and_repeat)
     assert_seed_repeats((struct sim_config){.scripts = true}, 4);
 }
 
+TEST(a_node_stops_while_a_stale_script_is_ready_to_go_on)
+{
+    struct sim_result r;
+    assert_seeds_pass((struct sim_config){.scripts = true}, 899963018, 899963018, &r);
+}
+
 static void assert_caught(uint64_t first, enum sim_defect defect)
 {
     assert_defect_caught((struct sim_config){.scripts = true, .node_defect = defect}, first, "");

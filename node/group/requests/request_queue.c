@@ -31,10 +31,12 @@ void request_queue_init(struct request_queue *q, struct group_context *g)
 void request_queue_deinit(struct request_queue *q)
 {
     request_queue_cancel_loads(q);
-    list_for_each (it, next, &q->paused) {
-        request_finish(list_entry(it, struct group_request, link), STATUS_SHUTTING_DOWN, NULL);
+    while (!list_empty(&q->live)) {
+        struct group_request *r = list_entry(q->live.next, struct group_request, live);
+        /* The last turn leaves a stale read ready if its script has just been resumed. */
+        CHECK(r->progress.state == REQUEST_PAUSED || r->progress.state == REQUEST_READY);
+        request_finish(r, STATUS_SHUTTING_DOWN, NULL);
     }
-    CHECK(list_empty(&q->live));
 }
 
 void request_queue_submit(struct request_queue *q, struct group_request *r)
