@@ -141,6 +141,24 @@ TEST(a_standby_that_dies_in_its_promotion_does_not_block_other_changes)
     world_end(&w);
 }
 
+/* A node with a late list answers from its old replica, and then deletes that. */
+TEST(a_standby_that_has_lost_its_log_is_still_promoted)
+{
+    struct world w = {0};
+    begin_under_writes(&w, 3, 4);
+    move_to(&w, "VVVs");
+    world_run_for(&w, 100);
+    world_kill(&w, 4);
+    sim_disk_deinit(&w.servers[4].disk);
+    sim_disk_init(&w.servers[4].disk);
+    world_start(&w, 4);
+
+    move_to(&w, "VVVV");
+
+    assert_string_equal(world_roles(&w, 4), "VVVV");
+    world_end(&w);
+}
+
 TEST(a_follower_that_lagged_restarts_from_its_snapshot_with_the_right_voters)
 {
     struct world w = {0};

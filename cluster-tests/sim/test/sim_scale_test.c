@@ -36,12 +36,6 @@ TEST(groups_with_mapped_tables_move_and_split)
     assert_passes_with_splits((struct sim_config){.tables = true, .steps = 25}, 1);
 }
 
-/* A node with a late list answers from its old replica, and then deletes that. */
-TEST(a_move_ends_although_a_standby_has_lost_its_log)
-{
-    assert_passes_with_splits((struct sim_config){.tables = true, .steps = 30}, 259);
-}
-
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
 {
     struct sim_config mode = lean;
