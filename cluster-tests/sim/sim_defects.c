@@ -12,6 +12,7 @@
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/state_collections.h"
 #include "node/state/state_internal.h"
+#include "node/state/state_remake.h"
 #include "node/state/state_split.h"
 #include "proto/base/check.h"
 #include "proto/placement.h"
@@ -365,6 +366,15 @@ __typeof__(cascade_wait_if_needed) __real_cascade_wait_if_needed, __wrap_cascade
 bool __wrap_cascade_wait_if_needed(struct request_order *o, struct transaction *t)
 {
     return active != SIM_CASCADE_UNAWAITED && __real_cascade_wait_if_needed(o, t);
+}
+
+/* The flush holds such a child back, too, but only on a node that has applied the parent's group. */
+__typeof__(state_remake_holds_child) __real_state_remake_holds_child, __wrap_state_remake_holds_child;
+bool __wrap_state_remake_holds_child(
+    const struct state_entry *e, uint64_t version, bool inserts, bool same_group)
+{
+    return (active != SIM_CASCADE_UNAWAITED || same_group) &&
+           __real_state_remake_holds_child(e, version, inserts, same_group);
 }
 
 __typeof__(replica_piece_length) __real_replica_piece_length, __wrap_replica_piece_length;

@@ -37,7 +37,7 @@ enum sim_defect {
     SIM_MERGES_OLD_ROW,    /* a row that was loaded before a flush is merged into the copy after it */
     SIM_GONE_STAYS_NAMED,  /* columns stay named when others have deleted their row */
     SIM_DELETE_FORGOTTEN,  /* a write cancels the unflushed delete of its row */
-    SIM_CASCADE_UNAWAITED, /* a parent is written again before its delete is flushed */
+    SIM_CASCADE_UNAWAITED, /* a parent is written before its delete's flush, unseen by other groups */
     /* only in runs with member changes: libraft without one of raft/libraft/replica_configuration.c's
      * answers */
     SIM_PLAIN_RECV,          /* it gets a configuration amid other entries */

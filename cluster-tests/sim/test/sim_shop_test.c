@@ -55,10 +55,10 @@ TEST(a_list_of_servers_that_stays_on_its_node_is_caught)
 
 TEST(a_cascade_to_a_document_of_the_new_folder_is_caught)
 {
-    assert_caught(56, (struct sim_config){.node_defect = SIM_CASCADE_UNAWAITED}, "no loss is counted");
+    assert_caught(21, (struct sim_config){.node_defect = SIM_CASCADE_UNAWAITED}, "no loss is counted");
 }
 
 TEST(a_transaction_that_a_lock_splits_is_caught)
 {
-    assert_caught(116, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
+    assert_caught(120, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
 }
