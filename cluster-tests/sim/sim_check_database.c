@@ -289,7 +289,7 @@ static void update_quarantine(struct sim_history *h, uint32_t group, uint64_t in
             key->lost = true;
             g->drops++;
         }
-        if (now && !key->quarantined && state->level >= LEVEL_SHARED_TABLES && !g->cut_at_old_level &&
+        if (now && !key->quarantined && !g->begun_at_old_level &&
             strcmp(state_entry_quarantine(e)->sqlstate, SQLSTATE_LOCKED) == 0) {
             sim_history_fail(h, "%s is put in quarantine at %" PRIu64 " for a lock", key->name, index);
         }
@@ -498,8 +498,12 @@ void sim_history_check_database(struct sim_history *h, uint32_t group, uint64_t 
         note_flushed_batch(h, group, entry, state);
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_TRIM) {
         g->batch_stamp_ms = state->stamp_ms; /* it ends retention as a batch does */
-    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_FLUSH_BEGIN && entry->flush_begin->cut) {
-        note_cut_batch(h, group, index, state);
+    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_FLUSH_BEGIN) {
+        g->begun_at_old_level = g->level_at_begin < LEVEL_SHARED_TABLES;
+        g->level_at_begin = state->level;
+        if (entry->flush_begin->cut) {
+            note_cut_batch(h, group, index, state);
+        }
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND && state->last_batch != g->last_batch) {
         handle_rewind(h, group, state);
     }

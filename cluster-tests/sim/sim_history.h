@@ -103,6 +103,8 @@ struct sim_group_history {
     uint64_t travel_index;   /* the newest log index at which it had just been replaced, or was recovering */
     uint64_t cut_batch;      /* the newest batch that was allowed to split transactions */
     bool cut_at_old_level;   /* a leader may go on with that after the level has risen */
+    uint32_t level_at_begin; /* of the newest batch's entry */
+    bool begun_at_old_level; /* the leader may have proposed that batch before the level rose */
     uint64_t lost_unchecked; /* lost rows that were counted before they could be identified */
     bool check_losses_later; /* ... which is still the case */
     uint64_t quarantines, drops, losses;

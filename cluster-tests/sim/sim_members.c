@@ -31,13 +31,29 @@ unsigned sim_draw_node(struct sim *sim)
 
 /* ---- A node's start ---- */
 
+/* Has @peer confirmed to a running node without a list that the cluster is new? That node will not ask again. */
+static bool has_confirmed_founding(const struct sim_node *peer)
+{
+    for (unsigned i = 0; i < peer->sim->n_founders; i++) {
+        const struct sim_node *n = &peer->sim->nodes[i];
+        if (n->alive && n->identity.standing == STANDING_NEW && n->copy.members.version == 0) {
+            const struct roster_peer *known = roster_find_peer(&n->roster, peer->index + 1);
+            if (known != NULL && known->answered && n->roster.list_holder_id == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* If all founders started with empty folders and their first files, they would found a new cluster. */
 static bool may_start_from_file(const struct sim_node *n)
 {
     bool contradicted = n->sim->members->list.version == 0 || n->identity.standing != STANDING_NEW;
     for (unsigned i = 0; i < n->sim->n_founders; i++) {
         const struct sim_node *other = &n->sim->nodes[i];
-        contradicted = contradicted || other->copy.removed || other->copy.members.version > 0;
+        bool knows_cluster = other->copy.removed || other->copy.members.version > 0;
+        contradicted = contradicted || (knows_cluster && !has_confirmed_founding(other));
     }
     return n->index < n->sim->n_founders && contradicted;
 }
