@@ -31,7 +31,7 @@ unsigned sim_draw_node(struct sim *sim)
 
 /* ---- A node's start ---- */
 
-/* Has @peer confirmed to a running node without a list that the cluster is new? That node will not ask again. */
+/* Has @peer told a running node that the cluster is new? That node will not ask again. */
 static bool has_confirmed_founding(const struct sim_node *peer)
 {
     for (unsigned i = 0; i < peer->sim->n_founders; i++) {

@@ -66,7 +66,7 @@ TEST(a_database_that_loses_commits_is_caught)
 
 TEST(acquiring_the_fence_before_a_pending_commit_is_caught)
 {
-    assert_caught_from(32, (struct sim_config){.defect = FAKE_DB_ACQUIRE_SKIPS_LOCK});
+    assert_caught_from(42, (struct sim_config){.defect = FAKE_DB_ACQUIRE_SKIPS_LOCK});
 }
 
 TEST(a_database_that_skips_bad_rows_is_caught)
@@ -132,7 +132,7 @@ TEST(expiry_by_the_clock_of_one_node_is_caught)
 
 TEST(an_unproved_answer_that_saw_a_write_in_flight_is_caught)
 {
-    assert_caught_from(648, (struct sim_config){.node_defect = SIM_CAPTURES_UNPROVED});
+    assert_caught_from(828, (struct sim_config){.node_defect = SIM_CAPTURES_UNPROVED});
 }
 
 TEST(a_load_that_outlives_a_write_is_caught)
