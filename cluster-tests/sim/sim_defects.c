@@ -96,6 +96,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_FLOOR_WITHOUT_GAP] = "floor-without-gap",
         [SIM_TERM_WITHOUT_GAP] = "term-without-gap",
         [SIM_FRESH_IGNORED] = "fresh-ignored",
+        [SIM_EACH_NODE_DECIDES] = "each-node-decides",
         [SIM_LIST_WITHOUT_GAP] = "list-without-gap",
         [SIM_VOTES_IN_OLD_RECOVERY] = "votes-in-old-recovery",
         [SIM_EMPTIED_SEEDS] = "emptied-seeds",

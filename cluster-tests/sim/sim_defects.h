@@ -79,6 +79,7 @@ enum sim_defect {
     SIM_FLOOR_WITHOUT_GAP,     /* the floor is just above the known indexes */
     SIM_TERM_WITHOUT_GAP,      /* ... or just above the known terms */
     SIM_FRESH_IGNORED,         /* the plan is made before an emptied node has met the seeder */
+    SIM_EACH_NODE_DECIDES,     /* any node that is asked makes a list */
     SIM_LIST_WITHOUT_GAP,      /* the list has the next version, although group 0 has lost lists */
     SIM_VOTES_IN_OLD_RECOVERY, /* an emptied node votes in a recovery from before its start */
     SIM_EMPTIED_SEEDS,         /* a seeder that has lost its folder seeds again */

@@ -91,6 +91,9 @@ void sim_recover_turn(struct sim_node *n)
     }
     bool seeded =
         r->seeded_processes[n->index] == n->process_id && r->seeded_versions[n->index] == list->version;
+    if (!seeded && !is_lost(n)) {
+        sim_recover_check_list(n);
+    }
     if (!seeded && roster_seed_recovered(&n->roster, make_seed, n)) {
         r->seeded_processes[n->index] = n->process_id;
         r->seeded_versions[n->index] = list->version;
@@ -406,6 +409,30 @@ static enum members_verdict plan_on(struct sim_node *n, struct recovery *plan)
     return verdict;
 }
 
+static void accept_plan(struct sim_node *n, const struct recovery *plan)
+{
+    sim_recover_check_plan(n->sim, plan);
+    n->sim->recover->planned_version = plan->next.version;
+    if (recovery_restarts_first_group(plan)) {
+        roster_set_members(&n->roster, &plan->next, sim_node_now_ms(n));
+    } else {
+        group_propose_members(n->replicas[0].group, &plan->next);
+    }
+    sim_node_schedule_turn(n);
+}
+
+/* Other operators ask the other nodes at the same moment, before the list of @first has reached them. */
+static void ask_beside(const struct sim_node *first)
+{
+    struct sim *sim = first->sim;
+    for (struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
+        struct recovery plan;
+        if (n != first && remains(n) && plan_on(n, &plan) == MEMBERS_CHANGED) {
+            accept_plan(n, &plan);
+        }
+    }
+}
+
 /* Run `wbclient recover --accept-loss` once. Returns whether groups got a new start. */
 static bool ask_to_recover(struct sim *sim)
 {
@@ -419,14 +446,8 @@ static bool ask_to_recover(struct sim *sim)
     if (verdict != MEMBERS_CHANGED) {
         return false;
     }
-    sim_recover_check_plan(sim, &plan);
-    sim->recover->planned_version = plan.next.version;
-    if (recovery_restarts_first_group(&plan)) {
-        roster_set_members(&n->roster, &plan.next, sim_node_now_ms(n));
-    } else {
-        group_propose_members(n->replicas[0].group, &plan.next);
-    }
-    sim_node_schedule_turn(n);
+    accept_plan(n, &plan);
+    ask_beside(n);
     return true;
 }
 

@@ -88,6 +88,8 @@ void sim_recover_note_wipe(struct sim_node *n);
 void sim_recover_check_plan(struct sim *sim, const struct recovery *plan);
 /* @s has applied an entry. */
 void sim_recover_check_state(const struct sim_replica *s);
+/* @n, which is not lost, has a new list. */
+void sim_recover_check_list(const struct sim_node *n);
 /* Check @n after a turn. */
 void sim_recover_check_node(const struct sim_node *n);
 /* What has not yet recovered, or NULL. */

@@ -213,6 +213,36 @@ void sim_recover_check_state(const struct sim_replica *s)
     *point = (struct sim_recover_point){state->applied_index, hash};
 }
 
+static bool remains_in_list(const struct sim_node *n)
+{
+    return sim_node_is_member(n) && !member_ids_has(&n->sim->recover->lost, n->index + 1);
+}
+
+static bool lists_differ(const struct members *a, const struct members *b)
+{
+    struct buf encoded_a = {0}, encoded_b = {0};
+    members_encode(a, &encoded_a);
+    members_encode(b, &encoded_b);
+    bool differ = !bytes_equal(buf_bytes(&encoded_a), buf_bytes(&encoded_b));
+    buf_deinit(&encoded_a);
+    buf_deinit(&encoded_b);
+    return differ;
+}
+
+/* A version may be used again if its list was lost with the only folder that had it. */
+void sim_recover_check_list(const struct sim_node *n)
+{
+    const struct members *own = &n->roster.copy.members;
+    for (const struct sim_node *other = n->sim->nodes; other < n->sim->nodes + n->sim->n_nodes; other++) {
+        const struct members *stored = &other->copy.members;
+        if (remains_in_list(other) && own->version != 0 && stored->version == own->version &&
+            lists_differ(own, stored)) {
+            sim_history_fail(&n->sim->history, "nodes %u and %u have different lists of version %" PRIu64,
+                n->index, other->index, own->version);
+        }
+    }
+}
+
 void sim_recover_check_node(const struct sim_node *n)
 {
     for (const struct sim_replica *s = n->replicas; s < n->replicas + n->n_groups; s++) {
@@ -243,11 +273,6 @@ static uint32_t count_groups(const struct sim *sim)
 {
     const struct members *list = &sim->members->list;
     return members_are_placed(list) ? list->placement.n_rows : sim->n_born;
-}
-
-static bool remains_in_list(const struct sim_node *n)
-{
-    return sim_node_is_member(n) && !member_ids_has(&n->sim->recover->lost, n->index + 1);
 }
 
 static const char *find_unsettled_in_group(struct sim *sim, uint32_t group)

@@ -33,6 +33,12 @@ void sim_recover_spoil_view(
     for (unsigned i = 0; active == SIM_FRESH_IGNORED && i < view->n_nodes; i++) {
         view->nodes[i].is_fresh = false;
     }
+    for (unsigned i = 0; active == SIM_EACH_NODE_DECIDES && i < view->n_nodes; i++) {
+        const struct recovery_node *other = &view->nodes[i];
+        if (other->able && other->id < view->self_id && view->nodes[0].able) {
+            view->self_id = other->id; /* it takes itself for the lowest node */
+        }
+    }
     for (unsigned i = 0; active == SIM_SILENT_IS_EMPTY && i < list->n_nodes; i++) {
         uint64_t id = list->nodes[i].id;
         if (find_in_view(view, id) == NULL && !member_ids_has(lost, id)) {
