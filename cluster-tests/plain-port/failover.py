@@ -97,17 +97,24 @@ def a_new_leader_refuses_an_old_cursor(site):
 
 
 def a_script_is_loaded_once(site):
-    shas = {node: site.client(node).call("SCRIPT", "LOAD", "return {%d, redis.call('get', KEYS[1])}" % node)
-            for node in site.members}
     keys = [site.key_of_group(group) for group in range(site.groups)]
+    shas = {}
+
+    def run(client, number):
+        for key in keys:
+            same(client.ask(["EVALSHA", shas[number], 1, key]), [number, None])
 
     def run_at(nodes):
         for client in map(site.client, nodes):
-            for number, sha in shas.items():
-                for key in keys:
-                    same(client.ask(["EVALSHA", sha, 1, key]), [number, None])
-            same(client.call("SCRIPT", "EXISTS", *shas.values()), [1] * len(shas))
+            # A node that has just started gets the scripts when its peers have connected to it.
+            until("a node has all scripts", lambda: all(client.call("SCRIPT", "EXISTS", *shas.values())))
+            for number in shas:
+                run(client, number)
 
+    for node in site.members:
+        loader = site.client(node)
+        shas[node] = loader.call("SCRIPT", "LOAD", "return {%d, redis.call('get', KEYS[1])}" % node)
+        run(loader, node)
     run_at(site.members)
     followers = site.followers()
     with leader_killed(site):
@@ -115,7 +122,7 @@ def a_script_is_loaded_once(site):
     run_at(site.members)
     for node in site.members:
         site.restart(node)
-    run_at(site.members)
+        run_at([node])
     flusher, clients = site.follower(), site.clients()
 
     def flushed_everywhere():
