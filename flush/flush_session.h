@@ -201,7 +201,7 @@ struct flush_freshness {
 /* The state of the fence heartbeat and of the quarantine copy. The copy is sent with a heartbeat, or with the
  * COMMIT of an isolated batch. */
 struct flush_heartbeat_state {
-    uint64_t due_ms;
+    uint64_t due_ms, sent_ms;
     bool pending;
     bool answered;           /* a heartbeat has succeeded since the caller last cleared this flag */
     bool copied;             /* the database has a quarantine copy from this term */

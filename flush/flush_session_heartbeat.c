@@ -102,6 +102,7 @@ void flush_session_heartbeat(struct flush_session *s, const struct flush_heartbe
     const struct flush_quarantine *copy, uint64_t changes)
 {
     s->heartbeat.pending = true;
+    s->heartbeat.sent_ms = s->now_ms;
     s->heartbeat.due_ms = s->now_ms + session_heartbeat_interval_ms(s);
     session_quarantine_copied(s, copy, changes);
     s->flusher->heartbeat(s->flusher_data, heartbeat, copy, s->sent_batch);

@@ -257,6 +257,28 @@ TEST(a_busy_group_keeps_a_wanted_connection_for_a_while)
     session_fixture_deinit(&f);
 }
 
+/* With a slow log, one BEGIN follows the other, and no heartbeat is sent while a BEGIN is pending. */
+TEST(a_busy_group_gives_its_connection_away_although_a_heartbeat_is_always_due)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    f.wanted = true;
+    begin_and_send(&f, 8, 5);
+    f.calls[0] = '\0';
+    f.view.rows_due = 5;
+    f.view.overdue = true;
+    session_pass(&f, NOTE_MS);
+    assert_proposed(&f, "");
+    assert_calls(&f, "heartbeat at 8");
+    on_committed(&f, 8);
+    assert_proposed(&f, "FLUSHED 8<-0");
+    apply_settled(&f, 8);
+    f.now_ms += NOTE_MS; /* the database is slow, too */
+    on_heartbeat(&f);
+    assert_calls(&f, "release; acquire 6");
+    session_fixture_deinit(&f);
+}
+
 /* ---- Failures ---- */
 
 TEST(an_outage_backs_off_with_jitter_and_keeps_its_start_time)

@@ -1,7 +1,7 @@
 /* Runs with a recovery: they pass, reach what they are meant to, and find the planted defects. */
 #include "cluster-tests/sim/test/seeds.h"
 
-enum { REACH_SEEDS = 15 };
+enum { REACH_SEEDS = 20 };
 
 static const struct sim_config recover = {.recover = true, .scale = true, .lean = true};
 
@@ -38,7 +38,7 @@ TEST(the_defects_of_the_plan_are_caught)
     assert_caught(1, SIM_FLOOR_WITHOUT_GAP, "have different states");
     assert_caught(88, SIM_TERM_WITHOUT_GAP, "is lost, although it was left");
     assert_caught(31, SIM_FRESH_IGNORED, "must be repeated without another fault");
-    assert_caught(1, SIM_EACH_NODE_DECIDES, "have different lists");
+    assert_caught(2, SIM_EACH_NODE_DECIDES, "have different lists");
     assert_caught(1, SIM_LIST_WITHOUT_GAP, "is used twice");
 }
 
