@@ -183,6 +183,18 @@ static struct members_change draw_change(struct sim *sim, const struct members_v
     return c;
 }
 
+/* node_change_members begins no placement before each group has raised its level, which needs the claim. A
+ * group learns of the claim from its node's replica of group 0, which a placement may remove. */
+static bool all_groups_are_claimed(const struct sim_node *n)
+{
+    for (uint32_t g = 0; g < n->n_groups; g++) {
+        if (!group_state(n->replicas[g].group)->claimed) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void request_change(struct sim *sim)
 {
     struct sim_replica *leader = sim_ready_leader(sim, 0);
@@ -195,6 +207,10 @@ static void request_change(struct sim *sim)
     struct members_change change;
     if (!sim_scale_draw_change(sim, &change)) {
         change = draw_change(sim, &survey.view);
+    }
+    if (change.action == MEMBERS_SCALE && (applied == NULL || !members_are_placed(applied)) &&
+        !all_groups_are_claimed(leader->node)) {
+        return;
     }
     bool replaces = change.action == MEMBERS_REPLACE;
     if (replaces && !sim_members_have_quorums(sim, &sim->nodes[change.id - 1])) {
