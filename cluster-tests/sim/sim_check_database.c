@@ -139,15 +139,16 @@ static bool pair_is_whole(const struct sim_key *key, const struct sim_key *partn
 }
 
 /* May the database have half of the move that wrote the newer of the two? It may, if one of them was in
- * quarantine then or later, or if the database still lacks a write of it that was counted as lost. */
-static bool pair_may_be_torn(const struct sim_group_history *g, const struct sim_key *key,
-    const struct sim_key *partner, uint64_t batch)
+ * quarantine then or later, if the database still lacks a write of it that was counted as lost, or if a batch
+ * was allowed to take only one of them. */
+static bool pair_may_be_torn(
+    const struct sim_group_history *g, const struct sim_key *key, const struct sim_key *partner)
 {
     uint64_t one = database_index(key), two = database_index(partner), move = one > two ? one : two;
     return key->quarantine_index >= move || partner->quarantine_index >= move ||
            (key->lost && key->db_version < key->excused) ||
            (partner->lost && partner->db_version < partner->excused) || g->travel_index >= key->whole_index ||
-           g->cut_batch > key->whole_index || g->cut_batch == batch;
+           one < key->cut_index || two < key->cut_index;
 }
 
 unsigned sim_history_check_pairs(struct sim_history *h, const struct fake_commit *commit)
@@ -165,7 +166,7 @@ unsigned sim_history_check_pairs(struct sim_history *h, const struct fake_commit
             continue;
         }
         torn++;
-        if (!pair_may_be_torn(g, key, partner, commit->batch)) {
+        if (!pair_may_be_torn(g, key, partner)) {
             sim_history_fail(h, "batch %" PRIu64 " commits half of a move between %s and %s", commit->batch,
                 key->name, partner->name);
         }
@@ -323,13 +324,31 @@ static void note_refused_rows(struct sim_history *h, const Wblog__Quarantine *qu
     }
 }
 
+static bool key_is_in_batch(const struct state *state, const struct sim_key *key, uint64_t batch)
+{
+    const struct state_entry *e = state_find(state, bytes_from_text(key->name));
+    return e != NULL && state_entry_batch(e) != NULL && state_entry_batch(e)->id == batch;
+}
+
 /* From level 5 on, only the search for a refused row is a reason to split transactions. */
 static void note_cut_batch(struct sim_history *h, uint32_t group, uint64_t index, const struct state *state)
 {
     struct sim_group_history *g = &h->groups[group];
     g->cut_at_old_level = g->cut_at_old_level || state->level < LEVEL_SHARED_TABLES;
-    if (g->cut_at_old_level || h->db->hid_refusal[group]) {
-        g->cut_batch = index;
+    if (!g->cut_at_old_level && !h->db->hid_refusal[group]) {
+        return;
+    }
+    g->cut_batch = index;
+    for (unsigned k = 0; k + 1 < h->n_keys; k += 2) {
+        struct sim_key *key = &h->keys[k];
+        if (key->kind != SIM_ACCOUNT || key->group != group) {
+            continue;
+        }
+        const struct sim_key *partner = &h->keys[sim_history_partner(h, k)];
+        bool taken = key_is_in_batch(state, key, index);
+        if (taken != key_is_in_batch(state, partner, index)) {
+            key->cut_index = sim_history_newest_before(taken ? key : partner, UINT64_MAX)->index;
+        }
     }
 }
 
