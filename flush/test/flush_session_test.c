@@ -257,6 +257,18 @@ TEST(a_busy_group_keeps_a_wanted_connection_for_a_while)
     session_fixture_deinit(&f);
 }
 
+TEST(a_heartbeat_that_is_due_comes_before_a_rest)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    f.wanted = true;
+    session_pass(&f, NOTE_MS);
+    assert_calls(&f, "heartbeat at 0");
+    on_heartbeat(&f);
+    assert_calls(&f, "release");
+    session_fixture_deinit(&f);
+}
+
 /* With a slow log, one BEGIN follows the other, and no heartbeat is sent while a BEGIN is pending. */
 TEST(a_busy_group_gives_its_connection_away_although_a_heartbeat_is_always_due)
 {

@@ -90,9 +90,9 @@ enum members_verdict node_change_members(
         snprintf(why, LIMIT_REFUSAL_BYTES, "group 0 has just changed its leader or its placement; try again");
         return MEMBERS_NOT_NOW;
     }
-    /* A group at that level also knows the cluster's identity, so it needs no replica of group 0 nearby. */
     bool begins_placement =
         change->action == MEMBERS_SCALE && (applied == NULL || !members_are_placed(applied));
+    /* A group that has raised its level knows the cluster's identity, and needs no replica of group 0. */
     for (uint32_t g = 1; begins_placement && g < survey.view.group_count; g++) {
         if (group_state(n->groups[g].group)->level < group_state(n->groups[0].group)->level) {
             snprintf(why, LIMIT_REFUSAL_BYTES,
