@@ -57,6 +57,13 @@ static bool would_vote(const struct sim_replica *voter, struct log_floor end)
            !is_before(end, sim_disk_end(&voter->disk)) && !is_before(end, voter->replica.p->floor);
 }
 
+/* Would @s, whose node is down, campaign after a start? The list on its disk gives it its floor. */
+static bool would_campaign_after_start(const struct sim_replica *s, struct log_floor end)
+{
+    const struct placement *stored = &s->node->copy.members.placement;
+    return s->index >= stored->n_rows || !is_before(end, stored->rows[s->index].floor);
+}
+
 static void check_not_electable(const struct sim_replica *s, struct log_floor committed)
 {
     struct sim *sim = s->node->sim;
@@ -67,7 +74,7 @@ static void check_not_electable(const struct sim_replica *s, struct log_floor co
     uint32_t votes = 0;
     for (unsigned i = 0; i < sim->n_nodes; i++) {
         const struct sim_replica *voter = &sim->nodes[i].replicas[s->index];
-        bool is_own = voter == s && !sim_node_runs(s->node);
+        bool is_own = voter == s && !sim_node_runs(s->node) && would_campaign_after_start(s, end);
         votes |= (uint32_t)(is_own || would_vote(voter, end)) << i;
     }
     if (__builtin_popcount(votes) < 2 || (votes >> s->node->index & 1) == 0) {
