@@ -9,6 +9,9 @@
 
 /* ---- Connections, of which a node has a limited number ---- */
 
+/* After this time, a group must begin no batch on a connection for which another group waits. */
+enum { HOLD_MAX_US = 1000 * 1000 };
+
 void fake_slots_init(struct fake_slots *slots, unsigned connections)
 {
     slots->free = connections;
@@ -59,6 +62,8 @@ static void flusher_disconnect(void *flusher)
     f->epoch = 0;
     f->under_way = 0;
     f->heartbeat_sent = false;
+    f->first_batch_us = 0;
+    f->must_release = false;
     f->isolating = FAKE_NOT_ISOLATING;
     if (f->pending != NULL) {
         statement_free(f->db, f->pending);
@@ -81,8 +86,20 @@ static void flusher_release(void *flusher)
 
 static bool flusher_wanted(void *flusher)
 {
-    const struct fake_flusher *f = flusher;
-    return f->slots != NULL && !list_empty(&f->slots->waiting);
+    struct fake_flusher *f = flusher;
+    bool wanted = f->slots != NULL && !list_empty(&f->slots->waiting);
+    f->must_release = f->must_release && wanted;
+    return wanted;
+}
+
+/* Call it for each new batch. It counts batches, not time, so it holds with slow logs too. */
+static void check_connection_is_shared(struct fake_flusher *f)
+{
+    CHECK(!f->must_release && "another group has waited for this connection since the batch before");
+    if (f->first_batch_us == 0) {
+        f->first_batch_us = f->db->clock->now_us;
+    }
+    f->must_release = flusher_wanted(f) && f->db->clock->now_us >= f->first_batch_us + HOLD_MAX_US;
 }
 
 static void reconnect(struct fake_flusher *f, struct statement *first)
@@ -263,6 +280,9 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
     struct statement *st = statement_create(STATEMENT_BATCH, &f->identity);
     st->again = f->isolating != FAKE_NOT_ISOLATING;
     CHECK(!st->again || (f->isolating == FAKE_ISOLATED && batch->isolate && batch->id == f->yielding_batch));
+    if (!st->again) {
+        check_connection_is_shared(f);
+    }
     f->yielding_batch = batch->yields ? batch->id : 0;
     st->epoch = f->epoch;
     st->batch = *batch;

@@ -186,6 +186,8 @@ struct fake_flusher {
     struct fake_slots *slots; /* NULL: no limit */
     const struct servers *servers; /* the node's list, for fake_db.on_dial; may be NULL */
     bool has_slot;
+    uint64_t first_batch_us;   /* on this connection; 0: none yet */
+    bool must_release;         /* before its next batch */
     struct list slot_link;     /* in slots->waiting */
     struct statement *pending; /* sent as soon as there is a free slot */
 };

@@ -8,7 +8,8 @@ enum {
     PERIOD_US = 8000 * 1000,
     /* For a batch that waits for the previous one in a cluster that has just recovered. */
     AGE_SLACK_MS = 1500,
-    REST_MS = 5000, /* a group that shares its connection sends fewer heartbeats */
+    NEW_GROUP_US = 3000 * 1000, /* for a group that has split off to elect its first leader, and to flush */
+    REST_MS = 5000,             /* a group that shares its connection sends fewer heartbeats */
 };
 
 static void check_group_is_fresh(struct sim *sim, uint32_t group)
@@ -75,8 +76,7 @@ static void on_fair_end(struct sim_event *event)
         fake_db_lock_rows(&sim->db, false);
     } else {
         for (uint32_t g = 0; g < sim->n_groups; g++) {
-            /* The seeds of a new group may still wait for slow disks. */
-            if (sim->scale == NULL || sim->scale->of[g].split_us <= sim->fault_free_us) {
+            if (sim->scale == NULL || sim->scale->of[g].split_us + NEW_GROUP_US <= sim->clock.now_us) {
                 check_group_is_fresh(sim, g);
             }
         }

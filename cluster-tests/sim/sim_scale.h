@@ -35,7 +35,7 @@ struct sim_scale {
     struct members old_list;               /* an earlier list, as a node that lags could pass it on */
     uint64_t deaf_until_us[SIM_NODES_MAX]; /* reports to the node arrive only then */
     bool loses_seeds;                      /* no seed reaches its disk before such a strike */
-    bool slow_seeds;                       /* until the strike, the disks of the child are slow */
+    bool slow_seeds; /* replicas of the child that open before the strike have slow disks */
     struct sim_event strike, sleep;
     struct sim_node *sleeper; /* the node that was last kept down for long */
     uint32_t struck;          /* the child of the split at which it strikes */
