@@ -225,7 +225,7 @@ void sim_scale_split(const struct sim_replica *parent)
             sim->clients[i].sessions[parent->index].id = 0; /* both sides open sessions at the same indexes */
         }
     }
-    if (!sim->fault_free && !sim_scheduled(&scale->strike) &&
+    if (sim_scheduled(&sim->fault) && !sim_scheduled(&scale->strike) &&
         sim_chance(&sim->clock, scale->strike_permille)) {
         strike_at_split(sim, child);
     }
@@ -235,7 +235,7 @@ void sim_scale_opened(struct sim_replica *s)
 {
     const struct sim_scale *scale = s->node->sim->scale;
     if (sim_scheduled(&scale->strike) && scale->struck == s->index && scale->slow_seeds &&
-        !s->node->sim->fault_free) {
+        sim_scheduled(&s->node->sim->fault)) {
         s->io.disk_max_us = SLOW_SEED_US;
         if (scale->loses_seeds) {
             s->io.disk_min_us = SLOW_SEED_US / 2;
