@@ -117,6 +117,7 @@ static void add_command(struct sim_table *t, uint64_t index, const struct row_co
     w->expiry_set = whole || c->act == ROW_EXPIRE ? index : w->expiry_set;
     w->gone = c->deleted;
     if (c->deleted) {
+        row->still_new = 0; /* a delete is meant for the table's row */
         w->deleted = index;
         w->ended = deletes_are_kept(t, row) ? index : 0;
     } else if (whole || !c->saw.exists) {
@@ -146,7 +147,8 @@ static void add_expiry(struct sim_table *t, unsigned id, uint64_t index, uint64_
         sim_history_fail(&t->sim->history, "user:%u expires at %" PRIu64 ", before its time", id, index);
     }
     struct sim_row *row = &t->rows[id];
-    if (later_of(row->created, row->still_new) > later_of(w->deleted, t->sim->db.content.table.batches[id])) {
+    uint64_t stored_in = t->sim->db.content.table.batches[id];
+    if (row->created > later_of(w->deleted, stored_in) || row->still_new > stored_in) {
         row->excused = index; /* the value was never the table's row, so that row must stay */
         row->still_new = row->in_batch ? index : 0;
     }
