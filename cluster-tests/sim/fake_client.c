@@ -9,7 +9,7 @@
 
 /* ---- Connections, of which a node has a limited number ---- */
 
-/* After this time, a group must begin no batch on a connection for which another group waits. */
+/* This long after its first batch on a connection, a group must give way to a group that waits. */
 enum { HOLD_MAX_US = 1000 * 1000 };
 
 void fake_slots_init(struct fake_slots *slots, unsigned connections)
@@ -92,7 +92,7 @@ static bool flusher_wanted(void *flusher)
     return wanted;
 }
 
-/* Call it for each new batch. It counts batches, not time, so it holds with slow logs too. */
+/* Call it for each new batch. One late batch is allowed, because its BEGIN may have waited for a slow log. */
 static void check_connection_is_shared(struct fake_flusher *f)
 {
     CHECK(!f->must_release && "another group has waited for this connection since the batch before");

@@ -58,7 +58,7 @@ struct sim_key {
     bool lost;               /* some were lost: reads may return older values */
     /* Of a pair's first account: the last log index at which the database had no half of a move. */
     uint64_t whole_index;
-    uint64_t cut_index; /* likewise: the newest move of which a batch was allowed to take only one half */
+    uint64_t cut_index; /* of a pair's first account: the newest move that a batch was allowed to split */
     /* in quarantine */
     bool quarantined;
     uint64_t quarantine_index; /* the newest log index at which it was */
