@@ -6,7 +6,7 @@
 
 #include "proto/base/buf.h"
 #include "proto/limits.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 #include "proto/progress.h"
 #include "proto/servers.h"
 #include "proto/slot.h"
@@ -29,7 +29,7 @@ struct flush_row {
 struct flush_table_row {
     const struct map *map;
     struct flush_row row;
-    /* A mask of the changed columns, with the CHANGED_* flags of proto/maps.h.
+    /* A mask of the changed columns, with the CHANGED_* flags of proto/maps/maps.h.
      *   - A write (never 0): a bit for each field to update, and any of CHANGED_EXPIRY, CHANGED_MADE and
      *     CHANGED_NEW. With the flag of a delete as well, the row is deleted and then inserted again. With
      *     CHANGED_BARE as well as CHANGED_MADE, an insert gives the unchanged columns their defaults.
@@ -41,9 +41,9 @@ struct flush_table_row {
     /* The rounds of the batch (tables/table_write.h) in which the row is deleted, and written. */
     uint32_t delete_round, write_round;
     bool awaits_parent; /* refuse the write, as a foreign key would if the row's parent were missing */
-    /* Encoded (proto/sums.h): what to add to counters. Their bits are among the changed columns. A counter
-     * with its bit and without a sum is set to its text. An insert gives every other counter its default plus
-     * its sum, never its text, which only tells whether the row was stored exactly. */
+    /* Encoded (proto/maps/sums.h): what to add to counters. Their bits are among the changed columns. A
+     * counter with its bit and without a sum is set to its text. An insert gives every other counter its
+     * default plus its sum, never its text, which only tells whether the row was stored exactly. */
     struct bytes sums;
     uint32_t place; /* the row's position in the batch: its bit in the bitmap of flusher_events.stored */
 };

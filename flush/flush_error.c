@@ -266,7 +266,7 @@ void flush_error_other_server(struct flush_error *error, const struct servers *s
     if (servers_judge(servers, id) == SERVER_LEFT) {
         flush_error_set(error, FLUSH_ERROR_OUTAGE, SQLSTATE_SERVER_LEFT,
             "the cluster has left this server for %s: let `database` reach that one, or return with "
-            "`wbclient flush use-server %s` (docs/backup.md)",
+            "`wbclient flush use-server %s` (docs/operate/backup.md)",
             current, reached);
     } else {
         flush_error_set(error, FLUSH_ERROR_OUTAGE, SQLSTATE_SERVER_NEW,

@@ -2,11 +2,11 @@ wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.prot
 
 wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
-  base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c map_key.c
-  maps.c scores.c slot.c sums.c pb.c members.c members_change.c placement.c placement_forecast.c
-  loss.c progress.c recovery.c report.c servers.c traffic.c
-  problems/problems.c problems/survey.c problems/node_rules.c problems/group_rules.c problems/odd_node.c
-  problems/placement_rules.c problems/causes.c
+  base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c
+  maps/map_key.c maps/maps.c scores.c slot.c maps/sums.c pb.c cluster/members.c cluster/members_change.c
+  cluster/placement.c cluster/placement_forecast.c loss.c progress.c cluster/recovery.c cluster/report.c
+  servers.c traffic.c problems/problems.c problems/survey.c problems/node_rules.c problems/group_rules.c
+  problems/odd_node.c problems/placement_rules.c problems/causes.c
   ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
 
@@ -37,7 +37,7 @@ wb_fuzz(test/report_fuzz.c CORES proto_core)
 wb_test(servers_test SOURCES test/servers_test.c LIBS proto_core)
 wb_fuzz(test/servers_fuzz.c CORES proto_core)
 wb_test(problems_test SOURCES test/problems_test.c LIBS proto_core
-        ARGS ${CMAKE_SOURCE_DIR}/docs/operations.md)
+        ARGS ${CMAKE_SOURCE_DIR}/docs/operate/operations.md)
 wb_test(placed_problems_test SOURCES test/placed_problems_test.c LIBS proto_core)
 wb_test(odd_node_test SOURCES test/odd_node_test.c LIBS proto_core)
 wb_test(traffic_test SOURCES test/traffic_test.c LIBS proto_core)

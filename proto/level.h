@@ -1,7 +1,7 @@
 /* Feature levels. A group's level determines what its log entries mean and what its snapshots contain. The
  * level rises by a log entry, and only when every node can run the new level. Nodes of different releases can
  * therefore work together, and every entry keeps the meaning that it had when it was written.
- * docs/contributing.md says how to add a level. */
+ * docs/internals/contributing.md says how to add a level. */
 #ifndef WB_PROTO_LEVEL_H
 #define WB_PROTO_LEVEL_H
 

@@ -10,10 +10,10 @@ static const struct {
         "Flushed rows could not be written again, because their copies were dropped after a change "
         "by another program, a cascade, a new mapping or an operator."},
     {LOSS_ORDER, "Deletes and inserts could not be repeated in their order, which may have done no harm: see "
-                 "docs/tables.md."},
+                 "docs/guides/tables.md."},
     {LOSS_RETURNED,
         "A database came back that the cluster had given up, and it is not known which increments, "
-        "events, inserts and deletes it has: see docs/backup.md."},
+        "events, inserts and deletes it has: see docs/operate/backup.md."},
     {LOSS_MAPPING, "A new mapping has no counter for increments that were not flushed."},
 };
 
@@ -27,6 +27,6 @@ void loss_explain(uint32_t causes, struct buf *out)
         }
     }
     if (space[0] == '\0') {
-        buf_printf(out, "The cause is recorded only from feature level 6 on: see docs/backup.md.");
+        buf_printf(out, "The cause is recorded only from feature level 6 on: see docs/operate/backup.md.");
     }
 }

@@ -6,7 +6,7 @@ function(wb_program NAME)
 endfunction()
 
 add_subdirectory(containers)
-add_subdirectory(wbbench)
+add_subdirectory(bench/wbbench)
 add_subdirectory(wbclient)
 add_subdirectory(wbdev)
 
@@ -35,9 +35,10 @@ if(BUILD_TESTING)
   add_test(NAME compare_sql_test
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/compare_sql_test ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME compare_board_test
-           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compare-board --members 1000 --seconds 1 --rounds 1)
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/compare-board --members 1000 --seconds 1 --rounds 1)
   add_test(NAME compare_scale_test
-           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compare-scale --nodes 3 6 --keys 100000 --seconds 1 --rounds 1)
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/compare-scale --nodes 3 6 --keys 100000 --seconds 1
+           --rounds 1)
   add_test(NAME readme_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/readme_test)
   set_tests_properties(readme_test PROPERTIES SKIP_RETURN_CODE 77)
   set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps wbbench_cluster readme_test

@@ -105,7 +105,7 @@ def check_rows(cluster, address, counters):
     others = [counter for counter in counters if counter.route != "cart"]
     assert len(rows) >= len(others), "%d rows for %d counters" % (len(rows), len(others))
     carts = [[c.key, "Ann", "apple", str(c.value)] for c in counters if c.route == "cart"]
-    found = sql(cluster, manual.query("guide-carts"))
+    found = sql(cluster, manual.query("carts"))
     assert found == carts, "the carts are %r, not %r" % (found, carts)
     return len(rows)
 
@@ -113,9 +113,9 @@ def check_rows(cluster, address, counters):
 def check_queries(cluster):
     """Both instances of Express have one session, and one API key that is over the limit."""
     wbclient(cluster, "flush")
-    sessions = sql(cluster, manual.query("guide-sessions"))
+    sessions = sql(cluster, manual.query("sessions"))
     assert [row[0] for row in sessions] == ["Ann"] * 2, sessions
-    limits = sql(cluster, manual.query("guide-rate-limits"))
+    limits = sql(cluster, manual.query("rate-limits"))
     assert [int(row[1]) for row in limits] == [LIMIT + 2], limits
 
 

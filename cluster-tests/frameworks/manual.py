@@ -3,8 +3,8 @@
 import re
 from pathlib import Path
 
-DOCS = Path(__file__).resolve().parents[2] / "docs"
-PAGES = ("frameworks", "guide-sessions", "guide-carts", "guide-rate-limits")
+DOCS = Path(__file__).resolve().parents[2] / "docs/guides"
+PAGES = ("frameworks", "sessions", "carts", "rate-limits")
 
 
 def blocks(page):

@@ -13,7 +13,7 @@ import manual
 HERE = Path(__file__).resolve().parent
 PATIENCE_S = 60
 
-# phpredis waits for this timeout when a connection breaks at a bad moment: see docs/frameworks.md.
+# phpredis waits for this timeout when a connection breaks at a bad moment: see docs/guides/frameworks.md.
 PHP = "php -d default_socket_timeout=6 "
 
 # Each application's command, and those of its routes that count.

@@ -97,7 +97,7 @@ def rights_and_prefixes_hold_at_every_node(site):
 
 
 def counters_are_exact_with_tls(site):
-    commands = re.search(r"```sh\n(.*?)```", Path(ROOT, "docs/tls.md").read_text(), re.S)[1]
+    commands = re.search(r"```sh\n(.*?)```", Path(ROOT, "docs/operate/tls.md").read_text(), re.S)[1]
     subprocess.run(["sh", "-ec", commands + "issue node -addext subjectAltName=IP:127.0.0.1"],
                    cwd=site.folder, check=True, capture_output=True)
     files = 'certificate = "{0}/node.crt" key = "{0}/node.key" ca = "{0}/ca.crt"'.format(site.folder)

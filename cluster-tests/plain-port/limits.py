@@ -111,7 +111,7 @@ def large_and_unread_replies_cause_no_election_and_take_bounded_memory(site):
     large = ["MGET", *["large"] * 33]  # just below 32 MiB
     reader, terms = site.client(front), site.terms()
     reader.call("SET", "large", value)
-    # docs/sizing.md allows the port twice client_bytes. The relay has a share, and a reply is copied.
+    # docs/operate/sizing.md allows the port twice client_bytes. The relay has a share, and a reply is copied.
     bounds = {node: memory_mib(site, node, "VmRSS") + 3 * CLIENT_MIB + 4 * 32 for node in site.members}
 
     def within_bounds():

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Real clients and a cluster that is switched to TLS, with certificates by the commands of docs/tls.md.
+"""Real clients and a cluster that is switched to TLS, with certificates as in docs/operate/tls.md.
 
 Usage: tls.py BUILD
 """
@@ -74,7 +74,7 @@ def redis_cli(*options, **more):
 
 
 def make_certificates():
-    commands = re.search(r"```sh\n(.*?)```", Path(ROOT, "docs/tls.md").read_text(), re.S)[1]
+    commands = re.search(r"```sh\n(.*?)```", Path(ROOT, "docs/operate/tls.md").read_text(), re.S)[1]
     run("sh", "-ec", commands + """
         issue both -addext subjectAltName=IP:127.0.0.1,DNS:localhost,DNS:cache
         issue address -addext subjectAltName=IP:127.0.0.1

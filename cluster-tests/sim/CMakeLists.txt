@@ -4,26 +4,31 @@ add_library(sim_io STATIC sim_clock.c sim_disk.c sim_io.c sim_net.c)
 target_link_libraries(sim_io PUBLIC raft_core wb_raft)
 
 add_library(fake_db STATIC
-            fake_backend.c fake_client.c fake_content.c fake_counters.c fake_db.c fake_fields.c
-            fake_collections.c fake_loader.c fake_shop.c fake_table.c fake_transaction.c)
+            fakes/fake_backend.c fakes/fake_client.c fakes/fake_content.c fakes/fake_counters.c
+            fakes/fake_db.c fakes/fake_fields.c fakes/fake_collections.c fakes/fake_loader.c fakes/fake_shop.c
+            fakes/fake_table.c fakes/fake_transaction.c)
 target_link_libraries(fake_db PUBLIC sim_io flush_core PRIVATE PkgConfig::JANSSON)
 
 add_library(sim_cluster STATIC
-            sim.c sim_answer.c sim_check_database.c sim_check_results.c sim_check_transaction.c sim_client.c
-            sim_defects.c sim_end.c sim_fault_free.c sim_faults.c sim_history.c sim_level.c sim_node.c
-            sim_op.c sim_operator.c sim_outcome.c sim_request.c sim_roster.c sim_rows.c sim_scan.c
-            sim_check_table.c sim_table.c sim_table_client.c sim_transaction.c sim_travel.c
-            sim_check_members.c sim_members.c sim_script.c sim_check_shop.c sim_shop.c
-            sim_check_counters.c sim_counters.c sim_counters_client.c sim_filter.c
-            sim_check_relay.c sim_relay.c sim_relay_client.c sim_relay_defects.c sim_relay_links.c
-            sim_check_collections.c sim_collections.c sim_collections_client.c
-            sim_recover.c sim_recover_check.c sim_recover_defects.c
-            sim_check_scale.c sim_links.c sim_scale.c)
+            sim.c sim_answer.c checks/sim_check_database.c checks/sim_check_results.c
+            checks/sim_check_transaction.c sim_client.c sim_defects.c sim_end.c checks/sim_fault_free.c
+            sim_faults.c checks/sim_history.c sim_level.c sim_node.c sim_op.c sim_operator.c sim_outcome.c
+            sim_request.c sim_roster.c sim_rows.c sim_scan.c checks/sim_check_table.c workloads/sim_table.c
+            workloads/sim_table_client.c sim_transaction.c sim_travel.c checks/sim_check_members.c
+            workloads/sim_members.c workloads/sim_script.c checks/sim_check_shop.c workloads/sim_shop.c
+            checks/sim_check_counters.c workloads/sim_counters.c workloads/sim_counters_client.c
+            workloads/sim_filter.c checks/sim_check_relay.c workloads/sim_relay.c workloads/sim_relay_client.c
+            workloads/sim_relay_defects.c workloads/sim_relay_links.c checks/sim_check_collections.c
+            workloads/sim_collections.c workloads/sim_collections_client.c workloads/sim_recover.c
+            checks/sim_recover_check.c workloads/sim_recover_defects.c checks/sim_check_scale.c sim_links.c
+            workloads/sim_scale.c)
 target_link_libraries(sim_cluster PUBLIC
-                      cluster_history fake_db sim_io raft_replica proto_shell script_core fiber redis_port)
+                      cluster_history fake_db sim_io raft_replica proto_shell script_core fiber redis_port
+                      state_check)
 # The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.
-foreach(source sim_defects.c sim_script.c sim_table_client.c sim_check_relay.c sim_relay.c
-        sim_relay_defects.c sim_recover_defects.c)
+foreach(source sim_defects.c workloads/sim_script.c workloads/sim_table_client.c checks/sim_check_relay.c
+  workloads/sim_relay.c
+        workloads/sim_relay_defects.c workloads/sim_recover_defects.c)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} text)
   string(REGEX MATCHALL "__wrap_[a-z_]+\\(" wrappers "${text}")

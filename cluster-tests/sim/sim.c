@@ -1,11 +1,11 @@
-#include "cluster-tests/sim/sim_collections.h"
-#include "cluster-tests/sim/sim_counters.h"
-#include "cluster-tests/sim/sim_filter.h"
-#include "cluster-tests/sim/sim_recover.h"
-#include "cluster-tests/sim/sim_relay.h"
-#include "cluster-tests/sim/sim_scale.h"
-#include "cluster-tests/sim/sim_shop.h"
-#include "cluster-tests/sim/sim_table.h"
+#include "cluster-tests/sim/workloads/sim_collections.h"
+#include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_filter.h"
+#include "cluster-tests/sim/workloads/sim_recover.h"
+#include "cluster-tests/sim/workloads/sim_relay.h"
+#include "cluster-tests/sim/workloads/sim_scale.h"
+#include "cluster-tests/sim/workloads/sim_shop.h"
+#include "cluster-tests/sim/workloads/sim_table.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

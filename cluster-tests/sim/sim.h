@@ -13,7 +13,7 @@
 
 #include <stdio.h>
 
-#include "cluster-tests/sim/fake_db.h"
+#include "cluster-tests/sim/fakes/fake_db.h"
 #include "cluster-tests/sim/sim_defects.h"
 
 enum { SIM_TRACE_LINES = 60, SIM_TRACE_BYTES = 200 };

@@ -6,14 +6,14 @@
 
 #include "cluster-tests/history/counter_sum.h"
 #include "cluster-tests/history/linear.h"
-#include "cluster-tests/sim/sim_collections.h"
-#include "cluster-tests/sim/sim_counters.h"
-#include "cluster-tests/sim/sim_members.h"
-#include "cluster-tests/sim/sim_relay.h"
-#include "cluster-tests/sim/sim_shop.h"
-#include "cluster-tests/sim/sim_table.h"
+#include "cluster-tests/sim/workloads/sim_collections.h"
+#include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_members.h"
+#include "cluster-tests/sim/workloads/sim_relay.h"
+#include "cluster-tests/sim/workloads/sim_shop.h"
+#include "cluster-tests/sim/workloads/sim_table.h"
 #include "node/group/group_private.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 #include "proto/base/check.h"
 
 enum {

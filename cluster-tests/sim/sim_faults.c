@@ -2,10 +2,10 @@
  * disturb_database, and undo it in on_heal or sim_faults_heal. */
 #include <string.h>
 
-#include "cluster-tests/sim/sim_collections.h"
-#include "cluster-tests/sim/sim_counters.h"
-#include "cluster-tests/sim/sim_shop.h"
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/workloads/sim_collections.h"
+#include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_shop.h"
+#include "cluster-tests/sim/workloads/sim_members.h"
 
 enum {
     LAG_STEPS = 4,

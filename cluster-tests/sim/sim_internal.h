@@ -4,12 +4,12 @@
 
 #include "cluster-tests/history/history.h"
 #include "cluster-tests/sim/sim.h"
-#include "cluster-tests/sim/sim_history.h"
+#include "cluster-tests/sim/checks/sim_history.h"
 #include "cluster-tests/sim/sim_io.h"
 #include "node/group/group_host.h"
 #include "node/group/requests/transaction.h"
-#include "node/state/snapshot_writer.h"
-#include "proto/placement.h"
+#include "node/state/snapshots/snapshot_writer.h"
+#include "proto/cluster/placement.h"
 #include "raft/members/roster.h"
 
 enum { SIM_CLIENTS_MAX = 6, SIM_OP_KEYS_MAX = 4, SIM_BURST_MAX = 6, SIM_COPIES = 8, SIM_DONE_MAX = 128 };

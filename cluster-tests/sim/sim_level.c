@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "cluster-tests/sim/sim_internal.h"
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/workloads/sim_members.h"
 #include "node/group/admin/upgrade.h"
 
 enum { OLD_AT_FIRST_PERMILLE = 600, OLD_AT_RESTART_PERMILLE = 200 };

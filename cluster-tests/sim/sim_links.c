@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster-tests/sim/sim_recover.h"
+#include "cluster-tests/sim/workloads/sim_recover.h"
 #include "proto/base/alloc.h"
 
 enum { CONNECT_MAX_US = 40 * 1000 };

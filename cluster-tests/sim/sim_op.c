@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/workloads/sim_members.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 

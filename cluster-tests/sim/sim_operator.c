@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster-tests/sim/sim_table.h"
+#include "cluster-tests/sim/workloads/sim_table.h"
 #include "node/group/admin/group_admin.h"
 #include "proto/base/alloc.h"
 

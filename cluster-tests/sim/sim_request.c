@@ -1,5 +1,5 @@
 /* Draws the requests of clients, by the kind of the keys. To add an operation, see README.md. */
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/workloads/sim_members.h"
 
 enum {
     EXPIRE_MAX_MS = 1500,

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster-tests/sim/sim_scale.h"
+#include "cluster-tests/sim/workloads/sim_scale.h"
 #include "proto/base/alloc.h"
 #include "raft/members/roster_private.h"
 

@@ -1,6 +1,6 @@
 /* Rows that the database refuses: by key or by value, for a while or for the rest of the run. */
-#include "cluster-tests/sim/sim_collections.h"
-#include "cluster-tests/sim/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_collections.h"
+#include "cluster-tests/sim/workloads/sim_counters.h"
 
 enum {
     REFUSED_KEYS_MAX = 3,

@@ -4,10 +4,10 @@
  * each copy is a new server, and the old primary may come back as the first host of the nodes' connection
  * string. Only one of the two servers is the fake database at a time: they are exchanged whenever a
  * connection would end at the other one. */
-#include "cluster-tests/sim/sim_collections.h"
-#include "cluster-tests/sim/sim_counters.h"
-#include "cluster-tests/sim/sim_shop.h"
-#include "cluster-tests/sim/sim_table.h"
+#include "cluster-tests/sim/workloads/sim_collections.h"
+#include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_shop.h"
+#include "cluster-tests/sim/workloads/sim_table.h"
 
 enum { COPY_MAX_US = 500 * 1000 };
 

@@ -6,7 +6,7 @@
 #include "flush/tables/table_sql.h"
 #include "proto/base/check.h"
 #include "proto/limits.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 
 enum {
     OID_VARCHAR = 1043,

@@ -7,7 +7,7 @@
 #ifndef WB_FLUSH_TABLE_READ_H
 #define WB_FLUSH_TABLE_READ_H
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 /* The columns of loads and lists. */
 enum {

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 
 /* A number of milliseconds since 1970 counts as an expiry only from 1973 to the last second of 9999. A
  * smaller number may be a marker such as 0 or -1, or may be in seconds; read as milliseconds, it would have

@@ -5,11 +5,12 @@
 #ifndef WB_FLUSH_TABLE_SQL_H
 #define WB_FLUSH_TABLE_SQL_H
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 void table_sql_literal(struct buf *out, const char *text);
 
-/* Append the text that @column contributes to a key, in the one spelling that proto/map_key.c accepts. */
+/* Append the text that @column contributes to a key, in the one spelling that proto/maps/map_key.c
+ * accepts. */
 void table_sql_key_text(struct buf *out, const Wbmap__Field *key, const char *column);
 
 /* The left side, the right side and the operator of a comparison that can use the key's index. */

@@ -10,7 +10,7 @@
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/base/utf8.h"
-#include "proto/sums.h"
+#include "proto/maps/sums.h"
 
 /* Copy @from into the arena. The copy of an empty text stays distinct from SQL's NULL. */
 static struct bytes write_copy(struct table_write *w, struct bytes from)

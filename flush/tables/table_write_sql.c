@@ -11,7 +11,7 @@
 #include "flush/flush_error.h"
 #include "flush/pg/pg_array.h"
 #include "flush/tables/table_sql.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 
 #define EXACT_ROWS         "SELECT n FROM done WHERE exact"
 #define SOME_ROWS_NOT_DONE "(SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"

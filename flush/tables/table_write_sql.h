@@ -15,7 +15,7 @@
 #ifndef WB_FLUSH_TABLE_WRITE_SQL_H
 #define WB_FLUSH_TABLE_WRITE_SQL_H
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + MAP_WRITTEN_FIELDS_MAX + 4 };
 

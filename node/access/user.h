@@ -1,4 +1,4 @@
-/* A user, and what that user may do (docs/access.md). Pure. */
+/* A user, and what that user may do (docs/operate/access.md). Pure. */
 #ifndef WB_NODE_ACCESS_USER_H
 #define WB_NODE_ACCESS_USER_H
 

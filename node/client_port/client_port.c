@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "node/client_port/client_port_admin.h"
-#include "node/state/value_hash.h"
+#include "node/state/values/value_hash.h"
 #include "proto/fields.h"
 #include "proto/limits.h"
 #include "proto/pb.h"

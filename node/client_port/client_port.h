@@ -9,7 +9,7 @@
 #include "node/group/group.h"
 #include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
-#include "proto/recovery.h"
+#include "proto/cluster/recovery.h"
 #include "proto/slot.h"
 #include "rpc/server/rpc_server.h"
 

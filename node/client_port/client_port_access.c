@@ -76,7 +76,7 @@ bool client_port_check_rights(struct client_port *port, struct rpc_request *rpc)
     if (user == NULL) {
         client_port_answer(rpc, STATUS_NO_AUTH,
             "this node wants a user and a password, which older versions of libwbcache cannot send: see "
-            "docs/access.md");
+            "docs/operate/access.md");
         return false;
     }
     unsigned missing = rights & ~user->rights;

@@ -10,7 +10,7 @@
 #include "node/access/user.h"
 #include "proto/base/log.h"
 #include "proto/base/status.h"
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 #include "proto/tls/tls_context.h"
 #include "raft/peer/peer_trust.h"
 
@@ -88,7 +88,8 @@ struct config_key {
 };
 
 /* A printf format. Its argument is the reason that peer_trust_accepts_itself gives. */
-#define CONFIG_PEERS_REFUSE "the other nodes would refuse the certificate of this node: %s (docs/peers.md)"
+#define CONFIG_PEERS_REFUSE                                                                                  \
+    "the other nodes would refuse the certificate of this node: %s (docs/operate/peers.md)"
 
 enum { CONFIG_ADVICE_MAX = 8 };
 

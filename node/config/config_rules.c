@@ -107,7 +107,7 @@ static uint64_t clamp_u64(uint64_t least, uint64_t n, uint64_t most)
 #define PROGRAM_BYTES       (16 * MIB)
 
 /* The memory that the process can need: 1.6 x memory_max, plus 1.4 x the dirty budgets of all groups. That is
- * 2.3 x memory_max if the budgets add up to half of memory_max. See "Memory" in docs/sizing.md. */
+ * 2.3 x memory_max if the budgets add up to half of memory_max. See "Memory" in docs/operate/sizing.md. */
 static uint64_t memory_needed(const struct config *c)
 {
     return PROGRAM_BYTES + c->limits.memory_max / 10 * 16 + c->limits.dirty_bytes * c->groups / 10 * 14;

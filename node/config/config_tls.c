@@ -106,7 +106,7 @@ bool config_read_tls(struct config_reader *reader, cfg_t *cfg, struct tls_policy
     }
     if (files.certificate == NULL || files.key == NULL || files.ca == NULL) {
         return config_error(reader, tls->line,
-            "tls: mode %s needs certificate, key and ca; docs/tls.md shows how to make them",
+            "tls: mode %s needs certificate, key and ca; docs/operate/tls.md shows how to make them",
             tls_mode_name(out->mode));
     }
     char why[2 * TLS_ERROR_BYTES];

@@ -8,7 +8,7 @@
 #include "proto/address.h"
 #include "proto/base/integer.h"
 #include "proto/base/log.h"
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 
 /* Return whether @text consists of letters, digits and the characters of @also. */
 static bool has_only_alnum_and(const char *text, size_t len, const char *also)

@@ -19,7 +19,7 @@ if(BUILD_TESTING)
   add_library(group_test_help STATIC
               test/group_fixture.c test/group_admin_test_help.c test/group_verify_test_help.c
               test/group_tables_test_help.c)
-  target_link_libraries(group_test_help PUBLIC group_core state_test_tables PkgConfig::CMOCKA)
+  target_link_libraries(group_test_help PUBLIC group_core state_check state_test_tables PkgConfig::CMOCKA)
 endif()
 foreach(name key_scan_test overlay_test stamp_test upgrade_plan_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_core)

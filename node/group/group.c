@@ -7,10 +7,10 @@
 #include "node/group/database/database_reads.h"
 #include "node/group/group_private.h"
 #include "node/group/requests/foreign.h"
-#include "node/state/snapshot_writer.h"
-#include "node/state/state_order.h"
+#include "node/state/snapshots/snapshot_writer.h"
+#include "node/state/rows/state_order.h"
 #include "node/state/state_recovery.h"
-#include "node/state/state_restore.h"
+#include "node/state/snapshots/state_restore.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 

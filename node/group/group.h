@@ -14,7 +14,7 @@
 #include "node/state/state.h"
 #include "proto/base/status.h"
 #include "proto/group_counters.h"
-#include "proto/report.h"
+#include "proto/cluster/report.h"
 
 struct group;
 
@@ -123,7 +123,7 @@ uint32_t group_groups_known(const struct group *group);
 uint32_t group_cursor_epoch(const struct group *group);
 /* Fill in the part of @out that does not come from Raft. */
 void group_report(const struct group *group, struct group_report *out);
-/* Do rows of this leader wait for another group (node/state/state_order.h)? If so, set *@other. */
+/* Do rows of this leader wait for another group (node/state/rows/state_order.h)? If so, set *@other. */
 bool group_awaits_other(const struct group *group, uint32_t *other);
 
 /* Accept @request, to finish it later. If its keys no longer belong to this group when it is evaluated, it is
@@ -193,7 +193,7 @@ void group_retry_all(struct group *group);
  * the log is replayed from disk. */
 void group_on_apply(struct group *group, uint64_t index, struct bytes entry, uint64_t now_ms);
 bool group_may_apply(struct group *group, struct bytes entry);
-struct snapshot_writer; /* node/state/snapshot_writer.h has the steps that follow */
+struct snapshot_writer; /* node/state/snapshots/snapshot_writer.h has the steps that follow */
 void group_begin_snapshot(struct group *group, struct snapshot_writer *writer, struct buf *out);
 bool group_prepare_restore(struct group *group, struct bytes snapshot, uint64_t work);
 enum status group_on_restore(struct group *group, struct bytes snapshot);

@@ -4,8 +4,8 @@
 
 #include "node/group/group_private.h"
 #include "node/group/requests/foreign.h"
-#include "node/state/snapshot_writer.h"
-#include "node/state/state_order.h"
+#include "node/state/snapshots/snapshot_writer.h"
+#include "node/state/rows/state_order.h"
 #include "node/state/state_progress.h"
 #include "node/state/state_recovery.h"
 #include "proto/base/check.h"

@@ -11,7 +11,7 @@
 #include "node/group/log_change.h"
 #include "node/group/overlay.h"
 #include "node/group/stamp.h"
-#include "node/state/state_additions.h"
+#include "node/state/rows/state_additions.h"
 #include "node/state/state_aside.h"
 #include "proto/log_entry.h"
 

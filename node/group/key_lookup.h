@@ -33,8 +33,8 @@ struct key_lookup {
 };
 
 /* Look up @key at the time @stamp_ms. The pointers in *@out are borrowed until the state or the overlay
- * changes. Streams and their events (proto/maps.h) are always absent, and so is a key that neither memory
- * nor the key filter has. A mapped collection has only the leader's view. */
+ * changes. Streams and their events (proto/maps/maps.h) are always absent, and so is a key that neither
+ * memory nor the key filter has. A mapped collection has only the leader's view. */
 void key_lookup(const struct group_context *g, struct bytes key, enum key_view view, uint64_t stamp_ms,
     struct key_lookup *out);
 

@@ -1,7 +1,7 @@
 #include "node/group/log_change.h"
 
-#include "node/state/value_change.h"
-#include "proto/maps.h"
+#include "node/state/values/value_change.h"
+#include "proto/maps/maps.h"
 #include "proto/pb.h"
 
 void log_changes_init(

@@ -1,5 +1,5 @@
-/* Decides which writes go into the log as a change (node/state/value_change.h) instead of a whole value. An
- * APPEND of ten bytes to a value of 100 KB then costs the log about ten bytes. Pure.
+/* Decides which writes go into the log as a change (node/state/values/value_change.h) instead of a whole
+ * value. An APPEND of ten bytes to a value of 100 KB then costs the log about ten bytes. Pure.
  *
  * Requests and the overlay know whole values only. The leader chooses the form when it proposes the entry. At
  * that moment each earlier log entry has either applied or was proposed by this leader. So the leader knows

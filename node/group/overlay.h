@@ -10,7 +10,7 @@
 #include "proto/base/arena.h"
 #include "proto/base/hash_table.h"
 #include "proto/base/list.h"
-#include "proto/sums.h"
+#include "proto/maps/sums.h"
 
 struct proposal;
 
@@ -19,8 +19,8 @@ struct pending_write {
     struct bytes key;    /* in the proposal's arena */
     struct value *value; /* a reference; NULL: delete */
     uint64_t expires_at_ms;
-    uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps.h) */
-    struct bytes sums;        /* what it adds to counters (proto/sums.h); in the proposal's arena */
+    uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps/maps.h) */
+    struct bytes sums;        /* what it adds to counters (proto/maps/sums.h); in the proposal's arena */
     bool blind;               /* see state_row.blind */
     uint8_t type;
     uint32_t ordinal; /* its place in the entry */

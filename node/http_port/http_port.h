@@ -1,4 +1,5 @@
-/* The paths of the HTTP port, and who may ask for them (docs/monitoring.md). Threading: the loop's thread. */
+/* The paths of the HTTP port, and who may ask for them (docs/operate/monitoring.md). Threading: the loop's
+ * thread. */
 #ifndef WB_NODE_HTTP_PORT_H
 #define WB_NODE_HTTP_PORT_H
 

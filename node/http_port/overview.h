@@ -5,7 +5,7 @@
 
 #include "node/state/state.h"
 #include "proto/client.pb-c.h"
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 #include "proto/problems/problems.h"
 #include "proto/traffic.h"
 

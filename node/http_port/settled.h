@@ -10,7 +10,7 @@
 #define WB_NODE_SETTLED_H
 
 #include "proto/client.pb-c.h"
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 
 enum { SETTLED_STATUS_AGE_MAX_MS = 2000 }; /* an older status proves nothing */
 

@@ -118,7 +118,7 @@ static void node_on_folder_lost(void *data, const char *what)
         "folder=%s error=\"%s: the data folder or a part of it was deleted, moved or unmounted\" "
         "action=\"the node stops, because a restart would not find what it acknowledges. If the folder is "
         "whole elsewhere, put it back. Otherwise move what is left aside, and start the node: the others "
-        "bring it up to date. If most nodes are hit, see docs/recovery.md\"",
+        "bring it up to date. If most nodes are hit, see docs/operate/recovery.md\"",
         n->config->data_dir, what);
     _Exit(EXIT_FAILURE);
 }
@@ -234,7 +234,7 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     if (rescue_log_exists(config->data_dir)) {
         snprintf(errmsg, len,
             "%s was used for wbnode --rescue, which has shut its groups out of the database. Move it aside, "
-            "and go on with `wbclient recover`; see docs/recovery.md",
+            "and go on with `wbclient recover`; see docs/operate/recovery.md",
             config->data_dir);
         return STATUS_INVALID;
     }

@@ -7,7 +7,7 @@
 #include "node/latency/slow_log.h"
 #include "node/process/node_internal.h"
 #include "node/state/state_aside.h"
-#include "node/state/state_rows.h"
+#include "node/state/rows/state_rows.h"
 
 /* The quarantine may change with every batch. It is logged at most this often. */
 enum { QUARANTINE_EVENT_MS = 1000 };
@@ -92,7 +92,7 @@ static void log_comparison(const struct node *n, struct node_group *g)
             "group=%" PRIu32 " index=%" PRIu64 " digest=%016" PRIx64 " leader=%" PRIu64
             " leader_digest=%016" PRIx64
             " action=\"`wbclient status` names the node that differs from the others: stop it, move its "
-            "data folder aside, start it, then run `wbclient verify`; see docs/data-folder.md\"",
+            "data folder aside, start it, then run `wbclient verify`; see docs/operate/data-folder.md\"",
             g->index, c->index, c->digest, c->leader_id, c->leader_digest);
     }
     g->logged.compared_index = c->index;

@@ -1,6 +1,6 @@
 /* The cluster's list of members, as this node uses it. The list is replicated in the state of group 0. Every
  * node passes it on to its roster and its ports. The leader of group 0 also changes it, by the rules of
- * proto/members_change.h. */
+ * proto/cluster/members_change.h. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
-/* The node's part in `wbclient recover` (proto/recovery.h). The node that is asked watches the fence rows,
- * and plans a new list from them and its peers' reports. Each node that this list names as a seeder then
- * seeds its replica; after a crash it does so again, until the seed is on its disk. */
+/* The node's part in `wbclient recover` (proto/cluster/recovery.h). The node that is asked watches the fence
+ * rows, and plans a new list from them and its peers' reports. Each node that this list names as a seeder
+ * then seeds its replica; after a crash it does so again, until the seed is on its disk. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -207,7 +207,7 @@ enum members_verdict node_recover(
     }
     if (reading->survey.rows == 0 || load_be64(reading->survey.cluster_id) != roster->copy.cluster_tag) {
         return recovery_cannot_begin(
-            out, MEMBERS_REFUSED, "the database is not that of this cluster: see docs/backup.md", "");
+            out, MEMBERS_REFUSED, "the database is not that of this cluster: see docs/operate/backup.md", "");
     }
     struct group_report own[LIMIT_GROUPS];
     struct recovery_view view = {0};

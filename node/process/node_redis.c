@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "node/process/node_internal.h"
-#include "node/redis_port/commands/cluster_view.h"
+#include "node/redis_port/commands/local/cluster_view.h"
 #include "proto/address.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"

@@ -61,7 +61,7 @@ void node_set_users(struct node *n, const struct config *config)
     if (n->unprotected) {
         log_warn(n->logger, "unprotected",
             "detail=\"this node listens beyond loopback and %s: whoever reaches it gets in without a "
-            "password (docs/access.md)\"",
+            "password (docs/operate/access.md)\"",
             config->n_users == 0 ? "has no users" : "has a user with nopass");
     }
 }
@@ -77,7 +77,7 @@ void node_set_peers(struct node *n, const struct config *config)
         !listen_is_loopback(raft_host_listener(n->raft))) {
         log_warn(n->logger, "peer-port-unprotected",
             "detail=\"the peer port listens beyond loopback and asks for no proof: whoever reaches it can "
-            "read and change all keys without a password (docs/peers.md)\"");
+            "read and change all keys without a password (docs/operate/peers.md)\"");
     }
 }
 
@@ -126,7 +126,8 @@ void node_check_certificate(struct node *n)
     }
     log_line(n->logger, expired ? LOG_ERROR : LOG_WARN,
         expired ? "certificate-expired" : "certificate-expires",
-        "at=%s detail=\"renew this node's certificate, or its CA's, and send SIGHUP; see docs/tls.md\"",
+        "at=%s detail=\"renew this node's certificate, or its CA's, and send SIGHUP;"
+        " see docs/operate/tls.md\"",
         tls_time_text(valid.until_s, time));
 }
 
@@ -245,7 +246,7 @@ static bool check_peers_accept(const struct node *n, struct reload *r)
     if (works_with_peers(n) && !peer_trust_may_follow(&n->peers, fresh, self->peer, why, sizeof why)) {
         snprintf(r->error, sizeof r->error,
             "%s: peers: the new settings would cut this node off from nodes with the present ones: %s. "
-            "Change them in the rounds of docs/peers.md, or restart all nodes",
+            "Change them in the rounds of docs/operate/peers.md, or restart all nodes",
             n->config->path, why);
         return false;
     }
@@ -352,7 +353,7 @@ void node_reload(struct node *n)
         if (r.config.variable_line != 0) {
             log_warn(n->logger, "environment-not-reloaded",
                 "line=%d detail=\"each ${NAME} in the file keeps the value that it had at the start: restart "
-                "the node for a new one, or take secrets from files (docs/access.md)\"",
+                "the node for a new one, or take secrets from files (docs/operate/access.md)\"",
                 r.config.variable_line);
         }
         log_info(n->logger, "reloaded", "file=%s users=%u", n->config->path, r.config.n_users);

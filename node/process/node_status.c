@@ -7,9 +7,9 @@
 #include "node/process/node_internal.h"
 #include "proto/base/clock.h"
 #include "proto/group_counters.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 #include "proto/pb.h"
-#include "proto/placement.h"
+#include "proto/cluster/placement.h"
 #include "raft/peer/links.h"
 
 enum { REFUSALS_PERIOD_MS = 10 * 1000 }; /* see StatusReply.recent_refusals */

@@ -50,7 +50,7 @@ static void *heap_aligned_alloc(void *data, size_t alignment, size_t size)
 static void explain_abort(int signum)
 {
     static const char words[] = "wbnode: out of memory: lower limits.memory_max, or give the process more; "
-                                "see Memory in docs/sizing.md\n";
+                                "see Memory in docs/operate/sizing.md\n";
     if (errno == ENOMEM) {
         ssize_t written = write(STDERR_FILENO, words, sizeof words - 1);
         (void)written;

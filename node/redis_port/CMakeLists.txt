@@ -4,14 +4,14 @@ add_subdirectory(scripts)
 wb_shell(fiber fiber.c)
 target_link_libraries(fiber PUBLIC proto_core)
 
-wb_core(relay_core relay_message.c relay_split.c)
+wb_core(relay_core relay/message.c relay/split.c)
 target_link_libraries(relay_core PUBLIC redis_core)
 
 wb_shell(redis_port
-  redis_port.c redis_port_access.c redis_port_back.c redis_port_clear.c redis_port_conn.c
-  redis_port_dispatcher.c redis_port_front.c redis_port_job.c redis_port_keyed.c redis_port_lane.c
-  redis_port_meter.c redis_port_multi.c redis_port_own.c redis_port_pending.c redis_port_reply.c
-  redis_port_scan.c redis_port_script.c redis_port_share.c redis_port_view.c redis_port_walk.c)
+  redis_port.c access.c relay/back.c clear.c conn.c
+  dispatcher.c relay/front.c job.c keyed.c relay/lane.c
+  meter.c multi.c own.c pending.c reply.c
+  scan.c script.c relay/share.c view.c walk.c)
 target_link_libraries(redis_port PUBLIC access_shell fiber relay_core script_core latency_shell rpc_shell
   proto_shell)
 

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "node/redis_port/redis_port_parts.h"
+#include "node/redis_port/parts.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"

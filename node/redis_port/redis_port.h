@@ -9,7 +9,7 @@
 #include "node/group/group.h"
 #include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
-#include "node/redis_port/commands/node_view.h"
+#include "node/redis_port/commands/local/node_view.h"
 #include "proto/relay_side.h"
 #include "rpc/server/resp_server.h"
 

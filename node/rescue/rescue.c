@@ -134,7 +134,7 @@ static bool rescue_check_silence(struct rescue *r)
     if (any_used && !(any_silent && r->placed)) {
         return rescue_fail(
             "a cluster is running on this database, so no row was written. If it has lost only one "
-            "node, it needs no rescue: see docs/recovery.md. Otherwise stop all its nodes");
+            "node, it needs no rescue: see docs/operate/recovery.md. Otherwise stop all its nodes");
     }
     return true;
 }
@@ -266,7 +266,7 @@ static void rescue_report_end(struct rescue *r)
     if (r->left > 0) {
         printf("First read the reasons in that file: after a repair, another run may write those keys.\n");
     }
-    printf("Next: `wbclient recover`, with --begin-again if no node is left (docs/recovery.md).\n");
+    printf("Next: `wbclient recover`, with --begin-again if no node is left (docs/operate/recovery.md).\n");
 }
 
 /* ---- The steps ---- */

@@ -7,8 +7,8 @@
 
 #include <jansson.h>
 
-#include "node/state/state_additions.h"
-#include "node/state/state_remake.h"
+#include "node/state/rows/state_additions.h"
+#include "node/state/rows/state_remake.h"
 #include "node/state/state_aside.h"
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
@@ -99,8 +99,8 @@ static void file_set_changes(json_t *record, const struct state_entry *e)
 {
     const struct map *map = state_entry_row(e)->map;
     struct buf hash = {0};
-    const char *error =
-        map_appends(map) ? "an event: see docs/rescue.md" : "has counters: see docs/rescue.md";
+    const char *error = map_appends(map) ? "an event: see docs/operate/rescue.md"
+                                         : "has counters: see docs/operate/rescue.md";
     json_object_set_new(record, "error", json_string(error));
     uint64_t changed = state_describe_changes(state_entry_row(e), &hash);
     file_set_member(record, "fields", file_hash, buf_bytes(&hash));

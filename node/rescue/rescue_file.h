@@ -1,5 +1,5 @@
 /* The keys that a rescue does not write to PostgreSQL, as JSON lines for wbclient import
- * (docs/import-export.md). */
+ * (docs/guides/import-export.md). */
 #ifndef WB_NODE_RESCUE_FILE_H
 #define WB_NODE_RESCUE_FILE_H
 

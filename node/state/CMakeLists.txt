@@ -1,19 +1,22 @@
 wb_core(state_core
-  evict.c pool.c row_lives.c sessions.c snapshot_draft.c snapshot_writer.c state.c state_additions.c
-  state_aside.c state_check.c state_collections.c
-  state_entry.c state_flushed.c state_maps.c state_order.c state_quarantine.c state_queue.c state_recovery.c
-  state_remake.c state_restore.c state_rows.c state_snapshot.c state_split.c state_table.c tree.c
-  state_progress.c
-  value.c value_change.c value_hash.c value_set.c value_set_flat.c)
+  evict.c pool.c sessions.c state.c state_aside.c state_entry.c state_flushed.c state_progress.c
+  state_quarantine.c state_queue.c state_recovery.c state_split.c state_table.c
+  rows/row_lives.c rows/state_additions.c rows/state_collections.c rows/state_maps.c rows/state_order.c
+  rows/state_remake.c rows/state_rows.c
+  snapshots/snapshot_draft.c snapshots/snapshot_writer.c snapshots/state_restore.c snapshots/state_snapshot.c
+  values/tree.c values/value.c values/value_change.c values/value_hash.c values/value_set.c
+  values/value_set_flat.c)
 target_link_libraries(state_core PUBLIC proto_core)
 
 if(BUILD_TESTING)
+  add_library(state_check STATIC test/state_check.c)
+  target_link_libraries(state_check PUBLIC state_core)
   add_library(state_test_tables STATIC test/state_test_tables.c)
   target_link_libraries(state_test_tables PUBLIC proto_core)
   add_library(state_test_help STATIC
     test/state_model_steps.c test/state_snapshot_test_help.c test/state_test_help.c test/state_test_model.c
     test/state_test_model_assert.c test/additions_bench.c)
-  target_link_libraries(state_test_help PUBLIC state_core state_test_tables PkgConfig::CMOCKA)
+  target_link_libraries(state_test_help PUBLIC state_check state_test_tables PkgConfig::CMOCKA)
 endif()
 foreach(name evict_test sessions_model_test sessions_test state_check_test state_clean_test state_expiry_test
              state_flushed_test state_model_test state_quarantine_test state_scan_test
@@ -23,12 +26,12 @@ foreach(name evict_test sessions_model_test sessions_test state_check_test state
   wb_test(${name} SOURCES test/${name}.c LIBS state_test_help)
 endforeach()
 wb_test(state_level_test SOURCES test/state_level_test.c LIBS state_core)
-wb_test(snapshot_slices_test LIBS group_core
+wb_test(snapshot_slices_test LIBS group_core state_check
         SOURCES test/snapshot_slices_test.c test/state_fuzz_commands.c test/state_fuzz_leader.c)
 wb_test(value_change_test SOURCES test/value_change_test.c LIBS state_core)
 wb_test(value_set_test SOURCES test/value_set_test.c LIBS state_core)
 wb_fuzz(test/value_change_fuzz.c CORES state_core proto_core)
-wb_fuzz(test/state_fuzz.c CORES state_core proto_core)
+wb_fuzz(test/state_fuzz.c CORES state_check state_core proto_core)
 if(WB_FUZZ)
   target_sources(state_fuzz PRIVATE test/state_fuzz_commands.c test/state_fuzz_leader.c)
   target_link_libraries(state_fuzz PRIVATE group_core) # it applies entries through a group

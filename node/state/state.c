@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/state/state_collections.h"
+#include "node/state/rows/state_collections.h"
 #include "node/state/state_internal.h"
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"

@@ -20,7 +20,7 @@
 #ifndef WB_NODE_STATE_H
 #define WB_NODE_STATE_H
 
-#include "node/state/row_lives.h"
+#include "node/state/rows/row_lives.h"
 #include "node/state/sessions.h"
 #include "node/state/state_entry.h"
 #include "proto/base/buf.h"
@@ -29,9 +29,9 @@
 #include "proto/base/status.h"
 #include "proto/level.h"
 #include "proto/limits.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 #include "proto/loss.h"
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 #include "proto/servers.h"
 #include "proto/slot.h"
 

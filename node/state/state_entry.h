@@ -13,7 +13,7 @@
 #include <stddef.h>
 
 #include "node/state/pool.h"
-#include "node/state/value.h"
+#include "node/state/values/value.h"
 #include "proto/base/list.h"
 #include "proto/key_database.h"
 #include "proto/limits.h"

@@ -4,12 +4,12 @@
 
 #include "node/state/evict.h"
 #include "node/state/pool.h"
-#include "node/state/snapshot_writer.h"
-#include "node/state/state_additions.h"
+#include "node/state/snapshots/snapshot_writer.h"
+#include "node/state/rows/state_additions.h"
 #include "node/state/state_aside.h"
-#include "node/state/state_order.h"
-#include "node/state/state_remake.h"
-#include "node/state/state_rows.h"
+#include "node/state/rows/state_order.h"
+#include "node/state/rows/state_remake.h"
+#include "node/state/rows/state_rows.h"
 
 /* The allocator's overhead for one allocation, roughly. */
 enum { STATE_ALLOC_BYTES = 16 };

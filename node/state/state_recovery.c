@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/state/state_internal.h"
-#include "node/state/state_snapshot.h"
+#include "node/state/snapshots/state_snapshot.h"
 #include "node/state/state_split.h"
 
 /* Initialise @empty with the settings and the reported loss of @s, but without keys, batches, sessions and

@@ -1,4 +1,4 @@
-/* The state of a group that `wbclient recover` has given a new start (proto/recovery.h).
+/* The state of a group that `wbclient recover` has given a new start (proto/cluster/recovery.h).
  *
  * Its seed is *unproven*: the database may have newer rows than the seed, so the group serves no request.
  * Its leader acquires the fence, and then proposes

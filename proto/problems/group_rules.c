@@ -181,8 +181,8 @@ static void explain_missing_voters(const struct survey *s, struct problem *p)
     if (missing != 0) {
         buf_printf(&p->todo, "Start %s. ", phrase_nodes(s, missing & ~s->running).s);
     }
-    buf_printf(
-        &p->todo, "If the nodes are lost for good, run `wbclient recover --dry-run`: see docs/recovery.md.");
+    buf_printf(&p->todo,
+        "If the nodes are lost for good, run `wbclient recover --dry-run`: see docs/operate/recovery.md.");
 }
 
 static void rule_leaders(const struct survey *s, struct problems *out)
@@ -227,7 +227,7 @@ static void rule_leaders(const struct survey *s, struct problems *out)
     }
     if (find_groups(s, PROBLEM_TWO_VOTERS, has_two_voters, out, &f)) {
         buf_printf(&f.problem->title, "the failure of either voter stops %s", f.names.s);
-        buf_printf(&f.problem->todo, "Add a third node: see docs/nodes.md.");
+        buf_printf(&f.problem->todo, "Add a third node: see docs/operate/nodes.md.");
     }
 }
 
@@ -295,14 +295,14 @@ static void report_difference(const struct survey *s, uint32_t group, const Wbrp
         group, index, problem_nodes(p).s, leader_id);
     if (odd_id == 0) {
         buf_printf(&p->text, "Which node is the odd one cannot be told yet.");
-        buf_printf(&p->todo,
-            "Ask again when all nodes are up and have compared the same index: see docs/data-folder.md.");
+        buf_printf(&p->todo, "Ask again when all nodes are up and have compared the same index:"
+                             " see docs/operate/data-folder.md.");
         return;
     }
     buf_printf(&p->text, "Node %" PRIu64 " is the odd one: %s.", odd_id,
         odd_id == leader_id ? "all its followers differ from it" : "a majority has the leader's state");
-    buf_printf(&p->todo,
-        "Stop it, move its data folder aside, start it, then `wbclient verify`: see docs/data-folder.md.");
+    buf_printf(&p->todo, "Stop it, move its data folder aside, start it, then `wbclient verify`:"
+                         " see docs/operate/data-folder.md.");
 }
 
 /* Add one problem for each state comparison in which replicas differed from their leader. */
@@ -340,7 +340,7 @@ static const char *foreign_database_advice(const char *error)
     if (strstr(error, "belongs to another cluster now") != NULL) {
         return "This cluster can never flush into this database. Its unflushed writes are only in the data "
                "folders: keep these. Put the right database back, or stop the nodes, and list them with "
-               "`wbnode --rescue` (docs/rescue.md).";
+               "`wbnode --rescue` (docs/operate/rescue.md).";
     }
     return NULL;
 }
@@ -681,7 +681,7 @@ static void rule_clock(const struct survey *s, struct problems *out)
         buf_printf(&f.problem->text,
             "The clocks were set back. Events get times that late, and EXPIREAT ends keys that early.");
         buf_printf(&f.problem->todo,
-            "Check NTP. The difference ends in %s: see Clocks in docs/operations.md.",
+            "Check NTP. The difference ends in %s: see Clocks in docs/operate/operations.md.",
             phrase_duration(8 * ahead_ms).s);
     }
 }
@@ -771,7 +771,7 @@ static void rule_increments(const struct survey *s, const struct map *map, struc
             buf_printf(&p->quote, "%s to %s: ", map->def->pattern, map->def->sql_table);
             buf_printf(&p->todo,
                 "Call `wb.map` again, with the column in `adds` and with `replaces => true`: "
-                "see docs/counters.md.");
+                "see docs/guides/counters.md.");
         } else {
             buf_printf(&p->quote, ", ");
         }

@@ -63,7 +63,7 @@ static void rule_without_status(const struct survey *s, unsigned i, struct probl
     if (node->code == STATUS_NO_AUTH || node->code == STATUS_WRONG_PASSWORD) {
         struct problem *p = problem_add(out, PROBLEM_LOGIN_REFUSED, s, node_bit(i));
         buf_printf(&p->title, "%s does not accept this user and password", problem_nodes(p).s);
-        buf_printf(&p->todo, "Check its users: see docs/access.md.");
+        buf_printf(&p->todo, "Check its users: see docs/operate/access.md.");
     } else if (node->code == STATUS_TLS_REFUSED) {
         struct problem *p = problem_add(out, PROBLEM_TLS_REFUSED, s, node_bit(i));
         buf_printf(&p->title, "%s and this client do not agree on TLS", problem_nodes(p).s);
@@ -75,7 +75,7 @@ static void rule_without_status(const struct survey *s, unsigned i, struct probl
 }
 
 static const char peer_advice[] = "Check the network between the peer ports, and that the nodes agree on "
-                                  "secret and TLS: see docs/peers.md.";
+                                  "secret and TLS: see docs/operate/peers.md.";
 
 /* The caller writes the title. */
 static struct problem *report_cut(const struct survey *s, node_set nodes, struct problems *out)
@@ -174,7 +174,7 @@ static void rule_own_words(const struct survey *s, unsigned i, struct problems *
         struct problem *p = problem_add(out, PROBLEM_WRITES_IN_DOUBT, s, node_bit(i));
         buf_printf(&p->title, "%s has found that acknowledged writes may be lost", problem_nodes(p).s);
         problem_quote(p, PROBLEM_FOR_ALL, status->doubt);
-        buf_printf(&p->todo, "Follow docs/data-folder.md. A restart of the node ends this report.");
+        buf_printf(&p->todo, "Follow docs/operate/data-folder.md. A restart of the node ends this report.");
     }
     if (status->reload_error != NULL) {
         struct problem *p = problem_add(out, PROBLEM_RELOAD_FAILED, s, node_bit(i));
@@ -202,8 +202,8 @@ static void rule_upgrade(const struct survey *s, const Wbrpc__UpgradeStatus *upg
         p = problem_add(out, PROBLEM_MIGRATION_FAILED, s, 0);
         buf_printf(&p->title, "the SQL schema could not be migrated");
         problem_quote(p, PROBLEM_FOR_READERS_OF_ALL_ROWS, upgrade->schema_error);
-        buf_printf(
-            &p->todo, "Repair the cause: see docs/upgrade.md. The migration is retried automatically.");
+        buf_printf(&p->todo,
+            "Repair the cause: see docs/operate/upgrade.md. The migration is retried automatically.");
     }
 }
 
@@ -223,7 +223,7 @@ static void rule_majority_emptied(const struct survey *s, struct problems *out)
             }
             buf_printf(&p->text, "No leader is elected, because it could lack acknowledged writes.");
             buf_printf(&p->todo, "If a folder still exists, start its node with it. Otherwise run "
-                                 "`wbclient recover --dry-run`: see docs/recovery.md.");
+                                 "`wbclient recover --dry-run`: see docs/operate/recovery.md.");
             return;
         }
     }
@@ -282,15 +282,15 @@ static const struct {
     {PROBLEM_DISK_LOW, has_disk_low, "the disk is nearly full on ", "",
         "When no node has room, writes are refused.", "Free space, but delete nothing in data_dir."},
     {PROBLEM_CERTIFICATE_EXPIRES, has_old_certificate, "a certificate of ", " expires soon, or has expired",
-        "", "Renew it, or that of its CA, and reload: see docs/tls.md."},
+        "", "Renew it, or that of its CA, and reload: see docs/operate/tls.md."},
     {PROBLEM_UNPROTECTED, is_unprotected, "", " can be used from the network without a password", "",
-        "Add users, none of them with nopass: see docs/access.md."},
+        "Add users, none of them with nopass: see docs/operate/access.md."},
     {PROBLEM_WATCH_LOST, has_lost_watch, "mapped tables are not watched by ", " despite watch = true",
         "What others change there is not seen while its key is in memory.",
         "`check_maps()` in SQL names a missing trigger, and `watcher-down` in the log a lost connection."},
     {PROBLEM_UNWATCHED, has_no_watch, "mapped tables are not watched by ", "",
         "What others change there is not seen while its key is in memory.",
-        "Set `watch = true` on all nodes: see docs/tables.md."},
+        "Set `watch = true` on all nodes: see docs/guides/tables.md."},
 };
 
 static void apply_common_rules(const struct survey *s, struct problems *out)
@@ -339,7 +339,7 @@ static void rule_refusals(const struct survey *s, struct problems *out)
         {STATUS_OVERLOADED, "Let PostgreSQL catch up, or write less."},
         {STATUS_HALTED, "Repair what halts the flush."},
         {STATUS_NO_SPACE, "Free space on the nodes' disks."},
-        {STATUS_TIMEOUT, "Find out what they wait for: see docs/slow-requests.md."},
+        {STATUS_TIMEOUT, "Find out what they wait for: see docs/operate/slow-requests.md."},
         {STATUS_CORRUPT, "The node's log names the rows that cannot be read."},
     };
     for (size_t r = 0; r < sizeof rows / sizeof *rows; r++) {
@@ -409,7 +409,7 @@ static void rule_refused_clients(const struct survey *s, bool cross_slot, struct
     buf_printf(&p->title, "%s refused %s %s", problem_nodes(p).s, phrase_count(refusals, "request").s,
         cross_slot ? "with keys of several slots (CROSSSLOT)" : "of an old libwbcache");
     buf_printf(&p->text, "Such requests worked before `wbclient scale`. The last came within ten minutes.");
-    buf_printf(&p->todo, "%s: see docs/scaling.md.",
+    buf_printf(&p->todo, "%s: see docs/operate/scaling.md.",
         cross_slot ? "Give the keys of each transaction or script a common {tag}"
                    : "Replace the library of these clients");
 }
@@ -499,7 +499,7 @@ static void sum_up_equal_problems(const struct survey *s, struct problems *out)
         const char *todo;
     } rows[] = {
         {PROBLEM_WRITES_IN_DOUBT, "have found that acknowledged writes may be lost",
-            "Follow docs/data-folder.md."},
+            "Follow docs/operate/data-folder.md."},
         {PROBLEM_NO_ANSWER, "do not answer",
             "Start them, or check their logs and network. Stop no other node."},
         {PROBLEM_CUT_OFF, "run, but are connected to no other node", peer_advice},
@@ -511,7 +511,7 @@ static void sum_up_equal_problems(const struct survey *s, struct problems *out)
         {PROBLEM_RELOAD_FAILED, "have refused their changed configurations",
             "Correct what `reload-failed` in their logs names, and reload again."},
         {PROBLEM_LOGIN_REFUSED, "do not accept this user and password",
-            "Check their users: see docs/access.md."},
+            "Check their users: see docs/operate/access.md."},
         {PROBLEM_TLS_REFUSED, "and this client do not agree on TLS",
             "Ask one of them alone to see the cause."},
     };

@@ -1,7 +1,7 @@
 /* The problems of a cluster with a placement: moves and splits that do not end, and advice on its shape. */
 #include <inttypes.h>
 
-#include "proto/placement.h"
+#include "proto/cluster/placement.h"
 #include "proto/problems/rules.h"
 #include "proto/slot.h"
 
@@ -198,7 +198,8 @@ static void rule_zones(const struct survey *s, struct problems *out)
     if (planner_lacks_a_node(s)) {
         buf_printf(&p->todo, "The groups spread again when all nodes run and have disk space.");
     } else {
-        buf_printf(&p->todo, "Spread the nodes evenly over three machines or zones: see docs/scaling.md.");
+        buf_printf(
+            &p->todo, "Spread the nodes evenly over three machines or zones: see docs/operate/scaling.md.");
     }
 }
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 #include "proto/test/test.h"
 
 TEST(addresses_split_at_the_last_colon)

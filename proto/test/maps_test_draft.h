@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 struct draft {
     Wbmap__Maps message;

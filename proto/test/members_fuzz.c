@@ -1,6 +1,6 @@
 /* An accepted list survives its encoding, and so does each change of it by an operator or the planner. */
 #include "proto/base/check.h"
-#include "proto/placement.h"
+#include "proto/cluster/placement.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/members_change.h"
+#include "proto/cluster/members_change.h"
 #include "proto/test/test.h"
 
 /* A list is written with a letter for each id from 1 on: Voter, Standby, Joining, Drained, Leaving, or - for

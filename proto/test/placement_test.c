@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/placement.h"
+#include "proto/cluster/placement.h"
 #include "proto/slot.h"
 #include "proto/test/seed.h"
 #include "proto/test/test.h"

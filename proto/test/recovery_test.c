@@ -1,12 +1,12 @@
 /* The rules of a recovery. Nodes 1 to 6 are in the zones a, b, c, a, b, c. Group 0 is on the nodes 1 to 3,
  * and group 1 on the nodes 4 to 6; all logs end at index 100 of term 5. */
-#include "proto/recovery.h"
+#include "proto/cluster/recovery.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "proto/level.h"
-#include "proto/placement.h"
+#include "proto/cluster/placement.h"
 #include "proto/test/test.h"
 
 enum { NODES = 6, TERM = 5, INDEX = 100, VERSION = 20 };

@@ -2,7 +2,7 @@
  * and as changes to the bytes of a valid one. */
 #include "proto/base/arena.h"
 #include "proto/base/check.h"
-#include "proto/report.h"
+#include "proto/cluster/report.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

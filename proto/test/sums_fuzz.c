@@ -3,8 +3,8 @@
  * The input is read as encoded sums, as an increment, and as the text of a column. What is accepted must stay
  * the same when it is written and read again. */
 #include "proto/base/check.h"
-#include "proto/map_types.h"
-#include "proto/sums.h"
+#include "proto/maps/map_types.h"
+#include "proto/maps/sums.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

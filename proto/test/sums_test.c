@@ -1,10 +1,10 @@
 /* Tests the sums of counters: their texts, their encoding, and their arithmetic. */
-#include "proto/sums.h"
+#include "proto/maps/sums.h"
 
 #include <inttypes.h>
 
 #include "proto/fields.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 #include "proto/test/maps_test_draft.h"
 #include "proto/test/seed.h"
 #include "proto/test/test.h"

@@ -262,7 +262,7 @@ static enum status fail_damaged(const struct data_dir *d, const char *what, stru
 {
     return data_dir_fail(e, STATUS_INVALID,
         "the data folder %s %s: move it aside and start this node again. The other nodes then bring it up "
-        "to date; see docs/recovery.md",
+        "to date; see docs/operate/recovery.md",
         d->path, what);
 }
 

@@ -16,7 +16,7 @@
 
 #define WAY_OUT                                                                                              \
     "move this node's data folder aside and start it again. The other nodes then bring it up to date; see "  \
-    "docs/recovery.md"
+    "docs/operate/recovery.md"
 
 struct recovery {
     const char *path;

@@ -286,7 +286,7 @@ static void replica_on_message(struct raft_io *io, struct raft_message *message)
     if (message->type == RAFT_APPEND_ENTRIES && contradicts_committed(r, &message->append_entries)) {
         log_error(r->config.logger, "writes-in-doubt",
             "group=%" PRIu32 " detail=\"the leader lacks entries that this node has applied. Start this node "
-            "again, and see docs/data-folder.md\"",
+            "again, and see docs/operate/data-folder.md\"",
             r->config.group);
         replica_fatal(r, "receive", RAFT_SHUTDOWN);
     }

@@ -16,7 +16,7 @@
 #include <stdint.h>
 
 #include "proto/limits.h"
-#include "proto/members_change.h"
+#include "proto/cluster/members_change.h"
 
 enum {
     MEMBER_VOTERS_MIN = 3, /* there is one voter fewer while a lost voter is being replaced */

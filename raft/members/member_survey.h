@@ -4,7 +4,7 @@
 #ifndef WB_RAFT_MEMBER_SURVEY_H
 #define WB_RAFT_MEMBER_SURVEY_H
 
-#include "proto/members_change.h"
+#include "proto/cluster/members_change.h"
 #include "raft/members/roster.h"
 
 /* Do not copy this struct: `view` points into `groups`. */

@@ -5,7 +5,7 @@
 #ifndef WB_RAFT_MEMBERS_COPY_H
 #define WB_RAFT_MEMBERS_COPY_H
 
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 
 enum {
     MEMBERS_COPY_HEAD_BYTES = 17,

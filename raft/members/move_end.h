@@ -3,7 +3,7 @@
 #ifndef WB_RAFT_MOVE_END_H
 #define WB_RAFT_MOVE_END_H
 
-#include "proto/report.h"
+#include "proto/cluster/report.h"
 
 /* What one node says of its replica; all zero if it says nothing. */
 struct surveyed_replica {

@@ -1,8 +1,9 @@
-/* The roster's part in `wbclient recover` (proto/recovery.h): what it knows of the nodes, and the seeds. */
+/* The roster's part in `wbclient recover` (proto/cluster/recovery.h): what it knows of the nodes, and the
+ * seeds. */
 #ifndef WB_RAFT_ROSTER_RECOVERY_H
 #define WB_RAFT_ROSTER_RECOVERY_H
 
-#include "proto/recovery.h"
+#include "proto/cluster/recovery.h"
 #include "raft/members/roster.h"
 
 /* Fill in all of the zeroed @view that does not come from the database. @own gets the reports of this node.

@@ -1,6 +1,6 @@
-/* Under a placement, each node tells all peers about its replicas (proto/report.h): at once after a change
- * that matters, and otherwise in the place of pings. So every node knows the leaders of all groups, and the
- * leader of group 0 can plan. A peer with an older list gets the newer one in the report.
+/* Under a placement, each node tells all peers about its replicas (proto/cluster/report.h): at once after a
+ * change that matters, and otherwise in the place of pings. So every node knows the leaders of all groups,
+ * and the leader of group 0 can plan. A peer with an older list gets the newer one in the report.
  *
  * Without a placement, reports serve only `wbclient recover` (roster_recovery.h). */
 #include <stdlib.h>

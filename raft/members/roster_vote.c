@@ -335,7 +335,7 @@ void roster_explain(const struct roster *r, char out[ROSTER_TEXT_BYTES])
         snprintf(out, ROSTER_TEXT_BYTES,
             "no majority of the nodes has kept its data folders (emptied: %s). No leader is elected, because "
             "it could lack acknowledged writes: put the folders back, or run `wbclient recover --dry-run` "
-            "(docs/recovery.md)",
+            "(docs/operate/recovery.md)",
             emptied);
     } else if (!roster_votes(r) && !roster_has_list(r) && r->list_holder_id != 0) {
         snprintf(out, ROSTER_TEXT_BYTES,
@@ -501,7 +501,7 @@ static void handle_older_copy(
         sum_of_entries(r) != folder_history_entries_after(&r->history, seen)) {
         snprintf(r->doubt, sizeof r->doubt,
             "this node has taken part in the cluster with an older copy of its data folder before node "
-            "%" PRIu64 " could tell it so: acknowledged writes may be lost. See docs/data-folder.md",
+            "%" PRIu64 " could tell it so: acknowledged writes may be lost. See docs/operate/data-folder.md",
             node_id);
         report_doubt(r);
     }
@@ -516,7 +516,7 @@ void roster_on_committed_cut(struct roster *r, uint32_t group, uint64_t first_in
     snprintf(r->doubt, sizeof r->doubt,
         "the leader of group %" PRIu32 " lacks the committed log entries %" PRIu64 " to %" PRIu64
         ", which this node had: acknowledged writes in them are lost. Has another node run with an older "
-        "copy of its data folder? See docs/data-folder.md",
+        "copy of its data folder? See docs/operate/data-folder.md",
         group, first_index, last_index);
     report_doubt(r);
     add_start(r, 0, true); /* forget the positions that peers have seen, which included the cut entries */

@@ -3,7 +3,7 @@
 #ifndef WB_RAFT_GREETING_H
 #define WB_RAFT_GREETING_H
 
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 #include "proto/servers.h"
 #include "raft/disk/folder_history.h"
 #include "raft/disk/identity.h"

@@ -47,7 +47,7 @@ enum {
     X(NOT_READY, 10, "the group is not started yet, or is closing")                                          \
     X(LEVEL, 11, "one of the nodes cannot run the feature level in force: it needs a newer release")         \
     X(FOLDER, 12, "another data folder has taken the place of the sender's")                                 \
-    X(PROOF, 13, "no accepted proof of being a node of this cluster: see docs/peers.md")                     \
+    X(PROOF, 13, "no accepted proof of being a node of this cluster: see docs/operate/peers.md")             \
     X(TLS_REQUIRED, 14, "TLS is required here: set tls.mode on the sender")                                  \
     X(TLS, 15, "the TLS handshake failed")                                                                   \
     X(GONE, 16, "the sender was removed from the cluster")                                                   \

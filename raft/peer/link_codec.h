@@ -8,7 +8,7 @@
  *   PART       a part of a large AppendEntries with one entry: the body's size (4), an offset (4), the bytes.
  *              Each group has its own sequence of parts; offset 0 abandons an unfinished one
  *   STATUS     the answer to a STATUS_REQUEST, whose bytes this module does not interpret
- *   REPORT     a report (proto/report.h), which this module does not interpret either
+ *   REPORT     a report (proto/cluster/report.h), which this module does not interpret either
  *
  * The other kinds have no body. Numbers are big endian. A new kind must be negotiated in the greeting. */
 #ifndef WB_RAFT_LINK_CODEC_H

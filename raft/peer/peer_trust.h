@@ -1,5 +1,5 @@
 /* The trust: the secrets and the certificate with which a node authenticates itself to its peers, and the
- * authentication and encryption that it demands of them. docs/peers.md describes the settings. */
+ * authentication and encryption that it demands of them. docs/operate/peers.md describes the settings. */
 #ifndef WB_RAFT_PEER_TRUST_H
 #define WB_RAFT_PEER_TRUST_H
 

@@ -19,7 +19,7 @@
 #include "proto/base/buf.h"
 #include "proto/base/log.h"
 #include "proto/base/status.h"
-#include "proto/report.h"
+#include "proto/cluster/report.h"
 #include "raft/replica/lease.h"
 #include "raft/members/configuration_step.h"
 

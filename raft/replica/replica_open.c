@@ -80,7 +80,7 @@ static enum status start_failed(struct replica *r, const char *what, int rv)
         snprintf(p->errmsg, sizeof p->errmsg,
             "group %" PRIu32
             ": the log on disk is corrupt (%s): move this node's data folder aside and start it again. "
-            "The other nodes then bring it up to date; see docs/recovery.md",
+            "The other nodes then bring it up to date; see docs/operate/recovery.md",
             r->config.group, detail);
     } else {
         snprintf(p->errmsg, sizeof p->errmsg, "group %" PRIu32 ": %s failed: %s (%s)", r->config.group, what,

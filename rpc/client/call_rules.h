@@ -6,10 +6,10 @@
  *   - the node said so: in an answer, or in a goodbye (its last message on a connection), which means that no
  *     unanswered request was executed.
  *
- * In a session (docs/protocol.md) a write is also retried when it may have been executed. The retry has the
- * same sequence number, so the cluster executes the write only once. If a node refuses the retry, for example
- * with OVERLOADED, the first attempt may still have been executed. So at the deadline the result is UNKNOWN,
- * not the refusal.
+ * In a session (docs/reference/protocol.md) a write is also retried when it may have been executed. The retry
+ * has the same sequence number, so the cluster executes the write only once. If a node refuses the retry, for
+ * example with OVERLOADED, the first attempt may still have been executed. So at the deadline the result is
+ * UNKNOWN, not the refusal.
  *
  * Without a session, a write that may have been executed is UNKNOWN at once. Only the application can decide
  * about a retry, because a retry could overwrite what others have written since. */

@@ -16,7 +16,7 @@
 
 #include "proto/address.h"
 #include "proto/client.pb-c.h"
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 
 /* Beside the members, the map has room for seeds that are aliases, and for nodes that have just left. */
 enum { CLUSTER_MAP_NODES_MAX = LIMIT_NODES + 64, CLUSTER_MAP_NO_NODE = -1 };

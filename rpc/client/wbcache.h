@@ -112,8 +112,8 @@ WBCACHE_API int wbcache_settings_set_password(struct wbcache_settings *settings,
 /* An alternative to the password: a file whose only line is the password. It is read when a handle is
  * opened. */
 WBCACHE_API int wbcache_settings_set_password_file(struct wbcache_settings *settings, const char *path);
-/* TLS (docs/tls.md) is used if you turn it on here, or set any of the four TLS settings below. The nodes'
- * certificates are always verified. Settings that you leave unset come from the environment, also with
+/* TLS (docs/operate/tls.md) is used if you turn it on here, or set any of the four TLS settings below. The
+ * nodes' certificates are always verified. Settings that you leave unset come from the environment, also with
  * wbcache_open: WBCACHE_TLS=1, WBCACHE_TLS_CA, WBCACHE_TLS_CERT, WBCACHE_TLS_KEY, WBCACHE_TLS_SERVER_NAME. */
 WBCACHE_API int wbcache_settings_set_tls(struct wbcache_settings *settings, bool on);
 /* Paths of PEM files, which wbcache_open_with reads: the CAs to trust (default: the system's), this client's
@@ -360,7 +360,7 @@ WBCACHE_API void wbcache_encode_score(double score, unsigned char value[WBCACHE_
 /* The score of a @member that MEMBERS has returned; 0 in a set or a list. */
 WBCACHE_API double wbcache_field_score(const struct wbcache_field *member);
 
-/* ---- Counters and events of mapped tables (docs/counters.md, docs/events.md) ----
+/* ---- Counters and events of mapped tables (docs/guides/counters.md, docs/guides/events.md) ----
  *
  * An acknowledged call reaches PostgreSQL exactly once, however often the library has sent it. If you repeat
  * a call yourself after UNKNOWN, it may count twice. Values are the texts of their columns. The calls return
@@ -584,7 +584,7 @@ WBCACHE_API const struct wbcache_node_details *wbcache_node_details(
 WBCACHE_API const struct wbcache_group_details *wbcache_group_details(
     const struct wbcache_status *status, size_t node, size_t group);
 
-/* A node in the cluster's list (docs/nodes.md). Later versions may add fields at the end. */
+/* A node in the cluster's list (docs/operate/nodes.md). Later versions may add fields at the end. */
 struct wbcache_member {
     uint64_t id;
     const char *state;                                         /* joining, up, drained or leaving */
@@ -601,7 +601,7 @@ WBCACHE_API uint64_t wbcache_members_version(const struct wbcache_status *status
 /* That list as the protobuf message wbmembers.Members (proto/members.proto); *@len is 0 if there is none. */
 WBCACHE_API const void *wbcache_members_encoded(const struct wbcache_status *status, size_t *len);
 
-/* Which nodes hold which groups (docs/scaling.md). Later versions may add fields at the ends. */
+/* Which nodes hold which groups (docs/operate/scaling.md). Later versions may add fields at the ends. */
 struct wbcache_placement {
     uint32_t replicas;                               /* the voters of each group */
     uint32_t groups_at_birth, groups, groups_wanted; /* `groups` lags behind a split for a moment */
@@ -619,7 +619,7 @@ WBCACHE_API const struct wbcache_placement *wbcache_placement(const struct wbcac
 WBCACHE_API const struct wbcache_group_nodes *wbcache_group_nodes(
     const struct wbcache_status *status, unsigned group);
 
-/* The mappings of keys to tables (docs/tables.md). Later versions may add fields at the end. */
+/* The mappings of keys to tables (docs/guides/tables.md). Later versions may add fields at the end. */
 struct wbcache_maps {
     uint64_t generation; /* rises with each wb.map and wb.unmap; 0: there was none */
     const char *schema;  /* the nodes' SQL schema; "" if they are too old to map tables */
@@ -737,8 +737,8 @@ WBCACHE_API int wbcache_database_connections(struct wbcache *cache, uint64_t nod
  * status has the result a moment later. `wbclient scale` uses this. */
 WBCACHE_API int wbcache_probe_database(struct wbcache *cache, uint64_t node_id);
 /* Let the cluster return to a PostgreSQL server that it has left, and leave the present one: read
- * docs/backup.md. @server is the id in the flush's error. Does not wait for the flush, and is safe to repeat.
- * INVALID: the cluster has not left that server. */
+ * docs/operate/backup.md. @server is the id in the flush's error. Does not wait for the flush, and is safe to
+ * repeat. INVALID: the cluster has not left that server. */
 WBCACHE_API int wbcache_use_server(struct wbcache *cache, const char *server);
 /* With @hold, keep the cluster at its feature level, also under later leaders. Without @hold, let the level
  * rise, which begins at once if all nodes can run a higher one. Does not wait: see struct
@@ -771,8 +771,8 @@ WBCACHE_API int wbcache_change_node(
 WBCACHE_API int wbcache_change_node_in_zone(
     struct wbcache *cache, const struct wbcache_node_change *change, const char *zone, uint64_t *version);
 /* Ask for @groups groups on @replicas nodes each; 0 leaves a number as it is. This cannot be undone: read
- * docs/scaling.md. Unlike `wbclient scale`, it does not look for clients that it breaks. Does not wait;
- * results are as for wbcache_change_node. */
+ * docs/operate/scaling.md. Unlike `wbclient scale`, it does not look for clients that it breaks. Does not
+ * wait; results are as for wbcache_change_node. */
 WBCACHE_API int wbcache_scale(struct wbcache *cache, unsigned groups, unsigned replicas, uint64_t *version);
 /* Like wbcache_scale, but the split of a cluster's only group waits while any node has seen a transaction
  * over several slots in the last ten minutes. A call of wbcache_scale with @groups ends that waiting. Below
@@ -793,8 +793,8 @@ struct wbcache_recovered_group {
 };
 /* List the groups that have no majority without the @n_lost nodes @lost. With @accept_loss, also remove these
  * nodes for ever, and give those groups a new start, which can lose acknowledged writes: read
- * docs/recovery.md. Does not wait; *@version and results are as for wbcache_change_node. A node first watches
- * PostgreSQL for about 6 s: allow for that in the deadline.
+ * docs/operate/recovery.md. Does not wait; *@version and results are as for wbcache_change_node. A node first
+ * watches PostgreSQL for about 6 s: allow for that in the deadline.
  * *@groups is valid until the next call on the handle. If the result is an error and *@n_groups is not 0, the
  * loss may have been accepted. */
 WBCACHE_API int wbcache_recover(struct wbcache *cache, const uint64_t *lost, size_t n_lost, bool accept_loss,
@@ -810,8 +810,8 @@ struct wbcache_owner {
 };
 /* Ask nodes that have started with empty data folders whose database they have found. If @cluster_id (16
  * bytes, or NULL) is that owner's, they take the database over, and the owner can never write to it again:
- * read docs/recovery.md. Does not wait: repeat the call until owner->is_ours. WBCACHE_INVALID if the owner
- * still writes. A node first watches PostgreSQL for about 6 s: allow for that in the deadline. */
+ * read docs/operate/recovery.md. Does not wait: repeat the call until owner->is_ours. WBCACHE_INVALID if the
+ * owner still writes. A node first watches PostgreSQL for about 6 s: allow for that in the deadline. */
 WBCACHE_API int wbcache_begin_again(
     struct wbcache *cache, const unsigned char *cluster_id, struct wbcache_owner *owner);
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/members_change.h"
+#include "proto/cluster/members_change.h"
 #include "proto/pb.h"
 #include "proto/slot.h"
 #include "rpc/client/client.h"

@@ -92,9 +92,9 @@ size_t rpc_server_client_bytes(const struct rpc_server *server);
 uint64_t rpc_server_connections_refused(const struct rpc_server *server);
 
 /* Stop listening and accepting requests. Each connection gets its pending answers and a goodbye
- * (docs/protocol.md), and is closed when its client closes, at the latest after @grace_ms (0: all are
- * closed at once, without a goodbye). @cb is called once, when every handle is closed; the server is freed
- * after it returns. Pending requests must still be answered before that. */
+ * (docs/reference/protocol.md), and is closed when its client closes, at the latest after @grace_ms (0: all
+ * are closed at once, without a goodbye). @cb is called once, when every handle is closed; the server is
+ * freed after it returns. Pending requests must still be answered before that. */
 void rpc_server_close(struct rpc_server *server, unsigned grace_ms, void (*cb)(void *data), void *data);
 
 #endif

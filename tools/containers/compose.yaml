@@ -1,5 +1,5 @@
 # Three nodes, PostgreSQL, and a balancer on 127.0.0.1:6379. The passwords come from the file .env in this
-# folder; docs/containers.md shows how to make it.
+# folder; docs/start/containers.md shows how to make it.
 name: wbcache
 
 x-node: &node
@@ -20,16 +20,16 @@ x-node: &node
     WBNODE_REDIS_PLAIN_LISTEN: 0.0.0.0:6379
     WBNODE_HTTP_LISTEN: 0.0.0.0:7301
     WBNODE_DATABASE: host=postgres dbname=wbcache user=wbcache
-    PGPASSWORD: ${DATABASE_PASSWORD:?see docs/containers.md}
-    WBNODE_PEERS_SECRET: ${PEER_SECRET:?see docs/containers.md}
-    WBNODE_USER_DEFAULT_PASSWORD: ${APP_PASSWORD:?see docs/containers.md}
+    PGPASSWORD: ${DATABASE_PASSWORD:?see docs/start/containers.md}
+    WBNODE_PEERS_SECRET: ${PEER_SECRET:?see docs/start/containers.md}
+    WBNODE_USER_DEFAULT_PASSWORD: ${APP_PASSWORD:?see docs/start/containers.md}
     WBNODE_USER_DEFAULT_RIGHTS: read,write
-    WBNODE_USER_ADMIN_PASSWORD: ${ADMIN_PASSWORD:?see docs/containers.md}
+    WBNODE_USER_ADMIN_PASSWORD: ${ADMIN_PASSWORD:?see docs/start/containers.md}
     WBNODE_USER_ADMIN_RIGHTS: read,write,admin
     # For wbclient in the container.
     WBCACHE_CLUSTER: wbcache-0:7101,wbcache-1:7101,wbcache-2:7101
     WBCACHE_USER: admin
-    WBCACHE_PASSWORD: ${ADMIN_PASSWORD:?see docs/containers.md}
+    WBCACHE_PASSWORD: ${ADMIN_PASSWORD:?see docs/start/containers.md}
   healthcheck: # asks /ready; the image has no curl
     test:
       - CMD
@@ -61,7 +61,7 @@ services:
     environment:
       POSTGRES_USER: wbcache
       POSTGRES_DB: wbcache
-      POSTGRES_PASSWORD: ${DATABASE_PASSWORD:?see docs/containers.md}
+      POSTGRES_PASSWORD: ${DATABASE_PASSWORD:?see docs/start/containers.md}
     volumes: ["postgres:/var/lib/postgresql/data"]
 
   balancer:

@@ -1,5 +1,5 @@
 # Three nodes in Kubernetes. Applications connect to wbcache:6379. The Secret wbcache and PostgreSQL are not
-# in this file; docs/containers.md has the steps.
+# in this file; docs/start/containers.md has the steps.
 
 # Gives each pod its name, also while the pod is not ready: the nodes get ready only by reaching each other.
 apiVersion: v1
@@ -45,7 +45,7 @@ spec:
   # With OrderedReady, the first pod would wait for the others, and they for the first.
   podManagementPolicy: Parallel
   # A RollingUpdate of Parallel pods deletes the highest outdated pod even if a lower one is down, and ignores
-  # the disruption budget. That can stop the majority. docs/containers.md has the steps of an update.
+  # the disruption budget. That can stop the majority. docs/start/containers.md has the steps of an update.
   updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app.kubernetes.io/name: wbcache}

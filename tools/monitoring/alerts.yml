@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. They expect one job for each cluster: see docs/monitoring.md.
+# Alert rules for Prometheus. They expect one job for each cluster: see docs/operate/monitoring.md.
 groups:
   - name: wbcache
     rules:
@@ -71,7 +71,7 @@ groups:
         labels: {severity: critical, problem: flush-halted}
         annotations:
           summary: "Groups whose flush is halted: {{ $value }}"
-          description: wbclient status has the cause. See Status in docs/operations.md.
+          description: wbclient status has the cause. See Status in docs/operate/operations.md.
       - alert: WbcacheDatabaseAway
         expr: count by (job) (wbcache_group_flush_error{flush_error_class="outage"})
         for: 1m
@@ -119,7 +119,7 @@ groups:
         labels: {severity: critical, problem: replicas-differ}
         annotations:
           summary: "Group {{ $labels.group }} on {{ $labels.instance }} differs from its leader"
-          description: wbclient status names the odd node. See docs/data-folder.md.
+          description: wbclient status names the odd node. See docs/operate/data-folder.md.
       - alert: WbcacheMappingBroken
         expr: max by (job) (wbcache_mappings_broken) > 0
         for: 1m
@@ -164,7 +164,7 @@ groups:
         labels: {severity: critical, problem: requests-refused}
         annotations:
           summary: "{{ $value | humanize }} requests a second are refused with {{ $labels.cause }}"
-          description: See wbclient status, and Refusals in docs/monitoring.md.
+          description: See wbclient status, and Refusals in docs/operate/monitoring.md.
       - alert: WbcacheClientsRefused
         expr: |
           sum by (job) (increase(wbcache_cross_slot_refusals_total[10m])
@@ -181,7 +181,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "1 % of the requests on {{ $labels.instance }} take over {{ $value | humanizeDuration }}"
-          description: The node's log says where the time goes. See docs/slow-requests.md.
+          description: The node's log says where the time goes. See docs/operate/slow-requests.md.
       # Without evictions, misses are first reads of keys, and more memory would not help.
       - alert: WbcacheHitRateLow
         expr: |

@@ -16,7 +16,7 @@ add_custom_command(
   COMMAND ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/manuals/generate.py ${CMAKE_BINARY_DIR} ${out}
   COMMAND ${CMAKE_COMMAND} -E touch ${out}/stamp
   DEPENDS wbnode wbclient wbbench wbdev ${generator}
-          ../../node/wbnode.conf.example ../../rpc/client/wbcache.h ../../docs/install.md
+          ../../node/wbnode.conf.example ../../rpc/client/wbcache.h ../../docs/start/install.md
   COMMENT "Generating man pages and completion" VERBATIM)
 add_custom_target(manuals ALL DEPENDS ${out}/stamp)
 # Generate the manuals during the installation if only the programs were built.

@@ -3,8 +3,8 @@
 #ifndef WB_TOOLS_TEST_SAMPLE_MAPS_H
 #define WB_TOOLS_TEST_SAMPLE_MAPS_H
 
-#include "proto/map_types.h"
-#include "proto/maps.h"
+#include "proto/maps/map_types.h"
+#include "proto/maps/maps.h"
 
 /* Messages of protobuf-c have no constant texts. */
 static inline char *sample_text(const char *text)

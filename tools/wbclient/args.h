@@ -3,7 +3,7 @@
 #define WB_TOOLS_WBCLIENT_ARGS_H
 
 #include "proto/base/bytes.h"
-#include "proto/members_change.h"
+#include "proto/cluster/members_change.h"
 #include "rpc/client/wbcache.h"
 
 /* Is @word equal to @text, ignoring upper and lower case? */

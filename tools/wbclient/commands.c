@@ -143,12 +143,12 @@ static const struct command commands[] = {
     {"add", "KEY FIELD VALUE...", "add to the counters of a mapped row, without reading it",
         "A field of `adds` in wb.map is added to: its VALUE is a number, such as 1 or -0.25. Other fields\n"
         "are set. A missing row is inserted, unless it is mapped with creates => false. Prints OK.\n"
-        "A field that begins with -- must be the first one. See docs/counters.md.",
+        "A field that begins with -- must be the first one. See docs/guides/counters.md.",
         3, WORDS_MAX, .plan = plan_add},
     {"xadd", "KEY FIELD VALUE...", "append a row to a mapped table; prints the event's id",
         "KEY is a stream: its mapping has `appends`. A column without a field gets its DEFAULT. The values\n"
         "have at most 1 MiB together. A * before the fields, as in Redis, is skipped.\n"
-        "A field that begins with -- must be the first one. See docs/events.md.",
+        "A field that begins with -- must be the first one. See docs/guides/events.md.",
         3, WORDS_MAX, .plan = plan_xadd},
     {"expire", "KEY SECONDS [WHEN]", "let a key expire",
         "WHEN is nx: only if it has no expiry; xx: only if it has one; gt, lt: only if the new one is\n"
@@ -258,7 +258,7 @@ static const struct command commands[] = {
         "  acknowledge-loss       stop showing the rows that were lost when PostgreSQL was restored to an\n"
         "                         earlier state\n"
         "  use-server ID          return to a PostgreSQL server that the cluster has left, such as the old\n"
-        "                         primary, and leave the present one; see docs/backup.md",
+        "                         primary, and leave the present one; see docs/operate/backup.md",
         0, 16, .run = command_flush},
     {"quarantine", "ACTION [...]", "look at the rows that PostgreSQL refuses",
         "A refused row does not delay any other. Reads return its newest value. It is retried\n"
@@ -328,11 +328,11 @@ static const struct command commands[] = {
         "The last three wait until all groups have followed: at most 60 s (after `scale`: without\n"
         "progress), or --timeout SECONDS, or with --no-wait not at all. Each action is safe to repeat. Exit\n"
         "code 4 when it is refused, or is not complete in time; the cluster then goes on with it. See\n"
-        "docs/nodes.md and docs/recovery.md.",
+        "docs/operate/nodes.md and docs/operate/recovery.md.",
         0, 12, .run = command_node},
     {"scale", "[OPTIONS | ACTION]", "split groups and spread them over the nodes",
         "Each group then lives on three or five nodes, so that more nodes do more. This cannot be undone:\n"
-        "read docs/scaling.md, and try --dry-run first. Options:\n"
+        "read docs/operate/scaling.md, and try --dry-run first. Options:\n"
         "  --groups N          split until there are N groups, at most 256; best one for each node\n"
         "  --replicas 3|5      on how many nodes each group lives; at first 3\n"
         "  --dry-run           show what would happen, and what changes for clients\n"
@@ -348,7 +348,7 @@ static const struct command commands[] = {
         0, 8, .run = command_scale},
     {"recover", "OPTIONS", "restart the groups that have lost their majority",
         "For a cluster in which nodes or their data folders are lost for good. Groups with a majority go\n"
-        "on serving. Acknowledged writes can be lost: read docs/recovery.md. Options:\n"
+        "on serving. Acknowledged writes can be lost: read docs/operate/recovery.md. Options:\n"
         "  --lost IDS          the nodes that will never return, as in help node; not those that run with\n"
         "                      an emptied folder\n"
         "  --begin-again       no node has kept its folder: nodes that run with empty folders take over the\n"

@@ -177,7 +177,7 @@ static void maps_print_all(const struct session *s, const struct maps *maps)
         map_print(maps->all[i].def);
     }
     if (maps_count(maps) == 0) {
-        puts("no table is mapped; see docs/tables.md");
+        puts("no table is mapped; see docs/guides/tables.md");
     }
 }
 

@@ -2,7 +2,7 @@
 #ifndef WB_TOOLS_WBCLIENT_MAPS_H
 #define WB_TOOLS_WBCLIENT_MAPS_H
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 #include "tools/wbclient/session.h"
 
 /* The newest mappings in @status, or NULL. The caller calls maps_unref. */

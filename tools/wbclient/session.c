@@ -45,9 +45,10 @@ static const char *code_advice(int code)
     case WBCACHE_NO_AUTH:
         return "Give --user and --password-file, or set WBCACHE_USER and WBCACHE_PASSWORD.";
     case WBCACHE_NO_PERMISSION:
-        return "Rights and prefixes are in the nodes' configuration: see docs/access.md.";
+        return "Rights and prefixes are in the nodes' configuration: see docs/operate/access.md.";
     case WBCACHE_TLS_REFUSED:
-        return "See --tls, --tls-ca, --tls-cert and --tls-server-name in `wbclient --help`, and docs/tls.md.";
+        return "See --tls, --tls-ca, --tls-cert and --tls-server-name in `wbclient --help`,"
+               " and docs/operate/tls.md.";
     case WBCACHE_HALTED:
         return "`wbclient status` shows why.";
     case WBCACHE_CLOSED:

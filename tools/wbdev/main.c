@@ -41,7 +41,7 @@ static const char help[] =
     "\n"
     "With a COMMAND, wbdev runs it when the cluster is ready, and stops when it ends. Its environment has\n"
     "REDIS_URL, DATABASE_URL, WBCACHE_CLUSTER, WBCACHE_DATABASE, WBCACHE_REDIS_PLAIN, WBCACHE_REDIS and\n"
-    "WBCACHE_HTTP. See docs/development.md.\n"
+    "WBCACHE_HTTP. See docs/start/development.md.\n"
     "Exit status: 0 stopped cleanly, 1 could not run or could not flush, 2 wrong usage; or that of a\n"
     "COMMAND that fails.\n";
 
@@ -235,7 +235,7 @@ static bool start_dev_server(struct dev_server *s)
     /* Nodes with data may own the schema, if their run was killed before schema_mark. Else they halt. */
     if (s->schema.owner == SCHEMA_OF_ANOTHER && !nodes_have_data(&s->folder)) {
         return complain("the schema %s belongs to a cluster that wbdev did not start, and is left alone. "
-                        "Choose another --schema or --database; for a copy, see docs/development.md",
+                        "Choose another --schema or --database; for a copy, see docs/start/development.md",
             settings->schema);
     }
     return nodes_start(&s->nodes, settings, &s->folder, s->database, s->schema.owner_id) &&

@@ -1,5 +1,6 @@
-/* The cluster of wbdev: one group on three nodes. A single voter is refused (docs/architecture.md), and with
- * two the status always warns. Clients are told the ports of node 1. All functions complain on failure. */
+/* The cluster of wbdev: one group on three nodes. A single voter is refused (docs/internals/architecture.md),
+ * and with two the status always warns. Clients are told the ports of node 1. All functions complain on
+ * failure. */
 #ifndef WB_TOOLS_WBDEV_NODES_H
 #define WB_TOOLS_WBDEV_NODES_H
 

@@ -34,7 +34,7 @@ enum {
     LOAD_BYTES = 2 * MIB,     /* an answer of PostgreSQL with that many keys: libpq's buffer and its result */
 };
 
-/* Return how many bytes docs/sizing.md ("Memory") allows the process of a node, term by term:
+/* Return how many bytes docs/operate/sizing.md ("Memory") allows the process of a node, term by term:
  *
  *   - the program and its libraries;
  *   - the keys, up to memory_max;

@@ -181,7 +181,8 @@ SCENARIO(an_emptied_majority_is_refused_until_the_loss_is_accepted)
     }
     cluster_start_again(c, &(struct cluster_options){.no_wait = true});
     for (unsigned node = 1; node <= 3; node++) {
-        cluster_log_wait(c, node, 0, WORDS(" majority-emptied ", "node 2", "node 3", "docs/recovery.md"));
+        cluster_log_wait(
+            c, node, 0, WORDS(" majority-emptied ", "node 2", "node 3", "docs/operate/recovery.md"));
     }
     program_wbclient_wait(c, "status", WORDS("MAJORITY EMPTIED", "Emptied: nodes 2, 3", "recover --dry-run"));
     expect_no_service(s, 0);

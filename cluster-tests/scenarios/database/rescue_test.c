@@ -1,4 +1,5 @@
-/* wbnode --rescue, as docs/rescue.md has it. Each test ends with a new cluster that adopts the database. */
+/* wbnode --rescue, as docs/operate/rescue.md has it. Each test ends with a new cluster that adopts the
+ * database. */
 #include "cluster-tests/harness/tables/app.h"
 
 #include <fnmatch.h>

@@ -1,4 +1,4 @@
-/* `wbclient recover`, as docs/recovery.md has it. The usual run has only the tests named usual_*. */
+/* `wbclient recover`, as docs/operate/recovery.md has it. The usual run has only the tests named usual_*. */
 #include <fnmatch.h>
 #include <inttypes.h>
 #include <pthread.h>

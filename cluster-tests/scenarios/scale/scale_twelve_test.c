@@ -117,7 +117,8 @@ static bool zone_has_ended(struct cluster *c, void *data)
     return all;
 }
 
-/* As docs/upgrade.md says: SIGTERM for all nodes of the zone, start them, and wait until they are ready. */
+/* As docs/operate/upgrade.md says: SIGTERM for all nodes of the zone, start them, and wait until they are
+ * ready. */
 static void restart_a_zone(struct cluster *c, unsigned zone)
 {
     cluster_refresh(c);

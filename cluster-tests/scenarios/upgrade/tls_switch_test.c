@@ -1,5 +1,5 @@
 /* A cluster without TLS becomes one that requires it on all ports; then it gets a secret, and another one.
- * All of it node by node, under load, in the rounds of docs/peers.md. */
+ * All of it node by node, under load, in the rounds of docs/operate/peers.md. */
 #include "cluster-tests/harness/scenario.h"
 
 #include <signal.h>

@@ -2,7 +2,7 @@
  * a wrong one. */
 #include <string.h>
 
-#include "cluster-tests/sim/sim_history.h"
+#include "cluster-tests/sim/checks/sim_history.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
 #include "proto/test/test.h"

@@ -1,7 +1,7 @@
 /* Results of clients, checked against the log: each check accepts a correct result and finds a wrong one. */
 #include <string.h>
 
-#include "cluster-tests/sim/sim_history.h"
+#include "cluster-tests/sim/checks/sim_history.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
 #include "proto/test/test.h"

@@ -1,7 +1,7 @@
 /* Checks of transactions: each check accepts a correct result and finds a wrong one. */
 #include <string.h>
 
-#include "cluster-tests/sim/sim_history.h"
+#include "cluster-tests/sim/checks/sim_history.h"
 #include "proto/fields.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"

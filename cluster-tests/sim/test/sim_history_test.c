@@ -1,7 +1,7 @@
 /* Checks of the log: each check accepts a correct run and finds a wrong one. */
 #include <string.h>
 
-#include "cluster-tests/sim/sim_history.h"
+#include "cluster-tests/sim/checks/sim_history.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
 #include "proto/test/test.h"

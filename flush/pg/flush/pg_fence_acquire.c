@@ -158,7 +158,8 @@ static enum pg_fence_step acquire_fail_refused(struct pg_fence *f, const PGresul
     if (!pg_fence_same_cluster(cluster_id, f->id.cluster_id)) {
         return pg_fence_fail(f, FLUSH_ERROR_HALT,
             "the database belongs to another cluster now (%s; ours is %s), which has adopted it; or it is"
-            " a backup from before ours. Put the right database back, or stop this cluster (docs/backup.md)",
+            " a backup from before ours. Put the right database back, or stop this cluster"
+            " (docs/operate/backup.md)",
             found_id, our_id);
     }
     if ((uint32_t)group_count != f->id.group_count) {

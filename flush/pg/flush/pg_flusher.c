@@ -362,7 +362,7 @@ static void flusher_log_acquired(struct pg_flusher *f, const struct pg_fence *en
         f->unknown_logged = true;
         log_warn(f->client.config.logger, "database-server-unknown",
             "group=%" PRIu32 " detail=\"the role cannot call pg_control_system, pg_current_wal_lsn or "
-            "pg_walfile_name, so an old primary would not be refused: see docs/database.md\"",
+            "pg_walfile_name, so an old primary would not be refused: see docs/operate/database.md\"",
             f->group);
     }
 }

@@ -6,7 +6,7 @@
 #include "flush/pg/pg_connection.h"
 #include "flush/pg/load/pg_load_answer.h"
 #include "proto/base/list.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 /* The most bytes of values in one answer. Each of the n keys of a load may use 1/n of this limit, which is
  * cheaper to enforce in SQL than a running sum. A key with a longer value is reported in `later`, to be

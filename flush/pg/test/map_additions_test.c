@@ -7,7 +7,7 @@
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 #include "proto/test/test.h"
 
 #define USERS        "'u:<id>', 'users', "

@@ -1,4 +1,4 @@
-/* Give random patterns to wb.map in a real server, and compare its keys with those of proto/map_key.c.
+/* Give random patterns to wb.map in a real server, and compare its keys with those of proto/maps/map_key.c.
  * WBCACHE_TEST_SEED chooses other patterns. */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* Proposes the commands that concern the cluster as a whole: a higher feature level, and a new list of nodes.
- * upgrade.h decides when the level rises, and proto/members_change.h what the list contains. Pure. */
+ * upgrade.h decides when the level rises, and proto/cluster/members_change.h what the list contains. Pure. */
 #ifndef WB_NODE_CLUSTER_COMMANDS_H
 #define WB_NODE_CLUSTER_COMMANDS_H
 

@@ -1,4 +1,4 @@
-/* The copies of mapped collections (docs/collections.md). Only the rows of a collection's members are
+/* The copies of mapped collections (docs/guides/collections.md). Only the rows of a collection's members are
  * replicated and flushed. A copy is local to one replica and can be dropped at any time: it is the table's
  * rows, with the unflushed ones laid over them. Pure.
  *

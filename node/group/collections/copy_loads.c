@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/group/database/database_reads.h"
-#include "node/state/state_collections.h"
+#include "node/state/rows/state_collections.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 

@@ -4,9 +4,9 @@
 #ifndef WB_NODE_MEMBER_ROWS_H
 #define WB_NODE_MEMBER_ROWS_H
 
-#include "node/state/value_hash.h"
-#include "node/state/value_set.h"
-#include "proto/maps.h"
+#include "node/state/values/value_hash.h"
+#include "node/state/values/value_set.h"
+#include "proto/maps/maps.h"
 
 /* The text of the member whose row has @value (may be NULL) of @type. It borrows from @value. */
 struct bytes member_text_of_row(const struct map *map, const struct value *value, uint8_t type);

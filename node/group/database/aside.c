@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "node/state/state_order.h"
+#include "node/state/rows/state_order.h"
 #include "proto/base/alloc.h"
 #include "proto/pb.h"
 

@@ -4,10 +4,11 @@
  * A key is set aside while another program has locked its row. After the database went back in time, a delete
  * that can cascade is also set aside, until all groups have rewritten the rows that it could reach. If such a
  * delete must be repeated, later writes of those tables are set aside until it is done
- * (node/state/state_order.h).
+ * (node/state/rows/state_order.h).
  *
  * A group whose leader is not heard cannot say whether it has rows to rewrite. It has none if all groups were
- * settled in the present incarnation of the database (proto/report.h). Otherwise the rows wait for it. */
+ * settled in the present incarnation of the database (proto/cluster/report.h). Otherwise the rows wait for
+ * it. */
 #ifndef WB_NODE_ASIDE_H
 #define WB_NODE_ASIDE_H
 

@@ -1,6 +1,6 @@
 #include "node/group/database/database_reads.h"
 
-#include "node/state/value_hash.h"
+#include "node/state/values/value_hash.h"
 #include "proto/base/check.h"
 
 void database_load_keys(

@@ -8,7 +8,7 @@
 #define WB_NODE_EXPIRY_H
 
 #include "node/group/group_siblings.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 struct load_batch;
 

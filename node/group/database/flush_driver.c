@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/group/database/heartbeat.h"
-#include "node/state/state_order.h"
+#include "node/state/rows/state_order.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"

@@ -5,7 +5,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 void loads_init(struct loads *l, uint64_t hash_seed)
 {

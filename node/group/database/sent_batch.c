@@ -5,7 +5,7 @@
 
 #include "flush/flush_batch.h"
 #include "node/group/database/heartbeat.h"
-#include "node/state/state_remake.h"
+#include "node/state/rows/state_remake.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 

@@ -1,7 +1,7 @@
 #include "node/group/requests/cascade_wait.h"
 
 #include "node/group/requests/transaction_internal.h"
-#include "node/state/state_remake.h"
+#include "node/state/rows/state_remake.h"
 
 /* Why the delete @e will not be flushed soon, or NULL. */
 static const char *find_delete_obstacle(const struct group_context *g, const struct state_entry *e)

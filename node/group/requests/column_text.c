@@ -11,7 +11,7 @@
 #include "proto/base/decimal.h"
 #include "proto/base/scan.h"
 #include "proto/base/utf8.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 
 enum { NUMERIC_WEIGHT_MAX = 131072 }; /* digits before the point */
 

@@ -3,7 +3,7 @@
 #ifndef WB_NODE_COLUMN_TEXT_H
 #define WB_NODE_COLUMN_TEXT_H
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 enum { COLUMN_NEEDS_BYTES = 80 };
 

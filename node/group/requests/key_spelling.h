@@ -7,7 +7,7 @@
 #define WB_NODE_KEY_SPELLING_H
 
 #include "proto/limits.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 /* Is @key of one of the two kinds above? Then @refusal, which may be NULL, gets a message for the client.
  * @map is what maps_find returns for @key. */

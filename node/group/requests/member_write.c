@@ -5,7 +5,7 @@
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/alloc.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 
 enum { CHANGED_MEMBERS_MAX = 4000, ROW_WORK_BYTES = 2048 /* see transaction_work */ };
 

@@ -10,7 +10,7 @@
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/limits.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 /* The arguments of operation_evaluate. */
 struct evaluation {

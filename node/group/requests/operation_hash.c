@@ -4,13 +4,13 @@
 #include <stdlib.h>
 
 #include "node/group/requests/operation.h"
-#include "node/state/value_hash.h"
-#include "node/state/value_set.h"
+#include "node/state/values/value_hash.h"
+#include "node/state/values/value_set.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/limits.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name)
 {

@@ -5,7 +5,7 @@
 
 #include "node/group/requests/operation.h"
 #include "proto/limits.h"
-#include "proto/sums.h"
+#include "proto/maps/sums.h"
 
 struct row_write {
     const struct map *map;
@@ -17,7 +17,7 @@ struct row_write {
     uint8_t type;
     bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
     struct value *value;      /* in and out: a reference, or NULL for a delete */
-    uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps.h) */
+    uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps/maps.h) */
     struct sums *sums;        /* out: gets what the write adds to counters */
     char refusal[LIMIT_REFUSAL_BYTES + 1];
 };

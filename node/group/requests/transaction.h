@@ -8,10 +8,10 @@
 #ifndef WB_NODE_TRANSACTION_H
 #define WB_NODE_TRANSACTION_H
 
-#include "node/state/value_hash.h"
-#include "node/state/value_set.h"
+#include "node/state/values/value_hash.h"
+#include "node/state/values/value_set.h"
 #include "proto/base/status.h"
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 struct group_request;
 struct transaction;

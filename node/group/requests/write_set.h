@@ -3,7 +3,7 @@
 #ifndef WB_NODE_WRITE_SET_H
 #define WB_NODE_WRITE_SET_H
 
-#include "node/state/value.h"
+#include "node/state/values/value.h"
 #include "proto/base/arena.h"
 
 enum { WRITE_SET_FEW = 8 }; /* up to this many writes need no allocation and no hash table */
@@ -17,9 +17,9 @@ struct transaction_write {
     bool made;         /* its first command made a mapped row of a key that was known not to exist */
     bool pinned;       /* a client gets its version, so a later write of the key must not replace it */
     bool blind;        /* see state_row.blind */
-    struct bytes sums; /* what it adds to counters (proto/sums.h); in write_set.arena */
+    struct bytes sums; /* what it adds to counters (proto/maps/sums.h); in write_set.arena */
     uint64_t expires_at_ms;
-    uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps.h) */
+    uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps/maps.h) */
     uint32_t next;            /* in its bucket: index + 1; 0: none */
 };
 

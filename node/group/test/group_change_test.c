@@ -1,7 +1,7 @@
 /* Which writes are logged as changes. A follower, restored from a snapshot, must reach the leader's state. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_fixture.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 #include "proto/pb.h"
 
 enum { LARGE_BYTES = 100000, RETENTION_MS = 60000 };

@@ -1,7 +1,7 @@
 /* Counters in a group: how increments are joined, what the flush gets, and what reads see. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 
 #define PAGES .prefix = "page:", .fields = "title2 +views3 $cost4 =slug5"
 #define HITS  .prefix = "hits:", .fields = "+n2", .is_string = true

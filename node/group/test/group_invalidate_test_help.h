@@ -4,7 +4,7 @@
 #define WB_NODE_GROUP_INVALIDATE_TEST_HELP_H
 
 #include "node/group/test/group_fixture.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 
 static inline struct bytes text(const char *s)
 {

@@ -1,7 +1,7 @@
 /* Writes to mapped rows that the database has lost, and that the group no longer retains. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 
 #define PAGES .prefix = "page:", .fields = "title2 +views3"
 #define USERS .prefix = "user:", .fields = "name2 city3"

@@ -1,6 +1,6 @@
 /* A group with the seed of a recovery: what it keeps, and when it begins to serve. */
 #include "node/group/test/group_tables_test_help.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 #include "node/state/state_progress.h"
 #include "node/state/state_recovery.h"
 

@@ -2,8 +2,8 @@
 #include "node/group/group_host.h"
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
-#include "node/state/state_check.h"
-#include "node/state/state_snapshot.h"
+#include "node/state/test/state_check.h"
+#include "node/state/snapshots/state_snapshot.h"
 
 #define USERS .prefix = "user:", .fields = "name2 +visits3"
 #define POSTS .prefix = "post:", .fields = "user2", .has_parent = true

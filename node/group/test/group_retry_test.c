@@ -3,11 +3,11 @@
  * tests the table also has a counter. */
 #include "node/group/group_host.h"
 #include "node/group/test/group_admin_test_help.h"
-#include "node/state/state_check.h"
-#include "node/state/state_rows.h"
+#include "node/state/test/state_check.h"
+#include "node/state/rows/state_rows.h"
 #include "proto/pb.h"
 #include "proto/slot.h"
-#include "proto/sums.h"
+#include "proto/maps/sums.h"
 #include "proto/test/maps_test_draft.h"
 
 enum { ROWS_MAX = 4096, BATCH_ROWS = 500, KEY_BYTES = 16, STEP_MS = 5, SECOND = 1000, HOUR = 3600 * SECOND };

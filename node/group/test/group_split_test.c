@@ -2,7 +2,7 @@
  * first split leaves the keys with the hash tags b and c to the parent, and gives a and d to the child. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 
 #define SPLIT_TEST(name) TABLES_TEST(name, {.prefix = "unused:", .fields = "title2"})
 

@@ -1,15 +1,15 @@
 # The Redis commands, pure. Keyed commands are tested on a fake transaction (test/transaction_fake.c).
 wb_core(redis_core
-  additions.c client.c cluster_view.c collection.c collection_reply.c
+  additions.c client.c local/cluster_view.c sets/collection.c sets/collection_reply.c
   command_rows.c command_table.c database.c errors.c expiry.c glob.c
-  number.c rights.c stats.c hashes.c hashes_number.c hashes_scan.c
-  bits.c bits_field.c lists.c lists_index.c lists_items.c lists_search.c
-  keys.c keys_expire.c keys_object.c
-  local_client.c local_cluster.c local_command.c local_connection.c local_docs.c local_info.c local_keyspace.c
-  local_absent.c local_acl.c local_latency.c local_server.c local_util.c local_script.c script_store.c
-  members.c sets.c sets_combine.c sets_random.c sets_scan.c
-  strings.c strings_number.c strings_range.c strings_set.c
-  zsets.c zsets_combine.c zsets_range.c)
+  number.c rights.c local/stats.c hashes/hashes.c hashes/hashes_number.c hashes/hashes_scan.c
+  strings/bits.c strings/bits_field.c lists/lists.c lists/lists_index.c lists/lists_items.c
+  lists/lists_search.c keys/keys.c keys/keys_expire.c keys/keys_object.c
+  local/local_client.c local/local_cluster.c local/local_command.c local/local_connection.c local/local_docs.c
+  local/local_info.c local/local_keyspace.c local/local_absent.c local/local_acl.c local/local_latency.c
+  local/local_server.c local/local_util.c local/local_script.c local/script_store.c sets/members.c sets/sets.c
+  sets/sets_combine.c sets/sets_random.c sets/sets_scan.c strings/strings.c strings/strings_number.c
+  strings/strings_range.c strings/strings_set.c sets/zsets.c sets/zsets_combine.c sets/zsets_range.c)
 target_link_libraries(redis_core PUBLIC access_core group_core rpc_core PkgConfig::SSL)
 
 if(BUILD_TESTING)
@@ -34,10 +34,10 @@ wb_test(redis_cluster_view_test SOURCES test/cluster_view_test.c LIBS redis_core
 wb_fuzz(test/additions_fuzz.c CORES redis_core)
 
 if(BUILD_TESTING)
-  # Checks that docs/redis.md has the table made from the rows.
+  # Checks that docs/reference/commands.md has the table made from the rows.
   add_executable(redis_doc redis_doc.c)
   target_link_libraries(redis_doc PRIVATE redis_core)
-  add_test(NAME redis_doc COMMAND redis_doc --check ${CMAKE_SOURCE_DIR}/docs/redis.md)
+  add_test(NAME redis_doc COMMAND redis_doc --check ${CMAKE_SOURCE_DIR}/docs/reference/commands.md)
   add_dependencies(unit_tests redis_doc)
   set_tests_properties(redis_doc PROPERTIES LABELS "unit")
 endif()

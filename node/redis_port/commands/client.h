@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "node/redis_port/commands/cluster_view.h"
+#include "node/redis_port/commands/local/cluster_view.h"
 #include "proto/base/arena.h"
 #include "proto/base/bytes.h"
 #include "proto/login.h"

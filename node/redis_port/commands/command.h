@@ -1,17 +1,17 @@
-/* The commands of the Redis port: a table with one row each. The dispatcher, COMMAND and docs/redis.md are
- * made from it. There are four kinds of commands:
+/* The commands of the Redis port: a table with one row each. The dispatcher, COMMAND and
+ * docs/reference/commands.md are made from it. There are four kinds of commands:
  *
  *   keyed    `run` evaluates it inside a transaction of its keys' group (see transaction.h)
  *   local    `local` replies from what the node knows, without any group
  *   script   `script` says how it names a script, which runs as a transaction (../scripts/script.h)
- *   session  none of these: the dispatcher (../redis_port_dispatcher.c) has a route for it, as for MULTI
+ *   session  none of these: the dispatcher (../dispatcher.c) has a route for it, as for MULTI
  *
  * Pure. */
 #ifndef WB_NODE_REDIS_COMMAND_H
 #define WB_NODE_REDIS_COMMAND_H
 
 #include "node/redis_port/commands/client.h"
-#include "node/redis_port/commands/node_view.h"
+#include "node/redis_port/commands/local/node_view.h"
 #include "node/group/requests/transaction.h"
 #include "rpc/codec/resp_writer.h"
 
@@ -98,7 +98,7 @@ struct redis_command {
     /* One of string, hash, stream, generic, transactions, scripting, connection, server, cluster and
      * wbcache. */
     const char *group;
-    const char *summary; /* one sentence, for COMMAND DOCS and docs/redis.md */
+    const char *summary; /* one sentence, for COMMAND DOCS and docs/reference/commands.md */
     const char *acl;     /* its ACL categories as in Redis, separated by spaces: "@read @string @fast" */
     const char *note;    /* how it differs from Redis, or why it is not supported; may be NULL */
     const char *syntax;  /* its arguments in the grammar of local_docs.c; NULL: none */
@@ -144,7 +144,7 @@ const struct redis_command *redis_commands(uint32_t *n);
 bool redis_command_is_sub(const struct redis_command *command);
 bool redis_command_is_container(const struct redis_command *command);
 /* Return whether @command is a subcommand of Redis that is not supported. COMMAND does not list such rows,
- * but docs/redis.md does. */
+ * but docs/reference/commands.md does. */
 bool redis_command_is_refused(const struct redis_command *command);
 /* Return why the Redis command @name is not supported, or NULL if it is not among the refused commands. */
 const char *redis_refusal(struct bytes name);

@@ -2,7 +2,7 @@
  * are those that Redis 7.0.15 reports in COMMAND INFO, or Redis 7.2 where the note says so. */
 #include "node/redis_port/commands/command_rows.h"
 
-#include "node/redis_port/commands/local.h"
+#include "node/redis_port/commands/local/local.h"
 
 #define IN_MEMORY                                                                                            \
     "only keys in the memory of this node, of the groups that it leads; evicted keys are in PostgreSQL only"
@@ -337,10 +337,10 @@ const struct redis_command redis_command_rows[] = {
     {.name = "config|rewrite", .arity = 2, .rights = RIGHT_ADMIN,
      .flags = REDIS_ADMIN | REDIS_NOSCRIPT | REDIS_LOADING | REDIS_STALE, .local = redis_local_refused,
      .since = "2.8.0", .group = "server", .summary = "Not supported", .acl = "@admin @slow @dangerous",
-     .note = "the configuration is a file: see docs/operations.md"},
+     .note = "the configuration is a file: see docs/operate/operations.md"},
     {.name = "config|set", .arity = -4, .flags = REDIS_ADMIN | REDIS_NOSCRIPT | REDIS_LOADING | REDIS_STALE,
      .local = redis_local_refused, .since = "2.0.0", .group = "server", .summary = "Not supported",
-     .acl = "@admin @slow @dangerous", .note = "the configuration is a file: see docs/operations.md",
+     .acl = "@admin @slow @dangerous", .note = "the configuration is a file: see docs/operate/operations.md",
      .tips = "request_policy:all_nodes response_policy:all_succeeded", .rights = RIGHT_ADMIN},
     {.name = "copy", .arity = -3, .flags = REDIS_WRITE | REDIS_DENYOOM, .rights = RIGHT_READ | RIGHT_WRITE,
      .first_key = 1, .last_key = 2, .key_step = 1, .run = redis_copy, .since = "6.2.0", .group = "generic",

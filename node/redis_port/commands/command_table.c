@@ -5,7 +5,7 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "node/redis_port/commands/local.h"
+#include "node/redis_port/commands/local/local.h"
 #include "node/redis_port/commands/number.h"
 
 enum { NAME_CHARS = 40 }; /* more than the longest name with its terminator */
@@ -228,7 +228,7 @@ static const struct refused refused[] = {
         "leaders are elected; see CLUSTER NODES and INFO replication"},
     {"bgrewriteaof bgsave save", "every acknowledged write is already on the disks of a quorum"},
     {"debug lolwut monitor shutdown",
-        "it is for operators of Redis; see docs/operations.md for those of this cluster"},
+        "it is for operators of Redis; see docs/operate/operations.md for those of this cluster"},
 };
 
 /* Return whether @name is one of the words of @names. */

@@ -14,7 +14,7 @@
 
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
-#include "proto/sums.h"
+#include "proto/maps/sums.h"
 
 bool redis_parse_integer(struct bytes text, int64_t *out)
 {

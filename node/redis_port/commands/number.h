@@ -2,7 +2,7 @@
 #ifndef WB_NODE_REDIS_NUMBER_H
 #define WB_NODE_REDIS_NUMBER_H
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 /* Parse a 64-bit integer in its only valid form: no plus, no spaces, no leading zeros (as string2ll). */
 bool redis_parse_integer(struct bytes text, int64_t *out);

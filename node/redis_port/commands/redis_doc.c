@@ -1,4 +1,4 @@
-/* Prints the lists of commands in docs/redis.md, made from the table of commands.
+/* Prints the lists of commands in docs/reference/commands.md, made from the table of commands.
  *
  *   redis_doc                 print them to standard output
  *   redis_doc --check FILE    fail unless FILE has them between its two marker lines
@@ -8,11 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/redis_port/commands/local_util.h"
+#include "node/redis_port/commands/local/local_util.h"
 
 enum { LINE_CHARS_MAX = 108 };
 
-static const char begin_marker[] = "<!-- commands: begin (made by redis_doc --update docs/redis.md) -->\n";
+static const char begin_marker[] =
+    "<!-- commands: begin (made by redis_doc --update docs/reference/commands.md) -->\n";
 static const char end_marker[] = "<!-- commands: end -->\n";
 
 static const struct {

@@ -1,6 +1,6 @@
 /* The commands that a script calls: which it may call, on which keys, and running them in its transaction. */
 #include "node/redis_port/commands/database.h"
-#include "node/redis_port/commands/local.h"
+#include "node/redis_port/commands/local/local.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/rights.h"
 #include "node/redis_port/scripts/engine.h"

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/redis_port/commands/local_util.h"
+#include "node/redis_port/commands/local/local_util.h"
 #include "node/redis_port/commands/rights.h"
 #include "node/redis_port/scripts/engine.h"
 

@@ -4,7 +4,7 @@
 #define WB_NODE_SCRIPT_H
 
 #include "node/redis_port/commands/command.h"
-#include "node/redis_port/commands/script_store.h"
+#include "node/redis_port/commands/local/script_store.h"
 
 enum {
     SCRIPT_MEMORY_BYTES = 32 * 1024 * 1024,

@@ -1,9 +1,9 @@
 /* Counters and events, from a command to what waits for the flush, with a database that the test plays. */
 #include "node/redis_port/test/relay_cluster.h"
-#include "node/state/state_additions.h"
-#include "node/state/state_check.h"
+#include "node/state/rows/state_additions.h"
+#include "node/state/test/state_check.h"
 #include "proto/fields.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 #include "proto/pb.h"
 
 #define TEXT(literal)     ((char *)(uintptr_t)(literal))

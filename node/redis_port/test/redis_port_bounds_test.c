@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "node/redis_port/redis_port_multi.h"
-#include "node/redis_port/redis_port_parts.h"
+#include "node/redis_port/multi.h"
+#include "node/redis_port/parts.h"
 #include "node/group/group_private.h"
 
 #define OK     "+OK\r\n"

@@ -2,11 +2,11 @@
 #include <string.h>
 
 #include "node/redis_port/commands/command.h"
-#include "node/redis_port/redis_port_clear.h"
-#include "node/redis_port/redis_port_parts.h"
-#include "node/redis_port/redis_port_scan.h"
+#include "node/redis_port/clear.h"
+#include "node/redis_port/parts.h"
+#include "node/redis_port/scan.h"
 #include "node/redis_port/test/redis_port_test_help.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 
 #define OK                 "+OK\r\n"
 #define TRANSCRIPT(b, ...) assert_transcript(b, (const char *const[]){__VA_ARGS__, NULL})

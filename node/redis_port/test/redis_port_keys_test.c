@@ -1,7 +1,7 @@
 /* Commands on all keys: SCAN, KEYS, FLUSHDB, RANDOMKEY. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_admin_test_help.h"
-#include "node/redis_port/redis_port_parts.h"
+#include "node/redis_port/parts.h"
 #include "node/redis_port/test/redis_port_test_help.h"
 
 static void for_keys(struct redis_bench *b, unsigned n, bool set)

@@ -1,8 +1,8 @@
 /* Mapped keys, from a command to the rows that the flush sends, with a database that the test plays. */
 #include "node/group/test/group_admin_test_help.h"
 #include "node/redis_port/test/redis_port_test_help.h"
-#include "node/state/state_check.h"
-#include "node/state/state_rows.h"
+#include "node/state/test/state_check.h"
+#include "node/state/rows/state_rows.h"
 #include "proto/fields.h"
 #include "proto/pb.h"
 

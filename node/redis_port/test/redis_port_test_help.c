@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/redis_port/redis_port_parts.h"
+#include "node/redis_port/parts.h"
 #include "proto/base/alloc.h"
 
 /* ---- A fake server ---- */

@@ -1,6 +1,6 @@
 #include "node/redis_port/test/relay_cluster.h"
 
-#include "node/redis_port/redis_port_parts.h"
+#include "node/redis_port/parts.h"
 
 void *relay_cluster_connect(struct relay_cluster *c, unsigned node)
 {

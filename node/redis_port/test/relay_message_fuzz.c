@@ -2,8 +2,8 @@
  * body, and a body that is merged as a reply. Build and run with tools/fuzz.
  *
  * What is decoded must encode to bytes that decode and encode to the same bytes again. */
-#include "node/redis_port/relay_message.h"
-#include "node/redis_port/relay_split.h"
+#include "node/redis_port/relay/message.h"
+#include "node/redis_port/relay/split.h"
 #include "proto/base/check.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

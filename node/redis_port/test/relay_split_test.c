@@ -1,7 +1,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/redis_port/relay_split.h"
+#include "node/redis_port/relay/split.h"
 #include "proto/slot.h"
 #include "proto/test/test.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/group/group_private.h"
-#include "node/redis_port/redis_port_parts.h"
+#include "node/redis_port/parts.h"
 #include "node/redis_port/test/relay_cluster.h"
 
 #define OK       "+OK\r\n"

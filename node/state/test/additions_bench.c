@@ -1,6 +1,6 @@
 #include "node/state/test/additions_bench.h"
 
-#include "node/state/state_remake.h"
+#include "node/state/rows/state_remake.h"
 #include "proto/base/alloc.h"
 
 const char *bench_key(unsigned key)

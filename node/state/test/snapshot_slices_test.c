@@ -5,9 +5,9 @@
 #include <stdlib.h>
 
 #include "node/group/group.h"
-#include "node/state/snapshot_format.h"
-#include "node/state/snapshot_writer.h"
-#include "node/state/state_check.h"
+#include "node/state/snapshots/snapshot_format.h"
+#include "node/state/snapshots/snapshot_writer.h"
+#include "node/state/test/state_check.h"
 #include "node/state/test/state_fuzz_commands.h"
 #include "proto/test/test.h"
 

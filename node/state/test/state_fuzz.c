@@ -17,8 +17,8 @@
 #include <string.h>
 
 #include "node/group/group.h"
-#include "node/state/snapshot_format.h"
-#include "node/state/state_check.h"
+#include "node/state/snapshots/snapshot_format.h"
+#include "node/state/test/state_check.h"
 #include "node/state/test/state_fuzz_commands.h"
 #include "proto/base/check.h"
 

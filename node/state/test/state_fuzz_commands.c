@@ -2,12 +2,12 @@
 
 #include <string.h>
 
-#include "node/state/state_order.h"
-#include "node/state/state_rows.h"
+#include "node/state/rows/state_order.h"
+#include "node/state/rows/state_rows.h"
 #include "node/state/state_progress.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"
-#include "proto/sums.h"
+#include "proto/maps/sums.h"
 
 /* ---- Choices ---- */
 

@@ -4,7 +4,7 @@
 #define WB_NODE_STATE_TEST_STATE_FUZZ_COMMANDS_H
 
 #include "node/state/state.h"
-#include "node/state/value_change.h"
+#include "node/state/values/value_change.h"
 #include "proto/log_entry.h"
 
 /* The commands that can be made; some kinds have several. */

@@ -1,5 +1,5 @@
 /* Which log entries a leader can propose: see a_leader_proposes in state_fuzz_commands.h. */
-#include "node/state/state_additions.h"
+#include "node/state/rows/state_additions.h"
 #include "node/state/test/state_fuzz_commands.h"
 #include "proto/fields.h"
 #include "proto/pb.h"

@@ -1,6 +1,6 @@
 #include "node/state/test/state_snapshot_test_help.h"
 
-#include "node/state/snapshot_writer.h"
+#include "node/state/snapshots/snapshot_writer.h"
 #include "proto/pb.h"
 #include "proto/snapshot.pb-c.h"
 

@@ -10,7 +10,7 @@
 
 #include "node/state/evict.h"
 #include "node/state/state.h"
-#include "node/state/state_check.h"
+#include "node/state/test/state_check.h"
 #include "node/state/state_internal.h"
 #include "proto/test/test.h"
 

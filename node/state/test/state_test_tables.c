@@ -6,7 +6,7 @@
 #include "proto/base/check.h"
 #include "proto/fields.h"
 #include "proto/level.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 #include "proto/pb.h"
 
 enum { TEST_TABLES_MAX = 8, TEST_FIELDS_MAX = 8 };

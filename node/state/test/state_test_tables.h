@@ -2,7 +2,7 @@
 #ifndef WB_NODE_STATE_TEST_TABLES_H
 #define WB_NODE_STATE_TEST_TABLES_H
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 
 /* The pattern is the prefix and then the text column "id". */
 struct test_table {

@@ -1,6 +1,6 @@
 /* The input is two values: the change between them must make the second of the first, and decoding the second
  * as a change must stay within bounds. */
-#include "node/state/value_change.h"
+#include "node/state/values/value_change.h"
 #include "proto/base/buf.h"
 #include "proto/base/check.h"
 

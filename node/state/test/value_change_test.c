@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/state/value_change.h"
-#include "node/state/value_hash.h"
-#include "node/state/value_set.h"
+#include "node/state/values/value_change.h"
+#include "node/state/values/value_hash.h"
+#include "node/state/values/value_set.h"
 #include "proto/limits.h"
 #include "proto/test/seed.h"
 #include "proto/test/test.h"

@@ -1,10 +1,10 @@
 /* Sets and sorted sets in both forms. The model is an array with a score for each possible name. */
-#include "node/state/value_set.h"
+#include "node/state/values/value_set.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/state/value_set_flat.h"
+#include "node/state/values/value_set_flat.h"
 #include "proto/limits.h"
 #include "proto/test/seed.h"
 #include "proto/test/test.h"

@@ -66,7 +66,7 @@ static uint32_t named_group(const Wbrpc__Request *r)
     }
 }
 
-/* Set the group and the status of @response by the rules in docs/protocol.md. */
+/* Set the group and the status of @response by the rules in docs/reference/protocol.md. */
 static void route_request(struct fake_node *node, const Wbrpc__Request *r, Wbrpc__Response *response)
 {
     struct fake_cluster *c = node->cluster;

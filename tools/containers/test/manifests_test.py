@@ -212,7 +212,7 @@ def test_kubernetes(engine, with_pre_stop):
         assert connect(pod.address, stateful_set.plain_port).incr("visits") == ordinal + 1
 
     def may_delete(ordinal, timeout):
-        """The check in the update loop of docs/containers.md."""
+        """The check in the update loop of docs/start/containers.md."""
         said = pods[ordinal].execute("wbclient", "ready", str(ordinal + 1), "--timeout", timeout)
         return said.returncode == 0
 

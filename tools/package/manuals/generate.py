@@ -1,5 +1,5 @@
 """Writes the man pages and the completion from these sources: the programs' help, the example
-configuration, wbcache.h and docs/install.md. Usage: generate.py FOLDER_OF_THE_PROGRAMS OUT"""
+configuration, wbcache.h and docs/start/install.md. Usage: generate.py FOLDER_OF_THE_PROGRAMS OUT"""
 import gzip
 import re
 import subprocess
@@ -42,7 +42,7 @@ def write_page(page, body):
     others = ", ".join("`{}`({})".format(*other.rsplit(".", 1)) for other in PAGES if other != page)
     text = (f'.TH {name.upper()} {number} "" "wbcache {version}"\n.nr HY 0\n.nh\n.ad l\n'
             f".SH NAME\n{name} \\- {summary}\n{body}.SH SEE ALSO\n" +
-            roff.plain(others + "\n\nThe pages docs/*.md are in /usr/share/doc/wbcache, or in "
+            roff.plain(others + "\n\nThe pages docs/*/*.md are in /usr/share/doc/wbcache, or in "
                        "share/doc/wbcache of another prefix."))
     write(f"{component}/man{number}/{page}.gz", gzip.compress(text.encode(), mtime=0))
 
@@ -166,4 +166,4 @@ write_program("wbbench.1", {name: run("wbbench", name, "--help")
                             for name in re.findall(r"(?m)^ +wbbench (\w+)", run("wbbench", "--help"))})
 write_page("wbnode.conf.5", configuration_page(read("node/wbnode.conf.example")))
 write_page("libwbcache.3", library_page(read("rpc/client/wbcache.h")))
-write_page("wbcache.7", roff.markdown(read("docs/install.md")))
+write_page("wbcache.7", roff.markdown(read("docs/start/install.md")))

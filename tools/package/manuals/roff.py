@@ -75,7 +75,8 @@ def bullets(block):
 
 def markdown(text):
     """Headings, paragraphs, lists, indented code without empty lines, and tables of two columns."""
-    text = re.sub(r"\[[^]]*\]\((\w[^)#]*)[^)]*\)", r"docs/\1", text)
+    text = re.sub(r"\[[^]]*\]\((\w[^)#]*)[^)]*\)", r"docs/start/\1", text)
+    text = re.sub(r"\[[^]]*\]\(\.\./(\w[^)#]*)[^)]*\)", r"docs/\1", text)
     out = ""
     for block in text.strip().split("\n\n"):
         marks, _, title = block.partition(" ")

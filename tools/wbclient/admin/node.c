@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 #include "tools/wbclient/admin/advice.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
@@ -367,7 +367,8 @@ static int begin_placement(
     json_t *reasons = scale_check(status, status_group_count(status), new_nodes, r->force);
     if (json_array_size(reasons) > 0) {
         json_array_insert_new(reasons, 0,
-            json_string("more than nine nodes need `wbclient scale`, which is refused (docs/scaling.md)"));
+            json_string(
+                "more than nine nodes need `wbclient scale`, which is refused (docs/operate/scaling.md)"));
     }
     int result = scale_check_report(s, reasons);
     json_decref(reasons);

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "proto/base/alloc.h"
-#include "proto/placement.h"
+#include "proto/cluster/placement.h"
 #include "proto/problems/problems.h"
 #include "proto/slot.h"
 #include "tools/wbclient/admin/advice.h"

@@ -2,7 +2,7 @@
 #ifndef WB_TOOLS_WBCLIENT_NODE_VIEW_H
 #define WB_TOOLS_WBCLIENT_NODE_VIEW_H
 
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 #include "tools/wbclient/admin/status_view.h"
 
 enum { NODE_VIEW_TEXT_BYTES = 640 };

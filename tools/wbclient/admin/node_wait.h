@@ -2,7 +2,7 @@
 #ifndef WB_TOOLS_WBCLIENT_NODE_WAIT_H
 #define WB_TOOLS_WBCLIENT_NODE_WAIT_H
 
-#include "proto/members_change.h"
+#include "proto/cluster/members_change.h"
 #include "tools/wbclient/admin/node_view.h"
 #include "tools/wbclient/session.h"
 

@@ -1,5 +1,5 @@
 /* The command `recover`: give the groups that have lost their majority a new start. A node decides
- * (proto/recovery.h); the command reports, and waits until all groups serve. */
+ * (proto/cluster/recovery.h); the command reports, and waits until all groups serve. */
 #include <inttypes.h>
 #include <stdlib.h>
 

@@ -1,9 +1,9 @@
 /* The command `scale`: split groups, and spread them over the nodes. The command only sets the numbers in the
- * member list, and waits; the planner on the leader of group 0 does the work (proto/placement.h). */
+ * member list, and waits; the planner on the leader of group 0 does the work (proto/cluster/placement.h). */
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "proto/placement.h"
+#include "proto/cluster/placement.h"
 #include "tools/wbclient/admin/node_wait.h"
 #include "tools/wbclient/admin/scale_check.h"
 #include "tools/wbclient/args.h"

@@ -6,8 +6,8 @@
 
 #include "proto/base/decimal.h"
 #include "proto/base/scan.h"
-#include "proto/map_types.h"
-#include "proto/maps.h"
+#include "proto/maps/map_types.h"
+#include "proto/maps/maps.h"
 #include "tools/wbclient/words.h"
 
 #define DIGITS "0123456789"

@@ -1,4 +1,4 @@
-/* A key with its value and expiry, in the files of import and export (docs/import-export.md). Pure.
+/* A key with its value and expiry, in the files of import and export (docs/guides/import-export.md). Pure.
  *
  *   record.c        the fields and their meaning, which both formats share
  *   record_json.c   JSON lines, and the JSON in `fields` of both formats

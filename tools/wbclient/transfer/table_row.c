@@ -74,7 +74,7 @@ static bool key_respell(
         parts[i] = buf_bytes(&spelled[i]);
     }
     if (good && !map_join_key(map, parts, &t->key)) {
-        good = row_refuse(t, "no row of %s can have the key \"%.*s\"; see Keys in docs/tables.md",
+        good = row_refuse(t, "no row of %s can have the key \"%.*s\"; see Keys in docs/guides/tables.md",
             map->def->sql_table, words_shown(key), (const char *)key.data);
     }
     for (uint32_t i = 0; i < map->n_keys; i++) {

@@ -3,7 +3,7 @@
 #ifndef WB_TOOLS_WBCLIENT_TABLE_ROW_H
 #define WB_TOOLS_WBCLIENT_TABLE_ROW_H
 
-#include "proto/maps.h"
+#include "proto/maps/maps.h"
 #include "tools/wbclient/transfer/cell.h"
 #include "tools/wbclient/transfer/record.h"
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "proto/sums.h"
+#include "proto/maps/sums.h"
 
 enum { ROWS_MAX = 5000 };
 

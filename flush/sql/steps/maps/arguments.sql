@@ -29,7 +29,7 @@ BEGIN
 END
 $$;
 
--- The limits are those of proto/maps.h. A column may be in reads and also have a role without a field.
+-- The limits are those of proto/maps/maps.h. A column may be in reads and also have a role without a field.
 CREATE FUNCTION wb.map_check_arguments(m wb.mapping) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN

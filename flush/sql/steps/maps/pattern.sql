@@ -1,4 +1,4 @@
--- Patterns and their keys. All of this must agree with proto/map_key.c.
+-- Patterns and their keys. All of this must agree with proto/maps/map_key.c.
 
 CREATE FUNCTION wb.map_parse(p_pattern text, OUT literals text[], OUT columns text[])
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$

@@ -2,7 +2,7 @@
 --
 -- Such a mapping is stored as that of its rows, whose keys are {collection}:member, or collection:member if
 -- the pattern has a hash tag. The member is the last column of the key, and the score or value is the only
--- other field. Only `pattern` is as the user wrote it. The keys must agree with proto/map_key.c.
+-- other field. Only `pattern` is as the user wrote it. The keys must agree with proto/maps/map_key.c.
 
 ALTER TABLE wb.mapping ADD COLUMN collection text, ADD COLUMN braced boolean NOT NULL DEFAULT false;
 COMMENT ON COLUMN wb.mapping.collection IS 'With members: hash, set or zset. Then literals, key_types and '

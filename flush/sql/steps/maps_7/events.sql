@@ -1,5 +1,5 @@
 -- Mappings with appends: the keys of the pattern are streams, and each event of a stream is one INSERT.
--- The keys of events must agree with proto/map_key.c.
+-- The keys of events must agree with proto/maps/map_key.c.
 
 -- p_named has the arguments of wb.map that name columns.
 CREATE FUNCTION wb.map_check_appends(p_named jsonb, p_inserts boolean, p_listed boolean, p_moves boolean)

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/redis_port/commands/cluster_view.h"
-#include "node/redis_port/commands/local.h"
+#include "node/redis_port/commands/local/cluster_view.h"
+#include "node/redis_port/commands/local/local.h"
 #include "proto/base/check.h"
 #include "proto/slot.h"
 #include "proto/test/test.h"

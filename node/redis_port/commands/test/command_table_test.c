@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/redis_port/commands/local.h"
+#include "node/redis_port/commands/local/local.h"
 #include "proto/test/test.h"
 
 static struct bytes b(const char *text)

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/redis_port/commands/cluster_view.h"
-#include "node/redis_port/commands/local.h"
-#include "node/redis_port/commands/stats.h"
+#include "node/redis_port/commands/local/cluster_view.h"
+#include "node/redis_port/commands/local/local.h"
+#include "node/redis_port/commands/local/stats.h"
 #include "proto/slot.h"
 #include "proto/test/test.h"
 #include "proto/value_type.h"
@@ -375,7 +375,7 @@ TEST_WITH(unsupported_subcommands_get_the_reason, set_up, tear_down)
                           "or by the limits in the configuration|"},
         {"client kill", "-ERR wrong number of arguments for 'client|kill' command|"},
         {"config set a b",
-            "-ERR CONFIG SET is not supported: the configuration is a file: see docs/operations.md|"},
+            "-ERR CONFIG SET is not supported: the configuration is a file: see docs/operate/operations.md|"},
         {"cluster set-config-epoch 1", "-ERR CLUSTER SET-CONFIG-EPOCH is not supported: nodes and slots are "
                                        "set in the configuration file|"});
 }

@@ -1,7 +1,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/redis_port/commands/script_store.h"
+#include "node/redis_port/commands/local/script_store.h"
 #include "proto/test/test.h"
 
 static struct script_store store;

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/redis_port/commands/sets.h"
+#include "node/redis_port/commands/sets/sets.h"
 #include "node/redis_port/commands/test/transaction_fake.h"
 #include "proto/base/alloc.h"
 #include "proto/test/test.h"

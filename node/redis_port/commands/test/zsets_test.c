@@ -3,12 +3,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/redis_port/commands/collection.h"
+#include "node/redis_port/commands/sets/collection.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/test/transaction_fake.h"
 #include "node/redis_port/commands/rights.h"
 #include "proto/base/alloc.h"
-#include "proto/map_types.h"
+#include "proto/maps/map_types.h"
 #include "proto/test/test.h"
 
 #define NOW_MS UINT64_C(1700000000000)

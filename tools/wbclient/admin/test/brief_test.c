@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <sys/wait.h>
 
-#include "proto/members.h"
+#include "proto/cluster/members.h"
 #include "proto/pb.h"
 #include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"

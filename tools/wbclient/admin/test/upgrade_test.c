@@ -167,7 +167,7 @@ TEST(emptied_folders_are_shown_even_without_a_leader)
     struct plan plan = {.state = "current", .emptied = 1};
     expect(plan, "status", 0, "*0  -\n\nNO VOTE: node 1 is new.*one more failure*empty*");
     plan.emptied = 2;
-    expect(plan, "status", 4, "*no leader*MAJORITY EMPTIED*Emptied: nodes 1, 2*docs/recovery.md.\n");
+    expect(plan, "status", 4, "*no leader*MAJORITY EMPTIED*Emptied: nodes 1, 2*docs/operate/recovery.md.\n");
     expect(plan, "--json status", 4, "*?folder_id?:?ffffffffffffffff?,*?majority_emptied?:true*");
     expect(plan, "upgrade", 0, "*unknown: group 0 has no ready leader*");
 }

@@ -1,0 +1,242 @@
+/* Commands that set, get and remove fields of hashes. As in Redis, the arguments are checked first, then the
+ * key's type, then the fields. */
+#include "node/redis_port/commands/hashes/hashes.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+#include "proto/limits.h"
+
+bool hash_read(struct redis_call *c, struct hash *out)
+{
+    struct transaction_value found;
+    transaction_get(c->t, c->args[1], &found);
+    *out = (struct hash){.expires_at_ms = found.expires_at_ms};
+    if (found.value == NULL) {
+        return true;
+    }
+    if (found.type != VALUE_HASH) {
+        resp_error(c->out, redis_error_wrongtype);
+        return false;
+    }
+    out->value = found.value;
+    out->fields = value_bytes(found.value);
+    return true;
+}
+
+/* Write @value and take over its reference; NULL deletes the key. Returns false after replying with an error
+ * if the value is too large. The changed fields are named by args[2], args[2 + @step], and so on. */
+static bool hash_write(struct redis_call *c, const struct hash *before, struct value *value, uint32_t step,
+    struct bytes increment)
+{
+    if (value != NULL && value->len > LIMIT_VALUE_BYTES) {
+        resp_error_of(c->out, "ERR hash exceeds maximum allowed size (%d bytes with all of its fields)",
+            (int)LIMIT_VALUE_BYTES);
+        value_unref(value);
+        return false;
+    }
+    const struct transaction_change change = {
+        .fields = c->args + 2, .n_fields = (c->n - 2) / step, .step = step, .increment = increment};
+    transaction_update(c->t, c->args[1], VALUE_HASH, value, before->expires_at_ms, &change);
+    return true;
+}
+
+bool hash_write_field(
+    struct redis_call *c, const struct hash *before, struct bytes text, struct bytes increment)
+{
+    const struct field field = {.name = c->args[2], .value = text};
+    uint32_t added;
+    return hash_write(c, before, value_hash_set(before->value, &field, 1, &added), 2, increment);
+}
+
+void hash_reply_too_long(struct redis_call *c)
+{
+    resp_error_of(c->out, "ERR the reply would be longer than %d bytes: ask for fewer fields at a time",
+        (int)HASH_REPLY_BYTES_MAX);
+}
+
+/* ---- Set ---- */
+
+/* Set the fields of HSET or HMSET. Returns false after replying with an error. */
+static bool set_fields(struct redis_call *c, uint32_t *added)
+{
+    struct hash hash;
+    if (c->n % 2 != 0) {
+        redis_error_arity(c->out, c->command);
+        return false;
+    }
+    if (!hash_read(c, &hash)) {
+        return false;
+    }
+    uint32_t n = (c->n - 2) / 2;
+    struct field *changes = xmalloc(n * sizeof *changes);
+    for (uint32_t i = 0; i < n; i++) {
+        changes[i] = (struct field){.name = c->args[2 + 2 * i], .value = c->args[3 + 2 * i]};
+    }
+    struct value *value = value_hash_set(hash.value, changes, n, added);
+    free(changes);
+    return hash_write(c, &hash, value, 2, bytes_of(NULL, 0));
+}
+
+void redis_hset(struct redis_call *c)
+{
+    uint32_t added;
+    if (set_fields(c, &added)) {
+        resp_integer(c->out, added);
+    }
+}
+
+void redis_hmset(struct redis_call *c)
+{
+    uint32_t added;
+    if (set_fields(c, &added)) {
+        resp_simple(c->out, "OK");
+    }
+}
+
+void redis_hsetnx(struct redis_call *c)
+{
+    struct hash hash;
+    struct bytes there;
+    if (!hash_read(c, &hash)) {
+        return;
+    }
+    if (value_hash_find(hash.value, c->args[2], &there)) {
+        resp_integer(c->out, 0);
+        return;
+    }
+    if (hash_write_field(c, &hash, c->args[3], bytes_of(NULL, 0))) {
+        transaction_expect_absent(c->t, c->args[1]);
+        resp_integer(c->out, 1);
+    }
+}
+
+void redis_hdel(struct redis_call *c)
+{
+    struct hash hash;
+    if (!hash_read(c, &hash)) {
+        return;
+    }
+    uint32_t removed;
+    struct value *value = value_hash_remove(hash.value, c->args + 2, c->n - 2, &removed);
+    /* For a mapped row, the delete is written even if no field was removed here: the row in the database may
+     * have fields that the cached copy lacks. */
+    const struct map *map = transaction_map(c->t, c->args[1]);
+    if (removed == 0 && (hash.fields.len == 0 || map == NULL || map->collections != NULL)) {
+        value_unref(value);
+    } else if (!hash_write(c, &hash, value, 1, bytes_of(NULL, 0))) {
+        return; /* a delete fails only if the hash was already too large */
+    }
+    resp_integer(c->out, removed);
+}
+
+/* ---- Get ---- */
+
+void redis_hget(struct redis_call *c)
+{
+    struct hash hash;
+    struct bytes value;
+    if (!hash_read(c, &hash)) {
+        return;
+    }
+    if (value_hash_find(hash.value, c->args[2], &value)) {
+        resp_bulk(c->out, value);
+    } else {
+        resp_null(c->out);
+    }
+}
+
+void redis_hmget(struct redis_call *c)
+{
+    struct hash hash;
+    if (!hash_read(c, &hash)) {
+        return;
+    }
+    uint32_t n = c->n - 2;
+    struct bytes *values = xmalloc(n * sizeof *values);
+    value_hash_find_all(hash.value, c->args + 2, n, values);
+    uint64_t total = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        total += values[i].len;
+    }
+    bool fits = total <= HASH_REPLY_BYTES_MAX;
+    if (fits) {
+        resp_array(c->out, n);
+    } else {
+        hash_reply_too_long(c);
+    }
+    for (uint32_t i = 0; fits && i < n; i++) {
+        if (values[i].data == NULL) {
+            resp_null(c->out);
+        } else {
+            resp_bulk(c->out, values[i]);
+        }
+    }
+    free(values);
+}
+
+void redis_hexists(struct redis_call *c)
+{
+    struct hash hash;
+    struct bytes value;
+    if (hash_read(c, &hash)) {
+        resp_integer(c->out, value_hash_find(hash.value, c->args[2], &value) ? 1 : 0);
+    }
+}
+
+void redis_hstrlen(struct redis_call *c)
+{
+    struct hash hash;
+    struct bytes value;
+    if (hash_read(c, &hash)) {
+        resp_integer(c->out, value_hash_find(hash.value, c->args[2], &value) ? (int64_t)value.len : 0);
+    }
+}
+
+void redis_hlen(struct redis_call *c)
+{
+    struct hash hash;
+    if (hash_read(c, &hash)) {
+        resp_integer(c->out, fields_count(hash.fields));
+    }
+}
+
+static void reply_fields(struct redis_call *c, struct bytes fields, bool names, bool values)
+{
+    struct field field;
+    for (size_t at = 0; fields_next(fields, &at, &field);) {
+        if (names) {
+            resp_bulk(c->out, field.name);
+        }
+        if (values) {
+            resp_bulk(c->out, field.value);
+        }
+    }
+}
+
+void redis_hgetall(struct redis_call *c)
+{
+    struct hash hash;
+    if (hash_read(c, &hash)) {
+        resp_map(c->out, fields_count(hash.fields));
+        reply_fields(c, hash.fields, true, true);
+    }
+}
+
+void redis_hkeys(struct redis_call *c)
+{
+    struct hash hash;
+    if (hash_read(c, &hash)) {
+        resp_array(c->out, fields_count(hash.fields));
+        reply_fields(c, hash.fields, true, false);
+    }
+}
+
+void redis_hvals(struct redis_call *c)
+{
+    struct hash hash;
+    if (hash_read(c, &hash)) {
+        resp_array(c->out, fields_count(hash.fields));
+        reply_fields(c, hash.fields, false, true);
+    }
+}

@@ -1,0 +1,245 @@
+/* Commands on the two ends of lists: those that push, pop and move items.
+ *
+ * A write that does not enlarge a list cannot fail with an error reply. So these commands reply first, while
+ * the items are still borrowed, and write afterwards. */
+#include <stdlib.h>
+
+#include "node/redis_port/commands/lists/lists_internal.h"
+#include "node/redis_port/commands/number.h"
+#include "proto/base/alloc.h"
+
+/* Returns false after replying with an error. */
+static bool parse_list_side(struct redis_call *c, struct bytes word, enum side *out)
+{
+    if (!redis_word_is(word, "left") && !redis_word_is(word, "right")) {
+        resp_error(c->out, redis_error_syntax);
+        return false;
+    }
+    *out = redis_word_is(word, "left") ? SIDE_LEFT : SIDE_RIGHT;
+    return true;
+}
+
+/* Find the @n outermost items on one @side of @list. */
+static struct item_span find_at_side(
+    struct redis_call *c, const struct value *list, enum side side, uint32_t n)
+{
+    return items_find(c, list, side == SIDE_LEFT ? 0 : items_count(list) - n, n);
+}
+
+/* ---- Push ---- */
+
+static void push_items(struct redis_call *c, enum side side, bool creates)
+{
+    struct collection list;
+    if (!collection_read(c, c->args[1], VALUE_LIST, &list)) {
+        return;
+    }
+    if (list.value == NULL && !creates) {
+        resp_integer(c->out, 0);
+        return;
+    }
+    items_charge_handling(c, c->n - 2);
+    struct value *longer = items_push(list.value, side, c->args + 2, c->n - 2);
+    const uint32_t count = items_count(longer);
+    if (collection_write(c, &list, longer)) {
+        resp_integer(c->out, count);
+    }
+}
+
+void redis_lpush(struct redis_call *c)
+{
+    push_items(c, SIDE_LEFT, true);
+}
+
+void redis_rpush(struct redis_call *c)
+{
+    push_items(c, SIDE_RIGHT, true);
+}
+
+void redis_lpushx(struct redis_call *c)
+{
+    push_items(c, SIDE_LEFT, false);
+}
+
+void redis_rpushx(struct redis_call *c)
+{
+    push_items(c, SIDE_RIGHT, false);
+}
+
+/* ---- Pop ---- */
+
+/* Return the number of items that a pop of @wanted items takes from @list. */
+static uint32_t popped_count(const struct value *list, int64_t wanted)
+{
+    return wanted < items_count(list) ? (uint32_t)wanted : items_count(list);
+}
+
+/* Remove @n items, at least one, from one @side of @list, and reply with each, the outermost first. */
+static void pop_items(struct redis_call *c, const struct collection *list, enum side side, uint32_t n)
+{
+    const struct item_span span = find_at_side(c, list->value, side, n);
+    struct bytes *items = xmalloc(n * sizeof *items);
+    size_t at = span.from;
+    for (uint32_t i = 0; i < n; i++) {
+        items[side == SIDE_LEFT ? i : n - 1 - i] = items_next(list->value, &at);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        resp_bulk(c->out, items[i]);
+    }
+    free(items);
+    items_charge_handling(c, n);
+    collection_write(c, list, items_replace(list->value, span, NULL, 0));
+}
+
+static void pop_one_item(struct redis_call *c, enum side side)
+{
+    struct collection list;
+    if (!collection_read(c, c->args[1], VALUE_LIST, &list)) {
+        return;
+    }
+    if (list.value == NULL) {
+        resp_null(c->out);
+    } else {
+        pop_items(c, &list, side, 1);
+    }
+}
+
+static void pop_counted_items(struct redis_call *c, enum side side)
+{
+    int64_t wanted;
+    struct collection list;
+    if (!redis_parse_at_least(
+            c->out, c->args[2], 0, "ERR value is out of range, must be positive", &wanted) ||
+        !collection_read(c, c->args[1], VALUE_LIST, &list)) {
+        return;
+    }
+    if (list.value == NULL) {
+        resp_null_array(c->out);
+        return;
+    }
+    const uint32_t n = popped_count(list.value, wanted);
+    resp_array(c->out, n);
+    if (n > 0) {
+        pop_items(c, &list, side, n);
+    }
+}
+
+static void pop_from_side(struct redis_call *c, enum side side)
+{
+    if (c->n == 2) {
+        pop_one_item(c, side);
+    } else if (c->n == 3) {
+        pop_counted_items(c, side);
+    } else {
+        redis_error_arity(c->out, c->command);
+    }
+}
+
+void redis_lpop(struct redis_call *c)
+{
+    pop_from_side(c, SIDE_LEFT);
+}
+
+void redis_rpop(struct redis_call *c)
+{
+    pop_from_side(c, SIDE_RIGHT);
+}
+
+/* Parse the arguments of LMPOP. Returns false after replying with an error. */
+static bool parse_lmpop(struct redis_call *c, int64_t *keys, enum side *side, int64_t *wanted)
+{
+    if (!redis_parse_at_least(c->out, c->args[1], 1, "ERR numkeys should be greater than 0", keys)) {
+        return false;
+    }
+    if (*keys >= c->n - 2) {
+        resp_error(c->out, redis_error_syntax);
+        return false;
+    }
+    uint32_t at = 2 + (uint32_t)*keys;
+    if (!parse_list_side(c, c->args[at++], side)) {
+        return false;
+    }
+    *wanted = 1;
+    if (at + 1 < c->n && redis_word_is(c->args[at], "count")) {
+        if (!redis_parse_at_least(c->out, c->args[at + 1], 1, "ERR count should be greater than 0", wanted)) {
+            return false;
+        }
+        at += 2;
+    }
+    if (at < c->n) {
+        resp_error(c->out, redis_error_syntax);
+        return false;
+    }
+    return true;
+}
+
+void redis_lmpop(struct redis_call *c)
+{
+    int64_t keys, wanted;
+    enum side side;
+    if (!parse_lmpop(c, &keys, &side, &wanted)) {
+        return;
+    }
+    struct collection list = {0};
+    for (int64_t i = 0; i < keys && list.value == NULL; i++) {
+        if (!collection_read(c, c->args[2 + i], VALUE_LIST, &list)) {
+            return;
+        }
+    }
+    if (list.value == NULL) {
+        resp_null_array(c->out);
+        return;
+    }
+    const uint32_t n = popped_count(list.value, wanted);
+    resp_array(c->out, 2);
+    collection_reply_key(c, list.key);
+    resp_array(c->out, n);
+    pop_items(c, &list, side, n);
+}
+
+/* ---- Move ---- */
+
+static void move_item(struct redis_call *c, enum side from, enum side to)
+{
+    struct collection source, target;
+    if (!collection_read(c, c->args[1], VALUE_LIST, &source)) {
+        return;
+    }
+    if (source.value == NULL) {
+        resp_null(c->out);
+        return;
+    }
+    if (!collection_read(c, c->args[2], VALUE_LIST, &target)) {
+        return;
+    }
+    const struct item_span span = find_at_side(c, source.value, from, 1);
+    size_t at = span.from;
+    const struct bytes item = items_next(source.value, &at);
+    struct value *rest = items_replace(source.value, span, NULL, 0);
+    if (bytes_equal(source.key, target.key)) {
+        resp_bulk(c->out, item);
+        collection_write(c, &source, items_push(rest, to, &item, 1));
+        value_unref(rest);
+        return;
+    }
+    /* The target comes first: if it has no room, nothing may be written. */
+    if (!collection_write(c, &target, items_push(target.value, to, &item, 1))) {
+        value_unref(rest);
+        return;
+    }
+    resp_bulk(c->out, item);
+    collection_write(c, &source, rest);
+}
+
+void redis_lmove(struct redis_call *c)
+{
+    enum side from, to;
+    if (parse_list_side(c, c->args[3], &from) && parse_list_side(c, c->args[4], &to)) {
+        move_item(c, from, to);
+    }
+}
+
+void redis_rpoplpush(struct redis_call *c)
+{
+    move_item(c, SIDE_RIGHT, SIDE_LEFT);
+}

@@ -1,0 +1,164 @@
+/* Commands that add, remove and find the members of a set. */
+#include "node/redis_port/commands/sets/sets.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+
+static const struct bytes no_increment = {0};
+
+bool sets_afford_names(struct redis_call *c, const struct set_member *members, uint32_t n, const char *advice)
+{
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        bytes += members[i].name.len;
+    }
+    return collection_afford(c, 0, bytes, advice);
+}
+
+struct set_member *sets_all(struct value *set)
+{
+    struct set_member *members = xmalloc((set_count(set) + 1) * sizeof *members);
+    set_range(set, 0, set_count(set), members);
+    return members;
+}
+
+void sets_reply(struct redis_call *c, const struct set_member *members, uint32_t n)
+{
+    resp_set(c->out, n);
+    for (uint32_t i = 0; i < n; i++) {
+        resp_bulk(c->out, members[i].name);
+    }
+}
+
+/* Read the command's set, and look up the arguments behind the key. Returns their scores, which the caller
+ * frees, or NULL after replying with an error. */
+static double *find_named_members(struct redis_call *c, struct collection *set)
+{
+    uint32_t n = c->n - 2;
+    if (!collection_read(c, c->args[1], VALUE_SET, set) ||
+        !collection_afford_changes(c, n, "name fewer at a time")) {
+        return NULL;
+    }
+    double *scores = xmalloc(n * sizeof *scores);
+    set_find_all(set->value, c->args + 2, n, scores);
+    return scores;
+}
+
+/* ---- Write ---- */
+
+/* SADD with the @score 0, and SREM with SET_ABSENT. */
+static void add_or_remove_members(struct redis_call *c, double score)
+{
+    struct collection set;
+    double *before = find_named_members(c, &set);
+    if (before == NULL) {
+        return;
+    }
+    struct set_member *changes = xmalloc((c->n - 2) * sizeof *changes);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < c->n - 2; i++) {
+        if (isnan(score) ? !isnan(before[i]) : isnan(before[i])) {
+            changes[n++] = (struct set_member){c->args[2 + i], 0};
+        }
+    }
+    struct value *distinct = NULL; /* a name may be given twice */
+    if (n > 1) {
+        distinct = set_change(NULL, VALUE_SET, changes, n);
+        n = set_count(distinct);
+        set_range(distinct, 0, n, changes);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        changes[i].score = score;
+    }
+    if (collection_change(c, &set, changes, n, no_increment)) {
+        resp_integer(c->out, n);
+    }
+    value_unref(distinct);
+    free(changes);
+    free(before);
+}
+
+void redis_sadd(struct redis_call *c)
+{
+    add_or_remove_members(c, 0);
+}
+
+void redis_srem(struct redis_call *c)
+{
+    add_or_remove_members(c, SET_ABSENT);
+}
+
+void redis_smove(struct redis_call *c)
+{
+    struct collection from, to;
+    struct bytes name = c->args[3];
+    if (!collection_read(c, c->args[1], VALUE_SET, &from)) {
+        return;
+    }
+    if (from.value != NULL && !collection_read(c, c->args[2], VALUE_SET, &to)) {
+        return; /* without a source, Redis ignores the destination's type */
+    }
+    if (from.value == NULL || isnan(set_find(from.value, name))) {
+        resp_integer(c->out, 0);
+        return;
+    }
+    if (!bytes_equal(from.key, to.key)) {
+        /* The destination comes first, because only an addition can fail. */
+        if (isnan(set_find(to.value, name)) &&
+            !collection_change(c, &to, &(struct set_member){name, 0}, 1, no_increment)) {
+            return;
+        }
+        if (!collection_change(c, &from, &(struct set_member){name, SET_ABSENT}, 1, no_increment)) {
+            return;
+        }
+    }
+    resp_integer(c->out, 1);
+}
+
+/* ---- Read ---- */
+
+void redis_scard(struct redis_call *c)
+{
+    struct collection set;
+    if (collection_read(c, c->args[1], VALUE_SET, &set)) {
+        resp_integer(c->out, set_count(set.value));
+    }
+}
+
+void redis_sismember(struct redis_call *c)
+{
+    struct collection set;
+    if (collection_read(c, c->args[1], VALUE_SET, &set)) {
+        resp_integer(c->out, isnan(set_find(set.value, c->args[2])) ? 0 : 1);
+    }
+}
+
+void redis_smismember(struct redis_call *c)
+{
+    struct collection set;
+    double *scores = find_named_members(c, &set);
+    if (scores == NULL) {
+        return;
+    }
+    resp_array(c->out, c->n - 2);
+    for (uint32_t i = 0; i < c->n - 2; i++) {
+        resp_integer(c->out, isnan(scores[i]) ? 0 : 1);
+    }
+    free(scores);
+}
+
+void redis_smembers(struct redis_call *c)
+{
+    static const char advice[] = "use SSCAN";
+    struct collection set;
+    if (!collection_read(c, c->args[1], VALUE_SET, &set) ||
+        !collection_afford(c, set_count(set.value), 0, advice)) {
+        return;
+    }
+    struct set_member *members = sets_all(set.value);
+    if (sets_afford_names(c, members, set_count(set.value), advice)) {
+        sets_reply(c, members, set_count(set.value));
+    }
+    free(members);
+}

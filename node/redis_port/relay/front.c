@@ -1,0 +1,478 @@
+#include "node/redis_port/relay/front.h"
+
+#include <string.h>
+
+#include "node/redis_port/commands/local/local.h"
+#include "node/redis_port/keyed.h"
+
+/* ---- Keys of several slots ---- */
+
+/* Return the index of a key of @part that is not in the slot of the first key, or 0 if there is none. */
+static uint32_t find_other_slot(const struct redis_part *part)
+{
+    if (part->n_keys < 2) {
+        return 0;
+    }
+    uint16_t slot = slot_of(part->keys[0].key);
+    for (uint32_t i = 1; i < part->n_keys; i++) {
+        if (slot_of(part->keys[i].key) != slot) {
+            return i;
+        }
+    }
+    return 0;
+}
+
+void redis_relay_note_cross_slot(const struct redis_relay *relay)
+{
+    redis_meter_note_cross_slot(relay->d.meter, relay->d.conn->client, redis_dispatch_ms(&relay->d));
+}
+
+/* ---- Deletes that cascade ----
+ *
+ * In the pipeline DEL order:7, HSET order:7, HSET line:7:1, the line may be in another group. It must not run
+ * before the order's HSET, which waits for the cascade (node/group/requests/cascade_wait.h). So a write of a
+ * key that was deleted a moment ago runs alone. */
+
+enum { RECENT_DELETE_MS = 2000 };
+
+static bool key_starts_cascades(const struct redis_context *context, struct bytes key)
+{
+    for (uint32_t g = 0; g < context->map.groups; g++) {
+        const struct maps *maps = group_state(redis_group_at(context, g))->maps;
+        if (maps != NULL) {
+            const struct map *map = maps_find(maps, key);
+            return map != NULL && map_starts_cascades(map);
+        }
+    }
+    return false;
+}
+
+static uint64_t *delete_bucket(struct redis_front *front, struct bytes key)
+{
+    return &front->delete_until_ms[bytes_hash(key, 0) % FRONT_DELETE_BUCKETS];
+}
+
+static void note_deletes(struct redis_front *front, const struct redis_dispatch *d)
+{
+    for (uint32_t i = 1; d->context->map.groups > 1 && i < d->request->n; i++) {
+        if (key_starts_cascades(d->context, d->request->args[i])) {
+            front->deletes_until_ms = redis_dispatch_ms(d) + RECENT_DELETE_MS;
+            *delete_bucket(front, d->request->args[i]) = front->deletes_until_ms;
+        }
+    }
+}
+
+static bool relay_writes_deleted_key(const struct redis_relay *relay)
+{
+    const struct redis_dispatch *d = &relay->d;
+    if (relay->part.kind != REDIS_PART_WRITE || d->command->run == redis_del ||
+        relay->front->deletes_until_ms <= d->context->now_ms) {
+        return false;
+    }
+    for (uint32_t i = 0; i < relay->part.n_keys; i++) {
+        struct bytes key = relay->part.keys[i].key;
+        if (*delete_bucket(relay->front, key) > d->context->now_ms && key_starts_cascades(d->context, key)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- A command as one part ---- */
+
+static void reroute_whole_part(struct redis_part *part);
+
+/* Send the composed reply, which frees @relay. */
+static void finish_relay(struct redis_relay *relay, const struct relay_message *answer)
+{
+    const struct redis_dispatch d = relay->d;
+    struct redis_conn *c = d.conn;
+    if (relay->runs_alone) {
+        c->run_alone--;
+    }
+    if (relay->runs_alone && relay->part.kind != REDIS_PART_READ && relay->part.n_keys == 0) {
+        c->walk_end_ms = d.context->now_ms;
+    }
+    if (relay->awaited) {
+        c->relays--;
+    }
+    redis_conn_resume(c);
+    const struct latency_waits waits = {answer->disk_us, answer->quorum_us, answer->database_us};
+    struct redis_answered answered = {.request = d.request,
+        .command = d.command,
+        .client = c->client,
+        .waits = &waits,
+        .decided = answer->status != STATUS_NOT_LEADER,
+        .status = (enum status)answer->status,
+        .keyed =
+            d.command->run != NULL || (relay->part.n_keys > 0 && strncmp(d.command->name, "wb.", 3) != 0),
+        .key = relay->part.n_keys > 0 ? &relay->part.keys[0].key : NULL};
+    redis_meter_count(d.meter, &answered);
+    if (relay->end != NULL) {
+        relay->end(relay, answer);
+    }
+    redis_send_reply(d.request, d.silent);
+    redis_conn_unref(c);
+}
+
+static void whole_part_done(struct redis_part *part, const struct relay_message *answer)
+{
+    struct redis_relay *relay = list_entry(part, struct redis_relay, part);
+    buf_append(&relay->d.request->reply, answer->body.data, answer->body.len);
+    if (answer->cross_slot != 0) {
+        redis_relay_note_cross_slot(relay);
+    }
+    finish_relay(relay, answer);
+}
+
+static void init_relay(struct redis_relay *relay, struct redis_front *front, const struct redis_dispatch *d)
+{
+    const struct redis_client *client = d->conn->client;
+    *relay = (struct redis_relay){.d = *d, .front = front, .awaited = true};
+    relay->part = (struct redis_part){.conn = d->conn,
+        .kind = redis_command_may_write(d->command) ? REDIS_PART_WRITE : REDIS_PART_READ,
+        .commands.command = {.args = d->request->args, .n = d->request->n, .database = client->database},
+        .protocol = client->protocol,
+        .has_script = d->command->script != REDIS_NO_SCRIPT,
+        .deadline_ms = redis_deadline_ms(d),
+        .done = whole_part_done,
+        .reroute = reroute_whole_part};
+}
+
+static void count_relay(struct redis_relay *relay)
+{
+    struct redis_conn *c = relay->d.conn;
+    enum redis_part_kind kind = relay->part.kind;
+    relay->d.request->read_only = kind == REDIS_PART_READ || kind == REDIS_PART_LONG_READ;
+    c->refs++;
+    if (relay->runs_alone) {
+        c->run_alone++;
+    }
+    if (relay->awaited) {
+        c->relays++;
+    }
+}
+
+struct redis_relay *redis_relay_create(struct redis_front *front, const struct redis_dispatch *d,
+    uint32_t group, const struct redis_key_use *keys, uint32_t n)
+{
+    struct redis_relay *relay = arena_alloc(&d->request->arena, sizeof *relay);
+    init_relay(relay, front, d);
+    relay->part.group = group;
+    relay->part.keys = keys;
+    relay->part.n_keys = n;
+    return relay;
+}
+
+void redis_relay_start(struct redis_relay *relay)
+{
+    const struct redis_dispatch *d = &relay->d;
+    if (relay->part.n_keys > 1 && redis_any_keys_fit(d->context, d->conn->client) &&
+        !relay_splits_keys(d->command) && find_other_slot(&relay->part) != 0) {
+        redis_relay_note_cross_slot(relay);
+    }
+    if (relay_writes_deleted_key(relay)) {
+        relay->runs_alone = true;
+    }
+    count_relay(relay);
+    redis_lanes_add(&relay->front->lanes, &relay->part, redis_dispatch_ms(&relay->d));
+}
+
+/* ---- A command in pieces ---- */
+
+struct split_relay {
+    struct redis_relay relay; /* its `part` is only the pattern for those of the pieces */
+    struct relay_split split;
+    /* NULL: the pieces make up the command. Otherwise they stand for this part, whose group has split. */
+    struct redis_part *replaced;
+    uint32_t groups;            /* by which the pieces were made */
+    uint32_t started, answered; /* pieces */
+    size_t bytes;               /* its share of redis_front.piece_bytes */
+    struct relay_message summary;
+};
+
+struct piece_part {
+    struct redis_part part;
+    struct split_relay *whole;
+    struct relay_piece *piece;
+};
+
+static void piece_done(struct redis_part *part, const struct relay_message *answer);
+static void reroute_piece(struct redis_part *part);
+
+static void find_piece_keys(struct piece_part *p, const struct redis_dispatch *d)
+{
+    uint32_t step = (uint32_t)d->command->key_step, n = (p->piece->n - 1) / step;
+    struct redis_key_use *keys = arena_alloc(&d->request->arena, n * sizeof *keys);
+    for (uint32_t i = 0; i < n; i++) {
+        keys[i] = (struct redis_key_use){.key = p->piece->args[1 + i * step]};
+    }
+    p->part.keys = keys;
+    p->part.n_keys = redis_merge_keys(keys, n);
+}
+
+static void start_next_piece(struct split_relay *s)
+{
+    const struct redis_dispatch *d = &s->relay.d;
+    struct piece_part *p = arena_alloc(&d->request->arena, sizeof *p);
+    *p = (struct piece_part){.part = s->relay.part, .whole = s, .piece = &s->split.pieces[s->started++]};
+    p->part.group = p->piece->group;
+    p->part.commands.command.args = p->piece->args;
+    p->part.commands.command.n = p->piece->n;
+    p->part.done = piece_done;
+    p->part.reroute = reroute_piece;
+    if (s->split.in_turn) {
+        p->part.deadline_ms = redis_dispatch_ms(d) + d->context->config.request_timeout_ms;
+    }
+    if (s->split.n_keys > 0) {
+        find_piece_keys(p, d);
+    }
+    struct redis_lanes *lanes = &s->relay.front->lanes;
+    if (s->replaced != NULL) {
+        redis_lanes_add_again(lanes, &p->part);
+    } else if (s->groups != lanes->map.groups) {
+        p->part.reroute(&p->part);
+    } else {
+        redis_lanes_add(lanes, &p->part, redis_dispatch_ms(d));
+    }
+}
+
+static void finish_split_relay(struct split_relay *s)
+{
+    struct buf merged = {0};
+    struct resp_writer w = {.out = s->replaced != NULL ? &merged : &s->relay.d.request->reply,
+        .protocol = s->relay.part.protocol};
+    relay_merge(&s->split, redis_next_random(s->relay.d.context), &w);
+    for (uint32_t i = 0; i < s->split.n; i++) {
+        buf_deinit(&s->split.pieces[i].reply);
+    }
+    s->relay.front->piece_bytes -= s->bytes;
+    if (s->replaced == NULL) {
+        finish_relay(&s->relay, &s->summary);
+        return;
+    }
+    struct relay_message answer = s->summary;
+    answer.body =
+        merged.failed ? bytes_from_text("-OOM the reply does not fit into memory\r\n") : buf_bytes(&merged);
+    s->replaced->done(s->replaced, &answer); /* may free @s */
+    buf_deinit(&merged);
+}
+
+/* Keep the reply of a piece until the other pieces have theirs, or an error if there is no room for it. */
+static void keep_piece_reply(struct piece_part *p, struct bytes reply)
+{
+    enum { SMALL_BYTES = 4096 }; /* always kept, like all replies of writes */
+    struct split_relay *s = p->whole;
+    struct redis_front *front = s->relay.front;
+    if (reply.len > SMALL_BYTES && s->bytes + reply.len > REDIS_REPLY_BYTES_MAX) {
+        reply = bytes_from_text("-ERR the reply would be too long: ask for fewer keys at once\r\n");
+    } else if (reply.len > SMALL_BYTES && front->piece_bytes > s->relay.d.context->config.multi_bytes_max) {
+        reply = bytes_from_text("-OOM command not allowed: the replies that wait take too much memory\r\n");
+    }
+    buf_append(&p->piece->reply, reply.data, reply.len);
+    s->bytes += reply.len;
+    front->piece_bytes += reply.len;
+}
+
+static void piece_done(struct redis_part *part, const struct relay_message *answer)
+{
+    struct piece_part *p = list_entry(part, struct piece_part, part);
+    struct split_relay *s = p->whole;
+    keep_piece_reply(p, answer->body);
+    s->answered++;
+    /* The last piece is the slowest, so its waits stand for the command. An error is counted by its text. */
+    s->summary = (struct relay_message){.status = STATUS_NOT_LEADER,
+        .disk_us = answer->disk_us,
+        .quorum_us = answer->quorum_us,
+        .database_us = answer->database_us};
+    if (s->started < s->split.n && p->piece->reply.data[0] != '-') {
+        start_next_piece(s);
+    } else if (s->answered == s->started) {
+        finish_split_relay(s);
+    }
+}
+
+static struct split_relay *create_split_relay(
+    struct redis_front *front, const struct redis_dispatch *d, const struct relay_split *split)
+{
+    struct split_relay *s = arena_alloc(&d->request->arena, sizeof *s);
+    *s = (struct split_relay){.split = *split, .groups = front->lanes.map.groups};
+    init_relay(&s->relay, front, d);
+    s->relay.runs_alone = split->in_turn;
+    return s;
+}
+
+static void start_split_relay(struct split_relay *s)
+{
+    count_relay(&s->relay);
+    do {
+        start_next_piece(s);
+    } while (!s->split.in_turn && s->started < s->split.n);
+}
+
+/* ---- After a split of a group ---- */
+
+static void replace_part(
+    const struct redis_relay *relay, struct redis_part *part, const struct relay_split *split)
+{
+    struct split_relay *s = arena_alloc(&relay->d.request->arena, sizeof *s);
+    *s = (struct split_relay){
+        .relay = {.d = relay->d, .front = relay->front, .part = *part}, .split = *split, .replaced = part};
+    while (s->started < s->split.n) {
+        start_next_piece(s);
+    }
+}
+
+/* End @part, which has left its lane, with @error. */
+static void refuse_part(struct redis_part *part, const char *error)
+{
+    struct buf reply = {0};
+    resp_error(&(struct resp_writer){.out = &reply, .protocol = part->protocol}, error);
+    part->done(part, &(struct relay_message){.status = STATUS_NOT_LEADER, .body = buf_bytes(&reply)});
+    buf_deinit(&reply);
+}
+
+/* @part, of the command of @relay, has keys. */
+static void reroute_by_keys(const struct redis_relay *relay, struct redis_part *part)
+{
+    const struct redis_dispatch *d = &relay->d;
+    struct redis_lanes *lanes = &relay->front->lanes;
+    uint16_t slot = slot_of(part->keys[0].key);
+    uint32_t other = find_other_slot(part);
+    if (other == 0) {
+        part->group = slot_map_group(lanes->map, slot);
+        redis_lanes_add_again(lanes, part);
+        return;
+    }
+    if (!relay_splits_keys(d->command)) {
+        refuse_part(part, redis_slots_error(d, slot, slot_of(part->keys[other].key)));
+        return;
+    }
+    const struct redis_queued *command = &part->commands.command;
+    struct relay_split split;
+    const char *error =
+        relay_split_keys(d->command, command->args, command->n, lanes->map, &d->request->arena, &split);
+    if (error != NULL) {
+        refuse_part(part, error);
+    } else {
+        replace_part(relay, part, &split);
+    }
+}
+
+static void reroute_whole_part(struct redis_part *part)
+{
+    struct redis_relay *relay = list_entry(part, struct redis_relay, part);
+    if (part->n_keys > 0) {
+        reroute_by_keys(relay, part);
+    } else {
+        redis_lanes_add_again(&relay->front->lanes, part); /* a SCAN comes to the new group later */
+    }
+}
+
+static void reroute_piece(struct redis_part *part)
+{
+    const struct redis_relay *relay = &list_entry(part, struct piece_part, part)->whole->relay;
+    if (part->n_keys > 0) {
+        reroute_by_keys(relay, part);
+        return;
+    }
+    /* A command for all groups needs a piece for the new one, too. */
+    struct resp_request *request = relay->d.request;
+    struct relay_split split;
+    relay_split_groups(relay->d.command, request->args, request->n, 2, &request->arena, &split);
+    split.pieces[0].group = part->group;
+    split.pieces[1].group = relay->front->lanes.map.groups - 1;
+    replace_part(relay, part, &split);
+}
+
+/* ---- The kinds of commands ---- */
+
+static void relay_by_keys(struct redis_front *front, struct redis_dispatch *d)
+{
+    struct resp_request *request = d->request;
+    struct relay_split split;
+    const char *error =
+        relay_split_keys(d->command, request->args, request->n, front->lanes.map, &request->arena, &split);
+    if (error != NULL) {
+        redis_reject_command(d, error);
+    } else {
+        start_split_relay(create_split_relay(front, d, &split));
+    }
+}
+
+/* Create a relay for the group of the command's keys; a script without keys goes to group 0. Returns NULL
+ * after rejecting the command. */
+static struct redis_relay *create_keyed_relay(struct redis_front *front, struct redis_dispatch *d)
+{
+    uint32_t n = redis_command_keys(d->command, d->request->args, d->request->n, NULL, 0);
+    if (n == 0) {
+        return redis_relay_create(front, d, 0, NULL, 0);
+    }
+    struct redis_key_use *keys =
+        arena_alloc(&d->request->arena, (n < REDIS_FEW_KEYS ? n : REDIS_FEW_KEYS) * sizeof *keys);
+    uint16_t slot = 0;
+    n = redis_find_key_uses(d, &keys, &slot);
+    if (n == 0) {
+        return NULL;
+    }
+    return redis_relay_create(front, d, slot_map_group(front->lanes.map, slot), keys, n);
+}
+
+void redis_relay_keyed(struct redis_front *front, struct redis_dispatch *d)
+{
+    if (d->command->run == redis_del) {
+        note_deletes(front, d);
+    }
+    bool may_split = d->context->map.groups > 1 || d->command->run == redis_del;
+    if (d->request->n > 2 && may_split && relay_splits_keys(d->command)) {
+        relay_by_keys(front, d);
+        return;
+    }
+    struct redis_relay *relay = create_keyed_relay(front, d);
+    if (relay != NULL) {
+        redis_relay_start(relay);
+    }
+}
+
+void redis_relay_forget(struct redis_front *front, struct redis_dispatch *d)
+{
+    struct redis_relay *relay = create_keyed_relay(front, d);
+    if (relay != NULL) {
+        relay->runs_alone = true; /* otherwise a later read could still find the copy */
+        redis_relay_start(relay);
+    }
+}
+
+void redis_relay_flush_wait(struct redis_front *front, struct redis_dispatch *d)
+{
+    struct redis_relay *relay = create_keyed_relay(front, d);
+    if (relay != NULL) {
+        relay->part.kind = REDIS_PART_LONG_READ;
+        relay->awaited = false;
+        redis_relay_start(relay);
+    }
+}
+
+void redis_relay_scan(struct redis_front *front, struct redis_dispatch *d, uint32_t group)
+{
+    struct redis_relay *relay = redis_relay_create(front, d, group, NULL, 0);
+    relay->part.kind = REDIS_PART_LONG_READ;
+    relay->runs_alone = true;
+    redis_relay_start(relay);
+}
+
+void redis_relay_to_all(struct redis_front *front, struct redis_dispatch *d)
+{
+    struct resp_request *request = d->request;
+    struct relay_split split;
+    relay_split_groups(
+        d->command, request->args, request->n, front->lanes.map.groups, &request->arena, &split);
+    struct split_relay *s = create_split_relay(front, d, &split);
+    s->relay.runs_alone = true;
+    if (split.writes) {
+        s->relay.part.kind = REDIS_PART_CLEAR;
+    } else if (d->command->local == redis_local_keys) {
+        s->relay.part.kind = REDIS_PART_LONG_READ;
+    }
+    start_split_relay(s);
+}

@@ -1,0 +1,164 @@
+#include "node/redis_port/relay/message.h"
+
+#include <string.h>
+
+#include "node/redis_port/commands/database.h"
+#include "proto/base/varint.h"
+
+enum {
+    NUMBERS = offsetof(struct relay_message, user) / sizeof(uint64_t),
+    /* More than fits into a client's command or transaction. It bounds the memory of a decoded body. */
+    ARGUMENTS_MAX = 1024 * 1024,
+};
+
+static void put_relay_number(struct buf *out, uint64_t number)
+{
+    uint8_t *at = buf_reserve(out, VARINT_BYTES_MAX);
+    if (at != NULL) {
+        out->len += (size_t)(varint_write(at, number) - at);
+    }
+}
+
+static void put_relay_bytes(struct buf *out, struct bytes bytes)
+{
+    put_relay_number(out, bytes.len);
+    buf_append(out, bytes.data, bytes.len);
+}
+
+static bool take_relay_bytes(struct bytes *in, struct bytes *out)
+{
+    uint64_t len;
+    if (!varint_read(in, &len) || len > in->len) {
+        return false;
+    }
+    *out = bytes_of(in->data, len);
+    *in = bytes_of(in->data + len, in->len - len);
+    return true;
+}
+
+/* ---- Messages ---- */
+
+void relay_message_encode_head(const struct relay_message *m, struct buf *out)
+{
+    uint64_t numbers[NUMBERS];
+    memcpy(numbers, m, sizeof numbers);
+    unsigned n = NUMBERS;
+    while (n > 0 && numbers[n - 1] == 0) {
+        n--;
+    }
+    uint8_t raw[(1 + NUMBERS) * VARINT_BYTES_MAX];
+    uint8_t *at = varint_write(raw, n);
+    for (unsigned i = 0; i < n; i++) {
+        at = varint_write(at, numbers[i]);
+    }
+    buf_append(out, raw, (size_t)(at - raw));
+    put_relay_bytes(out, m->user);
+    put_relay_bytes(out, m->versions);
+}
+
+bool relay_message_decode(struct bytes frame, struct relay_message *out)
+{
+    uint64_t numbers[NUMBERS] = {0}, n, later;
+    if (!varint_read(&frame, &n)) {
+        return false;
+    }
+    for (uint64_t i = 0; i < n; i++) {
+        if (!varint_read(&frame, i < NUMBERS ? &numbers[i] : &later)) {
+            return false;
+        }
+    }
+    memcpy(out, numbers, sizeof numbers);
+    if (!take_relay_bytes(&frame, &out->user) || !take_relay_bytes(&frame, &out->versions)) {
+        return false;
+    }
+    out->body = frame;
+    return out->kind < RELAY_KINDS && out->status <= UINT8_MAX;
+}
+
+/* ---- Commands ---- */
+
+static void put_relay_command(struct buf *out, const struct redis_queued *q)
+{
+    put_relay_number(out, q->database);
+    put_relay_number(out, q->n);
+    for (uint32_t i = 0; i < q->n; i++) {
+        put_relay_bytes(out, q->args[i]);
+    }
+}
+
+void relay_commands_encode(const struct relay_commands *commands, struct buf *out)
+{
+    uint64_t n = 1, watched = 0;
+    for (const struct redis_queued *q = commands->queue; q != NULL; q = q->next) {
+        n++;
+    }
+    put_relay_number(out, n);
+    put_relay_command(out, &commands->command);
+    for (const struct redis_queued *q = commands->queue; q != NULL; q = q->next) {
+        put_relay_command(out, q);
+    }
+    for (const struct redis_watched *w = commands->watched; w != NULL; w = w->next) {
+        watched++;
+    }
+    put_relay_number(out, watched);
+    for (const struct redis_watched *w = commands->watched; w != NULL; w = w->next) {
+        put_relay_bytes(out, w->key);
+        put_relay_number(out, w->version);
+    }
+}
+
+/* *@arguments_left is how many more arguments the body may have. */
+static bool take_relay_command(
+    struct bytes *in, struct arena *arena, uint64_t *arguments_left, struct redis_queued *out)
+{
+    uint64_t database, n;
+    if (!varint_read(in, &database) || database >= REDIS_DATABASES || !varint_read(in, &n) || n == 0 ||
+        n > in->len || n > *arguments_left) {
+        return false;
+    }
+    *arguments_left -= n;
+    *out = (struct redis_queued){
+        .args = arena_alloc(arena, n * sizeof *out->args), .n = (uint32_t)n, .database = (unsigned)database};
+    for (uint32_t i = 0; i < n; i++) {
+        if (!take_relay_bytes(in, &out->args[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool take_watched_keys(struct bytes *in, struct arena *arena, struct redis_watched **next)
+{
+    uint64_t n;
+    if (!varint_read(in, &n) || n > REDIS_WATCHED_MAX) {
+        return false;
+    }
+    for (uint64_t i = 0; i < n; i++) {
+        struct redis_watched *w = *next = arena_alloc(arena, sizeof *w);
+        w->next = NULL;
+        next = &w->next;
+        if (!take_relay_bytes(in, &w->key) || w->key.len > LIMIT_KEY_BYTES || !varint_read(in, &w->version)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool relay_commands_decode(struct bytes body, struct arena *arena, struct relay_commands *out)
+{
+    uint64_t n, arguments_left = ARGUMENTS_MAX;
+    *out = (struct relay_commands){0};
+    if (!varint_read(&body, &n) || n == 0 ||
+        !take_relay_command(&body, arena, &arguments_left, &out->command)) {
+        return false;
+    }
+    struct redis_queued **next = &out->queue;
+    for (uint64_t i = 1; i < n; i++) {
+        struct redis_queued *q = *next = arena_alloc(arena, sizeof *q);
+        if (!take_relay_command(&body, arena, &arguments_left, q)) {
+            return false;
+        }
+        next = &q->next;
+    }
+    return take_watched_keys(&body, arena, &out->watched) && body.len == 0;
+}

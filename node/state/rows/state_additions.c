@@ -1,0 +1,411 @@
+#include "node/state/rows/state_additions.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/state/state_internal.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+#include "proto/fields.h"
+
+/* The addition at @link in the list of @row; NULL at the list's head. */
+static struct state_addition *addition_at(const struct state_row *row, struct list *link)
+{
+    return link == &row->additions ? NULL : list_entry(link, struct state_addition, link);
+}
+
+static struct state_addition *newest_addition(const struct state_row *row)
+{
+    return addition_at(row, row->additions.prev);
+}
+
+/* ---- Memory ---- */
+
+uint64_t state_addition_bytes(const struct state_addition *a)
+{
+    return state_alloc_bytes(sizeof *a + a->len);
+}
+
+static uint64_t *addition_budget(struct state *s, const struct state_addition *a)
+{
+    return a->stored_in != 0 ? &s->retained_bytes : &s->dirty_bytes;
+}
+
+/* Insert an open addition with the encoded @sums before @position, in the list of @row. */
+static struct state_addition *addition_create(
+    struct state *s, struct state_row *row, struct list *position, struct bytes sums)
+{
+    struct state_addition *a = xmalloc(sizeof *a + sums.len);
+    *a = (struct state_addition){.row = row, .len = (uint32_t)sums.len};
+    if (sums.len > 0) {
+        memcpy(a->sums, sums.data, sums.len);
+    }
+    list_init(&a->stored);
+    list_insert_before(&a->link, position);
+    s->dirty_bytes += STATE_ADDITION_BYTES + a->len;
+    s->bytes += state_addition_bytes(a);
+    return a;
+}
+
+/* Record that @batch has stored @a; 0: no batch has. */
+static void addition_set_stored(struct state *s, struct state_addition *a, uint64_t batch)
+{
+    *addition_budget(s, a) -= STATE_ADDITION_BYTES + a->len;
+    if (a->stored_in != 0) {
+        list_remove(&a->stored);
+        s->stored_additions--;
+    }
+    a->stored_in = batch;
+    if (a->stored_in != 0) {
+        list_push_back(&s->additions, &a->stored);
+        s->stored_additions++;
+    }
+    *addition_budget(s, a) += STATE_ADDITION_BYTES + a->len;
+}
+
+static void addition_free(struct state *s, struct state_addition *a)
+{
+    addition_set_stored(s, a, 0);
+    s->dirty_bytes -= STATE_ADDITION_BYTES + a->len;
+    s->bytes -= state_addition_bytes(a);
+    list_remove(&a->link);
+    free(a);
+}
+
+/* Replace the sums of @a, which may move. If it is stored, call state_additions_sort afterwards. */
+static void addition_replace_sums(struct state *s, struct state_addition *a, const struct sums *sums)
+{
+    uint8_t room[SUMS_BYTES_MAX];
+    struct bytes encoded = sums_encode(sums, room);
+    if (encoded.len == a->len) {
+        memcpy(a->sums, encoded.data, encoded.len);
+        return;
+    }
+    struct state_addition *moved = addition_create(s, a->row, &a->link, encoded);
+    moved->first_sent = a->first_sent;
+    moved->set = a->set;
+    moved->undone_in = a->undone_in;
+    addition_set_stored(s, moved, a->stored_in);
+    addition_free(s, a);
+}
+
+static void addition_add(struct state *s, struct state_addition *a, struct bytes more)
+{
+    struct sums sums;
+    sums.counters = 0;
+    CHECK(sums_add_encoded(&sums, state_addition_sums(a)) && sums_add_encoded(&sums, more));
+    addition_replace_sums(s, a, &sums);
+}
+
+struct state_addition *state_addition_append(
+    struct state *s, struct state_row *row, struct bytes sums, uint64_t first_sent, uint64_t stored_in)
+{
+    struct state_addition *a = addition_create(s, row, &row->additions, sums);
+    a->first_sent = first_sent;
+    addition_set_stored(s, a, stored_in);
+    return a;
+}
+
+static int compare_stored_in(const void *a, const void *b)
+{
+    uint64_t x = (*(struct state_addition *const *)a)->stored_in;
+    uint64_t y = (*(struct state_addition *const *)b)->stored_in;
+    return (x > y) - (x < y);
+}
+
+void state_additions_sort(struct state *s)
+{
+    struct state_addition **all = xmalloc((s->stored_additions + 1) * sizeof(struct state_addition *));
+    for (size_t i = 0; i < s->stored_additions; i++) {
+        all[i] = list_entry(list_pop_front(&s->additions), struct state_addition, stored);
+    }
+    qsort(all, s->stored_additions, sizeof(struct state_addition *), compare_stored_in);
+    for (size_t i = 0; i < s->stored_additions; i++) {
+        list_push_back(&s->additions, &all[i]->stored);
+    }
+    free(all);
+}
+
+/* ---- Queries ---- */
+
+bool state_row_has_open_addition(const struct state_row *row)
+{
+    return newest_addition(row) != NULL && newest_addition(row)->first_sent == 0;
+}
+
+bool state_row_has_due_addition(const struct state_row *row)
+{
+    return newest_addition(row) != NULL && newest_addition(row)->stored_in == 0;
+}
+
+/* The link of the oldest addition of @row that is not stored, or else the list's head. */
+static struct list *first_due_link(const struct state_row *row)
+{
+    struct list *link = row->additions.prev;
+    while (link != &row->additions && addition_at(row, link)->stored_in == 0) {
+        link = link->prev;
+    }
+    return link->next;
+}
+
+void state_row_add_due_sums(const struct state_row *row, bool has_batch, struct sums *sums)
+{
+    for (struct list *link = first_due_link(row); link != &row->additions; link = link->next) {
+        if (!has_batch || addition_at(row, link)->first_sent == 0) {
+            CHECK(sums_add_encoded(sums, state_addition_sums(addition_at(row, link))));
+        }
+    }
+}
+
+void state_row_sums(const struct state_row *row, struct sums *sums)
+{
+    sums->counters = 0;
+    state_row_add_due_sums(row, false, sums);
+    sums->counters &= ~(row->changed | row->batched);
+}
+
+uint64_t state_additions_oldest_batch(const struct state *s)
+{
+    if (list_empty(&s->additions)) {
+        return UINT64_MAX;
+    }
+    return list_entry(s->additions.next, struct state_addition, stored)->stored_in;
+}
+
+/* ---- From a write to the database ---- */
+
+void state_apply_sums(struct state *s, struct bytes key, struct bytes sums, bool blind)
+{
+    struct state_entry *e = state_find(s, key);
+    CHECK(state_entry_present(e) && state_entry_row(e) != NULL);
+    struct state_row *row = state_entry_row(e);
+    if (sums.len > 0 && state_row_has_open_addition(row)) {
+        addition_add(s, newest_addition(row), sums);
+    } else if (sums.len > 0) {
+        state_addition_append(s, row, sums, 0, 0);
+    }
+    state_order_written(s, row, 0);
+    if (blind) {
+        state_row_mark_blind(row);
+    }
+}
+
+void state_additions_close(struct state *s, struct state_row *row)
+{
+    if (state_row_has_open_addition(row)) {
+        newest_addition(row)->first_sent = row->entry->pin->batch->id;
+    }
+    struct list *last_stored = first_due_link(row)->prev;
+    size_t due = 0;
+    for (struct list *link = last_stored->next; link != &row->additions; link = link->next) {
+        due++;
+    }
+    for (; due > STATE_UNSTORED_MAX; due--) {
+        struct state_addition *second = addition_at(row, last_stored->next->next);
+        addition_at(row, last_stored->next)->undone_in = 0;
+        addition_add(s, addition_at(row, last_stored->next), state_addition_sums(second));
+        addition_free(s, second);
+    }
+}
+
+void state_additions_note_set(struct state *s, struct state_row *row, uint64_t counters, uint64_t batch)
+{
+    if (counters == 0) {
+        return;
+    }
+    struct list *position = first_due_link(row);
+    struct state_addition *a = addition_at(row, position->prev);
+    if (position->prev == &row->additions || a->stored_in != batch) {
+        a = addition_create(s, row, position, bytes_of(NULL, 0));
+        a->first_sent = batch;
+        addition_set_stored(s, a, batch);
+    }
+    a->set |= counters;
+}
+
+void state_additions_store(struct state *s, struct state_row *row)
+{
+    uint64_t batch = row->entry->pin->batch->id;
+    for (struct list *link = first_due_link(row); link != &row->additions; link = link->next) {
+        if (addition_at(row, link)->first_sent != 0) {
+            addition_set_stored(s, addition_at(row, link), batch);
+        }
+    }
+    state_additions_note_set(s, row, row->batched & row->map->counter_bits, batch);
+}
+
+/* ---- Rewinds ---- */
+
+/* Store @a again if the database, whose last batch is @batch, has the undone batch that once stored it. */
+static bool addition_return(struct state *s, struct state_addition *a, uint64_t batch)
+{
+    const struct state_addition *before = addition_at(a->row, a->link.prev);
+    if (a->undone_in == 0 || !timeline_surely_has(&s->timeline, batch, a->undone_in) ||
+        (before != NULL && (before->stored_in == 0 || before->stored_in > a->undone_in))) {
+        return false;
+    }
+    addition_set_stored(s, a, a->undone_in);
+    s->trimming = NULL; /* its record may have been passed */
+    return true;
+}
+
+void state_additions_rewind(struct state *s, struct state_row *row, uint64_t batch, bool is_ancestor)
+{
+    bool follows_forks = s->level >= LEVEL_LOSS_CAUSES;
+    list_for_each (link, tmp, &row->additions) {
+        struct state_addition *a = addition_at(row, link);
+        if (a->stored_in != 0 && a->stored_in <= batch &&
+            (is_ancestor || !follows_forks || timeline_surely_has(&s->timeline, batch, a->stored_in))) {
+            continue;
+        }
+        if (follows_forks && a->undone_in == 0) {
+            a->undone_in = a->stored_in;
+        }
+        row->changed |= a->set; /* a set may be repeated */
+        a->set = 0;
+        addition_set_stored(s, a, 0);
+        if (a->len == 0 && !map_appends(row->map)) {
+            addition_free(s, a);
+        } else if (a->first_sent != 0 && a->first_sent <= batch && !is_ancestor &&
+                   !addition_return(s, a, batch)) {
+            addition_free(s, a);
+            state_count_lost(s, 1, LOSS_RETURNED);
+        }
+    }
+}
+
+/* ---- The end of additions ---- */
+
+uint64_t state_additions_trim_batch(struct state *s)
+{
+    uint64_t batch = state_additions_oldest_batch(s), n = 0;
+    for (; !list_empty(&s->additions) && state_additions_oldest_batch(s) == batch; n++) {
+        struct state_addition *a = list_entry(s->additions.next, struct state_addition, stored);
+        state_before_change(s, a->row->entry);
+        addition_free(s, a);
+    }
+    return n;
+}
+
+void state_additions_release_stored(struct state *s, struct state_row *row)
+{
+    list_for_each (link, tmp, &row->additions) {
+        if (addition_at(row, link)->stored_in != 0) {
+            addition_free(s, addition_at(row, link));
+        }
+    }
+}
+
+void state_additions_give_up(struct state *s, struct state_row *row)
+{
+    const struct state_addition *stored = addition_at(row, first_due_link(row)->prev);
+    if (stored != NULL) {
+        state_flushed_count_trimmed(s, stored->stored_in);
+    }
+    list_for_each (link, tmp, &row->additions) {
+        addition_free(s, addition_at(row, link));
+    }
+}
+
+void state_additions_drop_counter(struct state *s, struct state_row *row, uint64_t bit)
+{
+    list_for_each (link, tmp, &row->additions) {
+        struct state_addition *a = addition_at(row, link);
+        if ((a->set & bit) != 0) {
+            a->set &= ~bit; /* the copy will no longer have the value to set again */
+            state_flushed_count_trimmed(s, a->stored_in);
+        }
+        if (a->stored_in == 0) {
+            struct sums sums;
+            sums.counters = 0;
+            CHECK(sums_add_encoded(&sums, state_addition_sums(a)));
+            sums.counters &= ~bit;
+            addition_replace_sums(s, a, &sums);
+        }
+    }
+}
+
+/* ---- New mappings ---- */
+
+/* Give the counters of @a their @new_bits; @a may move. Returns the old bits of those that are dropped. */
+static uint64_t addition_convert(
+    struct state *s, struct state_addition *a, const uint64_t new_bits[SUMS_BITS])
+{
+    struct sums before, after;
+    uint64_t set = 0, dropped = 0;
+    before.counters = after.counters = 0;
+    CHECK(sums_add_encoded(&before, state_addition_sums(a)));
+    for (uint64_t rest = before.counters | a->set; rest != 0; rest &= rest - 1) {
+        int position = __builtin_ctzll(rest);
+        uint64_t bit = UINT64_C(1) << position;
+        if ((a->set & bit) != 0) {
+            set |= new_bits[position];
+        }
+        if ((before.counters & bit) != 0 && new_bits[position] != 0) {
+            sums_add(&after, new_bits[position], before.of[position]);
+        } else if ((before.counters & bit) != 0) {
+            dropped |= bit;
+        }
+    }
+    a->set = set;
+    addition_replace_sums(s, a, &after);
+    return dropped;
+}
+
+void state_additions_convert(struct state *s, struct state_row *row, const uint64_t new_bits[SUMS_BITS])
+{
+    uint64_t dropped_in = 0;
+    bool due_dropped = false;
+    list_for_each (link, tmp, &row->additions) {
+        uint64_t stored_in = addition_at(row, link)->stored_in;
+        if (addition_convert(s, addition_at(row, link), new_bits) == 0) {
+            continue;
+        }
+        if (stored_in != 0) {
+            dropped_in = stored_in;
+        } else {
+            due_dropped = true;
+        }
+    }
+    if (dropped_in != 0) {
+        state_flushed_count_trimmed(s, dropped_in);
+    }
+    if (due_dropped) {
+        state_count_lost(s, 1, LOSS_MAPPING);
+    }
+}
+
+/* ---- For operators ---- */
+
+void state_describe_sums(const struct state_entry *e, struct buf *out)
+{
+    buf_clear(out);
+    if (state_entry_row(e) != NULL) {
+        struct sums sums;
+        state_row_sums(state_entry_row(e), &sums);
+        sums_to_fields(&sums, state_entry_row(e)->map, out);
+    }
+}
+
+uint64_t state_describe_changes(const struct state_row *row, struct buf *out)
+{
+    const struct map *map = row->map;
+    uint64_t changed = row->changed | row->batched;
+    if ((changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        changed |= map->field_bits & ~map->counter_bits;
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    uint32_t count = 0;
+    map_split_value(map, state_entry_key(row->entry), value_bytes(state_entry_value(row->entry)), texts);
+    buf_clear(out);
+    fields_begin(out);
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        if (texts[i].data != NULL && (i < map->n_keys || (changed & map->fields[i].bit) != 0)) {
+            fields_add(out, map->fields[i].name, texts[i]);
+            count++;
+        }
+    }
+    fields_end(out, count);
+    CHECK(!out->failed);
+    return changed & map->field_bits;
+}

@@ -1,0 +1,311 @@
+/* Records what each flush does to a mapped row (struct row_past), and decides from that record which rows
+ * must wait after a rewind. state_order.h has the rules and the terms "rewrite" and "remake". */
+#include "node/state/rows/state_order.h"
+
+#include "node/state/state_internal.h"
+
+/* Deletes stop waiting for a rewrite once the database has refused it this often, and this much time has
+ * passed since the rewind. */
+enum { REFUSED_ATTEMPTS = 4, REFUSED_AFTER_MS = 10000 };
+
+bool state_order_matters(const struct state *s)
+{
+    bool starts = false, fears = false;
+    for (uint32_t i = 0; s->level >= LEVEL_SHARED_TABLES && i < maps_count(s->maps); i++) {
+        const struct map *map = &s->maps->all[i];
+        if (map_starts_cascades(map)) {
+            starts = true;
+        }
+        if (map->def->cascades && map->def->writes) {
+            fears = true;
+        }
+    }
+    return starts && fears;
+}
+
+bool state_row_deletes_again(const struct state_row *row)
+{
+    return (row->past.flags & PAST_DELETE_AGAIN) != 0 && row->entry->has_value &&
+           map_deletes_rows(row->map) && row->map->def->creates;
+}
+
+/* A remake that only repeats a delete. A key with a newer delete takes its place in the order as that
+ * delete. */
+static bool row_is_undone_remake(const struct state_row *row)
+{
+    return state_row_deletes_again(row) && !state_row_follows_delete(row);
+}
+
+bool state_entry_fears_cascade(const struct state_entry *e)
+{
+    return e->has_value && state_entry_row(e) != NULL && e->pin->row->map->def->cascades;
+}
+
+bool state_entry_starts_cascade(const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    return row != NULL && (row->past.flags & PAST_DELETING) != 0 && !row_is_undone_remake(row) &&
+           map_starts_cascades(row->map);
+}
+
+bool state_entry_sends_nothing(const struct state *s, const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    return s->level >= LEVEL_SHARED_TABLES && row != NULL &&
+           (row->past.flags & (PAST_STORING | PAST_DELETING)) == 0;
+}
+
+/* ---- The past of a row ---- */
+
+void state_order_list(struct state *s, struct state_row *row)
+{
+    list_remove(&row->undone);
+    if ((row->past.flags & PAST_AWAITED) != 0) {
+        struct list *list = (row->past.flags & PAST_DELETE_AGAIN) != 0 ? &s->remakes : &s->rewrites;
+        list_push_back(list, &row->undone);
+    }
+}
+
+void state_order_forget(struct state_row *row)
+{
+    row->past = (struct row_past){0};
+    list_remove(&row->undone);
+}
+
+void state_order_written(struct state *s, struct state_row *row, uint64_t changed_columns)
+{
+    if (s->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    row->past.flags |= PAST_WRITTEN;
+    if ((changed_columns & CHANGED_NEW) != 0) {
+        row->past.flags |= PAST_EXCLUSIVE;
+    }
+}
+
+void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_columns)
+{
+    uint64_t *flags = &row->past.flags;
+    if (s->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    *flags &= ~(uint64_t)(PAST_DELETING | PAST_STORING | PAST_ENDING);
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        *flags |= PAST_DELETING;
+    }
+    if (row->entry->has_value && changed_columns != 0) {
+        *flags |= PAST_STORING;
+    }
+    if (!row->entry->has_value && (row->batched & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        *flags |= PAST_ENDING;
+    }
+}
+
+/* The time of the writes in @round (state_remake.h) of the batch that was flushed last. */
+static uint64_t round_us(const struct state *s, uint32_t round)
+{
+    return s->database_clock_us + 2 * (uint64_t)round;
+}
+
+/* Record what the batch of @row leaves in the database. */
+static void past_record_batch(const struct state *s, struct state_row *row)
+{
+    struct row_past *past = &row->past;
+    uint64_t batch = row->entry->pin->batch->id;
+    if (past->lives.n == 0 && (row->batched & CHANGED_NEW) != 0) {
+        row_lives_add(&past->lives, &s->timeline, 0, LIFE_NONE);
+    }
+    bool remade = past->remake.batched != 0 && past->remake.expired_by_ms == 0;
+    bool ends = (past->flags & PAST_ENDING) != 0 || remade;
+    if (ends && s->level >= LEVEL_REMAKES && (past->flags & PAST_EXCLUSIVE) == 0 &&
+        (row->batched & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED) {
+        row_lives_adopt(&past->lives, &s->timeline, batch);
+    }
+    if (ends && row_lives_end(&past->lives)) {
+        /* Add 1, so that the delete counts as later than the writes of its round. */
+        past->deleted_us = round_us(s, past->remake.delete_round) + 1;
+    }
+    if ((past->flags & PAST_STORING) != 0) {
+        row_lives_add(&past->lives, &s->timeline, batch, LIFE_CURRENT);
+    } else if ((past->flags & PAST_ENDING) != 0 && (past->flags & PAST_DELETING) != 0) {
+        row_lives_add(&past->lives, &s->timeline, batch, LIFE_NONE);
+    }
+}
+
+void state_order_flushed(struct state *s, struct state_row *row)
+{
+    struct row_past *past = &row->past;
+    const struct state_pin *pin = row->entry->pin;
+    if (s->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    past_record_batch(s, row);
+    if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
+        past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;
+        if ((past->flags & PAST_AWAITED) != 0) {
+            past->previous_in = pin->batch->id; /* two flushes in one: the undone write, and a new one */
+        }
+        past->flushed_us = round_us(s, past->remake.write_round);
+        past->since_us = 0;
+    }
+    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN;
+    if (row->changed == 0 && !state_row_has_open_addition(row)) {
+        past->flags &= ~(uint64_t)PAST_WRITTEN;
+    }
+    list_remove(&row->undone);
+}
+
+void state_order_trimmed(struct state_row *row)
+{
+    if ((row->past.flags & (PAST_AWAITED | PAST_DELETE_AGAIN)) == 0) {
+        row->past = (struct row_past){.flags = row->past.flags, .remake = row->past.remake};
+    }
+}
+
+void state_order_refused(struct state *s, struct state_row *row)
+{
+    if (list_empty(&row->undone) || row->entry->pin->quarantine->attempts < REFUSED_ATTEMPTS ||
+        s->stamp_ms < s->rewound_stamp_ms + REFUSED_AFTER_MS) {
+        return;
+    }
+    row->past.flags &= ~(uint64_t)PAST_AWAITED;
+    list_remove(&row->undone);
+    if (row->entry->has_value) {
+        state_count_lost(s, 1, LOSS_ORDER);
+    }
+}
+
+/* Decide how @row is written to a database whose last batch is @batch. If the database has the key's current
+ * life (row_lives.h), update the row. If it has an earlier life, delete that row first. If it may have no row
+ * of ours, and the key is PAST_EXCLUSIVE, insert without touching another program's row. */
+static void past_choose_write(struct state *s, struct state_row *row, uint64_t batch)
+{
+    struct row_past *past = &row->past;
+    enum row_life life = row_lives_at(&past->lives, &s->timeline, batch);
+    bool exclusive = (past->flags & PAST_EXCLUSIVE) != 0;
+    past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
+    /* The delete of a life that the database lacks is repeated for the sake of its place in the order. A
+     * child of that life is then refused, and counted, instead of joining the current life unnoticed. */
+    if (life == LIFE_NONE && !exclusive && s->level >= LEVEL_REMAKES && map_starts_cascades(row->map) &&
+        row_lives_ended_after(&past->lives, &s->timeline, batch)) {
+        life = LIFE_EARLIER;
+    }
+    if (life == LIFE_CURRENT) {
+        row->changed &= ~CHANGED_NEW;
+    } else if (life == LIFE_EARLIER || (life == LIFE_FORGOTTEN && !exclusive)) {
+        row->changed &= ~CHANGED_NEW;
+        past->flags |= PAST_DELETE_AGAIN;
+        if (!row->entry->has_value && (row->changed & CHANGED_EXPIRED) == 0) {
+            row->changed |= CHANGED_DELETED;
+        }
+    } else if (exclusive) {
+        row->changed |= CHANGED_NEW;
+        if (life == LIFE_FORGOTTEN && (past->flags & PAST_DOUBTFUL) == 0) {
+            past->flags |= PAST_DOUBTFUL;
+            state_count_lost(s, 1, LOSS_ORDER);
+        }
+    }
+}
+
+void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone)
+{
+    struct row_past *past = &row->past;
+    if (s->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    if (past->lives.n > 0) {
+        past_choose_write(s, row, batch);
+    }
+    /* A row that an earlier rewind has undone, and that was not flushed since, still counts as undone. */
+    if ((past->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0) {
+        undone = true;
+    }
+    if (undone && state_order_matters(s) && (row->map->def->cascades || row->map->def->deletes_cascade)) {
+        if (row->map->def->cascades || (past->flags & PAST_DELETE_AGAIN) != 0) {
+            past->flags |= PAST_AWAITED;
+        }
+        if (row->entry->pin->quarantine != NULL) {
+            row->entry->pin->quarantine->attempts = 1; /* retry it soon: other rows may wait for it */
+        }
+        if (past->previous_in > batch || past->flushed_us == 0) {
+            past->since_us = 1; /* the time of its earliest undone flush is not known: assume the earliest */
+        } else if (past->since_us == 0) {
+            past->since_us = past->flushed_us;
+        }
+    }
+    state_order_list(s, row);
+}
+
+/* ---- The order ---- */
+
+static bool row_is_cascading_remake(const struct state_row *row)
+{
+    return row_is_undone_remake(row) && map_starts_cascades(row->map);
+}
+
+static void lower(uint64_t *us, uint64_t to)
+{
+    *us = to < *us ? to : *us;
+}
+
+static void order_add_row(const struct state_row *row, struct state_order *order)
+{
+    if (row_is_cascading_remake(row)) {
+        lower(&order->remakes_us, row->past.deleted_us);
+    }
+    if (state_entry_fears_cascade(row->entry) && !state_row_follows_delete(row)) {
+        lower(&order->rewrites_us, row_is_cascading_remake(row) ? row->past.deleted_us : row->past.since_us);
+    }
+}
+
+void state_order_add(const struct state *s, bool exact, struct state_order *order)
+{
+    list_for_each (link, tmp, &s->remakes) {
+        order_add_row(list_entry(link, struct state_row, undone), order);
+    }
+    list_for_each (link, tmp, &s->rewrites) {
+        if (!exact && order->rewrites_us != UINT64_MAX) {
+            break;
+        }
+        order_add_row(list_entry(link, struct state_row, undone), order);
+    }
+}
+
+/* Must @row, to which a delete could cascade, wait for the earliest remake? @remakes_us is the time of that
+ * remake's delete. Also count the row in state.lost if it was flushed both before and after that delete. */
+static bool write_waits(struct state *s, struct state_row *row, uint64_t remakes_us)
+{
+    struct row_past *past = &row->past;
+    bool awaited = !list_empty(&row->undone);
+    uint64_t last_us = awaited && (past->flags & PAST_WRITTEN) == 0 ? past->flushed_us : UINT64_MAX - 1;
+    if (remakes_us != 0 && last_us < remakes_us) {
+        return false;
+    }
+    if (awaited && past->since_us < remakes_us) {
+        past->since_us = last_us; /* the remake need not wait for it any more */
+        state_count_lost(s, 1, LOSS_ORDER);
+    }
+    return true;
+}
+
+static bool row_waits(struct state *s, struct state_entry *e, const void *data)
+{
+    const struct state_order *order = data;
+    struct state_row *row = state_entry_row(e);
+    if (row != NULL && row_is_cascading_remake(row)) {
+        return order->rewrites_us < row->past.deleted_us || order->remakes_us < row->past.deleted_us;
+    }
+    if (state_entry_starts_cascade(e) && order->rewrites_us != UINT64_MAX) {
+        return true;
+    }
+    return state_entry_fears_cascade(e) && write_waits(s, row, order->remakes_us);
+}
+
+void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order)
+{
+    bool pending = order->rewrites_us != UINT64_MAX || order->remakes_us != UINT64_MAX;
+    if ((pending || s->aside_entries > 0) &&
+        (state_order_matters(s) || (s->maps != NULL && s->maps->any_appends))) {
+        state_aside_select(s, b, row_waits, order, true);
+    }
+}

@@ -1,0 +1,175 @@
+#include "node/state/rows/state_remake.h"
+
+#include <stdlib.h>
+
+#include "node/state/state_internal.h"
+#include "proto/base/alloc.h"
+
+bool state_row_is_remake(const struct state_row *row)
+{
+    if (!row->entry->has_value || (row->batched & CHANGED_NEW) != 0) {
+        return false; /* with CHANGED_NEW we never inserted a row, so an existing one is not ours to delete */
+    }
+    return row->past.remake.batched != 0 || state_row_deletes_again(row);
+}
+
+bool state_entry_awaits_cascade(const struct state_entry *e)
+{
+    const struct state_row *row = e != NULL && !e->has_value ? state_entry_row(e) : NULL;
+    return row != NULL && ((row->changed | row->batched) & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 &&
+           map_starts_cascades(row->map);
+}
+
+bool state_remake_holds_child(const struct state_entry *e, uint64_t version, bool inserts, bool same_group)
+{
+    if (state_entry_awaits_cascade(e)) {
+        const struct row_remake *r =
+            &state_entry_row(e)->past.remake; /* empty if a rewind repeats the delete */
+        return inserts && (r->deleted | r->batched) != 0 && (!same_group || e->version < version);
+    }
+    const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
+    if (row == NULL || !state_row_follows_delete(row) || (row->changed & CHANGED_NEW) != 0) {
+        return false;
+    }
+    return !same_group || (row->past.remake.deleted != 0 && row->past.remake.deleted < version);
+}
+
+/* ---- From a delete to its batch ---- */
+
+void state_remake_put_back(struct state_row *row, uint64_t older)
+{
+    /* The database lacks the expiry by which the key has expired, so the delete cannot depend on it. A blind
+     * SET does not know that the key has expired. */
+    const struct row_remake *r = &row->past.remake;
+    if (r->deleted != 0 && r->expired_by_ms == 0 && (older & CHANGED_EXPIRY) != 0) {
+        row->changed |= CHANGED_DELETED;
+    }
+    row->changed = changed_columns_join(older, row->changed);
+}
+
+void state_remake_written(const struct state *s, struct state_row *row, uint64_t changed_columns)
+{
+    bool blind = row->entry->has_value && (changed_columns & CHANGED_EXPIRED) != 0;
+    if (s->level >= LEVEL_REMAKES && (blind || !row->entry->has_value)) {
+        row->past.remake.deleted = row->entry->version;
+        row->past.remake.expired_by_ms = blind ? s->stamp_ms : 0;
+        uint64_t older = row->changed;
+        row->changed = changed_columns;
+        state_remake_put_back(row, older);
+    } else {
+        row->changed = changed_columns_join(row->changed, changed_columns);
+    }
+}
+
+void state_remake_begun(struct state_row *row)
+{
+    const struct row_remake *r = &row->past.remake;
+    row->past.remake = (struct row_remake){.batched = r->deleted, .expired_by_ms = r->expired_by_ms};
+}
+
+void state_remake_leave_batch(struct state_row *row)
+{
+    const struct row_remake *r = &row->past.remake;
+    state_remake_put_back(row, row->batched);
+    row->batched = 0;
+    row->past.remake = (struct row_remake){
+        .deleted = r->deleted != 0 ? r->deleted : r->batched, .expired_by_ms = r->expired_by_ms};
+}
+
+/* ---- Rounds ---- */
+
+/* The delete or the write of a row in a batch. */
+struct step {
+    uint64_t version;
+    struct state_row *row;
+    uint32_t place;
+    bool deletes;
+};
+
+static int compare_steps(const void *a, const void *b)
+{
+    const struct step *x = a, *y = b;
+    if (x->version != y->version) {
+        return x->version < y->version ? -1 : 1;
+    }
+    return x->place < y->place ? -1 : 1;
+}
+
+/* Fill @steps with those of @b, in the order of the log. Returns their number. */
+static uint32_t list_steps(const struct state_batch *b, struct step *steps)
+{
+    uint32_t n = 0;
+    list_for_each (link, tmp, &b->places) {
+        const struct state_entry *e = state_batch_entry(link);
+        struct state_row *row = state_entry_row(e);
+        if (row != NULL && (row->past.flags & PAST_DELETING) != 0) {
+            uint64_t version = e->has_value ? row->past.remake.batched : e->version;
+            steps[n] = (struct step){.version = version, .row = row, .place = n, .deletes = true};
+            n++;
+        }
+        if (row != NULL && (row->past.flags & PAST_STORING) != 0) {
+            steps[n] = (struct step){.version = e->version, .row = row, .place = n};
+            n++;
+        }
+    }
+    qsort(steps, n, sizeof *steps, compare_steps);
+    return n;
+}
+
+static void raise_round(uint32_t *round, uint32_t to)
+{
+    *round = to > *round ? to : *round;
+}
+
+/* Raise the round of @child to those that its parents in the same batch have so far. */
+static void follow_parents(const struct state *s, struct state_row *child, struct buf *key)
+{
+    const struct state_entry *e = child->entry;
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(child->map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
+    for (size_t i = 0; i < child->map->def->n_references; i++) {
+        const struct state_entry *parent =
+            map_parent_key(child->map, i, texts, key) ? state_find(s, buf_bytes(key)) : NULL;
+        if (parent != NULL && state_entry_row(parent) != NULL && parent->pin->batch == e->pin->batch) {
+            raise_round(&child->past.remake.write_round, parent->pin->row->past.remake.write_round);
+        }
+    }
+}
+
+static bool batch_has_remake(const struct state_batch *b)
+{
+    list_for_each (link, tmp, &b->places) {
+        const struct state_row *row = state_entry_row(state_batch_entry(link));
+        if (row != NULL && state_row_follows_delete(row)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void state_remake_assign_rounds(const struct state *s, struct state_batch *b)
+{
+    if (!batch_has_remake(b)) {
+        return;
+    }
+    struct step *steps = xmalloc(2 * (size_t)b->rows * sizeof *steps);
+    struct buf key = {0};
+    uint32_t n = list_steps(b, steps), children_round = 0, events_round[MAPS_MAX] = {0};
+    for (uint32_t i = 0; i < n; i++) {
+        struct state_row *row = steps[i].row;
+        struct row_remake *r = &row->past.remake;
+        if (steps[i].deletes) {
+            r->delete_round = children_round;
+            r->write_round = row->entry->has_value ? children_round + 1 : 0;
+        } else if (row->map->def->n_references > 0) {
+            follow_parents(s, row, &key);
+            if (map_appends(row->map)) { /* events keep their order */
+                raise_round(&r->write_round, events_round[row->map->index]);
+                events_round[row->map->index] = r->write_round;
+            }
+            raise_round(&children_round, r->write_round);
+        }
+    }
+    buf_deinit(&key);
+    free(steps);
+}

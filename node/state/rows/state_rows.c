@@ -1,0 +1,330 @@
+/* The masks of changed columns of mapped rows. A write adds to state_row.changed; a batch moves that to
+ * `batched`; a completed flush moves that to `kept`; a rewind moves it back to `changed`. */
+#include "node/state/rows/state_rows.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/state/rows/state_collections.h"
+#include "node/state/state_internal.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+/* The SQLSTATE of a row that this code refuses, without asking the database. */
+#define SQLSTATE_MISFIT "WB005"
+
+void state_row_attach(struct state *s, struct state_entry *e)
+{
+    e->pin->row = xmalloc(sizeof *e->pin->row);
+    *e->pin->row = (struct state_row){.entry = e, .map = maps_find(s->maps, state_entry_key(e))};
+    CHECK(e->pin->row->map != NULL);
+    list_init(&e->pin->row->additions);
+    list_init(&e->pin->row->reload);
+    list_init(&e->pin->row->undone);
+    list_init(&e->pin->row->siblings);
+    state_collection_add_row(s, e->pin->row);
+    s->bytes += STATE_ROW_BYTES;
+}
+
+void state_row_detach(struct state *s, struct state_entry *e)
+{
+    if (e->pin->row != NULL) {
+        state_additions_give_up(s, e->pin->row);
+        list_remove(&e->pin->row->reload);
+        list_remove(&e->pin->row->undone);
+        state_collection_remove_row(s, e->pin->row);
+        free(e->pin->row);
+        e->pin->row = NULL;
+        s->bytes -= STATE_ROW_BYTES;
+    }
+}
+
+static void row_want_reload(struct state *s, struct state_row *row)
+{
+    /* The key of a collection has an entry only if it was written before the mapping. It has no row. */
+    if (list_empty(&row->reload) && maps_find_collection(s->maps, state_entry_key(row->entry)) == NULL) {
+        list_push_back(&s->reloads, &row->reload);
+    }
+}
+
+void state_row_request_reload(struct state *s, struct state_row *row, bool incomplete)
+{
+    if (!map_appends(row->map)) {
+        row->needs_reload = true;
+        row->incomplete = incomplete;
+        row_want_reload(s, row);
+    }
+}
+
+void state_row_mark_blind(struct state_row *row)
+{
+    row->needs_reload = row->incomplete = row->blind = true;
+}
+
+void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns)
+{
+    struct state_entry *e = state_find(s, key);
+    if (e != NULL && !e->mapped && changed_columns == CHANGED_NEW) {
+        e->pin->created = true;
+        return;
+    }
+    CHECK(e != NULL && state_entry_row(e) != NULL &&
+          "a write is evaluated under the mappings with which it applies");
+    struct state_row *row = state_entry_row(e);
+    if (e->has_value && (row->changed | row->batched) != 0) {
+        changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */
+    }
+    bool being_stored =
+        s->level >= LEVEL_REMAKES && state_entry_batch(e) != NULL && (row->past.flags & PAST_STORING) != 0;
+    if ((changed_columns & CHANGED_EXPIRED) != 0 && !being_stored &&
+        ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
+        /* Send nothing, and reload the row. The expired value was written before this mapping existed, and
+         * never reached the table, so its expiry must not delete the row that the table may have. */
+        row->changed = row->batched = 0;
+        e->pin->created = false;
+        state_additions_give_up(s, row);
+        state_order_forget(row);
+        state_row_request_reload(s, row, true);
+        return;
+    }
+    if ((changed_columns & CHANGED_DELETED) != 0 && e->pin->created &&
+        ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
+        /* The key was created before this mapping existed, but the delete is meant for the table's row. */
+        row->changed &= ~(CHANGED_NEW | CHANGED_UNCHECKED);
+        row->batched &= ~(CHANGED_NEW | CHANGED_UNCHECKED);
+        e->pin->created = false;
+    }
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        changed_columns |= row->map->counter_bits; /* if the key is written again, its counters are set */
+    }
+    if (map_appends(row->map)) {
+        state_addition_append(s, row, bytes_of(NULL, 0), 0, 0);
+    }
+    state_remake_written(s, row, changed_columns);
+    state_order_written(s, row, changed_columns);
+    /* Tie a delete of an already queued key, so that the writes queued since go into the same batch. The key
+     * keeps its old place, so the delete would otherwise overtake those writes, and could cascade to their
+     * rows. */
+    if ((changed_columns & CHANGED_DELETED) != 0 && state_entry_queued(e) &&
+        e->pin->queued.first_dirty < s->applied_index) {
+        state_tie(s, e);
+    }
+}
+
+void state_apply_row_gone(struct state *s, struct bytes key)
+{
+    const struct state_entry *e = state_find(s, key);
+    if (!state_entry_present(e) || state_entry_row(e) == NULL) {
+        return;
+    }
+    if (state_entry_flushed(e) != NULL && e->pin->row->kept != 0) {
+        state_count_trimmed(
+            s, e->pin->flushed, 1, LOSS_DROPPED); /* a rewind cannot write these columns again */
+    }
+    e->pin->row->changed = e->pin->row->batched = e->pin->row->kept = 0;
+    state_additions_give_up(s, e->pin->row);
+    state_order_forget(e->pin->row);
+}
+
+/* The counters of @row to which a flush adds. */
+static uint64_t row_summed_counters(const struct state_row *row)
+{
+    struct sums sums;
+    state_row_sums(row, &sums);
+    return sums.counters;
+}
+
+/* The mask with which the value of @e is sent, if the row is no remake. @all: the columns of its table. */
+static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
+{
+    const struct state_row *row = e->pin->row;
+    uint64_t changed_columns = row->batched | row_summed_counters(row);
+    /* If a transaction wrote the key after deleting it, the delete is not sent. All columns are sent instead,
+     * so that none keeps its old value. Counters have their bits already, unless the database has the
+     * delete. */
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        changed_columns |= all & ~row->map->counter_bits;
+    }
+    if ((changed_columns & (CHANGED_BARE | CHANGED_MADE)) == CHANGED_BARE) {
+        return (changed_columns & all) | CHANGED_BARE | CHANGED_MADE;
+    }
+    return changed_columns & (all | CHANGED_MADE | CHANGED_NEW);
+}
+
+uint64_t state_row_to_send(const struct state_entry *e)
+{
+    const struct map *map = e->pin->row->map;
+    if (map_appends(map)) {
+        return state_row_has_due_addition(e->pin->row) ? CHANGED_MADE : 0;
+    }
+    uint64_t changed_columns = e->pin->row->batched;
+    uint64_t all = map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);
+    bool deleted = (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+    if (state_row_is_remake(e->pin->row)) {
+        bool only_expired = ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED ||
+                                e->pin->row->past.remake.expired_by_ms != 0) &&
+                            !state_row_deletes_again(e->pin->row);
+        return all | CHANGED_MADE | (only_expired ? CHANGED_EXPIRED : CHANGED_DELETED);
+    }
+    if (e->has_value) {
+        return value_to_send(e, all);
+    }
+    if (!deleted) {
+        return 0; /* others have deleted the row, or the delete is older than the mapping */
+    }
+    if ((changed_columns & CHANGED_NEW) != 0) {
+        return 0; /* we never inserted it, so a row with this key belongs to another program */
+    }
+    /* CHANGED_EXPIRED deletes a row only if its own expiry column has passed. If the expiry was changed since
+     * the last flush, that column is out of date, so the delete must be unconditional. */
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRY)) != 0) {
+        return CHANGED_DELETED;
+    }
+    return map->def->sql_expires != NULL ? CHANGED_EXPIRED : 0;
+}
+
+const char *state_row_misfit(const struct state_entry *e)
+{
+    const struct map *map = e->pin->row->map;
+    struct bytes texts[MAP_FIELDS_MAX];
+    if (!e->has_value) {
+        return NULL;
+    }
+    if (e->type != map_value_type(map)) {
+        return "the value has another type";
+    }
+    if (state_entry_expires_at_ms(e) != 0 && map->def->sql_expires == NULL) {
+        return "there is no column for the expiry";
+    }
+    bool unknown =
+        map_split_value(map, state_entry_key(e), value_bytes(state_entry_value(e)), texts).data != NULL;
+    return unknown ? "there is no column for one of the fields" : NULL;
+}
+
+/* Why @e must not be sent with the mask @changed_columns, or NULL. Only a write from before the current
+ * mapping can be refused here: the leader has checked all others. */
+static const char *row_refusal(const struct state_entry *e, uint64_t changed_columns)
+{
+    const Wbmap__Map *def = e->pin->row->map->def;
+    if (!def->writes || ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 && !def->deletes) ||
+        ((changed_columns & CHANGED_MADE) != 0 && !def->creates)) {
+        return "writes, creates or deletes is false";
+    }
+    if (e->has_value && (e->pin->row->batched & CHANGED_REFUSED) != 0) {
+        return "it meant another row, or has a field of reads; drop it from the quarantine";
+    }
+    if (e->has_value && (row_summed_counters(e->pin->row) & ~e->pin->row->map->counter_bits) != 0) {
+        return "it adds to a column that is no longer in adds; put the column back, or set the field";
+    }
+    if ((e->pin->row->batched & CHANGED_UNCHECKED) != 0) {
+        return state_row_misfit(e);
+    }
+    return NULL;
+}
+
+/* Move the mask of @e into its batch, or put @e into quarantine if it cannot be sent. The messages become
+ * replicated state, so their text can change only with the feature level. */
+static void row_begin_flush(struct state *s, struct state_entry *e)
+{
+    const Wbmap__Map *def = e->pin->row->map->def;
+    e->pin->row->batched = e->pin->row->changed;
+    e->pin->row->changed = 0;
+    state_remake_begun(e->pin->row);
+    if (state_row_is_remake(e->pin->row)) {
+        e->pin->row->batched |= e->pin->row->map->counter_bits; /* the row is made from the copy */
+    }
+    state_additions_close(s, e->pin->row);
+    uint64_t changed_columns = state_row_to_send(e);
+    state_order_begun(s, e->pin->row, changed_columns);
+    if (changed_columns == 0) {
+        return;
+    }
+    const char *refusal = row_refusal(e, changed_columns);
+    if (def->broken != NULL) {
+        state_apply_quarantine(s, e->pin->batch->id, state_entry_key(e),
+            def->broken_sqlstate != NULL ? def->broken_sqlstate : SQLSTATE_MISFIT, def->broken);
+    } else if (refusal != NULL) {
+        char message[2 * STATE_FAULT_MESSAGE_MAX];
+        snprintf(message, sizeof message,
+            "the write is older than the mapping to %s, and does not fit it: %s", def->sql_table, refusal);
+        state_apply_quarantine(s, e->pin->batch->id, state_entry_key(e), SQLSTATE_MISFIT, message);
+    }
+}
+
+void state_rows_begin_flush(struct state *s, struct state_batch *b)
+{
+    if (b == NULL || maps_count(s->maps) == 0) {
+        return;
+    }
+    list_for_each (link, tmp, &b->places) {
+        if (state_entry_row(state_batch_entry(link)) != NULL) {
+            row_begin_flush(s, state_batch_entry(link));
+        }
+    }
+    state_remake_assign_rounds(s, b);
+}
+
+void state_row_flushed(struct state *s, struct state_row *row, bool exact)
+{
+    /* A new row that was deleted before its flush has left nothing that a rewind could undo. */
+    bool sent = (row->batched & CHANGED_NEW) == 0 || (row->past.flags & PAST_STORING) != 0;
+    /* A rewind would write the kept columns from the copy. While a key is busy, its copy must therefore
+     * follow what others write to them, even if it is blind. */
+    bool keeps_others = (row->kept & ~row->batched) != 0;
+    state_order_flushed(s, row);
+    state_additions_store(s, row);
+    if (sent) {
+        row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW |
+                                        CHANGED_BARE | row->map->counter_bits);
+    }
+    row->batched = row->past.remake.batched = row->past.remake.expired_by_ms = 0;
+    if (!exact && (!row->blind || keeps_others) && !map_appends(row->map)) {
+        /* Block the copy until the reload. A key that was written again is exempt, or a busy key would never
+         * be usable; the leader merges the loaded row into its copy. */
+        if (!state_entry_queued(row->entry)) {
+            row->needs_reload = true;
+        }
+        row_want_reload(s, row);
+    }
+}
+
+void state_row_rewound(struct state_entry *e, bool undone)
+{
+    struct state_row *row = state_entry_row(e);
+    if (row == NULL) {
+        return;
+    }
+    if (undone) {
+        state_remake_put_back(row, row->kept);
+        row->kept = 0;
+    }
+    if (e->has_value && row->map->def->creates) {
+        row->changed |= CHANGED_MADE; /* after a rewind, a missing row must be inserted again */
+    }
+}
+
+void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version, struct value *value,
+    uint64_t version, uint64_t expires_at_ms)
+{
+    struct state_entry *e = state_find(s, key);
+    if (e == NULL || state_entry_row(e) == NULL || state_entry_dirty(e) || e->version != old_version ||
+        (value == NULL && e->has_value)) {
+        value_unref(value);
+        state_apply_forget(s, key, old_version);
+        return;
+    }
+    if (value != NULL && !e->has_value) {
+        /* After an expiry, the row was most likely never deleted, because its expiry had been extended. */
+        bool only_expired = (e->pin->row->kept & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED;
+        if (s->level >= LEVEL_LOSS_CAUSES && e->pin->row->past.deleted_us != 0 && !only_expired) {
+            state_count_trimmed(s, e->pin->flushed, 1, LOSS_DROPPED);
+        }
+        e->pin->row->kept = 0; /* the row exists again, so a rewind must not repeat our delete */
+        state_additions_give_up(s, e->pin->row);
+        state_order_forget(e->pin->row);
+    }
+    uint8_t type = value != NULL ? map_value_type(e->pin->row->map) : e->type;
+    e = state_assign(s, e, type, value, version, expires_at_ms);
+    e->loaded = true;
+    list_remove(&e->pin->row->reload);
+}

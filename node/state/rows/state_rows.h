@@ -1,0 +1,125 @@
+/* Entries that are rows of mapped tables (proto/maps/maps.h). Other programs write these tables, too. So the
+ * flush writes only the columns that commands have changed, and the resulting row can differ from the copy in
+ * memory. A mask (CHANGED_* in maps.h) records the changed columns, and whether the row was created or
+ * deleted. */
+#ifndef WB_NODE_STATE_ROWS_H
+#define WB_NODE_STATE_ROWS_H
+
+#include "node/state/state_split.h"
+
+/* The bits of row_past.flags. They are in snapshots. */
+enum {
+    PAST_WRITTEN = 1,      /* commands have changed the row since its last flush */
+    PAST_DELETING = 2,     /* its batch in flight deletes the row */
+    PAST_DELETE_AGAIN = 4, /* after a rewind, the database lacks a delete that was flushed */
+    PAST_AWAITED = 8,      /* a rewind has undone its flush, and other rows may have to wait for it */
+    PAST_STORING = 16,     /* its batch in flight inserts or updates the row */
+    PAST_ENDING = 32,      /* the last write in its batch is a delete, even if none is sent */
+    PAST_EXCLUSIVE = 64,   /* once written with CHANGED_NEW: the application may insert the same key */
+    PAST_DOUBTFUL = 128,   /* counted in state.lost: a row with this key may be ours or the application's */
+};
+
+/* The deletes of a key that the database has not seen yet, from level 6 on: see state_remake.h. */
+struct row_remake {
+    uint64_t deleted; /* the version of the newest delete that is in no batch; 0: there is none */
+    uint64_t batched; /* the same for the row's batch in flight */
+    uint32_t delete_round, write_round; /* in that batch */
+    uint64_t expired_by_ms; /* not 0: the only such delete applies just to a row that had expired by then */
+};
+
+/* What a rewind must know about the earlier flushes of a row: see state_order.h. Times are those of the
+ * database's clock. In each field, 0 stands for none. */
+struct row_past {
+    struct row_lives lives;
+    uint64_t deleted_us; /* the time of its last delete */
+    /* The next three fields are kept only for tables that cascading deletes can reach. They ignore a flush
+     * that only repeats an undone one. */
+    uint64_t previous_in; /* the batch of its second-to-last flush */
+    uint64_t flushed_us;  /* the time of its last flush */
+    uint64_t since_us;    /* a lower bound of the time of its earliest undone flush */
+    uint64_t flags;
+    struct row_remake remake;
+};
+
+/* What an entry of a mapped key has while it is dirty or retained. */
+struct state_row {
+    struct state_entry *entry;
+    const struct map *map; /* of state.maps */
+    /* Masks of changed columns: */
+    uint64_t changed;  /* of the writes that are in no batch yet */
+    uint64_t batched;  /* of the writes in its batch in flight */
+    uint64_t kept;     /* of the flushed writes that a rewind would have to repeat */
+    bool needs_reload; /* the copy may differ from the row, and must be loaded before it is used */
+    bool incomplete;   /* with needs_reload: the copy may even lack fields that the row has */
+    /* With incomplete: the row was added to without being known, so even the counters of the copy are wrong.
+     * The row is loaded only if a client reads it, or a rewind would write its old fields. */
+    bool blind;
+    struct list additions; /* of state_addition.link */
+    struct list reload;    /* local: in state.reloads, or empty */
+    struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
+    /* local, and only in a member of a collection: see state_collections.h */
+    struct list siblings;
+    struct sibling_rows *siblings_of;
+    struct row_past past;
+};
+
+/* Does @e need a reload, because PostgreSQL may have stored its row differently than the copy says? */
+static inline bool state_entry_needs_reload(const struct state_entry *e)
+{
+    return state_entry_row(e) != NULL && state_entry_row(e)->needs_reload;
+}
+
+/* Is @e (may be NULL) a blind copy? */
+static inline bool state_entry_blind(const struct state_entry *e)
+{
+    return e != NULL && state_entry_row(e) != NULL && state_entry_row(e)->blind;
+}
+/* Is @e an event, which no client can read and which is never loaded? */
+static inline bool state_entry_is_event(const struct state_entry *e)
+{
+    return state_entry_row(e) != NULL && map_appends(state_entry_row(e)->map);
+}
+
+/* Replace the mappings, and convert dirty and retained entries. The reference to @maps passes to the state.
+ * No batch may be in flight. */
+void state_apply_maps(struct state *s, struct maps *maps);
+/* Add the mask @changed_columns to the changed columns of @key, which was just written. */
+void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns);
+/* Call this before applying a delete of @key that has no mask. Such a delete reports that another program has
+ * deleted the row, so our unflushed and retained changes to the row are given up. */
+void state_apply_row_gone(struct state *s, struct bytes key);
+/* Like state_apply_flushed, for a batch with mapped rows. @exact has a bit for each row that the database
+ * stored exactly as it was sent (see log.proto). The leader will load the other rows. Until then their copies
+ * are not used, unless the key was written since. */
+bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact);
+/* The bit of @exact for the row at @place in its batch. */
+static inline bool state_row_is_exact(struct bytes exact, size_t place)
+{
+    return place / 8 < exact.len && (exact.data[place / 8] >> place % 8 & 1) != 0;
+}
+/* Replace the retained copy of @key by the row that the leader has loaded, unless the key is dirty or its
+ * version is not @old_version. A copy that is not retained is dropped instead. The reference to @value passes
+ * to the state; NULL: there is no row. */
+void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version, struct value *value,
+    uint64_t version, uint64_t expires_at_ms);
+
+/* The mask with which @e, which has just entered a batch, is sent: see flush_table_row. 0: there is nothing
+ * to send. */
+uint64_t state_row_to_send(const struct state_entry *e);
+
+/* Is @e a clean copy or an absence from before the mappings changed or the database went back in time,
+ * or of a key that has gone to a child? Then it must not be used. */
+static inline bool state_entry_outdated(const struct state *s, const struct state_entry *e)
+{
+    if (s->has_foreign && !e->pinned && !state_owns_key(s, state_entry_key(e))) {
+        return true;
+    }
+    return e->maps_epoch != s->maps_epoch && (e->mapped || maps_find(s->maps, state_entry_key(e)) != NULL);
+}
+/* Make all clean copies and absences of mapped keys outdated. Call this after a rewind: the database may lack
+ * the row of such a copy, and a write that builds on the copy would update nothing. */
+void state_outdate_copies(struct state *s);
+/* Drop outdated entries in a part of the table. @cursor and the result are as in state_scan. */
+uint64_t state_drop_outdated(struct state *s, uint64_t cursor, uint32_t steps);
+
+#endif

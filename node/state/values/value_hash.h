@@ -1,0 +1,43 @@
+/* Find, set and remove fields in the value of a hash (proto/fields.h). In a large hash, an index spares the
+ * walk over all fields. In all functions, @hash NULL is a hash without fields. Pure. */
+#ifndef WB_NODE_VALUE_HASH_H
+#define WB_NODE_VALUE_HASH_H
+
+#include "node/state/values/value.h"
+#include "proto/fields.h"
+
+/* Like fields_find and fields_find_all. */
+bool value_hash_find(struct value *hash, struct bytes name, struct bytes *value);
+void value_hash_find_all(struct value *hash, const struct bytes *names, uint32_t n, struct bytes *values);
+
+/* Like fields_set and fields_remove. Both return a reference to the result, which may exceed
+ * LIMIT_VALUE_BYTES, or NULL if no field is left. @hash keeps its content. */
+struct value *value_hash_set(struct value *hash, const struct field *fields, uint32_t n, uint32_t *added);
+struct value *value_hash_remove(struct value *hash, const struct bytes *names, uint32_t n, uint32_t *removed);
+
+/* ---- For the other types with this encoding ---- */
+
+/* The offset at which a field begins, and the number of fields before it. */
+struct field_place {
+    size_t at;
+    uint32_t rank;
+};
+#define FIELD_PLACE_FIRST ((struct field_place){.at = FIELDS_HEADER_BYTES})
+
+/* Does @field come before @target? If a field does, all earlier fields must do so. */
+typedef bool field_before_fn(const void *target, struct field_place place, struct field field);
+/* The place of the first field from @from on that is not @before @target, or the place behind the last. */
+struct field_place value_hash_seek(
+    struct value *hash, struct field_place from, field_before_fn *before, const void *target);
+
+/* Call this before looking up @n fields that will be changed. It builds the index if that pays. */
+void value_hash_prepare_write(struct value *hash, uint32_t n);
+/* Return a copy of @old with @splices applied, which leave @count fields; NULL if @count is 0. Each splice
+ * inserts one field, removes one, or replaces one by a field of the same name. */
+struct value *value_hash_splice(struct value *old, const struct splice *splices, size_t n, uint32_t count);
+
+/* The offset of the field that contains the byte at offset @at, or the end of the last field if none does.
+ * The search starts at @from, the offset of that field or of an earlier one. @hash is not NULL. */
+size_t value_hash_field_start(struct value *hash, size_t from, size_t at);
+
+#endif

@@ -1,0 +1,205 @@
+/* Mappings say which keys are rows of the application's tables (docs/guides/tables.md). A struct maps is
+ * immutable and reference-counted. Pure.
+ *
+ * A key belongs to a mapping if some row could have that key under the mapping's pattern. The key's value is
+ * a hash with the mapping's fields in their order, beginning with the columns of the key; NULL columns are
+ * left out. In a string mapping the value is the text of one column, and a row in which that column is NULL
+ * has no key.
+ *
+ * A mapping that appends has streams and events instead. A stream is a key of the pattern, and never has a
+ * value. Each of its events is a row to insert, under the key "{stream}:id", or "stream:id" if the stream has
+ * a hash tag, so that both have one slot. The id is the time in milliseconds, "-", and a number.
+ *
+ * In a mapping of collections, a key of the pattern is a hash, a set or a sorted set, and is never written to
+ * the log. Each of its members is an ordinary row, under the key "{collection}:member", or
+ * "collection:member" if the pattern has a hash tag. */
+#ifndef WB_PROTO_MAPS_H
+#define WB_PROTO_MAPS_H
+
+#include "proto/base/arena.h"
+#include "proto/base/buf.h"
+#include "proto/limits.h"
+#include "proto/maps.pb-c.h"
+#include "proto/value_type.h"
+
+enum {
+    MAPS_MAX = 64,
+    MAPS_BYTES_MAX = 1000 * 1000, /* encoded; all mappings must fit into one log entry */
+    MAP_KEY_FIELDS_MAX = 8,
+    MAP_WRITTEN_FIELDS_MAX = 56,
+    MAP_FIELDS_MAX = 256,
+    MAP_EVENT_ID_BYTES = 42,    /* with a terminating 0 */
+    MAP_STREAM_BYTES_MAX = 980, /* leaves room in a key for "{}:" and an id */
+    MAP_INET_BYTES = 52,        /* the longest inet text, with its netmask and a terminating 0 */
+    MAP_TYPMOD_OFFSET = 4,      /* what the typmod of char, varchar and numeric adds to the declared size */
+};
+
+/* The changed columns of a row are a mask of these flags, and of one bit for each written field
+ * (map_field.bit). */
+#define CHANGED_EXPIRY      UINT64_C(1)
+#define CHANGED_MADE        UINT64_C(2)  /* insert the row if it does not exist */
+#define CHANGED_DELETED     UINT64_C(4)  /* deleted by a command */
+#define CHANGED_EXPIRED     UINT64_C(8)  /* deleted by its expiry */
+#define CHANGED_UNCHECKED   UINT64_C(16) /* written before the mapping existed; may not fit the table */
+#define CHANGED_REFUSED     UINT64_C(32) /* with UNCHECKED: the write must not reach this table */
+#define CHANGED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
+#define CHANGED_FIRST_FIELD UINT64_C(128)
+#define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
+#define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
+
+/* Combine the masks of two writes of one key that are flushed as one row. CHANGED_NEW is kept only from the
+ * first write: a row that was deleted and then created again must replace the row that is still in the
+ * table. */
+static inline uint64_t changed_columns_join(uint64_t older, uint64_t newer)
+{
+    return older == 0 ? newer : older | (newer & ~CHANGED_NEW);
+}
+
+struct map_field {
+    const Wbmap__Field *def;
+    struct bytes name;
+    struct bytes suffix;  /* of a key column: the literal that follows it in the pattern */
+    struct bytes initial; /* the field's value in a new hash; data is NULL if it has none */
+    uint64_t bit;         /* the field's bit among the changed columns; 0 unless its role is WRITTEN */
+};
+
+struct map {
+    struct maps *owner;
+    const Wbmap__Map *def;
+    uint32_t index; /* in owner->all */
+    struct bytes prefix;
+    const struct map_field *fields;
+    uint32_t n_fields;
+    uint32_t n_keys;       /* the first n_keys fields are the columns of the key */
+    uint64_t field_bits;   /* the bits of all fields together */
+    uint64_t counter_bits; /* the bits of the fields in `adds` */
+    size_t added_bytes;    /* the most that key columns and initial values add to a new hash */
+    uint64_t hash;         /* of `def` */
+    /* Only in a mapping of collections: the pattern of their keys. It has no fields but those of the key. */
+    const struct map *collections;
+};
+
+struct maps {
+    uint32_t refs;
+    uint64_t generation;
+    const struct map *all;
+    uint32_t n;
+    bool any_appends, any_collections;
+    struct bytes encoded; /* a wbmap.Maps */
+    struct arena arena;
+};
+
+/* Create mappings from a copy of the argument. Returns NULL if the mappings are invalid or exceed a limit. */
+struct maps *maps_decode(struct bytes encoded);
+struct maps *maps_create(const Wbmap__Maps *message);
+
+/* In these functions, NULL stands for generation 0, which has no mappings. */
+struct maps *maps_ref(struct maps *maps);
+void maps_unref(struct maps *maps);
+bool maps_equal(const struct maps *a, const struct maps *b);
+static inline uint64_t maps_generation(const struct maps *maps)
+{
+    return maps == NULL ? 0 : maps->generation;
+}
+static inline uint32_t maps_count(const struct maps *maps)
+{
+    return maps == NULL ? 0 : maps->n;
+}
+/* The mapping of @key, or NULL. */
+const struct map *maps_find(const struct maps *maps, struct bytes key);
+/* Does @map (may be NULL) have streams and events? */
+static inline bool map_appends(const struct map *map)
+{
+    return map != NULL && map->def->appends;
+}
+/* Does a delete remove the row? A soft delete (sql_deleted) only sets a column, and cascades to nothing. */
+static inline bool map_deletes_rows(const struct map *map)
+{
+    return map->def->deletes && map->def->sql_deleted == NULL;
+}
+static inline bool map_starts_cascades(const struct map *map)
+{
+    return map_deletes_rows(map) && map->def->deletes_cascade;
+}
+
+/* Split @key into the texts of its columns; @parts borrow from @key. Returns false if @key is not of @map.
+ * The columns of an event are those of its stream. Those of a collection have an empty member. */
+bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX]);
+/* Replace the content of @out by the key of the row whose key columns are @parts. Returns false if the row
+ * has no key: the key would be too long, or would split differently, as "x:y" and "z" do under "{a}:{b}". */
+bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *out);
+/* Replace the content of @key by the key of the parent that the @n'th reference of @map points to, for a row
+ * whose fields have @texts. False: the parent's table is not mapped, or a field of the reference is NULL. */
+bool map_parent_key(const struct map *map, size_t n, const struct bytes *texts, struct buf *key);
+/* Write the key of the event @id of @stream into @room. Its data is NULL if it would be too long. */
+struct bytes map_join_event_key(struct bytes stream, struct bytes id, uint8_t room[LIMIT_KEY_BYTES]);
+/* The mapping of @key if the key is a stream, or else NULL. */
+const struct map *maps_find_stream(const struct maps *maps, struct bytes key);
+/* Get the stream and the time of the event @key. Returns false if @key is not an event of @map. */
+bool map_split_event_key(const struct map *map, struct bytes key, struct bytes *stream, uint64_t *stamp_ms);
+
+/* The mapping of @key if the key is a collection, or else NULL. */
+const struct map *maps_find_collection(const struct maps *maps, struct bytes key);
+/* Can the rows of the @collection of @map have keys? Not if it has braces in a placeholder, for example. */
+bool map_collection_is_sound(const struct map *map, struct bytes collection);
+/* Write the key of the row of @member into @room. Its data is NULL if no row can have that member. */
+struct bytes map_join_member_key(
+    const struct map *map, struct bytes collection, struct bytes member, uint8_t room[LIMIT_KEY_BYTES]);
+/* The reverse; both results borrow from @key. False: @key is not a row of a collection of @map (may be
+ * NULL). */
+bool map_split_member_key(
+    const struct map *map, struct bytes key, struct bytes *collection, struct bytes *member);
+
+/* Whether @text can stand for the key's column @i. */
+typedef bool map_key_fits(const struct map *map, uint32_t i, struct bytes text);
+/* A map_key_fits: is @text a value of key column @i, spelled as PostgreSQL prints it? The value may contain
+ * the column's suffix. */
+bool map_is_key_text(const struct map *map, uint32_t i, struct bytes text);
+/* Count the ways to split @key into the pattern's literals and column texts that @fits accepts. Returns 0, 1,
+ * or 2 for several. Unless the result is 0, @parts gets the split in which the last columns are shortest. */
+unsigned map_count_splits(
+    const struct map *map, struct bytes key, map_key_fits *fits, struct bytes parts[MAP_KEY_FIELDS_MAX]);
+/* Write the address @text as PostgreSQL prints an inet. Returns false if @text is not an address. */
+bool map_spell_inet(struct bytes text, char out[MAP_INET_BYTES]);
+/* @month is from 1 to 12. */
+int map_days_of_month(int year, int month);
+
+/* The type of the rows of @map. */
+static inline uint8_t map_value_type(const struct map *map)
+{
+    return map->def->is_string ? VALUE_STRING : VALUE_HASH;
+}
+static inline size_t map_value_bytes_max(const struct map *map)
+{
+    return map_appends(map) ? LIMIT_EVENT_BYTES : LIMIT_VALUE_BYTES;
+}
+/* The scale of a numeric column that has a typmod; negative from PostgreSQL 15 on. */
+static inline int map_numeric_scale(const Wbmap__Field *field)
+{
+    return (int)(((field->typmod - MAP_TYPMOD_OFFSET) & 0x7ff) ^ 1024) - 1024;
+}
+/* The field @name, or NULL. */
+const struct map_field *map_find_field(const struct map *map, struct bytes name);
+/* The field whose column gets what a command writes under @name: the field @name of a row, but the only value
+ * of a string mapping, or of the member @name of a collection. NULL: there is none. */
+const struct map_field *map_find_column(const struct map *map, struct bytes name);
+/* Get the value that the field @name has in a new hash of @map. Returns false if there is none, or @map is
+ * NULL. */
+bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text);
+/* The text from which an increment counts if the key of a string mapping does not exist: the default of a
+ * counter's column. Returns false if there is none, or @map is NULL. Without `creates` there is none: the
+ * increment then needs a row whose value is NULL, which counts as 0. */
+bool map_initial_string(const struct map *map, struct bytes *text);
+/* Parse @text for an increment of the field @name, or of the value of a string mapping. Without a mapping
+ * (@map is NULL) this is integer_parse. A numeric column may also hold a whole number in any decimal form,
+ * because PostgreSQL prints 5.00 and 1e+06. */
+bool map_parse_integer(const struct map *map, struct bytes name, struct bytes text, int64_t *out);
+/* Split the @value of @key into @texts, one for each of the n_fields fields; data is NULL for a missing
+ * field. The key's columns are taken from @key. Returns the name of the first field in @value that @map does
+ * not have; data is NULL if all are known. */
+struct bytes map_split_value(
+    const struct map *map, struct bytes key, struct bytes value, struct bytes *texts);
+/* The reverse of map_split_value: replace the content of @out by the value. */
+void map_join_value(const struct map *map, const struct bytes *texts, struct buf *out);
+
+#endif

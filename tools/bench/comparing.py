@@ -1,0 +1,131 @@
+"""What the programs compare-* share: a temporary cluster, and the programs that talk to it."""
+import argparse
+import contextlib
+import json
+import os
+import shlex
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterable, Iterator
+from pathlib import Path
+from typing import Any
+
+ROOT = Path(__file__).resolve().parents[2]
+BUILD = Path(os.environ.get("WBCACHE_BUILD") or ROOT / "build/release")
+CLIENTS = 50
+PATIENCE_S = 600
+
+
+class Failure(Exception):
+    """The benchmark cannot go on."""
+
+
+def run(*command: object, given: str = "", codes: tuple[int, ...] = (0,)) -> str:
+    words = [str(word) for word in command]
+    done = subprocess.run(words, input=given, capture_output=True, text=True)
+    if done.returncode not in codes:
+        raise Failure(f"{Path(words[0]).name} failed: {done.stderr}{done.stdout}".strip())
+    return done.stdout
+
+
+def wait_until(what: str, happened: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + PATIENCE_S
+    while not happened():
+        if time.monotonic() > deadline:
+            raise Failure(f"waited {PATIENCE_S} seconds for {what}")
+        time.sleep(0.05)
+
+
+def sql(*statements: str) -> str:
+    return run("psql", "-XqAt", "-v", "ON_ERROR_STOP=1", os.environ["WBCACHE_DATABASE"],
+               given=";\n".join(statements)).strip()
+
+
+def wbclient(*words: str) -> str:
+    return run(BUILD / "wbclient", "--deadline", PATIENCE_S * 1000, *words)
+
+
+def group_status() -> Any:
+    """Waits for a ready leader: a checkpoint on the nodes' disk can cause an election."""
+    deadline = time.monotonic() + PATIENCE_S
+    while time.monotonic() < deadline:
+        status = subprocess.run([BUILD / "wbclient", "--json", "status"], capture_output=True, check=False)
+        groups = json.loads(status.stdout or "{}").get("groups")
+        if groups and groups[0]["ready"]:
+            return groups[0]
+        time.sleep(0.1)
+    raise Failure("the cluster has no leader")
+
+
+def leader_port() -> str:
+    return os.environ["WBCACHE_REDIS_PLAIN"].split(",")[int(group_status()["leader_id"]) - 1]
+
+
+def cluster(folder: Path, *words: object) -> None:
+    """Run tools/cluster. The environment then names the cluster."""
+    tool, place = ROOT / "tools/cluster", ("--dir", folder / "cluster")
+    run(tool, *words, *place)
+    for word in shlex.split(run(tool, "env", *place)):
+        name, equals, value = word.partition("=")
+        if equals:
+            os.environ[name] = value
+
+
+@contextlib.contextmanager
+def new_cluster(rows: int, settings: list[str]) -> Iterator[Path]:
+    """Yields the folder for `cluster` and for scratch files. PostgreSQL's buffers suffice for the rows."""
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name)
+        folder.chmod(0o711)  # PostgreSQL's user must get through
+        try:
+            # The shipped configurations have sole_writer. Without balancing, the leader stays where it is.
+            settings = ["sole_writer=true", "raft.spread_stable_ms=0", *settings]
+            cluster(folder, "start", "--groups", 1, *(word for one in settings for word in ("--set", one)))
+            sql(f"ALTER SYSTEM SET shared_buffers = '{512 + rows // 4000}MB'",
+                "ALTER SYSTEM SET max_wal_size = '100GB'", "ALTER SYSTEM SET checkpoint_timeout = '1d'",
+                "ALTER SYSTEM SET autovacuum = off")
+            cluster(folder, "pg-restart")
+            yield folder
+        finally:
+            run(ROOT / "tools/cluster", "destroy", "--dir", folder / "cluster")
+
+
+@contextlib.contextmanager
+def checked(query: str | None, acknowledged: list[int]) -> Iterator[None]:
+    """Fail unless the count of the query rises by the sum of what the block puts into the list."""
+    before = int(sql(query)) if query else 0
+    yield
+    if query and (stored := int(sql(query)) - before) != sum(acknowledged):
+        raise Failure(f"{sum(acknowledged)} writes were acknowledged, but PostgreSQL has {stored}: {query}")
+
+
+def short(number: float | None) -> str:
+    if number is None:
+        return ""
+    if number < 0.1:
+        return f"{number:.3f}"
+    return f"{number:,.{2 if number < 9.995 else 1 if number < 99.95 else 0}f}"
+
+
+def print_table(heads: list[str], rows: Iterable[Iterable[str | float | None]]) -> None:
+    print("| " + " | ".join(heads) + " |\n" + "|---" * len(heads) + "|")
+    for row in rows:
+        print("| " + " | ".join(cell if isinstance(cell, str) else short(cell) for cell in row) + " |")
+    print(flush=True)
+
+
+def number_from(low: int, high: int) -> Callable[[str], int]:
+    def number(text: str) -> int:
+        if not low <= int(text) <= high:
+            raise argparse.ArgumentTypeError(f"wants a number from {low} to {high}")
+        return int(text)
+    return number
+
+
+def exit_on_signals() -> None:
+    """Leave through the finally blocks."""
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, lambda number, _: sys.exit(128 + number))
