@@ -37,7 +37,7 @@ wb_fuzz(test/report_fuzz.c CORES proto_core)
 wb_test(servers_test SOURCES test/servers_test.c LIBS proto_core)
 wb_fuzz(test/servers_fuzz.c CORES proto_core)
 wb_test(problems_test SOURCES test/problems_test.c LIBS proto_core
-        ARGS ${CMAKE_SOURCE_DIR}/docs/operate/operations.md)
+        ARGS ${CMAKE_SOURCE_DIR}/docs/reference/status.md)
 wb_test(placed_problems_test SOURCES test/placed_problems_test.c LIBS proto_core)
 wb_test(odd_node_test SOURCES test/odd_node_test.c LIBS proto_core)
 wb_test(traffic_test SOURCES test/traffic_test.c LIBS proto_core)

@@ -99,8 +99,8 @@ static void file_set_changes(json_t *record, const struct state_entry *e)
 {
     const struct map *map = state_entry_row(e)->map;
     struct buf hash = {0};
-    const char *error = map_appends(map) ? "an event: see docs/operate/rescue.md"
-                                         : "has counters: see docs/operate/rescue.md";
+    const char *error = map_appends(map) ? "an event: see docs/operate/recovery.md"
+                                         : "has counters: see docs/operate/recovery.md";
     json_object_set_new(record, "error", json_string(error));
     uint64_t changed = state_describe_changes(state_entry_row(e), &hash);
     file_set_member(record, "fields", file_hash, buf_bytes(&hash));

@@ -340,7 +340,7 @@ static const char *foreign_database_advice(const char *error)
     if (strstr(error, "belongs to another cluster now") != NULL) {
         return "This cluster can never flush into this database. Its unflushed writes are only in the data "
                "folders: keep these. Put the right database back, or stop the nodes, and list them with "
-               "`wbnode --rescue` (docs/operate/rescue.md).";
+               "`wbnode --rescue` (docs/operate/recovery.md).";
     }
     return NULL;
 }

@@ -339,7 +339,7 @@ static void rule_refusals(const struct survey *s, struct problems *out)
         {STATUS_OVERLOADED, "Let PostgreSQL catch up, or write less."},
         {STATUS_HALTED, "Repair what halts the flush."},
         {STATUS_NO_SPACE, "Free space on the nodes' disks."},
-        {STATUS_TIMEOUT, "Find out what they wait for: see docs/operate/slow-requests.md."},
+        {STATUS_TIMEOUT, "Find out what they wait for: see docs/operate/monitoring.md."},
         {STATUS_CORRUPT, "The node's log names the rows that cannot be read."},
     };
     for (size_t r = 0; r < sizeof rows / sizeof *rows; r++) {

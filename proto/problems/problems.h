@@ -11,7 +11,7 @@
 #include "proto/cluster/members.h"
 
 /* X(NAME, word, severity), in the order in which problems are shown. Alerts and scripts depend on the words.
- * Each word has a row in docs/operate/operations.md. */
+ * Each word has a row in docs/reference/status.md. */
 #define PROBLEM_MAP(X)                                                                                       \
     X(MAJORITY_EMPTIED, "majority-emptied", CRITICAL)                                                        \
     X(NO_MAJORITY, "no-majority", CRITICAL)                                                                  \

@@ -1,4 +1,4 @@
-/* Which problems the statuses of a cluster give. Usage: problems_test docs/operate/operations.md */
+/* Which problems the statuses of a cluster give. Usage: problems_test docs/reference/status.md */
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
@@ -621,6 +621,6 @@ TEST(the_manual_has_each_word_and_the_worst_come_first)
 
 int main(int argc, char **argv)
 {
-    manual_path = argc > 1 ? argv[1] : "docs/operate/operations.md";
+    manual_path = argc > 1 ? argv[1] : "docs/reference/status.md";
     return test_run_all(NULL, NULL);
 }

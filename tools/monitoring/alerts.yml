@@ -71,7 +71,7 @@ groups:
         labels: {severity: critical, problem: flush-halted}
         annotations:
           summary: "Groups whose flush is halted: {{ $value }}"
-          description: wbclient status has the cause. See Status in docs/operate/operations.md.
+          description: wbclient status has the cause. See docs/reference/status.md.
       - alert: WbcacheDatabaseAway
         expr: count by (job) (wbcache_group_flush_error{flush_error_class="outage"})
         for: 1m
@@ -181,7 +181,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "1 % of the requests on {{ $labels.instance }} take over {{ $value | humanizeDuration }}"
-          description: The node's log says where the time goes. See docs/operate/slow-requests.md.
+          description: The node's log says where the time goes. See docs/operate/monitoring.md.
       # Without evictions, misses are first reads of keys, and more memory would not help.
       - alert: WbcacheHitRateLow
         expr: |
