@@ -1,5 +1,5 @@
 /* Compares PostgreSQL with what was read through the Redis port: strings are in `value`, hashes in
- * `fields`, in the form that docs/reference/commands.md describes. */
+ * `fields`, in the form that docs/reference/sql.md describes. */
 #ifndef WB_CLUSTER_TESTS_REDIS_ROWS_H
 #define WB_CLUSTER_TESTS_REDIS_ROWS_H
 
