@@ -292,14 +292,14 @@ enum {
     FILES_FOR_GROWTH = FILES_OF_ALL_PEERS + LIMIT_GROUPS * FILES_OF_A_GROUP,
 };
 
-static rlim_t files_of_groups_and_peers(const struct config *config, const struct members *list)
+static rlim_t files_of_groups_and_peers(const struct config *config, const struct cluster_nodes *list)
 {
-    if (!members_are_placed(list)) {
+    if (!cluster_nodes_are_placed(list)) {
         return (rlim_t)config->groups * (FILES_OF_A_GROUP + FILES_OF_A_PEER * config->n_nodes);
     }
     rlim_t held = 1; /* one more may arrive before another leaves */
-    for (uint32_t group = 0; group < list->placement.n_rows; group++) {
-        if (members_node_holds(list, config->node_id, group)) {
+    for (uint32_t group = 0; group < list->placement.n_replica_sets; group++) {
+        if (cluster_node_holds(list, config->node_id, group)) {
             held++;
         }
     }
@@ -309,7 +309,8 @@ static rlim_t files_of_groups_and_peers(const struct config *config, const struc
 /* Raise the limit of open files to what the configured connections need, or else lower the number of
  * connections: libraft crashes when it gets no file descriptor, so clients must leave enough for it. Returns
  * false, with a message printed, if not even a few clients fit. */
-static bool prepare_files(struct config *config, const struct members *list, const struct logger *logger)
+static bool prepare_files(
+    struct config *config, const struct cluster_nodes *list, const struct logger *logger)
 {
     rlim_t own = FILES_OF_A_NODE + files_of_groups_and_peers(config, list);
     if (config->listen[CONFIG_HTTP] != NULL) {

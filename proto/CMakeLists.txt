@@ -3,11 +3,11 @@ wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.prot
 wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c
-  maps/map_key.c maps/maps.c scores.c slot.c maps/sums.c pb.c cluster/members.c cluster/members_change.c
-  cluster/placement.c cluster/placement_forecast.c loss.c progress.c cluster/recovery.c cluster/report.c
-  servers.c traffic.c problems/problems.c problems/survey.c problems/node_rules.c problems/group_rules.c
-  problems/odd_node.c problems/placement_rules.c problems/causes.c
-  ${PB_SOURCES})
+  maps/map_key.c maps/maps.c scores.c slot.c maps/sums.c pb.c cluster/cluster_nodes.c
+  cluster/cluster_nodes_change.c cluster/placement.c cluster/placement_forecast.c loss.c progress.c
+  cluster/recovery.c cluster/report.c servers.c traffic.c problems/problems.c problems/survey.c
+  problems/node_rules.c problems/group_rules.c problems/odd_node.c problems/placement_rules.c
+  problems/causes.c ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
 
 wb_shell(proto_shell base/log.c base/clock.c)

@@ -21,7 +21,7 @@ bool address_split(struct bytes text, struct bytes *host, struct bytes *port);
  * number from 0 to 65535, an IPv6 address without brackets, empty or unclosed brackets, a blank or control
  * character, a host of ADDRESS_HOST_BYTES or more.
  *
- * Do not make this function stricter: member_address_is_valid() calls it while log entries apply, and every
+ * Do not make this function stricter: node_address_is_valid() calls it while log entries apply, and every
  * release must accept the same addresses there. */
 enum status address_parse(struct bytes text, struct address *out);
 

@@ -14,8 +14,8 @@ enum {
     LEVEL_STATE_CHECKS = 2,
     /* Keys can be rows of the application's tables (maps.h). */
     LEVEL_TABLES = 3,
-    /* Group 0 can have a list of nodes (members.h), and the voters of groups can change. */
-    LEVEL_MEMBERS = 4,
+    /* Group 0 can have a list of nodes (cluster_nodes.h), and the voters of groups can change. */
+    LEVEL_NODES = 4,
     /* A batch sets aside rows that other programs have locked. Creating a row never overwrites one that the
      * application has inserted. After a database restore, deletes are repeated in their order. Keys can have
      * more column types. Mappings can have counters, append events, or have collections. Values can be sets,
@@ -28,8 +28,8 @@ enum {
     LEVEL_LOSS_CAUSES = 6,
     /* Code names the feature that it needs, and not this level. */
     LEVEL_RELEASE_0_4 = 6,
-    /* A list without a placement can carry a recovery (members.h). No level can rise without a leader, so
-     * `wbclient recover` asks only that each remaining node can run this level. */
+    /* A list without a placement can carry a recovery (cluster_nodes.h). No level can rise without a leader,
+     * so `wbclient recover` asks only that each remaining node can run this level. */
     LEVEL_UNPLACED_RECOVERY = 6,
     /* The schema records which nodes run with --adopt. */
     LEVEL_TAKEOVER_GUARD = 6,

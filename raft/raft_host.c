@@ -98,16 +98,16 @@ static void host_add_node(struct raft_host *host, uint64_t id, const char *addre
 /* Can @node be the home of groups (spread.h)? A voter can, and so can a joining node while there are fewer
  * than three voters. Otherwise, during the replacement of a voter, groups would move to the two other nodes,
  * and back again a moment later. */
-static bool is_home(const struct member *node, unsigned n_voters)
+static bool is_home(const struct cluster_node *node, unsigned n_voters)
 {
-    return node->voter || (n_voters < MEMBER_VOTERS_MIN && node->state == MEMBER_JOINING) || n_voters == 0;
+    return node->voter || (n_voters < CONFIG_VOTERS_MIN && node->state == NODE_JOINING) || n_voters == 0;
 }
 
 /* Replace host->peers by the nodes of @list, with the homes first. */
-static void host_take_nodes(struct raft_host *host, const struct members *list)
+static void host_take_nodes(struct raft_host *host, const struct cluster_nodes *list)
 {
     uint64_t voters[LIMIT_NODES];
-    unsigned n_voters = members_target_voters(list, voters);
+    unsigned n_voters = cluster_nodes_target_voters(list, voters);
     host->n_peers = 0;
     for (unsigned i = 0; i < list->n_nodes; i++) {
         if (is_home(&list->nodes[i], n_voters)) {
@@ -190,11 +190,11 @@ static enum status check_config(const struct raft_host_config *c, char *errmsg, 
     return STATUS_OK;
 }
 
-static void host_save_members(void *data, const struct members_copy *copy)
+static void host_save_nodes(void *data, const struct stored_nodes *copy)
 {
     const struct raft_host *host = data;
     char errmsg[1024];
-    if (data_dir_save_members(&host->dir, copy, errmsg, sizeof errmsg) != STATUS_OK) {
+    if (data_dir_save_nodes(&host->dir, copy, errmsg, sizeof errmsg) != STATUS_OK) {
         raft_host_disk_failed(host, "members", errmsg);
     }
 }
@@ -265,10 +265,10 @@ static void init_roster(struct raft_host *host)
         .greet = host_greet,
         .wall_ms = host_wall_ms,
         .refused = host_refused,
-        .save_members = host_save_members,
+        .save_nodes = host_save_nodes,
         .save_history = host_save_history,
         .save_sightings = host_save_sightings,
-        .members_changed = host_follow_roster,
+        .nodes_changed = host_follow_roster,
         .removed = host_removed,
         .open_replica = raft_host_open_replica,
         .drop_replica = raft_host_drop_replica,
@@ -311,18 +311,18 @@ static enum status host_open_folder(struct raft_host *host, char *errmsg, size_t
     }
     host->dir_ready = true;
     host->watch = folder_watch_create(c->loop, &host->dir, c->folder_lost, c->data);
-    struct members_copy *copy = &host->dir.copy;
+    struct stored_nodes *copy = &host->dir.copy;
     if (c->copy != NULL && !copy->removed &&
         (c->copy->removed || c->copy->members.version > copy->members.version)) {
-        if (members_are_placed(&c->copy->members) && !members_are_placed(&copy->members) &&
+        if (cluster_nodes_are_placed(&c->copy->members) && !cluster_nodes_are_placed(&copy->members) &&
             host->dir.identity.standing == STANDING_VOTER) {
             for (uint32_t g = 0; g < c->group_count; g++) {
-                identity_set_log(&host->dir.identity, g, true); /* as roster_set_members would have */
+                identity_set_log(&host->dir.identity, g, true); /* as roster_set_nodes would have */
             }
             raft_host_save_identity(host, &host->dir.identity);
         }
         *copy = *c->copy;
-        status = data_dir_save_members(&host->dir, copy, errmsg, len);
+        status = data_dir_save_nodes(&host->dir, copy, errmsg, len);
     }
     if (copy->removed) {
         host_removed(host, roster_removed_text);
@@ -381,12 +381,12 @@ static enum status host_open(struct raft_host *host, char *errmsg, size_t len)
         .roster = &host->roster,
         .logger = c->logger,
     });
-    const struct members *list = &host->dir.copy.members;
+    const struct cluster_nodes *list = &host->dir.copy.members;
     for (uint32_t g = 0; g < LIMIT_GROUPS && status == STATUS_OK; g++) {
         if (!roster_starts_with(list, &host->dir.identity, c->node_id, c->group_count, g)) {
             continue;
         }
-        bool is_new = members_are_placed(list) && !identity_has_log(&host->dir.identity, g);
+        bool is_new = cluster_nodes_are_placed(list) && !identity_has_log(&host->dir.identity, g);
         if (!is_new || !raft_host_awaits_room(host, g)) {
             status = raft_host_init_group(host, g, errmsg, len);
         }

@@ -6,7 +6,7 @@
 
 #include <uv.h>
 
-#include "raft/members/roster.h"
+#include "raft/roster/roster.h"
 
 struct peer_trust;
 struct raft_host;
@@ -22,7 +22,7 @@ struct raft_host_config {
     const struct replica_peer *peers;
     unsigned n_peers;
     /* A list of members, stored if it is newer than the folder's; may be NULL; copied. */
-    const struct members_copy *copy;
+    const struct stored_nodes *copy;
     const char *listen_address;     /* NULL: this node's address in `peers`; borrowed during the call */
     const struct peer_trust *trust; /* NULL: no TLS and no authentication; copied */
     uint32_t group_count;           /* at the cluster's birth */

@@ -99,7 +99,7 @@ static enum status init_io(struct host_group *g, char *errmsg, size_t len)
     g->folder.before_loss = give_up_vote;
     g->folder.data = host;
     bool votes = host->dir.identity.standing == STANDING_VOTER;
-    bool placed = host->started || members_are_placed(&host->dir.copy.members);
+    bool placed = host->started || cluster_nodes_are_placed(&host->dir.copy.members);
     bool had_log = !host->started && (!placed || identity_has_log(&host->dir.identity, g->group));
     g->folder.may_be_empty = !votes || placed || host->dir.copy.members.version > 0;
     enum status status = placed ? data_dir_make_group(&host->dir, g->group, errmsg, len) : STATUS_OK;
@@ -154,7 +154,7 @@ enum status raft_host_init_group(struct raft_host *host, uint32_t group, char *e
     /* In a new cluster the other nodes delay their first election, so that the group's home wins it.
      * Otherwise leader balancing would move the group seconds later, under the first clients. */
     bool defers = c->spread_stable_ms != 0 && !host->started &&
-                  !members_are_placed(&host->dir.copy.members) &&
+                  !cluster_nodes_are_placed(&host->dir.copy.members) &&
                   host->peers[g->group % host->n_homes].id != c->node_id;
     unsigned seed;
     random_bytes(&seed, sizeof seed);
@@ -216,7 +216,7 @@ bool raft_host_awaits_room(struct raft_host *host, uint32_t group)
 enum status raft_host_delete_leftovers(struct raft_host *host, char *errmsg, size_t len)
 {
     enum status status = STATUS_OK;
-    for (uint32_t g = 0; g < host->dir.copy.members.placement.n_rows && status == STATUS_OK; g++) {
+    for (uint32_t g = 0; g < host->dir.copy.members.placement.n_replica_sets && status == STATUS_OK; g++) {
         if (host->groups[g].state == HOST_GROUP_ABSENT) {
             status = data_dir_delete_group(&host->dir, g, errmsg, len);
         }

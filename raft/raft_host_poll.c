@@ -108,10 +108,10 @@ static void hear_peers(struct host_group *g)
 static uint64_t placed_home(const struct raft_host *host, uint32_t group)
 {
     const struct placement *p = &host->roster.copy.members.placement;
-    if (group < p->n_rows) {
-        return p->rows[group].nodes[0];
+    if (group < p->n_replica_sets) {
+        return p->replica_sets[group].nodes[0];
     }
-    return p->n_rows > 0 ? host->config.node_id : 0;
+    return p->n_replica_sets > 0 ? host->config.node_id : 0;
 }
 
 static void fill_view(struct host_group *g, uint64_t now_ms, struct spread_view *view)
@@ -131,7 +131,7 @@ static void fill_view(struct host_group *g, uint64_t now_ms, struct spread_view 
     }
     for (unsigned i = 0; i < host->n_peers && view->ours; i++) {
         view->match[i] = replica_match_index(&g->replica, host->peers[i].id);
-        view->standby[i] = replica_role_of(&g->replica, host->peers[i].id) != MEMBER_VOTER;
+        view->standby[i] = replica_role_of(&g->replica, host->peers[i].id) != CONFIG_VOTER;
     }
 }
 

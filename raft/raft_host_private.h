@@ -33,7 +33,7 @@ struct raft_host {
     struct raft_host_config config;
     /* Including this node; the first n_homes can be homes of groups. */
     struct replica_peer peers[LIMIT_NODES];
-    char addresses[LIMIT_NODES][MEMBER_ADDRESS_BYTES];
+    char addresses[LIMIT_NODES][CLUSTER_NODE_ADDRESS_BYTES];
     unsigned n_peers, n_homes;
     struct data_dir dir;
     bool dir_ready;

@@ -17,8 +17,8 @@
 #include "proto/base/check.h"
 #include "proto/cluster/placement.h"
 #include "raft/replica/replica_private.h"
-#include "raft/members/move_end.h"
-#include "raft/members/roster_private.h"
+#include "raft/roster/move_end.h"
+#include "raft/roster/roster_private.h"
 
 static enum sim_defect active;
 /* The request that is being evaluated. */
@@ -521,19 +521,19 @@ void __wrap_state_collection_visit(struct state *s, struct bytes key, uint64_t s
     }
 }
 
-__typeof__(stale_rows_add) __real_stale_rows_add, __wrap_stale_rows_add;
-void __wrap_stale_rows_add(struct stale_rows *rows, const struct maps *maps, struct bytes key)
+__typeof__(changed_members_add) __real_changed_members_add, __wrap_changed_members_add;
+void __wrap_changed_members_add(struct changed_members *rows, const struct maps *maps, struct bytes key)
 {
     if (active != SIM_STALE_IGNORED) {
-        __real_stale_rows_add(rows, maps, key);
+        __real_changed_members_add(rows, maps, key);
     }
 }
 
-__typeof__(copies_drop_all) __real_copies_drop_all, __wrap_copies_drop_all;
-void __wrap_copies_drop_all(struct copies *cs)
+__typeof__(collections_drop_all) __real_collections_drop_all, __wrap_collections_drop_all;
+void __wrap_collections_drop_all(struct collections *cs)
 {
     if (active != SIM_COPIES_REWOUND || !rewinding) {
-        __real_copies_drop_all(cs);
+        __real_collections_drop_all(cs);
     }
 }
 
@@ -586,11 +586,11 @@ void __wrap_group_on_apply(struct group *group, uint64_t index, struct bytes ent
 /* ---- Placements and splits ---- */
 
 __typeof__(move_may_end) __real_move_may_end, __wrap_move_may_end;
-bool __wrap_move_may_end(const struct placement_row *row, const struct group_report *leader,
-    const struct surveyed_replica *replicas)
+bool __wrap_move_may_end(
+    const struct replica_set *set, const struct group_report *leader, const struct surveyed_replica *replicas)
 {
     struct surveyed_replica seen[LIMIT_REPLICAS];
-    for (unsigned i = 0; i < row->n_nodes; i++) {
+    for (unsigned i = 0; i < set->n_nodes; i++) {
         seen[i] = replicas[i];
         if (active == SIM_MOVE_IGNORES_LISTS) {
             seen[i].list_version = UINT64_MAX;
@@ -599,7 +599,7 @@ bool __wrap_move_may_end(const struct placement_row *row, const struct group_rep
             seen[i].report = *leader;
         }
     }
-    return __real_move_may_end(row, leader, seen);
+    return __real_move_may_end(set, leader, seen);
 }
 
 __typeof__(replica_set_floor) __real_replica_set_floor, __wrap_replica_set_floor;
@@ -649,17 +649,17 @@ void __wrap_replica_hold_snapshots(struct replica *r, bool hold)
 }
 
 __typeof__(placement_advance) __real_placement_advance, __wrap_placement_advance;
-bool __wrap_placement_advance(const struct members *m, const struct members_view *view,
-    struct placement_pace *pace, uint64_t now_ms, struct members *next)
+bool __wrap_placement_advance(const struct cluster_nodes *m, const struct cluster_nodes_view *view,
+    struct placement_pace *pace, uint64_t now_ms, struct cluster_nodes *next)
 {
-    if (active == SIM_CHILD_COUNTED_LAST && members_are_placed(m)) {
-        struct members_view blind = *view;
-        blind.groups_known = m->placement.n_rows;
+    if (active == SIM_CHILD_COUNTED_LAST && cluster_nodes_are_placed(m)) {
+        struct cluster_nodes_view blind = *view;
+        blind.groups_known = m->placement.n_replica_sets;
         if (__real_placement_advance(m, &blind, pace, now_ms, next)) {
             return true;
         }
-        for (uint32_t g = 0; g < m->placement.n_rows; g++) {
-            if (m->placement.rows[g].moving) {
+        for (uint32_t g = 0; g < m->placement.n_replica_sets; g++) {
+            if (m->placement.replica_sets[g].moving) {
                 return false;
             }
         }

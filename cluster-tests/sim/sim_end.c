@@ -47,7 +47,7 @@ bool sim_leader_is_informed(const struct sim_replica *s)
            g->state.maps->generation == content->table.catalog.generation &&
            g->state.last_batch == content->fences[s->index].last_batch && g->loads.n == 0 &&
            list_empty(&g->loads.invalidated) && invalidation->n == 0 && !invalidation->sweeping &&
-           !invalidation->sweep_later && g->stale_rows.bytes == 0;
+           !invalidation->sweep_later && g->changed_members.bytes == 0;
 }
 
 /* Find a key of @group that has expired, or will soon, and is not deleted. NULL: none. */

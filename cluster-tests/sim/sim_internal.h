@@ -10,7 +10,7 @@
 #include "node/group/requests/transaction.h"
 #include "node/state/snapshots/snapshot_writer.h"
 #include "proto/cluster/placement.h"
-#include "raft/members/roster.h"
+#include "raft/roster/roster.h"
 
 enum { SIM_CLIENTS_MAX = 6, SIM_OP_KEYS_MAX = 4, SIM_BURST_MAX = 6, SIM_COPIES = 8, SIM_DONE_MAX = 128 };
 
@@ -53,7 +53,7 @@ struct sim_node {
     struct identity identity;                      /* on its disk */
     struct folder_history folder_history;          /* likewise */
     struct folder_sighting sightings[LIMIT_NODES]; /* likewise */
-    struct members_copy copy;                      /* likewise */
+    struct stored_nodes copy;                      /* likewise */
     bool wiped;                                    /* its next process finds empty disks */
     unsigned clocks_known;                         /* of its peers */
     uint32_t level_max;                            /* of its release */

@@ -52,7 +52,7 @@ void sim_level_drive(struct sim_node *n, uint64_t now_ms)
     struct group *first = n->replicas[0].group;
     struct flush_identity id;
     /* A real node gives a new list to its roster before it gets here; this one does so later in the turn. */
-    const struct members *list = group_state(first)->members;
+    const struct cluster_nodes *list = group_state(first)->members;
     bool knows_all = list == NULL || list->version <= n->roster.copy.members.version;
     if (knows_all && group_leads(first) && group_identity(first, &id)) {
         struct upgrade_plan plan = plan_upgrade(n, now_ms);

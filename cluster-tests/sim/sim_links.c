@@ -90,7 +90,7 @@ void sim_links_send_report(void *node, uint64_t node_id, struct bytes report)
 {
     struct sim_node *from = node, *to = &from->sim->nodes[node_id - 1];
     struct sim *sim = from->sim;
-    if (!members_are_placed(&from->roster.copy.members) && !sim_recover_has_begun(sim)) {
+    if (!cluster_nodes_are_placed(&from->roster.copy.members) && !sim_recover_has_begun(sim)) {
         return;
     }
     struct sim_link *link = link_between(from, to);

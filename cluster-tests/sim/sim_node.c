@@ -648,7 +648,8 @@ void sim_node_boot(struct sim_node *n)
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         struct sim_replica *s = &n->replicas[g];
         bool starts = roster_starts_with(&n->copy.members, &n->identity, n->index + 1, sim->n_born, g);
-        if (n->wiped || (!starts && g < n->copy.members.placement.n_rows) || sim_scale_seed_replaces_log(s)) {
+        if (n->wiped || (!starts && g < n->copy.members.placement.n_replica_sets) ||
+            sim_scale_seed_replaces_log(s)) {
             delete_folder(s); /* like the product, keep the vote of a child that is not counted yet */
         }
         if (starts) {

@@ -9,7 +9,7 @@
 
 #include "cluster-tests/sim/workloads/sim_scale.h"
 #include "proto/base/alloc.h"
-#include "raft/members/roster_private.h"
+#include "raft/roster/roster_private.h"
 
 enum { CONNECT_TIMEOUT_US = 1000 * 1000 };
 
@@ -133,7 +133,7 @@ void sim_roster_wipe(struct sim_node *n)
     sim->result->wipes++;
     sim->result->wipes_again += n->identity.standing != STANDING_VOTER;
     n->identity = identity_of_new_folder(sim_random(&sim->clock, UINT64_MAX));
-    n->copy = (struct members_copy){0};
+    n->copy = (struct stored_nodes){0};
     n->folder_history = (struct folder_history){0};
     memset(n->sightings, 0, sizeof n->sightings);
     n->wiped = true;
@@ -234,7 +234,7 @@ static void on_refused(void *data, const char *why)
     sim_node_exit(n);
 }
 
-static void on_save_members(void *data, const struct members_copy *copy)
+static void on_save_members(void *data, const struct stored_nodes *copy)
 {
     struct sim_node *n = data;
     if (sim_node_runs(n)) {
@@ -274,7 +274,7 @@ static void on_removed(void *data, const char *why)
 void sim_roster_start(struct sim_node *n, const struct replica_peer *nodes, unsigned n_nodes)
 {
     static const struct roster_ops ops = {.save = on_save,
-        .save_members = on_save_members,
+        .save_nodes = on_save_members,
         .save_history = on_save_history,
         .save_sightings = on_save_sightings,
         .removed = on_removed,

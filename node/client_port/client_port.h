@@ -29,17 +29,17 @@ struct client_port_ops {
     void (*probe_database)(void *data);
     /* Let the cluster return to the PostgreSQL server @id. Returns NULL, or a constant refusal. */
     const char *(*use_server)(void *data, const char *id);
-    /* Decide on @change: call members_change with the current list of nodes and the groups' configurations.
-     * Called only on the leader of group 0. */
-    enum members_verdict (*change_members)(
-        void *data, const struct members_change *change, struct members *next, char why[LIMIT_REFUSAL_BYTES]);
+    /* Decide on @change: call cluster_nodes_change with the current list of nodes and the groups'
+     * configurations. Called only on the leader of group 0. */
+    enum cluster_nodes_verdict (*change_nodes)(void *data, const struct cluster_nodes_change *change,
+        struct cluster_nodes *next, char why[LIMIT_REFUSAL_BYTES]);
     /* Call recovery_plan with what the node knows. With @accept_loss, put a list that restarts group 0 in
      * force; the port proposes any other list. */
-    enum members_verdict (*recover)(
-        void *data, const struct member_ids *lost, bool accept_loss, struct recovery *out);
+    enum cluster_nodes_verdict (*recover)(
+        void *data, const struct node_ids *lost, bool accept_loss, struct recovery *out);
     /* Describe the database's owner in @out, and take the database over if the owner is @cluster_id, which
      * may be NULL. Called only on the leader of group 0. */
-    enum members_verdict (*begin_again)(void *data, const uint8_t *cluster_id, struct arena *arena,
+    enum cluster_nodes_verdict (*begin_again)(void *data, const uint8_t *cluster_id, struct arena *arena,
         Wbrpc__BeginAgainReply *out, char why[LIMIT_REFUSAL_BYTES]);
     /* Report a request that has taken client_port.slow_us or longer. */
     void (*slow)(void *data, const struct slow_request *request);

@@ -226,7 +226,7 @@ static void admin_request_done(struct group_request *r)
         [ADMIN_FORGET] = fill_no_payload,
         [ADMIN_FORGET_KEY] = fill_forget_key,
         [ADMIN_UPGRADE] = fill_no_payload,
-        [ADMIN_MEMBERS] = fill_node_change,
+        [ADMIN_NODES] = fill_node_change,
     };
     struct pending_admin *p = list_entry(r, struct pending_admin, r);
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
@@ -430,14 +430,14 @@ static void handle_upgrade(struct client_port *port, struct rpc_request *rpc, co
 static void handle_node_change(
     struct client_port *port, struct rpc_request *rpc, const Wbrpc__NodeChange *msg)
 {
-    struct pending_admin *p = pending_admin_create(port, rpc, ADMIN_MEMBERS, 0);
+    struct pending_admin *p = pending_admin_create(port, rpc, ADMIN_NODES, 0);
     if (!group_leads(port->ops->group(port->data, 0))) {
         p->r.status = STATUS_NOT_LEADER;
         admin_request_done(&p->r);
         return;
     }
-    struct members_change change = {
-        .action = (enum members_action)(msg->action & ~(uint32_t)REQUEST_ACTION_WITH_ZONE),
+    struct cluster_nodes_change change = {
+        .action = (enum cluster_nodes_action)(msg->action & ~(uint32_t)REQUEST_ACTION_WITH_ZONE),
         .id = msg->id,
         .new_id = msg->new_id,
         .peer = msg->peer_address,
@@ -447,16 +447,16 @@ static void handle_node_change(
         .groups = msg->groups,
         .replicas = msg->replicas,
         .guarded = msg->guarded};
-    struct members *next = arena_alloc(&rpc->arena, sizeof *next);
+    struct cluster_nodes *next = arena_alloc(&rpc->arena, sizeof *next);
     char why[LIMIT_REFUSAL_BYTES];
-    enum members_verdict verdict = port->ops->change_members(port->data, &change, next, why);
-    if (verdict == MEMBERS_REFUSED || verdict == MEMBERS_NOT_NOW) {
-        p->r.status = verdict == MEMBERS_REFUSED ? STATUS_INVALID : STATUS_UNAVAILABLE;
+    enum cluster_nodes_verdict verdict = port->ops->change_nodes(port->data, &change, next, why);
+    if (verdict == NODES_REFUSED || verdict == NODES_NOT_NOW) {
+        p->r.status = verdict == NODES_REFUSED ? STATUS_INVALID : STATUS_UNAVAILABLE;
         p->r.message = why;
         admin_request_done(&p->r);
         return;
     }
-    p->admin.members = verdict == MEMBERS_CHANGED ? next : NULL;
+    p->admin.members = verdict == NODES_CHANGED ? next : NULL;
     p->members_version = next->version;
     submit_admin_request(p);
 }
@@ -488,22 +488,22 @@ static void handle_recover(struct client_port *port, struct rpc_request *rpc, co
         client_port_answer(rpc, STATUS_INVALID, "more nodes are named than a cluster can have");
         return;
     }
-    struct member_ids lost = {0};
+    struct node_ids lost = {0};
     for (size_t i = 0; i < msg->n_lost; i++) {
-        member_ids_add(&lost, msg->lost[i]);
+        node_ids_add(&lost, msg->lost[i]);
     }
-    struct pending_admin *p = pending_admin_create(port, rpc, ADMIN_MEMBERS, 0);
+    struct pending_admin *p = pending_admin_create(port, rpc, ADMIN_NODES, 0);
     struct recovery *plan = arena_alloc(&rpc->arena, sizeof *plan);
-    enum members_verdict verdict = port->ops->recover(port->data, &lost, msg->accept_loss, plan);
-    if (verdict == MEMBERS_REFUSED || verdict == MEMBERS_NOT_NOW) {
-        p->r.status = verdict == MEMBERS_REFUSED ? STATUS_INVALID : STATUS_UNAVAILABLE;
+    enum cluster_nodes_verdict verdict = port->ops->recover(port->data, &lost, msg->accept_loss, plan);
+    if (verdict == NODES_REFUSED || verdict == NODES_NOT_NOW) {
+        p->r.status = verdict == NODES_REFUSED ? STATUS_INVALID : STATUS_UNAVAILABLE;
         p->r.message = plan->why;
         admin_request_done(&p->r);
         return;
     }
     p->recover = make_recover_reply(&rpc->arena, plan);
     p->members_version = plan->next.version;
-    if (verdict == MEMBERS_CHANGED && msg->accept_loss && !recovery_restarts_first_group(plan)) {
+    if (verdict == NODES_CHANGED && msg->accept_loss && !recovery_restarts_first_group(plan)) {
         p->admin.members = &plan->next;
         submit_admin_request(p);
     } else {
@@ -519,16 +519,16 @@ static void handle_begin_again(
         client_port_answer(rpc, STATUS_INVALID, "a cluster's id has 16 bytes");
         return;
     }
-    struct pending_admin *p = pending_admin_create(port, rpc, ADMIN_MEMBERS, 0);
+    struct pending_admin *p = pending_admin_create(port, rpc, ADMIN_NODES, 0);
     char why[LIMIT_REFUSAL_BYTES];
     p->r.status = STATUS_NOT_LEADER;
     if (group_leads(port->ops->group(port->data, 0))) {
         p->begin_again = arena_alloc(&rpc->arena, sizeof *p->begin_again);
-        enum members_verdict verdict = port->ops->begin_again(
+        enum cluster_nodes_verdict verdict = port->ops->begin_again(
             port->data, msg->has_cluster_id ? msg->cluster_id.data : NULL, &rpc->arena, p->begin_again, why);
         p->r.status = STATUS_OK;
-        if (verdict == MEMBERS_REFUSED || verdict == MEMBERS_NOT_NOW) {
-            p->r.status = verdict == MEMBERS_REFUSED ? STATUS_INVALID : STATUS_UNAVAILABLE;
+        if (verdict == NODES_REFUSED || verdict == NODES_NOT_NOW) {
+            p->r.status = verdict == NODES_REFUSED ? STATUS_INVALID : STATUS_UNAVAILABLE;
             p->r.message = why;
         }
     }

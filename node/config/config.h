@@ -10,7 +10,7 @@
 #include "node/access/user.h"
 #include "proto/base/log.h"
 #include "proto/base/status.h"
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 #include "proto/tls/tls_context.h"
 #include "raft/peer/peer_trust.h"
 
@@ -170,11 +170,11 @@ const struct config_node *config_find_node(const struct config *config, uint64_t
 const struct config_node *config_self(const struct config *config);
 
 /* Get the nodes of the file as a list of members with version 0. */
-void config_members(const struct config *config, struct members *out);
+void config_nodes(const struct config *config, struct cluster_nodes *out);
 /* Do @node and @member have the same addresses? False if @member is NULL. */
-bool config_node_equals(const struct config_node *node, const struct member *member);
+bool config_node_equals(const struct config_node *node, const struct cluster_node *member);
 /* Replace the nodes by those of @list. Returns true if @config had nodes, and they differed from @list. */
-bool config_set_nodes(struct config *config, const struct members *list);
+bool config_set_nodes(struct config *config, const struct cluster_nodes *list);
 
 /* Find the option @name; NULL if the file does not set it. */
 const struct config_key *config_find_key(const struct config *config, const char *name);

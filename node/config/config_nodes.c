@@ -157,34 +157,34 @@ void config_free_nodes(struct config *config)
     }
 }
 
-void config_members(const struct config *config, struct members *out)
+void config_nodes(const struct config *config, struct cluster_nodes *out)
 {
-    *out = (struct members){0};
+    *out = (struct cluster_nodes){0};
     for (unsigned i = 0; i < config->n_nodes; i++) {
         const struct config_node *node = &config->nodes[i];
-        members_insert(out, node->id, node->peer, node->client, node->redis);
+        cluster_nodes_insert(out, node->id, node->peer, node->client, node->redis);
     }
 }
 
-bool config_node_equals(const struct config_node *node, const struct member *member)
+bool config_node_equals(const struct config_node *node, const struct cluster_node *member)
 {
     return member != NULL && strcmp(node->peer, member->peer) == 0 &&
            strcmp(node->client, member->client) == 0 &&
            strcmp(node->redis != NULL ? node->redis : "", member->redis) == 0;
 }
 
-bool config_set_nodes(struct config *config, const struct members *list)
+bool config_set_nodes(struct config *config, const struct cluster_nodes *list)
 {
     bool differs = config->n_nodes > 0 && config->n_nodes != list->n_nodes;
     for (unsigned i = 0; i < config->n_nodes; i++) {
-        if (!config_node_equals(&config->nodes[i], members_find(list, config->nodes[i].id))) {
+        if (!config_node_equals(&config->nodes[i], cluster_nodes_find(list, config->nodes[i].id))) {
             differs = true;
         }
     }
     config_free_nodes(config);
     config->n_nodes = list->n_nodes;
     for (unsigned i = 0; i < list->n_nodes; i++) {
-        const struct member *node = &list->nodes[i];
+        const struct cluster_node *node = &list->nodes[i];
         config->nodes[i] = (struct config_node){.id = node->id,
             .peer = xstrdup(node->peer),
             .client = xstrdup(node->client),

@@ -8,7 +8,7 @@
 #include "proto/address.h"
 #include "proto/base/integer.h"
 #include "proto/base/log.h"
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 
 /* Return whether @text consists of letters, digits and the characters of @also. */
 static bool has_only_alnum_and(const char *text, size_t len, const char *also)
@@ -73,7 +73,7 @@ bool config_parse_size(const char *text, uint64_t *out)
 
 bool config_is_address(const char *text)
 {
-    return member_address_is_valid(text);
+    return node_address_is_valid(text);
 }
 
 bool config_is_address_or_empty(const char *text)

@@ -30,11 +30,11 @@ struct group *group_create(const struct group_config *config, const struct group
     group->scans = (struct scans){.context = g, .queue = queue};
 
     flush_driver_init(&group->flush, g);
-    copy_loads_init(&group->copy_loads, queue);
-    group->preload = (struct preload){.loads = &group->copy_loads};
+    collection_loads_init(&group->collection_loads, queue);
+    group->preload = (struct preload){.loads = &group->collection_loads};
     group->corrections = (struct corrections){.context = g, .invalidation = &group->invalidation};
     group->read_through = (struct read_through){
-        .context = g, .queue = queue, .entry = &group->entry, .copy_loads = &group->copy_loads};
+        .context = g, .queue = queue, .entry = &group->entry, .collection_loads = &group->collection_loads};
     group->reloads = (struct reloads){.context = g};
     group->invalidation = (struct invalidation){.context = g};
     group->expiry = (struct expiry){.entry = &group->entry};
@@ -57,7 +57,7 @@ void group_destroy(struct group *group)
     request_queue_deinit(&group->queue);
     evaluator_deinit(&group->evaluator);
     flush_driver_deinit(&group->flush);
-    copy_loads_deinit(&group->copy_loads);
+    collection_loads_deinit(&group->collection_loads);
     invalidation_deinit(&group->invalidation);
     group_context_deinit(&group->context);
     arena_deinit(&group->apply_arena);
@@ -265,7 +265,7 @@ void group_on_leader_ended(struct group *group)
         }
     }
     request_queue_on_leader_ended(&group->queue);
-    copies_drop_all(&g->copies);
+    collections_drop_all(&g->collections);
     struct proposal *p;
     while ((p = overlay_abandon(&g->overlay)) != NULL) {
         proposal_destroy(p);
@@ -301,7 +301,7 @@ static enum status replace_state(struct group *group, struct state_restore *succ
 {
     struct group_context *g = &group->context;
     request_queue_cancel_loads(&group->queue);
-    copies_drop_all(&g->copies);
+    collections_drop_all(&g->collections);
     struct state_drops drops = g->state.drops;
     uint32_t groups = g->state.slots.groups;
     enum status status = state_restore_finish(successor, &g->state);
@@ -383,7 +383,7 @@ static void group_on_loaded(void *data, uint64_t token, const struct load_result
     } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_loaded(&group->admin.verifier, token, result);
     } else if ((token & COLLECTION_TOKEN) != 0) {
-        copy_loads_on_loaded(&group->copy_loads, token, result);
+        collection_loads_on_loaded(&group->collection_loads, token, result);
     } else if ((token & LISTING_TOKEN) != 0) {
         scans_on_page(&group->scans, token, result);
     } else {
@@ -403,7 +403,7 @@ static void group_on_load_failed(void *data, uint64_t token, const struct flush_
     } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_failed(&group->admin.verifier, token, error);
     } else if ((token & COLLECTION_TOKEN) != 0) {
-        copy_loads_on_failed(&group->copy_loads, token, error);
+        collection_loads_on_failed(&group->collection_loads, token, error);
     } else if ((token & LISTING_TOKEN) != 0) {
         scans_on_page_failed(&group->scans, token, error);
     } else {
@@ -443,16 +443,16 @@ void group_invalidate_key(struct group *group, struct bytes key)
 
 void group_invalidate_all(struct group *group)
 {
-    copies_drop_all(&group->context.copies);
+    collections_drop_all(&group->context.collections);
     invalidation_add_all(&group->invalidation);
 }
 
 void group_invalidate_table(struct group *group, uint64_t map_id)
 {
-    list_for_each (it, next, &group->context.copies.all) {
-        struct copy *c = list_entry(it, struct copy, all);
+    list_for_each (it, next, &group->context.collections.all) {
+        struct collection *c = list_entry(it, struct collection, all);
         if (c->map->def->id == map_id) {
-            copy_drop(&group->context.copies, c);
+            collection_drop(&group->context.collections, c);
         }
     }
     invalidation_add_all(&group->invalidation);
@@ -489,9 +489,9 @@ void group_raise_level(struct group *group, uint32_t level)
     cluster_commands_raise_level(&group->cluster, level);
 }
 
-void group_propose_members(struct group *group, const struct members *next)
+void group_propose_nodes(struct group *group, const struct cluster_nodes *next)
 {
-    cluster_commands_offer_members(&group->cluster, next);
+    cluster_commands_offer_nodes(&group->cluster, next);
 }
 
 void group_retry_all(struct group *group)
@@ -510,7 +510,7 @@ uint64_t group_memory(const struct group *group)
     enum { LOAD_BYTES = 256 };
     const struct group_context *g = &group->context;
     return g->state.bytes + g->state.sessions.bytes + g->overlay.bytes + (uint64_t)g->loads.n * LOAD_BYTES +
-           g->copies.bytes + g->stale_rows.bytes;
+           g->collections.bytes + g->changed_members.bytes;
 }
 
 void group_count_memory(struct group *group)
@@ -528,8 +528,8 @@ static uint64_t evict_idle_copies(struct group *group, uint64_t bytes, uint64_t 
 {
     struct group_context *g = &group->context;
     uint64_t freed;
-    while (bytes > 0 && g->now_ms >= idle_ms && g->copies.ready_bytes > keep_bytes &&
-           (freed = copies_evict_one(&g->copies, g->now_ms - idle_ms)) > 0) {
+    while (bytes > 0 && g->now_ms >= idle_ms && g->collections.ready_bytes > keep_bytes &&
+           (freed = collections_evict_one(&g->collections, g->now_ms - idle_ms)) > 0) {
         bytes -= freed < bytes ? freed : bytes;
         group->evicted++;
         group_wake(g); /* to free it */
@@ -575,7 +575,7 @@ void group_preload_collection(struct group *group, struct bytes key)
 {
     group_wake(&group->context);
     if (!group->context.leader_ready && group->context.state.claimed) {
-        copy_loads_begin(&group->copy_loads, key);
+        collection_loads_begin(&group->collection_loads, key);
     }
 }
 
@@ -613,7 +613,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .oldest_dirty_ms = oldest == 0 || stamp < oldest ? 0 : stamp - oldest,
         .batches_in_flight = s->batch_count,
         .entries = s->entries,
-        .bytes = s->bytes + g->copies.bytes,
+        .bytes = s->bytes + g->collections.bytes,
         .flush_state = flush_session_state_name(g->flush.state),
         .flush_error = error->message,
         .flush_error_class = "",
@@ -635,7 +635,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .rows_flushed = group->flush.rows_flushed,
         .batches_flushed = group->flush.batches_flushed,
         .writes_applied = group->writes_applied,
-        .loads = group->read_through.selects + group->copy_loads.selects,
+        .loads = group->read_through.selects + group->collection_loads.selects,
         .hits = group->evaluator.hits,
         .misses = group->order.misses,
         .flush_failures = g->flush.failures,
@@ -648,7 +648,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .session_results = s->sessions.result_count,
         .session_bytes = s->sessions.bytes,
         .clean_bytes = s->clean_bytes,
-        .collection_bytes = g->copies.ready_bytes,
+        .collection_bytes = g->collections.ready_bytes,
         .set_aside = s->aside_entries,
         .clock_ahead_ms = stamp_ahead_ms(&g->stamps, now_ms, wall_ms),
         .key_filter = g->siblings != NULL && g->siblings->filter.covers[g->config.group],

@@ -94,7 +94,7 @@ struct group_config {
     bool sole_writer;                                    /* no other program writes to wb.entry */
     uint64_t key_filter_bytes_min, key_filter_bytes_max; /* at least 1; both 0: there is no filter */
     unsigned key_page_rows;                              /* 0: the default */
-    /* Mapped collections: see collections/copies.h. 0: the defaults. */
+    /* Mapped collections: see collections/collections.h. 0: the defaults. */
     uint64_t collection_bytes_max;
     uint32_t collection_flat_bytes, collection_page_rows;
     uint64_t hash_seed;
@@ -143,7 +143,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms);
 void group_raise_level(struct group *group, uint32_t level);
 /* As leader of group 0, propose @next as the list of nodes, unless another list is in flight. @next takes
  * effect only if its version directly follows that of the present list. Call this right after group_turn. */
-void group_propose_members(struct group *group, const struct members *next);
+void group_propose_nodes(struct group *group, const struct cluster_nodes *next);
 /* True for some seconds after an operator has allowed the upgrade, or after the cluster was created. The
  * level then rises without the usual wait. */
 bool group_upgrade_is_urgent(const struct group *group);

@@ -78,7 +78,7 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
              * deleted the row. */
             state_apply_row_gone(&g->state, key);
         }
-        copies_on_row_applied(&g->copies, g->state.maps, key, value, (uint8_t)w->type, p != NULL);
+        collections_on_row_applied(&g->collections, g->state.maps, key, value, (uint8_t)w->type, p != NULL);
         state_apply_write(
             &g->state, i, key, (uint8_t)w->type, value, w->has_expires_at_ms ? w->expires_at_ms : 0);
         if (w->has_tied && w->tied) {
@@ -152,14 +152,14 @@ static void note_flushed_rows(struct group *group, const struct state_batch *bat
 
 /* A row of @batch may differ from its member in the copy of a collection: if the database has not stored the
  * row @exact-ly as it was sent, or had the batch before a follower loaded the copy. */
-static void note_stale_rows(struct group_context *g, const struct state_batch *batch, struct bytes exact)
+static void note_changed_members(struct group_context *g, const struct state_batch *batch, struct bytes exact)
 {
     size_t place = 0;
     list_for_each (it, next, &batch->places) {
         struct bytes key = state_entry_key(state_batch_entry(it)), member;
-        const struct copy *c = copies_find_of_row(&g->copies, g->state.maps, key, &member);
+        const struct collection *c = collections_find_of_row(&g->collections, g->state.maps, key, &member);
         if (c != NULL && (!state_row_is_exact(exact, place) || batch->id <= c->ahead_batch)) {
-            stale_rows_add(&g->stale_rows, g->state.maps, key);
+            changed_members_add(&g->changed_members, g->state.maps, key);
         }
         place++;
     }
@@ -173,8 +173,8 @@ static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
     if (batch != NULL && maps_count(g->state.maps) > 0) {
         note_flushed_rows(group, batch);
     }
-    if (batch != NULL && !list_empty(&g->copies.all)) {
-        note_stale_rows(g, batch, pb_bytes(flushed->exact));
+    if (batch != NULL && !list_empty(&g->collections.all)) {
+        note_changed_members(g, batch, pb_bytes(flushed->exact));
     }
     g->state.database_clock_us = flushed->clock_us;
     if (state_apply_flushed_exact(
@@ -235,7 +235,7 @@ static void apply_rewind(struct group *group, const Wblog__Rewind *rewind)
         state_outdate_copies(&g->state);
         invalidation_on_outdated(&group->invalidation);
     }
-    copies_drop_all(&g->copies);
+    collections_drop_all(&g->collections);
     group_filter_uncover(g);
 }
 
@@ -269,7 +269,7 @@ static bool apply_forget(struct group_context *g, const Wblog__Forget *forget)
         }
         group_filter_add(g, key);
         group_drop_copy(g, key);
-        stale_rows_add(&g->stale_rows, g->state.maps, key);
+        changed_members_add(&g->changed_members, g->state.maps, key);
         loads_key_written(&g->loads, key);
     }
     return effect;
@@ -295,7 +295,7 @@ static bool apply_quarantine_drop(struct group *group, const Wblog__QuarantineDr
     }
     loads_key_written(&g->loads, key);
     if (effect) {
-        stale_rows_add(&g->stale_rows, g->state.maps, key);
+        changed_members_add(&g->changed_members, g->state.maps, key);
         flush_waiters_fail_key(&group->flush_waiters, key);
     }
     return effect;
@@ -309,7 +309,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
     if (maps_generation(maps) != maps_generation(g->state.maps)) {
         group_filter_uncover(g);
     }
-    copies_remap(&g->copies, maps);
+    collections_remap(&g->collections, maps);
     state_apply_maps(&g->state, maps);
     /* Reset the timers that belong to the old mappings. */
     g->maps_changes++;
@@ -327,7 +327,7 @@ static void apply_reload(struct group_context *g, const Wblog__Reload *reload)
         state_apply_reload(&g->state, pb_bytes(row->key), row->old_version,
             row->has_value ? value_create(pb_bytes(row->value)) : NULL, row->version, row->expires_at_ms);
         loads_key_written(&g->loads, pb_bytes(row->key));
-        stale_rows_add(&g->stale_rows, g->state.maps, pb_bytes(row->key));
+        changed_members_add(&g->changed_members, g->state.maps, pb_bytes(row->key));
     }
 }
 
@@ -369,10 +369,10 @@ static void apply_split(struct group *group, const Wblog__Split *split)
     flush_waiters_answer(&group->flush_waiters); /* while the quarantine is whole */
     state_apply_split(&g->state, g->config.group, split->child);
     foreign_requests_refuse(&group->queue);
-    list_for_each (it, next, &g->copies.all) {
-        struct copy *c = list_entry(it, struct copy, all);
+    list_for_each (it, next, &g->collections.all) {
+        struct collection *c = list_entry(it, struct collection, all);
         if (!state_owns_key(&g->state, c->key)) {
-            copy_drop(&g->copies, c);
+            collection_drop(&g->collections, c);
         }
     }
     invalidation_on_outdated(&group->invalidation);
@@ -387,7 +387,7 @@ static bool apply_cluster_command(struct group *group, const Wblog__Entry *entry
     struct group_context *g = &group->context;
     switch (entry->command_case) {
     case WBLOG__ENTRY__COMMAND_MEMBERS:
-        return state_apply_members(&g->state, pb_bytes(entry->members));
+        return state_apply_nodes(&g->state, pb_bytes(entry->members));
     case WBLOG__ENTRY__COMMAND_LEVEL:
         state_apply_level(&g->state, entry->level->level);
         break;

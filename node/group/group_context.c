@@ -33,9 +33,9 @@ void group_context_init(
     state_init(&g->state, config->hash_seed);
     overlay_init(&g->overlay, config->hash_seed);
     loads_init(&g->loads, config->hash_seed);
-    copies_init(&g->copies, &g->loads, config->hash_seed, config->collection_bytes_max,
+    collections_init(&g->collections, &g->loads, config->hash_seed, config->collection_bytes_max,
         config->collection_flat_bytes);
-    stale_rows_init(&g->stale_rows, &g->copies);
+    changed_members_init(&g->changed_members, &g->collections);
     flush_session_init(&g->flush, &config->flush, config->group, config->group_count, config->adopt,
         config->random_seed, env->flusher, env->flusher_data);
     log_changes_init(&g->changes, &g->state, &g->overlay, config->change_bytes_min);
@@ -49,8 +49,8 @@ void group_context_deinit(struct group_context *g)
 {
     flush_session_stop(&g->flush);
     flush_session_deinit(&g->flush);
-    stale_rows_deinit(&g->stale_rows);
-    copies_deinit(&g->copies);
+    changed_members_deinit(&g->changed_members);
+    collections_deinit(&g->collections);
     loads_deinit(&g->loads);
     overlay_deinit(&g->overlay);
     state_deinit(&g->state);
@@ -264,9 +264,9 @@ bool group_entry_is_swept(const struct group_context *g, const struct state_entr
 
 void group_drop_copy(struct group_context *g, struct bytes key)
 {
-    struct copy *c = list_empty(&g->copies.all) ? NULL : copies_find(&g->copies, key);
+    struct collection *c = list_empty(&g->collections.all) ? NULL : collections_find(&g->collections, key);
     if (c != NULL) {
-        copy_drop(&g->copies, c);
+        collection_drop(&g->collections, c);
     }
 }
 

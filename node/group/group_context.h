@@ -4,7 +4,7 @@
 #ifndef WB_NODE_GROUP_CONTEXT_H
 #define WB_NODE_GROUP_CONTEXT_H
 
-#include "node/group/collections/stale_rows.h"
+#include "node/group/collections/changed_members.h"
 #include "node/group/database/loads.h"
 #include "node/group/group.h"
 #include "node/group/group_siblings.h"
@@ -26,12 +26,12 @@ struct group_context {
     struct group_siblings *siblings; /* NULL: the group has no host, as in unit tests */
     struct list awake_link;          /* in siblings->awake, unless the group sleeps */
 
-    struct state state;         /* what has applied */
-    struct overlay overlay;     /* writes that this leader has evaluated, and that have not applied */
-    struct loads loads;         /* keys that are being read from the database */
-    struct flush_session flush; /* the leader's connection to the database */
-    struct copies copies;       /* of mapped collections */
-    struct stale_rows stale_rows;
+    struct state state;             /* what has applied */
+    struct overlay overlay;         /* writes that this leader has evaluated, and that have not applied */
+    struct loads loads;             /* keys that are being read from the database */
+    struct flush_session flush;     /* the leader's connection to the database */
+    struct collections collections; /* of mapped collections */
+    struct changed_members changed_members;
 
     bool held; /* see group_set_held */
     bool leader_ready;

@@ -31,7 +31,7 @@ struct group {
     struct reloads reloads;
     struct invalidation invalidation;
     struct expiry expiry;
-    struct copy_loads copy_loads;
+    struct collection_loads collection_loads;
     struct corrections corrections;
     struct preload preload;
 

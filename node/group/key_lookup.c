@@ -78,9 +78,9 @@ static void lookup_collection(
     const struct group_context *g, struct bytes key, enum key_view view, struct key_lookup *out)
 {
     enum { TERM_SHIFT = 42, GROUP_SHIFT = 34 };
-    struct copy *c = view == VIEW_NEWEST ? copies_find(&g->copies, key) : NULL;
+    struct collection *c = view == VIEW_NEWEST ? collections_find(&g->collections, key) : NULL;
     *out = (struct key_lookup){.state = KEY_NOT_LOADED, .now.version_known = true, .entry = g->absence};
-    if (c != NULL && c->state == COPY_READY) {
+    if (c != NULL && c->state == COLLECTION_READY) {
         out->state = c->value != NULL ? KEY_PRESENT : KEY_ABSENT;
         out->copy = c;
         out->now.value = c->value;

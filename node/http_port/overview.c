@@ -18,11 +18,11 @@ void overview_deinit(struct overview *o)
     free(o->nodes);
 }
 
-void overview_set_nodes(struct overview *o, const struct members *list, uint64_t self_id)
+void overview_set_nodes(struct overview *o, const struct cluster_nodes *list, uint64_t self_id)
 {
     struct overview_node *nodes = xcalloc(list->n_nodes, sizeof *nodes);
     for (unsigned i = 0; i < o->n_nodes; i++) {
-        const struct member *stays = members_find(list, o->nodes[i].id);
+        const struct cluster_node *stays = cluster_nodes_find(list, o->nodes[i].id);
         if (stays != NULL) {
             nodes[stays - list->nodes] = o->nodes[i];
         } else {
@@ -42,9 +42,9 @@ void overview_set_nodes(struct overview *o, const struct members *list, uint64_t
         o->nodes[i].address = list->nodes[i].client;
         o->nodes[i].standby = !list->nodes[i].voter;
         o->nodes[i].transit =
-            list->nodes[i].state != MEMBER_UP ? member_state_name(list->nodes[i].state) : NULL;
+            list->nodes[i].state != NODE_UP ? cluster_node_state_name(list->nodes[i].state) : NULL;
     }
-    o->self = (unsigned)(members_find(list, self_id) - list->nodes);
+    o->self = (unsigned)(cluster_nodes_find(list, self_id) - list->nodes);
     o->nodes[o->self].link = OVERVIEW_LINKED;
 }
 

@@ -5,7 +5,7 @@
 
 #include "node/state/state.h"
 #include "proto/client.pb-c.h"
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 #include "proto/problems/problems.h"
 #include "proto/traffic.h"
 
@@ -61,7 +61,7 @@ struct overview {
 
     struct overview_node *nodes; /* in the order of `list` */
     unsigned n_nodes, self;
-    const struct members *list; /* borrowed */
+    const struct cluster_nodes *list; /* borrowed */
 
     struct overview_sample samples[OVERVIEW_SAMPLES]; /* a ring */
     uint64_t ticks;
@@ -73,7 +73,7 @@ struct overview {
 void overview_deinit(struct overview *o);
 /* Show the nodes of @list, which is borrowed until the next call. Nodes that were in the previous list keep
  * their status. */
-void overview_set_nodes(struct overview *o, const struct members *list, uint64_t self_id);
+void overview_set_nodes(struct overview *o, const struct cluster_nodes *list, uint64_t self_id);
 
 /* Begin a new sample of the history. overview_on_status fills it in as statuses arrive. Returns true if the
  * owner should ask all nodes for their status now. */

@@ -215,7 +215,7 @@ void overview_write_json(
     SHOW_TEXT(all, o, cluster);
     SHOW_NUMBER(all, o->nodes[o->self].status, dirty_bytes_max);
     SHOW_NUMBER(all, o->nodes[o->self].status, dirty_entries_max);
-    show_number(all, "placed", members_are_placed(o->list));
+    show_number(all, "placed", cluster_nodes_are_placed(o->list));
     show_number(all, "self", o->nodes[o->self].id);
     CHECK(json_dump_callback(all, overview_append_json, out, JSON_COMPACT) == 0);
     json_decref(all);

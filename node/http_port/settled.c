@@ -48,25 +48,25 @@ void settled_tick(struct settled *s, const struct settled_view *view)
 
 static bool leader_follows_row(const Wbrpc__GroupStatus *leader, const struct placement *placement)
 {
-    if (leader->group >= placement->n_rows) {
+    if (leader->group >= placement->n_replica_sets) {
         return false;
     }
-    const struct placement_row *row = &placement->rows[leader->group];
+    const struct replica_set *set = &placement->replica_sets[leader->group];
     for (size_t i = 0; i < leader->n_voters; i++) {
-        if (!placement_row_names(row, leader->voters[i])) {
+        if (!replica_set_names(set, leader->voters[i])) {
             return false;
         }
     }
-    return !leader->changing && !row->moving && leader->n_voters == row->n_voters;
+    return !leader->changing && !set->moving && leader->n_voters == set->n_voters;
 }
 
-static bool leader_follows_list(const Wbrpc__GroupStatus *leader, const struct members *list)
+static bool leader_follows_list(const Wbrpc__GroupStatus *leader, const struct cluster_nodes *list)
 {
-    if (members_are_placed(list)) {
+    if (cluster_nodes_are_placed(list)) {
         return leader_follows_row(leader, &list->placement);
     }
     size_t voters = 0;
-    for (const struct member *m = list->nodes; m < list->nodes + list->n_nodes; m++) {
+    for (const struct cluster_node *m = list->nodes; m < list->nodes + list->n_nodes; m++) {
         if (m->voter != has_id(leader->voters, leader->n_voters, m->id)) {
             return false;
         }
@@ -119,32 +119,31 @@ static bool check_replica(
 static bool check_node(
     const struct settled *s, const struct settled_view *view, unsigned node, struct buf *why)
 {
-    const struct member *member = &view->list->nodes[node];
+    const struct cluster_node *member = &view->list->nodes[node];
     const Wbrpc__StatusReply *status = fresh_status(view, node);
     if (status == NULL) {
         buf_printf(why, "node %" PRIu64 " does not answer", member->id);
         return false;
     }
     for (uint32_t group = 0; group < view->group_count; group++) {
-        if (members_node_holds(view->list, member->id, group) && !check_replica(s, view, node, group, why)) {
+        if (cluster_node_holds(view->list, member->id, group) && !check_replica(s, view, node, group, why)) {
             return false;
         }
     }
-    if (status->standing == NULL || strcmp(status->standing, "voter") != 0 ||
-        member->state == MEMBER_JOINING) {
+    if (status->standing == NULL || strcmp(status->standing, "voter") != 0 || member->state == NODE_JOINING) {
         buf_printf(why, "node %" PRIu64 " began with an empty folder, and may not vote yet", member->id);
         return false;
     }
     return true;
 }
 
-static bool votes_anywhere(const struct settled_view *view, const struct member *member)
+static bool votes_anywhere(const struct settled_view *view, const struct cluster_node *member)
 {
-    if (!members_are_placed(view->list)) {
+    if (!cluster_nodes_are_placed(view->list)) {
         return member->voter;
     }
     for (uint32_t group = 0; group < view->group_count; group++) {
-        if (members_node_holds(view->list, member->id, group)) {
+        if (cluster_node_holds(view->list, member->id, group)) {
             return true;
         }
     }

@@ -10,13 +10,13 @@
 #define WB_NODE_SETTLED_H
 
 #include "proto/client.pb-c.h"
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 
 enum { SETTLED_STATUS_AGE_MAX_MS = 2000 }; /* an older status proves nothing */
 
 /* What this node knows now; all pointers are borrowed. */
 struct settled_view {
-    const struct members *list;
+    const struct cluster_nodes *list;
     unsigned self; /* index into the list */
     uint32_t group_count;
     struct settled_node {

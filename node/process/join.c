@@ -4,7 +4,7 @@
 
 #include "proto/base/clock.h"
 #include "proto/level.h"
-#include "raft/members/members_query.h"
+#include "raft/roster/nodes_query.h"
 
 /* The query for the list of members is retried, because the other node may still be starting, or may not yet
  * have applied the list that names this node. */
@@ -33,13 +33,14 @@ bool join_read_folder(struct config *config, struct data_dir_contents *out, char
     return config->node_id != 0;
 }
 
-static void choose_addresses(const struct config *config, struct members *known, struct members_query *query)
+static void choose_addresses(
+    const struct config *config, struct cluster_nodes *known, struct cluster_nodes_query *query)
 {
     if (config->join != NULL) {
         query->addresses[query->n_addresses++] = config->join;
     }
     if (known->version == 0) {
-        config_members(config, known);
+        config_nodes(config, known);
     }
     for (unsigned i = 0; i < known->n_nodes; i++) {
         if (known->nodes[i].id != config->node_id) {
@@ -49,7 +50,7 @@ static void choose_addresses(const struct config *config, struct members *known,
 }
 
 /* Write to @errmsg why @query has failed. Returns whether another attempt may succeed. */
-static bool explain_join_failure(const struct members_query *query, char *errmsg, size_t len)
+static bool explain_join_failure(const struct cluster_nodes_query *query, char *errmsg, size_t len)
 {
     const char *why = handshake_verdict_text(query->verdict), *advice = "";
     bool may_change = true;
@@ -77,9 +78,9 @@ static bool explain_join_failure(const struct members_query *query, char *errmsg
 bool join_ask_nodes(const struct config *config, struct data_dir_contents *folder, uv_loop_t *loop,
     const bool *stop, const struct logger *logger, char *errmsg, size_t len)
 {
-    struct members_copy *copy = &folder->copy;
-    struct members known = copy->members;
-    struct members_query query = {
+    struct stored_nodes *copy = &folder->copy;
+    struct cluster_nodes known = copy->members;
+    struct cluster_nodes_query query = {
         .self = {.cluster_hash = handshake_cluster_hash(config->cluster),
             .node_id = config->node_id,
             .group_count = config->groups,
@@ -89,8 +90,7 @@ bool join_ask_nodes(const struct config *config, struct data_dir_contents *folde
     };
     choose_addresses(config, &known, &query);
     bool is_new = folder->node_id == 0;
-    bool list_may_exist =
-        is_new || folder->level >= LEVEL_MEMBERS || known.version > 0 || config->join != NULL;
+    bool list_may_exist = is_new || folder->level >= LEVEL_NODES || known.version > 0 || config->join != NULL;
     /* A voter that knows neither a cluster tag nor a list may have founded a second cluster of the same name.
      * Such a voter must not ask: the query carries no folder id, so the voter would be given the first
      * cluster's tag. */
@@ -101,7 +101,7 @@ bool join_ask_nodes(const struct config *config, struct data_dir_contents *folde
     }
     uint64_t deadline_ms = clock_boot_ms() + JOIN_TIMEOUT_MS;
     for (bool first = true;; first = false) {
-        members_query_run(&query, loop);
+        cluster_nodes_query_run(&query, loop);
         bool answered = query.error[0] == '\0' && query.verdict == HANDSHAKE_ACCEPTED;
         bool file_will_do = config->n_nodes > 0 && (config->join == NULL || !is_new || answered);
         if (copy->removed || copy->members.version > 0 || file_will_do) {

@@ -53,7 +53,7 @@ static void node_turn(struct node *n)
     raft_host_roster(n->raft)->cross_slot =
         n->slot_map.groups == 1 && recent_clients_any(n->clients.lists[CLIENTS_CROSS_SLOT], now);
     raft_host_poll(n->raft);
-    node_follow_members(n, now);
+    node_follow_nodes(n, now);
     node_seed_recovered(n);
     uint64_t wall = node_wall_ms(n);
     uint64_t wake = now + raft_host_poll_due_ms(n->raft);
@@ -68,7 +68,7 @@ static void node_turn(struct node *n)
     uint64_t redis_at = redis_port_wake_ms(n->redis.port);
     wake = redis_at < wake ? redis_at : wake;
     node_drive_upgrade(n, now);
-    node_advance_members(n, now);
+    node_advance_nodes(n, now);
     node_follow_servers(n);
     node_probe_database(n, now);
     node_note_adopt_flag(n, now);
@@ -174,13 +174,13 @@ static enum status node_start_raft(struct node *n, struct node_flags flags, char
         n->groups[i].replay_until = info.last_index;
     }
     if (status == STATUS_OK) {
-        config_members(config, &n->members);
-        node_follow_members(n, clock_boot_ms());
+        config_nodes(config, &n->members);
+        node_follow_nodes(n, clock_boot_ms());
     }
     if (status == STATUS_OK && flags.adopts_one) {
         group_allow_takeover(n->groups[0].group, flags.adopt_id, UINT64_MAX);
     }
-    if (flags.accept_loss && members_are_placed(&n->members)) {
+    if (flags.accept_loss && cluster_nodes_are_placed(&n->members)) {
         log_warn(n->logger, "flag-ignored",
             "flag=--accept-loss detail=\"it has no effect in a scaled cluster: use wbclient recover\"");
     }

@@ -10,7 +10,7 @@
 #include "proto/limits.h"
 #include "proto/servers.h"
 
-struct members_copy;
+struct stored_nodes;
 struct node;
 
 /* See wbnode --help. */
@@ -19,7 +19,7 @@ struct node_flags {
     bool adopts_one; /* --adopt=ID */
     uint8_t adopt_id[CLUSTER_ID_BYTES];
     bool accept_loss;
-    const struct members_copy *copy; /* the list of members from join.h; borrowed during the start */
+    const struct stored_nodes *copy; /* the list of members from join.h; borrowed during the start */
 };
 
 /* Start a node on @loop. On return the node accepts clients, but may not lead any group yet. @config and

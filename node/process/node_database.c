@@ -1,6 +1,6 @@
 /* Observes PostgreSQL for the whole node, on two connections of its own.
  *
- * The probe finds out whether this node can connect, and tells the roster (raft/members/roster.h), so that
+ * The probe finds out whether this node can connect, and tells the roster (raft/roster/roster.h), so that
  * leaders move to nodes that can. Each probe opens a new connection, because an open connection survives a
  * changed password or pg_hba.conf, and takes long to notice dropped packets. A node probes at its start, when
  * its flushes or loads fail, and while the roster asks for probes. A healthy cluster makes no further probes.

@@ -169,7 +169,7 @@ static void node_group_list_table(void *data, uint64_t token, const struct flush
     pg_loader_ops.list_table(g->node->loader, loader_token(g, token), id, map, after, rows_max);
 }
 
-static void node_group_load_members(void *data, uint64_t token, const struct flush_identity *id,
+static void node_group_load_nodes(void *data, uint64_t token, const struct flush_identity *id,
     const struct map *map, const struct bytes *keys, uint32_t n, struct bytes after, uint32_t rows_max)
 {
     const struct node_group *g = data;
@@ -183,7 +183,7 @@ static const struct loader_ops node_group_loader_ops = {.load = node_group_load,
     .load_table = node_group_load_table,
     .find_expired_in_table = node_group_find_expired_in_table,
     .list_table = node_group_list_table,
-    .load_members = node_group_load_members};
+    .load_members = node_group_load_nodes};
 
 static uint64_t group_token(uint64_t token)
 {
@@ -542,8 +542,8 @@ void node_share_budgets(struct node *n)
     uint32_t most = 0;
     for (unsigned i = 0; i < n->members.n_nodes; i++) {
         uint32_t held = 0;
-        for (uint32_t g = 0; g < p->n_rows; g++) {
-            if (placement_row_names(&p->rows[g], n->members.nodes[i].id)) {
+        for (uint32_t g = 0; g < p->n_replica_sets; g++) {
+            if (replica_set_names(&p->replica_sets[g], n->members.nodes[i].id)) {
                 held++;
             }
         }

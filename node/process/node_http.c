@@ -49,7 +49,7 @@ static void node_on_status(void *data, uint64_t node_id, struct bytes status)
     struct node *n = data;
     if (n->http != NULL) {
         overview_on_status(&n->http->overview, node_id, status, clock_boot_ms());
-        const struct member *sender = members_find(&n->members, node_id);
+        const struct cluster_node *sender = cluster_nodes_find(&n->members, node_id);
         if (sender != NULL) {
             n->http->overview.nodes[sender - n->members.nodes].process =
                 links_peer_process(raft_host_links(n->raft), node_id);
@@ -194,8 +194,8 @@ static struct metric_extras node_metric_extras(struct node *n, const Wbrpc__Stat
             extras.nodes_connected++;
         }
     }
-    for (uint32_t g = 0; g < placement->n_rows; g++) {
-        if (placement->rows[g].moving) {
+    for (uint32_t g = 0; g < placement->n_replica_sets; g++) {
+        if (placement->replica_sets[g].moving) {
             extras.groups_moving++;
         }
     }
@@ -267,7 +267,7 @@ enum status node_start_http(struct node *n, char *errmsg, size_t len)
     }
     n->http = http;
     http->overview.cluster = n->config->cluster;
-    node_http_follow_members(n);
+    node_http_follow_nodes(n);
     uv_timer_init(n->loop, &http->timer);
     http->timer.data = n;
     uv_timer_start(&http->timer, node_on_http_tick, OVERVIEW_TICK_MS, OVERVIEW_TICK_MS);
@@ -275,7 +275,7 @@ enum status node_start_http(struct node *n, char *errmsg, size_t len)
     return STATUS_OK;
 }
 
-void node_http_follow_members(struct node *n)
+void node_http_follow_nodes(struct node *n)
 {
     overview_set_nodes(&n->http->overview, &n->members, n->config->node_id);
 }

@@ -130,20 +130,20 @@ struct node {
     uv_loop_t *loop;
     const struct config *config;
     const struct logger *logger;
-    /* The groups that this node knows to exist. Their number rises only in node_follow_members, which comes
+    /* The groups that this node knows to exist. Their number rises only in node_follow_nodes, which comes
      * before the turns of ports and groups. */
     struct slot_map slot_map;
     struct node_group *groups; /* slot_map.groups of them, held or not; they never move */
     struct group_host host;
     uint32_t level; /* the feature level of group 0 after its last turn */
     struct raft_host *raft;
-    struct members members;      /* the list in force; version 0 is the list from the configuration file */
-    bool adopt;                  /* see group_config */
-    struct group_config budgets; /* of each group, as they are in force; see group_set_budgets */
+    struct cluster_nodes members; /* the list in force; version 0 is the list from the configuration file */
+    bool adopt;                   /* see group_config */
+    struct group_config budgets;  /* of each group, as they are in force; see group_set_budgets */
     struct placement_pace pace;
     uint64_t resting_version;     /* a list that the planner has nothing to do for */
     struct node_group *splitting; /* was told to split in the last turn; NULL: none */
-    uint64_t survey_ms;           /* when node_advance_members checks next */
+    uint64_t survey_ms;           /* when node_advance_nodes checks next */
     struct pg_site site;
     struct pg_loader *loader;
     struct flush_slots slots; /* the connections that the groups' flushers share */
@@ -212,40 +212,40 @@ extern const struct replica_ops node_group_replica_ops; /* data: the node_group 
  * clock is off. */
 uint64_t node_wall_ms(struct node *n);
 
-/* ---- node_members.c: the list of members ---- */
+/* ---- node_list.c: the list of members ---- */
 
 /* Adopt a newer list of members, if there is one. Ends the process if this node was removed. Call it in each
  * turn. */
-void node_follow_members(struct node *n, uint64_t now_ms);
-/* See client_port_ops.change_members. */
-enum members_verdict node_change_members(
-    void *data, const struct members_change *change, struct members *next, char why[LIMIT_REFUSAL_BYTES]);
+void node_follow_nodes(struct node *n, uint64_t now_ms);
+/* See client_port_ops.change_nodes. */
+enum cluster_nodes_verdict node_change_nodes(void *data, const struct cluster_nodes_change *change,
+    struct cluster_nodes *next, char why[LIMIT_REFUSAL_BYTES]);
 /* Have the group split that the list names, if this node leads it. Call it before the groups' turn. */
 void node_drive_split(struct node *n);
 /* As the leader of group 0, complete joins and removals, and plan the placement. Call it after the groups'
  * turn. */
-void node_advance_members(struct node *n, uint64_t now_ms);
+void node_advance_nodes(struct node *n, uint64_t now_ms);
 /* Add the list of members to @out, and each group's voters and standbys to @out->groups. */
-void node_fill_members_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);
+void node_fill_nodes_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);
 
 /* ---- node_recover.c: groups that have lost their majority ---- */
 
 /* See client_port_ops.recover. */
-enum members_verdict node_recover(
-    void *data, const struct member_ids *lost, bool accept_loss, struct recovery *out);
+enum cluster_nodes_verdict node_recover(
+    void *data, const struct node_ids *lost, bool accept_loss, struct recovery *out);
 /* Seed the groups whose rows name this node as their seeder. Call it in each turn, outside libraft. */
 void node_seed_recovered(struct node *n);
 void node_close_recovery(struct node *n);
-/* Watch the fence rows of any cluster. With MEMBERS_UNCHANGED, no leader writes to them, and *@out has them
+/* Watch the fence rows of any cluster. With NODES_UNCHANGED, no leader writes to them, and *@out has them
  * until the loop goes on. Otherwise @why is set. */
 struct fence_survey;
-enum members_verdict node_await_silence(
+enum cluster_nodes_verdict node_await_silence(
     struct node *n, const struct fence_survey **out, char why[LIMIT_REFUSAL_BYTES]);
 
 /* ---- node_takeover.c ---- */
 
 /* See client_port_ops.begin_again. */
-enum members_verdict node_begin_again(void *data, const uint8_t *cluster_id, struct arena *arena,
+enum cluster_nodes_verdict node_begin_again(void *data, const uint8_t *cluster_id, struct arena *arena,
     Wbrpc__BeginAgainReply *out, char why[LIMIT_REFUSAL_BYTES]);
 /* Tell the database, once after each start, whether this node runs with --adopt. Call it in each turn. */
 void node_note_adopt_flag(struct node *n, uint64_t now_ms);
@@ -335,7 +335,7 @@ struct outcomes node_redis_outcomes(const struct node *n);
  * has one. */
 enum status node_start_http(struct node *n, char *errmsg, size_t len);
 /* The next three functions require that node.http is not NULL. */
-void node_http_follow_members(struct node *n);
+void node_http_follow_nodes(struct node *n);
 int node_http_listener(const struct node *n);
 void node_close_http(struct node *n, void (*cb)(void *node));
 
@@ -353,7 +353,7 @@ struct node_redis_totals {
 struct node_redis_totals node_redis_totals(const struct node *n);
 enum config_port node_redis_config_port(enum redis_listener listener);
 /* Call it when node.members has changed. */
-void node_redis_follow_members(struct node *n);
+void node_redis_follow_nodes(struct node *n);
 /* Follow node.slot_map, and update node_redis.led_ms. Call it in each turn, before redis_port_turn. */
 void node_redis_note_leaders(struct node *n, uint64_t now_ms);
 

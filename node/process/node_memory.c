@@ -102,7 +102,7 @@ static void keep_large_heap(struct node_quiet *q)
 static void return_memory_of_greetings(struct node *n, uint64_t now_ms)
 {
     struct node_quiet *q = &n->quiet;
-    if (members_are_placed(&n->members) && q->list_version != n->members.version) {
+    if (cluster_nodes_are_placed(&n->members) && q->list_version != n->members.version) {
         q->list_version = n->members.version;
         q->list_trim_ms = now_ms + LIST_SETTLES_MS;
     } else if (q->list_trim_ms != 0 && now_ms >= q->list_trim_ms && q->seconds > 0) {

@@ -11,7 +11,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
-#include "raft/members/roster_recovery.h"
+#include "raft/roster/roster_recovery.h"
 
 enum {
     READING_PAUSE_MS = 200,
@@ -126,34 +126,34 @@ static enum recovery_fence_use judge_fence_use(const struct fence_reading *r, ui
     return RECOVERY_FENCE_WATCHED;
 }
 
-enum members_verdict node_await_silence(
+enum cluster_nodes_verdict node_await_silence(
     struct node *n, const struct fence_survey **out, char why[LIMIT_REFUSAL_BYTES])
 {
     const struct fence_reading *r = read_fence_rows(n, clock_boot_ms());
     if (r == NULL) {
         snprintf(why, LIMIT_REFUSAL_BYTES, "PostgreSQL has not answered yet");
-        return MEMBERS_NOT_NOW;
+        return NODES_NOT_NOW;
     }
     if (!r->succeeded) {
         snprintf(why, LIMIT_REFUSAL_BYTES, "a recovery needs PostgreSQL: %.200s", r->error.message);
-        return MEMBERS_REFUSED;
+        return NODES_REFUSED;
     }
     uint64_t silence_ms =
         fence_survey_silence_ms(&r->survey, n->config->flush.note_ms, n->config->flush.retry_max_ms);
-    enum members_verdict verdict = MEMBERS_UNCHANGED;
+    enum cluster_nodes_verdict verdict = NODES_UNCHANGED;
     for (uint32_t g = 0; g < r->survey.rows; g++) {
         enum recovery_fence_use use = judge_fence_use(r, g, silence_ms);
         if (use == RECOVERY_FENCE_IN_USE) {
             snprintf(why, LIMIT_REFUSAL_BYTES,
                 "the database's cluster still writes to it: stop that cluster, or correct `database` and "
                 "`schema` of these nodes");
-            return MEMBERS_REFUSED;
+            return NODES_REFUSED;
         }
         if (use == RECOVERY_FENCE_WATCHED) {
             snprintf(why, LIMIT_REFUSAL_BYTES,
                 "no cluster must write to PostgreSQL for %" PRIu64 " s; try again after that time",
                 (silence_ms + 999) / 1000);
-            verdict = MEMBERS_NOT_NOW;
+            verdict = NODES_NOT_NOW;
         }
     }
     *out = &r->survey;
@@ -178,46 +178,46 @@ static void view_fence_rows(const struct node *n, const struct fence_reading *r,
     }
 }
 
-static enum members_verdict recovery_cannot_begin(
-    struct recovery *out, enum members_verdict verdict, const char *why, const char *detail)
+static enum cluster_nodes_verdict recovery_cannot_begin(
+    struct recovery *out, enum cluster_nodes_verdict verdict, const char *why, const char *detail)
 {
     snprintf(out->why, sizeof out->why, "%s%.200s", why, detail);
     return verdict;
 }
 
-enum members_verdict node_recover(
-    void *data, const struct member_ids *lost, bool accept_loss, struct recovery *out)
+enum cluster_nodes_verdict node_recover(
+    void *data, const struct node_ids *lost, bool accept_loss, struct recovery *out)
 {
     struct node *n = data;
     struct roster *roster = raft_host_roster(n->raft);
     uint64_t now_ms = clock_boot_ms();
     const struct fence_reading *reading = read_fence_rows(n, now_ms);
     if (now_ms < n->started_ms + FIRST_REPORTS_MS) {
-        return recovery_cannot_begin(out, MEMBERS_NOT_NOW, "the node has just started; try again", "");
+        return recovery_cannot_begin(out, NODES_NOT_NOW, "the node has just started; try again", "");
     }
     if (roster->copy.cluster_tag == 0) {
-        return recovery_cannot_begin(out, MEMBERS_REFUSED, recovery_no_folder_text, "");
+        return recovery_cannot_begin(out, NODES_REFUSED, recovery_no_folder_text, "");
     }
     if (reading == NULL) {
-        return recovery_cannot_begin(out, MEMBERS_NOT_NOW, "PostgreSQL has not answered yet", "");
+        return recovery_cannot_begin(out, NODES_NOT_NOW, "PostgreSQL has not answered yet", "");
     }
     if (!reading->succeeded) {
         return recovery_cannot_begin(
-            out, MEMBERS_REFUSED, "a recovery needs PostgreSQL: ", reading->error.message);
+            out, NODES_REFUSED, "a recovery needs PostgreSQL: ", reading->error.message);
     }
     if (reading->survey.rows == 0 || load_be64(reading->survey.cluster_id) != roster->copy.cluster_tag) {
         return recovery_cannot_begin(
-            out, MEMBERS_REFUSED, "the database is not that of this cluster: see docs/operate/backup.md", "");
+            out, NODES_REFUSED, "the database is not that of this cluster: see docs/operate/backup.md", "");
     }
     struct group_report own[LIMIT_GROUPS];
     struct recovery_view view = {0};
     roster_view_nodes(roster, own, &view);
     view_fence_rows(n, reading, &view);
     /* Of the file's nodes, the roster has only the peer addresses. */
-    const struct members *list = roster->copy.members.version > 0 ? &roster->copy.members : &n->members;
-    enum members_verdict verdict = recovery_plan(list, lost, &view, out);
-    if (verdict == MEMBERS_CHANGED && accept_loss && recovery_restarts_first_group(out)) {
-        roster_set_members(roster, &out->next, now_ms);
+    const struct cluster_nodes *list = roster->copy.members.version > 0 ? &roster->copy.members : &n->members;
+    enum cluster_nodes_verdict verdict = recovery_plan(list, lost, &view, out);
+    if (verdict == NODES_CHANGED && accept_loss && recovery_restarts_first_group(out)) {
+        roster_set_nodes(roster, &out->next, now_ms);
     }
     return verdict;
 }

@@ -40,13 +40,13 @@ static int node_redis_leader(void *data, uint32_t group)
 }
 
 /* Return the row of @group; for a group that the list has not counted yet, that of its nearest ancestor. */
-static const struct placement_row *redis_row_of(const struct node *n, uint32_t group)
+static const struct replica_set *redis_replica_set_of(const struct node *n, uint32_t group)
 {
     const struct placement *p = &n->members.placement;
-    while (group >= p->n_rows) {
+    while (group >= p->n_replica_sets) {
         group = slot_parent(p->born, group);
     }
-    return &p->rows[group];
+    return &p->replica_sets[group];
 }
 
 /* Enter @group in `holds` of its voters, and choose the node that is shown until its leader is known: clients
@@ -54,14 +54,14 @@ static const struct placement_row *redis_row_of(const struct node *n, uint32_t g
 static void describe_group(struct node *n, uint32_t group)
 {
     struct node_redis *r = &n->redis;
-    if (!members_are_placed(&n->members)) {
+    if (!cluster_nodes_are_placed(&n->members)) {
         r->leader[group] = group % r->n_homes;
         return;
     }
-    const struct placement_row *row = redis_row_of(n, group);
+    const struct replica_set *set = redis_replica_set_of(n, group);
     r->leader[group] = r->self;
-    for (unsigned i = row->n_voters; i-- > 0;) {
-        unsigned node = redis_node_index(n, row->nodes[i]);
+    for (unsigned i = set->n_voters; i-- > 0;) {
+        unsigned node = redis_node_index(n, set->nodes[i]);
         if (node < r->n_nodes) {
             group_set_add(&r->nodes[node].holds, group);
             r->leader[group] = node;
@@ -83,7 +83,7 @@ static void follow_splits(struct node *n)
 void node_redis_note_leaders(struct node *n, uint64_t now_ms)
 {
     follow_splits(n);
-    if (members_are_placed(&n->members)) {
+    if (cluster_nodes_are_placed(&n->members)) {
         return;
     }
     for (unsigned i = 0; i < n->redis.n_nodes && i < n->slot_map.groups; i++) {
@@ -153,7 +153,7 @@ static uint64_t update_known_leaders(struct node *n)
             leads = true;
         }
     }
-    if (members_are_placed(&n->members)) {
+    if (cluster_nodes_are_placed(&n->members)) {
         note_reporting_nodes(n);
         return terms;
     }
@@ -180,7 +180,7 @@ static void update_nodes_behind(struct node *n)
             replica_info(replica, &info);
         }
         for (unsigned i = 0; info.leader && i < n->redis.n_nodes; i++) {
-            if (members_are_placed(&n->members) && !group_set_has(&r->nodes[i].holds, g)) {
+            if (cluster_nodes_are_placed(&n->members) && !group_set_has(&r->nodes[i].holds, g)) {
                 continue;
             }
             uint64_t match = replica_match_index(replica, r->ids[i]);
@@ -195,10 +195,10 @@ static void update_nodes_behind(struct node *n)
  * members, which the groups carry out one by one. */
 static unsigned least_voters(const struct node *n)
 {
-    if (members_are_placed(&n->members)) {
+    if (cluster_nodes_are_placed(&n->members)) {
         unsigned least = n->members.placement.replicas;
-        for (uint32_t g = 0; g < n->members.placement.n_rows; g++) {
-            unsigned voters = n->members.placement.rows[g].n_voters;
+        for (uint32_t g = 0; g < n->members.placement.n_replica_sets; g++) {
+            unsigned voters = n->members.placement.replica_sets[g].n_voters;
             least = voters < least ? voters : least;
         }
         return least;
@@ -207,7 +207,7 @@ static unsigned least_voters(const struct node *n)
     for (uint32_t g = 0; n->members.version > 0 && g < n->slot_map.groups; g++) {
         unsigned voters = 0;
         for (unsigned i = 0; i < n->redis.n_nodes; i++) {
-            if (replica_role_of(node_group_replica(&n->groups[g]), n->redis.ids[i]) == MEMBER_VOTER) {
+            if (replica_role_of(node_group_replica(&n->groups[g]), n->redis.ids[i]) == CONFIG_VOTER) {
                 voters++;
             }
         }
@@ -278,7 +278,7 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         .n_nodes = n->redis.n_nodes,
         .self = r->self,
         .map = {n->slot_map.born, r->n_groups},
-        .placed = members_are_placed(&n->members),
+        .placed = cluster_nodes_are_placed(&n->members),
         .leader = r->leader,
         .leader_known = r->leader_known,
         .epoch = update_known_leaders(n),
@@ -354,8 +354,8 @@ static const struct redis_port_ops redis_ops = {.group = node_group_at,
 
 /* ---- Start ---- */
 
-/* Every address in the member list has passed member_address_is_valid. */
-static struct address parse_member_address(const char *text)
+/* Every address in the member list has passed node_address_is_valid. */
+static struct address parse_node_address(const char *text)
 {
     struct address address;
     CHECK(address_parse(bytes_from_text(text), &address) == STATUS_OK);
@@ -367,20 +367,20 @@ static void describe_nodes(struct node *n)
     struct node_redis *r = &n->redis;
     r->n_nodes = n->members.n_nodes;
     r->n_homes = raft_host_node_order(n->raft, r->ids);
-    CHECK(r->n_homes > 0 || members_are_placed(&n->members));
+    CHECK(r->n_homes > 0 || cluster_nodes_are_placed(&n->members));
     r->n_groups = n->slot_map.groups;
     r->self = redis_node_index(n, n->config->node_id);
     for (unsigned i = 0; i < r->n_nodes; i++) {
-        const struct member *member = members_find(&n->members, r->ids[i]);
+        const struct cluster_node *member = cluster_nodes_find(&n->members, r->ids[i]);
         /* A member lacks a Redis address if the nodes' configuration files disagreed about that port. */
         const char *address = member->redis[0] != '\0' ? member->redis : ":0";
         struct redis_view_node *node = &r->nodes[i];
-        *node = (struct redis_view_node){.port = parse_member_address(address).port_number,
-            .peer_port = parse_member_address(member->peer).port_number,
+        *node = (struct redis_view_node){.port = parse_node_address(address).port_number,
+            .peer_port = parse_node_address(member->peer).port_number,
             .standby = !member->voter,
-            .in_transit = member->state != MEMBER_UP};
+            .in_transit = member->state != NODE_UP};
         cluster_view_node_id(n->config->cluster, member->id, node->id);
-        snprintf(node->host, sizeof node->host, "%s", parse_member_address(address).host);
+        snprintf(node->host, sizeof node->host, "%s", parse_node_address(address).host);
         r->led_ms[i] = 0;
     }
     for (uint32_t g = 0; g < n->slot_map.groups; g++) {
@@ -388,7 +388,7 @@ static void describe_nodes(struct node *n)
     }
 }
 
-void node_redis_follow_members(struct node *n)
+void node_redis_follow_nodes(struct node *n)
 {
     struct node_redis *r = &n->redis;
     const struct node_redis before = *r;

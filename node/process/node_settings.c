@@ -232,7 +232,7 @@ static bool works_with_peers(const struct node *n)
 static bool check_peers_accept(const struct node *n, struct reload *r)
 {
     const struct peer_trust *fresh = &r->config.peers;
-    const struct member *self = members_find(&n->members, n->config->node_id);
+    const struct cluster_node *self = cluster_nodes_find(&n->members, n->config->node_id);
     if (self == NULL || peer_trust_equal(&n->peers, fresh)) {
         return true;
     }

@@ -76,8 +76,8 @@ static void fill_incremented(
 void node_note_moves(struct node *n, uint64_t now_ms)
 {
     const struct placement *placement = &n->members.placement;
-    for (uint32_t i = 0; i < n->slot_map.groups && i < placement->n_rows; i++) {
-        uint64_t version = placement->rows[i].moving ? placement->rows[i].version : 0;
+    for (uint32_t i = 0; i < n->slot_map.groups && i < placement->n_replica_sets; i++) {
+        uint64_t version = placement->replica_sets[i].moving ? placement->replica_sets[i].version : 0;
         if (version != n->groups[i].move_version) {
             n->groups[i].move_version = version;
             n->groups[i].move_began_ms = version != 0 ? now_ms : 0;
@@ -112,7 +112,7 @@ static void fill_scaling_status(const struct node_group *g, Wbrpc__GroupStatus *
         out->has_moving_ms = 1;
         out->moving_ms = clock_boot_ms() - g->move_began_ms;
     }
-    if (members_are_placed(&g->node->members) && group_leads(g->group)) {
+    if (cluster_nodes_are_placed(&g->node->members) && group_leads(g->group)) {
         struct group_report report = {0};
         group_report(g->group, &report);
         out->split_waits_for = (char *)(uintptr_t)split_obstacle_text(report.split_obstacle);
@@ -356,7 +356,7 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     fill_maps_status(n, out);
     out->upgrade = node_pack_upgrade_status(n, arena);
     fill_held_groups(n, arena, out);
-    node_fill_members_status(n, arena, out);
+    node_fill_nodes_status(n, arena, out);
     fill_peers_status(n, arena, out);
     fill_recent_refusals(n, arena, out);
 }
@@ -370,7 +370,7 @@ static const char *node_leader_address(void *data, uint32_t group)
     if (leader_id == n->config->node_id) {
         return NULL; /* this node is elected, but not ready yet: the client will ask again */
     }
-    const struct member *leader = members_find(&n->members, leader_id);
+    const struct cluster_node *leader = cluster_nodes_find(&n->members, leader_id);
     return leader != NULL ? leader->client : NULL;
 }
 
@@ -400,10 +400,10 @@ static void node_fill_topology(void *data, struct arena *arena, Wbrpc__TopologyR
         Wbrpc__GroupLeader *leader = arena_alloc(arena, sizeof *leader);
         wbrpc__group_leader__init(leader);
         leader->group = i;
-        leader->leader_id = members_find(&n->members, leader_id) != NULL ? leader_id : 0;
-        if (i < placement->n_rows) {
-            leader->n_holders = placement->rows[i].n_voters;
-            leader->holders = (uint32_t *)(uintptr_t)placement->rows[i].nodes;
+        leader->leader_id = cluster_nodes_find(&n->members, leader_id) != NULL ? leader_id : 0;
+        if (i < placement->n_replica_sets) {
+            leader->n_holders = placement->replica_sets[i].n_voters;
+            leader->holders = (uint32_t *)(uintptr_t)placement->replica_sets[i].nodes;
         } else if (i >= n->slot_map.born) { /* a child that the list has not counted yet */
             const Wbrpc__GroupLeader *parent = out->groups[slot_parent(n->slot_map.born, i)];
             leader->n_holders = parent->n_holders;
@@ -441,7 +441,7 @@ const struct client_port_ops node_client_port_ops = {
     .set_database_connections = node_set_database_connections,
     .probe_database = node_measure_database_room,
     .use_server = node_use_server,
-    .change_members = node_change_members,
+    .change_nodes = node_change_nodes,
     .recover = node_recover,
     .begin_again = node_begin_again,
     .slow = node_on_slow_client_request,

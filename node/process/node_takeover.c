@@ -17,7 +17,8 @@
  * cannot strike an owner that comes back later. */
 enum { CONSENT_MS = 10000 };
 
-static enum members_verdict deny_takeover(enum members_verdict verdict, char *why, const char *text)
+static enum cluster_nodes_verdict deny_takeover(
+    enum cluster_nodes_verdict verdict, char *why, const char *text)
 {
     snprintf(why, LIMIT_REFUSAL_BYTES, "%s", text);
     return verdict;
@@ -37,22 +38,22 @@ static void describe_owner(const struct fence_survey *survey, Wbrpc__BeginAgainR
 }
 
 /* A cluster with an identity has nothing to take over. It owns its database if it holds the fence. */
-static enum members_verdict check_own_database(const struct group *first, char *why)
+static enum cluster_nodes_verdict check_own_database(const struct group *first, char *why)
 {
     struct group_info info;
     group_info(first, clock_boot_ms(), &info);
     if (group_flushes(first) || strcmp(info.flush_state, "resting") == 0) {
-        return MEMBERS_UNCHANGED;
+        return NODES_UNCHANGED;
     }
     if (info.flush_error[0] == '\0') {
-        return deny_takeover(MEMBERS_NOT_NOW, why, "the cluster is connecting to PostgreSQL");
+        return deny_takeover(NODES_NOT_NOW, why, "the cluster is connecting to PostgreSQL");
     }
-    return deny_takeover(MEMBERS_REFUSED, why,
+    return deny_takeover(NODES_REFUSED, why,
         "these nodes have data folders, which may hold unflushed writes. See `wbclient status`; to begin "
         "again all the same, stop them, rescue the folders, and move them aside");
 }
 
-enum members_verdict node_begin_again(void *data, const uint8_t *cluster_id, struct arena *arena,
+enum cluster_nodes_verdict node_begin_again(void *data, const uint8_t *cluster_id, struct arena *arena,
     Wbrpc__BeginAgainReply *out, char why[LIMIT_REFUSAL_BYTES])
 {
     struct node *n = data;
@@ -67,23 +68,23 @@ enum members_verdict node_begin_again(void *data, const uint8_t *cluster_id, str
         return check_own_database(first, why);
     }
     const struct fence_survey *survey = NULL;
-    enum members_verdict verdict = node_await_silence(n, &survey, why);
-    if (verdict != MEMBERS_UNCHANGED) {
+    enum cluster_nodes_verdict verdict = node_await_silence(n, &survey, why);
+    if (verdict != NODES_UNCHANGED) {
         return verdict;
     }
     if (survey->rows == 0 || memcmp(survey->cluster_id, state->cluster_id, CLUSTER_ID_BYTES) == 0) {
-        return deny_takeover(MEMBERS_NOT_NOW, why, "the cluster is claiming the database");
+        return deny_takeover(NODES_NOT_NOW, why, "the cluster is claiming the database");
     }
     memcpy(owner_id, survey->cluster_id, CLUSTER_ID_BYTES);
     describe_owner(survey, out);
     if (cluster_id == NULL) {
-        return MEMBERS_UNCHANGED;
+        return NODES_UNCHANGED;
     }
     if (memcmp(cluster_id, owner_id, CLUSTER_ID_BYTES) != 0) {
-        return deny_takeover(MEMBERS_REFUSED, why, "the database has just changed its owner: look again");
+        return deny_takeover(NODES_REFUSED, why, "the database has just changed its owner: look again");
     }
     group_allow_takeover(first, owner_id, clock_boot_ms() + CONSENT_MS);
-    return MEMBERS_CHANGED;
+    return NODES_CHANGED;
 }
 
 /* ---- The flag --adopt ---- */

@@ -230,11 +230,11 @@ void state_apply_level_hold(struct state *s, bool held)
     s->level_held = held;
 }
 
-bool state_apply_members(struct state *s, struct bytes encoded)
+bool state_apply_nodes(struct state *s, struct bytes encoded)
 {
-    struct members next;
-    CHECK(members_decode(encoded, &next) && "a committed list of nodes can be decoded");
-    if (s->level < LEVEL_MEMBERS || next.version != (s->members != NULL ? s->members->version : 0) + 1) {
+    struct cluster_nodes next;
+    CHECK(cluster_nodes_decode(encoded, &next) && "a committed list of nodes can be decoded");
+    if (s->level < LEVEL_NODES || next.version != (s->members != NULL ? s->members->version : 0) + 1) {
         return false;
     }
     if (s->members == NULL) {

@@ -31,7 +31,7 @@
 #include "proto/limits.h"
 #include "proto/maps/maps.h"
 #include "proto/loss.h"
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 #include "proto/servers.h"
 #include "proto/slot.h"
 
@@ -120,8 +120,8 @@ struct state {
     uint32_t level;         /* see level.h */
     /* An operator keeps the level from rising. */
     bool level_held;
-    uint64_t log_hash;       /* of all commands since LEVEL_STATE_CHECKS came into force */
-    struct members *members; /* the list of nodes: only in group 0, and NULL until it first changes */
+    uint64_t log_hash;             /* of all commands since LEVEL_STATE_CHECKS came into force */
+    struct cluster_nodes *members; /* the list of nodes: only in group 0, and NULL until it first changes */
     /* genesis */
     bool born;     /* the Genesis entry has applied */
     bool claimed;  /* the Claimed entry has applied: the database has this cluster's fence rows */
@@ -261,7 +261,7 @@ void state_apply_hash(struct state *s, struct bytes entry);
 void state_apply_level(struct state *s, uint32_t level);
 void state_apply_level_hold(struct state *s, bool held);
 /* Replace the list of nodes. False, and nothing changes, unless the list @encoded has the next version. */
-bool state_apply_members(struct state *s, struct bytes encoded);
+bool state_apply_nodes(struct state *s, struct bytes encoded);
 /* The id of the @ordinal'th session that the log entry opens; see sessions.h. */
 uint64_t state_session_id(const struct state *s, uint32_t ordinal);
 /* The index of the log entry that opened the session @id, if this cluster opened it. */

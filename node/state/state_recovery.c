@@ -28,22 +28,22 @@ static void init_without_keys(struct state *empty, const struct state *s)
 }
 
 static void put_with_members(
-    const struct state *s, uint64_t index, const struct members *members, struct buf *out)
+    const struct state *s, uint64_t index, const struct cluster_nodes *members, struct buf *out)
 {
     struct state scalars = *s;
     scalars.applied_index = index;
     scalars.unproven = true;
-    scalars.members = (struct members *)(uintptr_t)members;
+    scalars.members = (struct cluster_nodes *)(uintptr_t)members;
     snapshot_put_whole(s, &(struct snapshot_draft){.out = out, .has_values = true, .child = &scalars});
 }
 
 void state_snapshot_recovered(
-    const struct state *s, const struct members *list, uint32_t group, uint32_t groups, struct buf *out)
+    const struct state *s, const struct cluster_nodes *list, uint32_t group, uint32_t groups, struct buf *out)
 {
     const struct placement *p = &list->placement;
-    uint64_t index = p->rows[group].floor.index;
-    const struct members *members = group == 0 ? list : NULL;
-    if (p->rows[group].keeps_log && s->claimed && s->level >= LEVEL_SHARED_TABLES &&
+    uint64_t index = p->replica_sets[group].floor.index;
+    const struct cluster_nodes *members = group == 0 ? list : NULL;
+    if (p->replica_sets[group].keeps_log && s->claimed && s->level >= LEVEL_SHARED_TABLES &&
         state_next_child(s, group) >= groups) {
         put_with_members(s, index, members, out);
         return;

@@ -16,8 +16,8 @@
 /* Append the seed of @group, whose row in @list names this node as the seeder, to @out. @groups groups exist.
  * If the row keeps the log, @s has applied all of it. The seed has no keys nevertheless if @s has missed a
  * split: the child may have written them since. */
-void state_snapshot_recovered(
-    const struct state *s, const struct members *list, uint32_t group, uint32_t groups, struct buf *out);
+void state_snapshot_recovered(const struct state *s, const struct cluster_nodes *list, uint32_t group,
+    uint32_t groups, struct buf *out);
 
 /* Must @s drop its keys, if the fence row names @last_batch? */
 bool state_is_outrun(const struct state *s, uint64_t last_batch);

@@ -2,7 +2,7 @@
  *
  *   1. bookkeeping: count a new group; or end moves, and let nodes join and leave
  *   2. withdraw the request for a split that cannot take place
- *   3. repair a row: a voter is drained or removed, shares its zone, or is missing or surplus
+ *   3. repair a replica set: a voter is drained or removed, shares its zone, or is missing or surplus
  *   4. move a replica to a node that holds fewer slots
  *   5. ask for a split, once the replicas are balanced and the moves have ended
  *   6. give a group a home that leads fewer slots, once no split is possible
@@ -35,7 +35,7 @@ struct plan_node {
 };
 
 struct plan_group {
-    uint8_t voters[LIMIT_REPLICAS]; /* indexes of nodes, in the order of the row */
+    uint8_t voters[LIMIT_REPLICAS]; /* indexes of nodes, in the order of the replica set */
     unsigned n_voters;
     int weight;   /* 1, or 2 for a group with twice the slots of the smallest */
     bool healthy; /* it has a leader, and all its voters are UP and able */
@@ -43,7 +43,7 @@ struct plan_group {
 
 /* The list and the view, summed up by node and by group. */
 struct plan {
-    const struct members *m;
+    const struct cluster_nodes *m;
     struct plan_node nodes[LIMIT_NODES + 1]; /* as in the list, and NOBODY */
     struct plan_group groups[LIMIT_GROUPS];
     unsigned n_nodes;
@@ -69,23 +69,23 @@ struct chain {
 
 static unsigned plan_index_of(const struct plan *p, uint64_t id)
 {
-    const struct member *node = members_find(p->m, id);
+    const struct cluster_node *node = cluster_nodes_find(p->m, id);
     return node != NULL ? (unsigned)(node - p->m->nodes) : NOBODY;
 }
 
-static void plan_add_nodes(struct plan *p, const struct members_view *view)
+static void plan_add_nodes(struct plan *p, const struct cluster_nodes_view *view)
 {
     p->nodes[NOBODY].zone = NOBODY;
     for (; p->n_nodes < p->m->n_nodes; p->n_nodes++) {
-        const struct member *member = &p->m->nodes[p->n_nodes];
+        const struct cluster_node *member = &p->m->nodes[p->n_nodes];
         struct plan_node *node = &p->nodes[p->n_nodes];
         while (node->zone < p->n_nodes && (p->nodes[node->zone].zone != node->zone ||
-                                              !member_same_zone(member, &p->m->nodes[node->zone]))) {
+                                              !cluster_node_same_zone(member, &p->m->nodes[node->zone]))) {
             node->zone++;
         }
-        node->up = member->state == MEMBER_UP;
-        node->able = view == NULL || member_ids_has(&view->able, member->id);
-        node->disk_low = view != NULL && member_ids_has(&view->disk_low, member->id);
+        node->up = member->state == NODE_UP;
+        node->able = view == NULL || node_ids_has(&view->able, member->id);
+        node->disk_low = view != NULL && node_ids_has(&view->disk_low, member->id);
         node->eligible = node->up && node->able && !node->disk_low;
     }
 }
@@ -104,41 +104,42 @@ static void plan_add_voter(struct plan *p, struct plan_group *group, unsigned in
 
 static uint32_t slots_of_group(const struct placement *placement, uint32_t g)
 {
-    struct slot_range range = slot_map_range((struct slot_map){placement->born, placement->n_rows}, g);
+    struct slot_range range =
+        slot_map_range((struct slot_map){placement->born, placement->n_replica_sets}, g);
     return range.end - range.first;
 }
 
-static void plan_add_group(struct plan *p, const struct members_group *seen)
+static void plan_add_group(struct plan *p, const struct cluster_nodes_group *seen)
 {
     const struct placement *placement = &p->m->placement;
-    const struct placement_row *row = &placement->rows[p->n_groups];
+    const struct replica_set *set = &placement->replica_sets[p->n_groups];
     struct plan_group *group = &p->groups[p->n_groups];
     /* The last group is among the smallest. Ranges of one size differ by a slot, which is worth no move. */
-    bool large =
-        2 * slots_of_group(placement, p->n_groups) > 3 * slots_of_group(placement, placement->n_rows - 1);
+    bool large = 2 * slots_of_group(placement, p->n_groups) >
+                 3 * slots_of_group(placement, placement->n_replica_sets - 1);
     group->weight = large ? 2 : 1;
     group->healthy = seen == NULL || seen->leader_id != 0;
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        plan_add_voter(p, group, plan_index_of(p, row->nodes[i]));
+    for (unsigned i = 0; i < set->n_voters; i++) {
+        plan_add_voter(p, group, plan_index_of(p, set->nodes[i]));
         struct plan_node *node = &p->nodes[group->voters[i]];
         group->healthy = group->healthy && node->up && node->able;
-        if (row->moving && seen != NULL && seen->leader_id != 0 &&
-            !member_ids_has(&seen->voters, row->nodes[i])) {
+        if (set->moving && seen != NULL && seen->leader_id != 0 &&
+            !node_ids_has(&seen->voters, set->nodes[i])) {
             node->receiving = true;
         }
     }
-    p->busy = p->busy || (row->moving && group->healthy);
+    p->busy = p->busy || (set->moving && group->healthy);
     p->flush_fails = p->flush_fails || (seen != NULL && seen->flush_fails);
     p->weight += group->weight;
     p->n_groups++;
 }
 
 /* @view may be NULL: all is well. */
-static void plan_init(struct plan *p, const struct members *m, const struct members_view *view)
+static void plan_init(struct plan *p, const struct cluster_nodes *m, const struct cluster_nodes_view *view)
 {
     *p = (struct plan){.m = m};
     plan_add_nodes(p, view);
-    for (uint32_t g = 0; g < m->placement.n_rows; g++) {
+    for (uint32_t g = 0; g < m->placement.n_replica_sets; g++) {
         plan_add_group(p, view != NULL ? &view->groups[g] : NULL);
     }
 }
@@ -175,75 +176,75 @@ static int lightness(int load)
     return 2 * LIMIT_GROUPS - load;
 }
 
-/* ---- Editing a row ---- */
+/* ---- Editing a replica set ---- */
 
-static void row_take_out(struct placement_row *row, uint64_t id)
+static void replica_set_take_out(struct replica_set *set, uint64_t id)
 {
-    for (unsigned i = 0; i < row->n_nodes; i++) {
-        if (row->nodes[i] == id) {
-            memmove(row->nodes + i, row->nodes + i + 1, (--row->n_nodes - i) * sizeof *row->nodes);
-            row->nodes[row->n_nodes] = 0;
-            if (i < row->n_voters) {
-                row->n_voters--;
+    for (unsigned i = 0; i < set->n_nodes; i++) {
+        if (set->nodes[i] == id) {
+            memmove(set->nodes + i, set->nodes + i + 1, (--set->n_nodes - i) * sizeof *set->nodes);
+            set->nodes[set->n_nodes] = 0;
+            if (i < set->n_voters) {
+                set->n_voters--;
             }
             return;
         }
     }
 }
 
-static void row_put_voter(struct placement_row *row, uint64_t id, unsigned at)
+static void replica_set_put_voter(struct replica_set *set, uint64_t id, unsigned at)
 {
-    row_take_out(row, id);
-    memmove(row->nodes + at + 1, row->nodes + at, (row->n_nodes++ - at) * sizeof *row->nodes);
-    row->nodes[at] = (uint32_t)id;
-    row->n_voters++;
+    replica_set_take_out(set, id);
+    memmove(set->nodes + at + 1, set->nodes + at, (set->n_nodes++ - at) * sizeof *set->nodes);
+    set->nodes[at] = (uint32_t)id;
+    set->n_voters++;
 }
 
-/* The voter of @row that should be its home if the present one leaves. */
-static uint64_t choose_home(const struct plan *p, const struct placement_row *row)
+/* The voter of @set that should be its home if the present one leaves. */
+static uint64_t choose_home(const struct plan *p, const struct replica_set *set)
 {
     uint64_t best = 0;
     int64_t best_score = -1;
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        const struct plan_node *node = &p->nodes[plan_index_of(p, row->nodes[i])];
+    for (unsigned i = 0; i < set->n_voters; i++) {
+        const struct plan_node *node = &p->nodes[plan_index_of(p, set->nodes[i])];
         int64_t score = then_by(node->eligible, lightness(node->load[DUTY_LEAD]));
         if (score > best_score) {
-            best = row->nodes[i];
+            best = set->nodes[i];
             best_score = score;
         }
     }
     return best;
 }
 
-/* The first voter of @row that was removed from the list, or 0. */
-static uint64_t first_removed_voter(const struct members *m, const struct placement_row *row)
+/* The first voter of @set that was removed from the list, or 0. */
+static uint64_t first_removed_voter(const struct cluster_nodes *m, const struct replica_set *set)
 {
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        if (members_find(m, row->nodes[i]) == NULL) {
-            return row->nodes[i];
+    for (unsigned i = 0; i < set->n_voters; i++) {
+        if (cluster_nodes_find(m, set->nodes[i]) == NULL) {
+            return set->nodes[i];
         }
     }
     return 0;
 }
 
-/* Make @h in @next. A handover from NOBODY drops a removed voter, if the row has one. */
-static void hand_replica_over(const struct plan *p, struct handover h, struct members *next)
+/* Make @h in @next. A handover from NOBODY drops a removed voter, if the replica set has one. */
+static void hand_replica_over(const struct plan *p, struct handover h, struct cluster_nodes *next)
 {
-    struct placement_row *row = &next->placement.rows[h.group];
-    uint64_t home = row->nodes[0];
-    uint64_t from = h.from != NOBODY ? p->m->nodes[h.from].id : first_removed_voter(p->m, row);
-    row_take_out(row, from);
+    struct replica_set *set = &next->placement.replica_sets[h.group];
+    uint64_t home = set->nodes[0];
+    uint64_t from = h.from != NOBODY ? p->m->nodes[h.from].id : first_removed_voter(p->m, set);
+    replica_set_take_out(set, from);
     if (h.from != NOBODY) {
-        row->nodes[row->n_nodes++] = (uint32_t)from;
+        set->nodes[set->n_nodes++] = (uint32_t)from;
     }
     if (h.to != NOBODY) {
-        row_put_voter(row, p->m->nodes[h.to].id, row->n_voters);
+        replica_set_put_voter(set, p->m->nodes[h.to].id, set->n_voters);
     }
     if (from == home) {
-        row_put_voter(row, choose_home(p, row), 0);
+        replica_set_put_voter(set, choose_home(p, set), 0);
     }
-    row->moving = true;
-    row->version = next->version;
+    set->moving = true;
+    set->version = next->version;
 }
 
 /* ---- Repairs ---- */
@@ -270,14 +271,14 @@ static unsigned choose_outgoing(const struct plan *p, uint32_t g)
 /* The best node to vote in @g in the place of @from, or NOBODY. */
 static unsigned choose_incoming(const struct plan *p, uint32_t g, unsigned from)
 {
-    const struct placement_row *row = &p->m->placement.rows[g];
+    const struct replica_set *set = &p->m->placement.replica_sets[g];
     bool has_room =
-        row->n_nodes < LIMIT_REPLICAS || (from == NOBODY && plan_has_duty(p, DUTY_HOLD, g, NOBODY));
+        set->n_nodes < LIMIT_REPLICAS || (from == NOBODY && plan_has_duty(p, DUTY_HOLD, g, NOBODY));
     unsigned best = NOBODY;
     int64_t best_score = -1;
     for (unsigned i = 0; i < p->n_nodes; i++) {
         const struct plan_node *node = &p->nodes[i];
-        bool has_replica = placement_row_names(row, p->m->nodes[i].id);
+        bool has_replica = replica_set_names(set, p->m->nodes[i].id);
         if (!node->eligible || plan_has_duty(p, DUTY_HOLD, g, i) || (!has_room && !has_replica)) {
             continue;
         }
@@ -351,7 +352,7 @@ static bool may_hand_over(const struct plan *p, enum duty duty, struct handover 
 {
     const struct placement *placement = &p->m->placement;
     if (!p->groups[h.group].healthy || !p->nodes[h.to].eligible || h.to == h.from ||
-        (placement->splitting && h.group == slot_parent(placement->born, placement->n_rows))) {
+        (placement->splitting && h.group == slot_parent(placement->born, placement->n_replica_sets))) {
         return false;
     }
     bool votes = plan_has_duty(p, DUTY_HOLD, h.group, h.to);
@@ -363,7 +364,7 @@ static bool may_hand_over(const struct plan *p, enum duty duty, struct handover 
 
 static bool can_begin_move(const struct plan *p, struct handover h)
 {
-    return !p->m->placement.rows[h.group].moving && !p->nodes[h.to].receiving;
+    return !p->m->placement.replica_sets[h.group].moving && !p->nodes[h.to].receiving;
 }
 
 /* How good a move for balance is, or -1 if @h is none. */
@@ -498,49 +499,50 @@ static bool find_chain(const struct plan *p, enum duty duty, struct chain *out)
 
 /* ---- Bookkeeping ---- */
 
-/* The child begins on the nodes of its parent. Any node that the parent's row names may have applied the
- * split, because no move of the parent has ended since. If the parent has a seeder, that node has found the
- * split at the end of its log. The child's voters are lost too, so it is recovered like its parent. */
-void placement_count_child(struct members *next)
+/* The child begins on the nodes of its parent. Any node that the parent's replica set names may have applied
+ * the split, because no move of the parent has ended since. If the parent has a seeder, that node has found
+ * the split at the end of its log. The child's voters are lost too, so it is recovered like its parent. */
+void placement_count_child(struct cluster_nodes *next)
 {
     struct placement *placement = &next->placement;
-    struct placement_row *row = &placement->rows[placement->n_rows];
-    *row = placement->rows[slot_parent(placement->born, placement->n_rows)];
-    row->moving = true;
-    if (row->seeder == 0) {
-        row->floor = (struct log_floor){0, 0};
+    struct replica_set *set = &placement->replica_sets[placement->n_replica_sets];
+    *set = placement->replica_sets[slot_parent(placement->born, placement->n_replica_sets)];
+    set->moving = true;
+    if (set->seeder == 0) {
+        set->floor = (struct log_floor){0, 0};
     }
-    row->version = next->version;
-    placement->n_rows++;
+    set->version = next->version;
+    placement->n_replica_sets++;
     placement->splitting = false;
 }
 
 /* Until a child has settled once, the log of its parent may be all that the child can be made from. */
 static bool has_unsettled_child(const struct placement *placement, uint32_t g)
 {
-    for (uint32_t child = placement->born; child < placement->n_rows; child++) {
-        if (placement->rows[child].floor.index == 0 && slot_parent(placement->born, child) == g) {
+    for (uint32_t child = placement->born; child < placement->n_replica_sets; child++) {
+        if (placement->replica_sets[child].floor.index == 0 && slot_parent(placement->born, child) == g) {
             return true;
         }
     }
     return false;
 }
 
-static bool end_moves(const struct members *m, const struct members_view *view, struct members *next)
+static bool end_moves(
+    const struct cluster_nodes *m, const struct cluster_nodes_view *view, struct cluster_nodes *next)
 {
     bool ended = false;
-    for (uint32_t g = 0; g < m->placement.n_rows; g++) {
-        struct placement_row *row = &next->placement.rows[g];
+    for (uint32_t g = 0; g < m->placement.n_replica_sets; g++) {
+        struct replica_set *set = &next->placement.replica_sets[g];
         struct log_floor settled = view->groups[g].settled;
-        if (row->moving && settled.index != 0 && !has_unsettled_child(&m->placement, g)) {
-            row->moving = false;
-            row->seeder = 0;
-            row->keeps_log = false;
-            while (row->n_nodes > row->n_voters) {
-                row->nodes[--row->n_nodes] = 0;
+        if (set->moving && settled.index != 0 && !has_unsettled_child(&m->placement, g)) {
+            set->moving = false;
+            set->seeder = 0;
+            set->keeps_log = false;
+            while (set->n_nodes > set->n_voters) {
+                set->nodes[--set->n_nodes] = 0;
             }
-            if (log_floor_is_below(row->floor, settled)) {
-                row->floor = settled;
+            if (log_floor_is_below(set->floor, settled)) {
+                set->floor = settled;
             }
             ended = true;
         }
@@ -548,27 +550,28 @@ static bool end_moves(const struct members *m, const struct members_view *view, 
     return ended;
 }
 
-static bool holds_any_group(const struct members *m, uint64_t id)
+static bool holds_any_group(const struct cluster_nodes *m, uint64_t id)
 {
-    for (uint32_t g = 0; g < m->placement.n_rows; g++) {
-        if (members_node_holds(m, id, g)) {
+    for (uint32_t g = 0; g < m->placement.n_replica_sets; g++) {
+        if (cluster_node_holds(m, id, g)) {
             return true;
         }
     }
     return false;
 }
 
-static bool join_and_leave(const struct members *m, const struct members_view *view, struct members *next)
+static bool join_and_leave(
+    const struct cluster_nodes *m, const struct cluster_nodes_view *view, struct cluster_nodes *next)
 {
     bool changed = false;
     for (unsigned i = m->n_nodes; i-- > 0;) { /* backwards, because erasing shifts the later nodes */
-        const struct member *node = &m->nodes[i];
-        if (node->state == MEMBER_JOINING && member_ids_has(&view->able, node->id)) {
-            next->nodes[i].state = MEMBER_UP;
+        const struct cluster_node *node = &m->nodes[i];
+        if (node->state == NODE_JOINING && node_ids_has(&view->able, node->id)) {
+            next->nodes[i].state = NODE_UP;
             next->nodes[i].voter = true;
             changed = true;
-        } else if (node->state == MEMBER_LEAVING && !holds_any_group(m, node->id)) {
-            members_erase(next, node->id);
+        } else if (node->state == NODE_LEAVING && !holds_any_group(m, node->id)) {
+            cluster_nodes_erase(next, node->id);
             changed = true;
         }
     }
@@ -579,28 +582,28 @@ static bool join_and_leave(const struct members *m, const struct members_view *v
 
 static bool wants_more_groups(const struct placement *placement)
 {
-    return placement->n_rows < placement->groups_wanted && !placement->paused;
+    return placement->n_replica_sets < placement->groups_wanted && !placement->paused;
 }
 
 bool placement_awaits_clients(const struct placement *placement, bool cross_slot)
 {
-    return placement->guarded && placement->n_rows == 1 && wants_more_groups(placement) && cross_slot;
+    return placement->guarded && placement->n_replica_sets == 1 && wants_more_groups(placement) && cross_slot;
 }
 
-static bool split_is_possible(const struct plan *p, const struct members_view *view)
+static bool split_is_possible(const struct plan *p, const struct cluster_nodes_view *view)
 {
     const struct placement *placement = &p->m->placement;
     if (!wants_more_groups(placement) || p->flush_fails ||
         placement_awaits_clients(placement, view->cross_slot)) {
         return false;
     }
-    uint32_t parent = slot_parent(placement->born, placement->n_rows);
+    uint32_t parent = slot_parent(placement->born, placement->n_replica_sets);
     for (unsigned i = 0; i < p->groups[parent].n_voters; i++) {
         if (p->nodes[p->groups[parent].voters[i]].disk_low) {
             return false;
         }
     }
-    return !placement->rows[parent].moving && view->groups[parent].leader_id != 0 &&
+    return !placement->replica_sets[parent].moving && view->groups[parent].leader_id != 0 &&
            view->groups[parent].may_split;
 }
 
@@ -615,8 +618,8 @@ static bool pace_allows(uint64_t *last_ms, uint64_t interval_ms, uint64_t now_ms
 }
 
 /* Steps 4 to 6. */
-static bool balance_or_split(
-    const struct plan *p, bool may_split, struct placement_pace *pace, uint64_t now_ms, struct members *next)
+static bool balance_or_split(const struct plan *p, bool may_split, struct placement_pace *pace,
+    uint64_t now_ms, struct cluster_nodes *next)
 {
     /* A chain of moves is the last resort: after the next split, a single move may do as well. */
     struct chain chain = {.n = 1};
@@ -637,24 +640,24 @@ static bool balance_or_split(
         return false;
     }
     for (const struct handover *h = chain.links; h < chain.links + chain.n; h++) {
-        row_put_voter(&next->placement.rows[h->group], p->m->nodes[h->to].id, 0);
+        replica_set_put_voter(&next->placement.replica_sets[h->group], p->m->nodes[h->to].id, 0);
     }
     return pace_allows(&pace->home_ms, HOME_PACE_MS, now_ms);
 }
 
-bool placement_advance(const struct members *m, const struct members_view *view, struct placement_pace *pace,
-    uint64_t now_ms, struct members *next)
+bool placement_advance(const struct cluster_nodes *m, const struct cluster_nodes_view *view,
+    struct placement_pace *pace, uint64_t now_ms, struct cluster_nodes *next)
 {
     const struct placement *placement = &m->placement;
-    if (!members_are_placed(m)) {
-        return members_advance(m, view, next);
+    if (!cluster_nodes_are_placed(m)) {
+        return cluster_nodes_advance(m, view, next);
     }
-    if (view->group_count != placement->n_rows) {
+    if (view->group_count != placement->n_replica_sets) {
         return false; /* the view was made for another list */
     }
     *next = *m;
     next->version++;
-    if (view->groups_known > placement->n_rows && placement->n_rows < LIMIT_GROUPS) {
+    if (view->groups_known > placement->n_replica_sets && placement->n_replica_sets < LIMIT_GROUPS) {
         placement_count_child(next);
         return true;
     }
@@ -676,17 +679,17 @@ bool placement_advance(const struct members *m, const struct members_view *view,
     return !placement->paused && !p.flush_fails && balance_or_split(&p, may_split, pace, now_ms, next);
 }
 
-bool placement_in_transition(const struct members *m)
+bool placement_in_transition(const struct cluster_nodes *m)
 {
     const struct placement *placement = &m->placement;
-    if (members_in_transition(m) || placement->splitting || wants_more_groups(placement)) {
+    if (cluster_nodes_in_transition(m) || placement->splitting || wants_more_groups(placement)) {
         return true;
     }
-    if (!members_are_placed(m)) {
+    if (!cluster_nodes_are_placed(m)) {
         return false;
     }
-    for (uint32_t g = 0; g < placement->n_rows; g++) {
-        if (placement->rows[g].moving) {
+    for (uint32_t g = 0; g < placement->n_replica_sets; g++) {
+        if (placement->replica_sets[g].moving) {
             return true;
         }
     }
@@ -699,14 +702,15 @@ bool placement_in_transition(const struct members *m)
 
 /* ---- The first placement ---- */
 
-/* The next voter for the first row of @g. The node @home has led the group so far, and should go on. */
+/* The next voter for the first replica set of @g. The node @home has led the group so far, and should go
+ * on. */
 static unsigned choose_first_voter(const struct plan *p, uint32_t g, uint64_t home)
 {
     unsigned best = NOBODY;
     int64_t best_score = -1;
     for (unsigned i = 0; i < p->n_nodes; i++) {
         const struct plan_node *node = &p->nodes[i];
-        const struct member *member = &p->m->nodes[i];
+        const struct cluster_node *member = &p->m->nodes[i];
         int64_t score = then_by(then_by(node->able, member->voter), member->id == home);
         score = then_by(then_by(score, !crowds_zone(p, g, i, NOBODY)), lightness(node->load[DUTY_HOLD]));
         if (node->up && !plan_has_duty(p, DUTY_HOLD, g, i) && score > best_score) {
@@ -717,26 +721,27 @@ static unsigned choose_first_voter(const struct plan *p, uint32_t g, uint64_t ho
     return best;
 }
 
-void placement_begin(struct members *m, const struct members_view *view, unsigned replicas, uint64_t version)
+void placement_begin(
+    struct cluster_nodes *m, const struct cluster_nodes_view *view, unsigned replicas, uint64_t version)
 {
     struct plan p;
     plan_init(&p, m, view);
     uint64_t voters[LIMIT_NODES];
-    unsigned n_voters = members_target_voters(m, voters);
+    unsigned n_voters = cluster_nodes_target_voters(m, voters);
     struct placement *placement = &m->placement;
     placement->replicas = replicas;
-    placement->born = placement->n_rows = placement->groups_wanted = view->group_count;
-    for (uint32_t g = 0; g < placement->n_rows; g++) {
-        struct placement_row *row = &placement->rows[g];
-        *row = (struct placement_row){.moving = true, .version = version};
+    placement->born = placement->n_replica_sets = placement->groups_wanted = view->group_count;
+    for (uint32_t g = 0; g < placement->n_replica_sets; g++) {
+        struct replica_set *set = &placement->replica_sets[g];
+        *set = (struct replica_set){.moving = true, .version = version};
         for (unsigned i = 0; i < m->n_nodes; i++) {
-            row->nodes[row->n_nodes++] = (uint32_t)m->nodes[i].id;
+            set->nodes[set->n_nodes++] = (uint32_t)m->nodes[i].id;
         }
         p.groups[g].weight = 1;
-        while (row->n_voters < replicas) {
+        while (set->n_voters < replicas) {
             unsigned voter = choose_first_voter(&p, g, n_voters > 0 ? voters[g % n_voters] : 0);
             plan_add_voter(&p, &p.groups[g], voter);
-            row_put_voter(row, m->nodes[voter].id, row->n_voters);
+            replica_set_put_voter(set, m->nodes[voter].id, set->n_voters);
         }
     }
 }

@@ -16,8 +16,8 @@ const char recovery_no_folder_text[] =
     "no node that answers has kept its data folder: start one that has, or begin again"
     " (docs/operate/recovery.md)";
 
-__attribute__((format(printf, 3, 4))) static enum members_verdict deny_recovery(
-    struct recovery *out, enum members_verdict verdict, const char *format, ...)
+__attribute__((format(printf, 3, 4))) static enum cluster_nodes_verdict deny_recovery(
+    struct recovery *out, enum cluster_nodes_verdict verdict, const char *format, ...)
 {
     va_list args;
     va_start(args, format);
@@ -83,29 +83,29 @@ static bool could_be_elected(
     return is_voter && votes > own->n_voters / 2;
 }
 
-/* Is @row that of a child, or of an earlier recovery, whose nodes only need time for their seeds? */
-static bool waits_for_seed(const struct recovery_view *view, const struct placement_row *row)
+/* Is @set that of a child, or of an earlier recovery, whose nodes only need time for their seeds? */
+static bool waits_for_seed(const struct recovery_view *view, const struct replica_set *set)
 {
-    for (unsigned i = 0; i < row->n_nodes; i++) {
-        const struct recovery_node *node = answering_node(view, row->nodes[i]);
+    for (unsigned i = 0; i < set->n_nodes; i++) {
+        const struct recovery_node *node = answering_node(view, set->nodes[i]);
         if (node == NULL || !node->able) {
             return false;
         }
     }
-    if (row->floor.index == 0) {
-        return row->n_nodes > 0;
+    if (set->floor.index == 0) {
+        return set->n_nodes > 0;
     }
-    return row->seeder != 0 && placement_row_names(row, row->seeder);
+    return set->seeder != 0 && replica_set_names(set, set->seeder);
 }
 
-static bool needs_new_start(const struct recovery_view *view, uint32_t g, const struct placement_row *row)
+static bool needs_new_start(const struct recovery_view *view, uint32_t g, const struct replica_set *set)
 {
     for (unsigned i = 0; i < view->n_nodes; i++) {
-        if (could_be_elected(view, &view->nodes[i], g, row->floor)) {
+        if (could_be_elected(view, &view->nodes[i], g, set->floor)) {
             return false;
         }
     }
-    return reported_leader(view, g) == 0 && !waits_for_seed(view, row);
+    return reported_leader(view, g) == 0 && !waits_for_seed(view, set);
 }
 
 static void raise_floor(struct log_floor *floor, uint64_t term, uint64_t index)
@@ -119,7 +119,7 @@ static struct log_floor choose_floor(const struct placement *p, const struct rec
 {
     struct log_floor floor = {0, 0};
     for (uint32_t g = 0; g < view->groups; g++) {
-        raise_floor(&floor, p->rows[g].floor.term, p->rows[g].floor.index);
+        raise_floor(&floor, p->replica_sets[g].floor.term, p->replica_sets[g].floor.index);
         raise_floor(&floor, view->fences[g].term, view->fences[g].last_batch);
     }
     for (const struct recovery_node *node = view->nodes; node < view->nodes + view->n_nodes; node++) {
@@ -130,12 +130,12 @@ static struct log_floor choose_floor(const struct placement *p, const struct rec
     return (struct log_floor){floor.term + RECOVERY_FLOOR_TERM_GAP, floor.index + RECOVERY_FLOOR_INDEX_GAP};
 }
 
-/* ---- A new row ---- */
+/* ---- A new replica set ---- */
 
 /* Has @r yet to apply one of its group's splits? */
 static bool has_unapplied_split(const struct placement *p, const struct group_report *r)
 {
-    for (uint32_t child = p->born; child < p->n_rows; child++) {
+    for (uint32_t child = p->born; child < p->n_replica_sets; child++) {
         if (child >= r->groups_known && slot_parent(p->born, child) == r->group) {
             return true;
         }
@@ -173,32 +173,32 @@ static struct recovered_group find_survivor(
     return found;
 }
 
-/* How well @node suits as the next voter of @row; -1: not at all. In this order: it may vote, has the group's
- * log, is UP, is in a zone that the row lacks, and holds few groups. */
-static int score_new_voter(const struct members *m, const struct recovery_node *node, uint32_t g)
+/* How well @node suits as the next voter of @set; -1: not at all. In this order: it may vote, has the group's
+ * log, is UP, is in a zone that the replica set lacks, and holds few groups. */
+static int score_new_voter(const struct cluster_nodes *m, const struct recovery_node *node, uint32_t g)
 {
-    const struct placement_row *row = &m->placement.rows[g];
-    const struct member *member = members_find(m, node->id);
-    if (member == NULL || member->state == MEMBER_JOINING || placement_row_names(row, node->id)) {
+    const struct replica_set *set = &m->placement.replica_sets[g];
+    const struct cluster_node *member = cluster_nodes_find(m, node->id);
+    if (member == NULL || member->state == NODE_JOINING || replica_set_names(set, node->id)) {
         return -1;
     }
     int other_zones = LIMIT_REPLICAS, free_places = LIMIT_GROUPS;
-    for (unsigned i = 0; i < row->n_nodes; i++) {
-        if (member_same_zone(member, members_find(m, row->nodes[i]))) {
+    for (unsigned i = 0; i < set->n_nodes; i++) {
+        if (cluster_node_same_zone(member, cluster_nodes_find(m, set->nodes[i]))) {
             other_zones--;
         }
     }
-    for (uint32_t other = 0; other < m->placement.n_rows; other++) {
-        if (members_node_holds(m, node->id, other)) {
+    for (uint32_t other = 0; other < m->placement.n_replica_sets; other++) {
+        if (cluster_node_holds(m, node->id, other)) {
             free_places--;
         }
     }
-    int rank = 4 * node->able + 2 * (voting_replica(node, g) != NULL) + (member->state == MEMBER_UP);
+    int rank = 4 * node->able + 2 * (voting_replica(node, g) != NULL) + (member->state == NODE_UP);
     return (rank * (LIMIT_REPLICAS + 1) + other_zones) * (LIMIT_GROUPS + 1) + free_places;
 }
 
 /* 0: no node is left. */
-static uint64_t choose_new_voter(const struct members *m, const struct recovery_view *view, uint32_t g)
+static uint64_t choose_new_voter(const struct cluster_nodes *m, const struct recovery_view *view, uint32_t g)
 {
     uint64_t best = 0;
     int best_score = -1;
@@ -212,42 +212,42 @@ static uint64_t choose_new_voter(const struct members *m, const struct recovery_
     return best;
 }
 
-static void make_new_row(struct members *m, const struct recovery_view *view,
+static void make_new_set(struct cluster_nodes *m, const struct recovery_view *view,
     const struct recovered_group *group, struct log_floor floor)
 {
-    struct placement_row *row = &m->placement.rows[group->group];
-    *row = (struct placement_row){
+    struct replica_set *set = &m->placement.replica_sets[group->group];
+    *set = (struct replica_set){
         .moving = true, .version = m->version, .floor = floor, .keeps_log = group->keeps_log};
     uint64_t id = group->survivor_id != 0 ? group->survivor_id : choose_new_voter(m, view, group->group);
-    row->seeder = (uint32_t)id;
-    unsigned voters = members_are_placed(m) ? m->placement.replicas : members_voters_wanted(m);
-    while (id != 0 && row->n_nodes < voters) {
-        row->nodes[row->n_nodes++] = (uint32_t)id;
+    set->seeder = (uint32_t)id;
+    unsigned voters = cluster_nodes_are_placed(m) ? m->placement.replicas : cluster_nodes_voters_wanted(m);
+    while (id != 0 && set->n_nodes < voters) {
+        set->nodes[set->n_nodes++] = (uint32_t)id;
         id = choose_new_voter(m, view, group->group);
     }
-    row->n_voters = row->n_nodes;
+    set->n_voters = set->n_nodes;
 }
 
-static void choose_remaining_voters(struct members *m, const struct recovery_view *view)
+static void choose_remaining_voters(struct cluster_nodes *m, const struct recovery_view *view)
 {
-    struct member_ids able = {0};
+    struct node_ids able = {0};
     for (const struct recovery_node *node = view->nodes; node < view->nodes + view->n_nodes; node++) {
         if (node->able) {
-            member_ids_add(&able, node->id);
+            node_ids_add(&able, node->id);
         }
     }
-    members_choose_voters(m, &able);
+    cluster_nodes_choose_voters(m, &able);
 }
 
 /* ---- The decision ---- */
 
 /* A voter of a reported log that @m does not know; 0: none. */
-static uint64_t find_unlisted_voter(const struct members *m, const struct recovery_view *view)
+static uint64_t find_unlisted_voter(const struct cluster_nodes *m, const struct recovery_view *view)
 {
     for (const struct recovery_node *node = view->nodes; node < view->nodes + view->n_nodes; node++) {
         for (const struct group_report *r = node->held; r < node->held + node->n_held; r++) {
             for (uint32_t i = 0; i < r->n_voters; i++) {
-                if (members_find(m, r->servers[i]) == NULL) {
+                if (cluster_nodes_find(m, r->servers[i]) == NULL) {
                     return r->servers[i];
                 }
             }
@@ -256,45 +256,45 @@ static uint64_t find_unlisted_voter(const struct members *m, const struct recove
     return 0;
 }
 
-static enum members_verdict check_unplaced_cluster(
-    const struct members *m, const struct recovery_view *view, struct recovery *out)
+static enum cluster_nodes_verdict check_unplaced_cluster(
+    const struct cluster_nodes *m, const struct recovery_view *view, struct recovery *out)
 {
     static const char other_way[] = "rescue the folders, and begin again (docs/operate/recovery.md)";
     if (view->level < LEVEL_SHARED_TABLES) {
-        return deny_recovery(out, MEMBERS_REFUSED, "the cluster has not reached feature level %d: %s",
+        return deny_recovery(out, NODES_REFUSED, "the cluster has not reached feature level %d: %s",
             LEVEL_SHARED_TABLES, other_way);
     }
     if (view->groups > view->born) {
-        return deny_recovery(out, MEMBERS_REFUSED,
+        return deny_recovery(out, NODES_REFUSED,
             "the cluster was scaled, and no node that answers knows of that: start one that does, or %s",
             other_way);
     }
     uint64_t unlisted_id = m->version == 0 ? find_unlisted_voter(m, view) : 0;
     if (unlisted_id != 0) {
-        return deny_recovery(out, MEMBERS_REFUSED,
+        return deny_recovery(out, NODES_REFUSED,
             "the file of node %" PRIu64 " lacks the section of node %" PRIu64
             ": add it, and restart the node",
             view->self_id, unlisted_id);
     }
-    return MEMBERS_CHANGED;
+    return NODES_CHANGED;
 }
 
-static enum members_verdict erase_lost_nodes(
-    const struct member_ids *lost, const struct recovery_view *view, struct recovery *out)
+static enum cluster_nodes_verdict erase_lost_nodes(
+    const struct node_ids *lost, const struct recovery_view *view, struct recovery *out)
 {
     for (const uint64_t *id = lost->ids; id < lost->ids + lost->n; id++) {
         if (answering_node(view, *id) != NULL) {
             return deny_recovery(
-                out, MEMBERS_REFUSED, "node %" PRIu64 " is running, so it is not lost: leave it out", *id);
+                out, NODES_REFUSED, "node %" PRIu64 " is running, so it is not lost: leave it out", *id);
         }
-        if (members_find(&out->next, *id) != NULL) {
-            members_erase(&out->next, *id);
-        } else if (!members_is_gone(&out->next, *id)) {
+        if (cluster_nodes_find(&out->next, *id) != NULL) {
+            cluster_nodes_erase(&out->next, *id);
+        } else if (!cluster_nodes_is_gone(&out->next, *id)) {
             return deny_recovery(
-                out, MEMBERS_REFUSED, "there is no node %" PRIu64 ": see `wbclient node list`", *id);
+                out, NODES_REFUSED, "there is no node %" PRIu64 ": see `wbclient node list`", *id);
         }
     }
-    return MEMBERS_CHANGED;
+    return NODES_CHANGED;
 }
 
 /* A silent node matters if it may have a vote or a log of a group that seems to need a new start. If that is
@@ -302,19 +302,19 @@ static enum members_verdict erase_lost_nodes(
 static bool silent_node_matters(const struct recovery *plan, uint64_t id)
 {
     for (uint32_t i = 0; i < plan->n_groups; i++) {
-        if (plan->groups[i].group == 0 || members_node_holds(&plan->next, id, plan->groups[i].group)) {
+        if (plan->groups[i].group == 0 || cluster_node_holds(&plan->next, id, plan->groups[i].group)) {
             return true;
         }
     }
     return false;
 }
 
-static enum members_verdict check_silent_nodes(const struct recovery_view *view, struct recovery *out)
+static enum cluster_nodes_verdict check_silent_nodes(const struct recovery_view *view, struct recovery *out)
 {
-    const struct members *m = &out->next;
+    const struct cluster_nodes *m = &out->next;
     char ids[LIMIT_REFUSAL_BYTES / 2] = "";
-    for (const struct member *node = m->nodes; node < m->nodes + m->n_nodes; node++) {
-        if (node->state != MEMBER_JOINING && answering_node(view, node->id) == NULL &&
+    for (const struct cluster_node *node = m->nodes; node < m->nodes + m->n_nodes; node++) {
+        if (node->state != NODE_JOINING && answering_node(view, node->id) == NULL &&
             silent_node_matters(out, node->id)) {
             size_t at = strlen(ids);
             if (at + sizeof ",4294967295,..." <= sizeof ids) {
@@ -325,60 +325,61 @@ static enum members_verdict check_silent_nodes(const struct recovery_view *view,
         }
     }
     if (ids[0] != '\0') {
-        return deny_recovery(out, MEMBERS_REFUSED,
+        return deny_recovery(out, NODES_REFUSED,
             "no answer from node %s: start each, or add it to --lost if it is gone for good", ids);
     }
-    return MEMBERS_CHANGED;
+    return NODES_CHANGED;
 }
 
-static enum members_verdict check_remaining_nodes(const struct recovery_view *view, struct recovery *out)
+static enum cluster_nodes_verdict check_remaining_nodes(
+    const struct recovery_view *view, struct recovery *out)
 {
     unsigned left = 0;
     for (const struct recovery_node *node = view->nodes; node < view->nodes + view->n_nodes; node++) {
-        if (members_find(&out->next, node->id)->state != MEMBER_JOINING) {
+        if (cluster_nodes_find(&out->next, node->id)->state != NODE_JOINING) {
             left++;
         }
     }
     if (left < SEED_VOTERS_MIN) {
-        return deny_recovery(out, MEMBERS_REFUSED,
+        return deny_recovery(out, NODES_REFUSED,
             "only one node would be left: start a lost node with an empty folder, its old id and its old "
             "addresses, and leave it out of --lost");
     }
-    return MEMBERS_CHANGED;
+    return NODES_CHANGED;
 }
 
-static enum members_verdict check_cluster_is_quiet(
-    const struct members *m, const struct recovery_view *view, struct recovery *out)
+static enum cluster_nodes_verdict check_cluster_is_quiet(
+    const struct cluster_nodes *m, const struct recovery_view *view, struct recovery *out)
 {
     for (unsigned i = 0; i < view->n_nodes; i++) {
         if (view->nodes[i].list_version > m->version) {
-            return deny_recovery(out, MEMBERS_NOT_NOW, "the list of nodes has just changed; try again");
+            return deny_recovery(out, NODES_NOT_NOW, "the list of nodes has just changed; try again");
         }
         /* An emptied node votes only if it has met the seeder before the recovery. */
         if (view->nodes[i].is_fresh) {
             return deny_recovery(
-                out, MEMBERS_NOT_NOW, "node %" PRIu64 " has just connected; try again", view->nodes[i].id);
+                out, NODES_NOT_NOW, "node %" PRIu64 " has just connected; try again", view->nodes[i].id);
         }
     }
     if (!recovery_restarts_first_group(out) && reported_leader(view, 0) == 0) {
-        return deny_recovery(out, MEMBERS_NOT_NOW, "group 0 is electing a leader; try again");
+        return deny_recovery(out, NODES_NOT_NOW, "group 0 is electing a leader; try again");
     }
     for (uint32_t i = 0; i < out->n_groups; i++) {
         uint32_t g = out->groups[i].group;
         if (view->fences[g].use == RECOVERY_FENCE_IN_USE) {
-            return deny_recovery(out, MEMBERS_REFUSED,
+            return deny_recovery(out, NODES_REFUSED,
                 "group %" PRIu32
                 " still writes to PostgreSQL, so its nodes are running, and are only cut off: "
                 "reconnect or stop them",
                 g);
         }
         if (view->fences[g].use == RECOVERY_FENCE_WATCHED) {
-            return deny_recovery(out, MEMBERS_NOT_NOW,
+            return deny_recovery(out, NODES_NOT_NOW,
                 "group %" PRIu32 " must not write to PostgreSQL for %" PRIu64 " s; try again after that time",
                 g, (view->silence_ms + 999) / 1000);
         }
     }
-    return MEMBERS_CHANGED;
+    return NODES_CHANGED;
 }
 
 /* The leader of group 0, or else the lowest of the nodes that may vote: the others have no links to each
@@ -394,65 +395,65 @@ static uint64_t deciding_node(const struct recovery_view *view)
     return leader_id != 0 ? leader_id : lowest_id;
 }
 
-static enum members_verdict check_recovery(
-    const struct members *m, const struct recovery_view *view, struct recovery *out)
+static enum cluster_nodes_verdict check_recovery(
+    const struct cluster_nodes *m, const struct recovery_view *view, struct recovery *out)
 {
     if (out->n_groups == 0 && out->next.n_nodes == m->n_nodes) {
-        return MEMBERS_UNCHANGED;
+        return NODES_UNCHANGED;
     }
     if (out->n_groups == 0) {
-        return deny_recovery(out, MEMBERS_REFUSED,
+        return deny_recovery(out, NODES_REFUSED,
             "every group has a majority, so no write is lost: use `wbclient node replace` or `node remove`");
     }
-    enum members_verdict verdict = check_silent_nodes(view, out);
-    if (verdict == MEMBERS_CHANGED) {
+    enum cluster_nodes_verdict verdict = check_silent_nodes(view, out);
+    if (verdict == NODES_CHANGED) {
         verdict = check_cluster_is_quiet(m, view, out);
     }
-    if (verdict == MEMBERS_CHANGED) {
+    if (verdict == NODES_CHANGED) {
         verdict = check_remaining_nodes(view, out);
     }
-    if (verdict == MEMBERS_CHANGED && !members_are_placed(m)) {
+    if (verdict == NODES_CHANGED && !cluster_nodes_are_placed(m)) {
         verdict = check_unplaced_cluster(m, view, out);
     }
     return verdict;
 }
 
-enum members_verdict recovery_plan(const struct members *m, const struct member_ids *lost,
+enum cluster_nodes_verdict recovery_plan(const struct cluster_nodes *m, const struct node_ids *lost,
     const struct recovery_view *view, struct recovery *out)
 {
     *out = (struct recovery){.next = *m};
-    if (view->old_id != 0 && !members_are_placed(m)) {
-        return deny_recovery(out, MEMBERS_REFUSED,
+    if (view->old_id != 0 && !cluster_nodes_are_placed(m)) {
+        return deny_recovery(out, NODES_REFUSED,
             "node %" PRIu64 " runs a release before 0.4, which recovers only scaled clusters: upgrade it",
             view->old_id);
     }
     if (deciding_node(view) == 0) {
-        return deny_recovery(out, MEMBERS_REFUSED, "%s", recovery_no_folder_text);
+        return deny_recovery(out, NODES_REFUSED, "%s", recovery_no_folder_text);
     }
     if (deciding_node(view) != view->self_id) {
         out->ask_id = deciding_node(view);
-        return MEMBERS_UNCHANGED;
+        return NODES_UNCHANGED;
     }
     struct placement *p = &out->next.placement;
-    enum members_verdict verdict = erase_lost_nodes(lost, view, out);
-    if (verdict != MEMBERS_CHANGED) {
+    enum cluster_nodes_verdict verdict = erase_lost_nodes(lost, view, out);
+    if (verdict != NODES_CHANGED) {
         return verdict;
     }
     out->next.version++;
-    if (!members_are_placed(m)) {
+    if (!cluster_nodes_are_placed(m)) {
         p->born = view->born;
         choose_remaining_voters(&out->next, view);
     }
-    while (members_are_placed(m) && p->n_rows < view->groups) {
+    while (cluster_nodes_are_placed(m) && p->n_replica_sets < view->groups) {
         placement_count_child(&out->next);
     }
-    for (uint32_t g = 0; g < members_count_rows(&out->next); g++) {
-        if (needs_new_start(view, g, &p->rows[g])) {
+    for (uint32_t g = 0; g < cluster_nodes_count_sets(&out->next); g++) {
+        if (needs_new_start(view, g, &p->replica_sets[g])) {
             out->groups[out->n_groups++] = find_survivor(p, view, g);
         }
     }
     verdict = check_recovery(m, view, out);
-    if (verdict != MEMBERS_CHANGED) {
+    if (verdict != NODES_CHANGED) {
         out->next = *m;
         return verdict;
     }
@@ -461,10 +462,10 @@ enum members_verdict recovery_plan(const struct members *m, const struct member_
     }
     struct log_floor floor = choose_floor(p, view);
     for (uint32_t i = 0; i < out->n_groups; i++) {
-        make_new_row(&out->next, view, &out->groups[i], floor);
+        make_new_set(&out->next, view, &out->groups[i], floor);
     }
     p->splitting = false;
     memcpy(p->cluster_id, view->cluster_id, CLUSTER_ID_BYTES);
     p->version_base = view->version_base;
-    return MEMBERS_CHANGED;
+    return NODES_CHANGED;
 }

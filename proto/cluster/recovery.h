@@ -1,20 +1,20 @@
-/* The rules of `wbclient recover`: they make a list of members (members.h) without the lost nodes, in which
- * each group that cannot elect a leader any more has a new row.
+/* The rules of `wbclient recover`: they make a list of members (cluster_nodes.h) without the lost nodes, in
+ * which each group that cannot elect a leader any more has a new replica set.
  *
- * Such a row has a floor far above all known terms and indexes, so no version, session or batch id is used
- * twice, and the fence shuts old leaders out. The row names a seeder: the node with the best log. The seeder
- * gives its replica a snapshot at the floor (node/state/state_recovery.h). By the floor, only the seeder can
- * then be elected, and the other voters get the snapshot from it.
+ * Such a replica set has a floor far above all known terms and indexes, so no version, session or batch id is
+ * used twice, and the fence shuts old leaders out. The replica set names a seeder: the node with the best
+ * log. The seeder gives its replica a snapshot at the floor (node/state/state_recovery.h). By the floor, only
+ * the seeder can then be elected, and the other voters get the snapshot from it.
  *
  * The list goes through the log of group 0 if that group has a leader. If group 0 needs a new start itself,
  * the list gets a much higher version, spreads with the nodes' reports, and becomes part of the seed.
  *
- * A cluster that was never scaled stays so: its list has rows only until the recovery has ended. If its nodes
- * came from their configuration files, this is its first list. Pure. */
+ * A cluster that was never scaled stays so: its list has replica sets only until the recovery has ended. If
+ * its nodes came from their configuration files, this is its first list. Pure. */
 #ifndef WB_PROTO_RECOVERY_H
 #define WB_PROTO_RECOVERY_H
 
-#include "proto/cluster/members_change.h"
+#include "proto/cluster/cluster_nodes_change.h"
 #include "proto/cluster/report.h"
 
 /* How far a new floor and a new list are above all that is known. The lost nodes may have gone further, and
@@ -42,7 +42,7 @@ enum recovery_fence_use {
 struct recovery_fence {
     uint64_t term, last_batch;
     uint64_t fresh_as_of_ms; /* 0: not known */
-    bool has_progress;       /* the row has the record of last_batch (progress.h) */
+    bool has_progress;       /* the replica set has the record of last_batch (progress.h) */
     enum recovery_fence_use use;
 };
 
@@ -77,13 +77,13 @@ struct recovery {
     uint64_t ask_id; /* not 0: only that node may decide, so that two nodes never make different lists */
     struct recovered_group groups[LIMIT_GROUPS]; /* in ascending order */
     uint32_t n_groups;
-    struct members next;
+    struct cluster_nodes next;
     char why[LIMIT_REFUSAL_BYTES];
 };
 
 /* Decide on the loss of the nodes @lost, which is unchecked input. UNCHANGED: the request was repeated, or
  * out->ask_id is set. */
-enum members_verdict recovery_plan(const struct members *m, const struct member_ids *lost,
+enum cluster_nodes_verdict recovery_plan(const struct cluster_nodes *m, const struct node_ids *lost,
     const struct recovery_view *view, struct recovery *out);
 
 extern const char recovery_no_folder_text[];

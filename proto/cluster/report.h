@@ -2,7 +2,7 @@
 #ifndef WB_PROTO_REPORT_H
 #define WB_PROTO_REPORT_H
 
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 
 /* Why a leader cannot split its group now. The numbers are those of the peer protocol. */
 enum split_obstacle {

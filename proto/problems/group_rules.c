@@ -136,7 +136,7 @@ static bool lacks_majority(const struct survey *s, const struct survey_group *g)
 /* Scripts and alerts rely on no-leader for every group of a cluster that was never scaled. */
 static bool is_leaderless(const struct survey *s, const struct survey_group *g)
 {
-    return needs_leader(s, g) && !is_unheard(s, g) && (g->row == NULL || !lacks_majority(s, g));
+    return needs_leader(s, g) && !is_unheard(s, g) && (g->set == NULL || !lacks_majority(s, g));
 }
 
 static bool leader_starts(const struct survey *s, const struct survey_group *g)
@@ -244,11 +244,11 @@ const char *problem_change_obstacle(const char *word)
 
 static bool changes_voters(const struct survey *s, const struct survey_group *g)
 {
-    if (g->leader == 0 || g->row != NULL || s->in->members == NULL || s->in->members->version == 0) {
+    if (g->leader == 0 || g->set != NULL || s->in->members == NULL || s->in->members->version == 0) {
         return false;
     }
     uint64_t ids[LIMIT_NODES];
-    unsigned n = members_target_voters(s->in->members, ids);
+    unsigned n = cluster_nodes_target_voters(s->in->members, ids);
     return g->status->changing || n != g->n_voters || survey_nodes(s, ids, n) != g->voters;
 }
 
@@ -260,7 +260,7 @@ static void rule_voters_change(const struct survey *s, struct problems *out)
     }
     const char *obstacle = problem_change_obstacle(f.first->status->change_waits_for);
     buf_printf(&f.problem->title, "the change of voters is not complete in %s", f.names.s);
-    if (obstacle != NULL && members_is_gone(s->in->members, f.first->status->change_node)) {
+    if (obstacle != NULL && cluster_nodes_is_gone(s->in->members, f.first->status->change_node)) {
         buf_printf(&f.problem->text,
             "Node %" PRIu64 " is gone. Its vote is missing until a new node has joined.",
             f.first->status->change_node);

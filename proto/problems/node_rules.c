@@ -420,14 +420,14 @@ enum node_change { CHANGE_NONE, CHANGE_DRAINED, CHANGE_LEAVING, CHANGE_JOINING, 
 
 static enum node_change change_of(const struct survey *s, unsigned i)
 {
-    const struct member *m = members_find(s->in->members, s->in->nodes[i].id);
-    if (m == NULL || m->state == MEMBER_UP) {
+    const struct cluster_node *m = cluster_nodes_find(s->in->members, s->in->nodes[i].id);
+    if (m == NULL || m->state == NODE_UP) {
         return CHANGE_NONE;
     }
-    if (m->state == MEMBER_JOINING) {
+    if (m->state == NODE_JOINING) {
         return (s->running & node_bit(i)) ? CHANGE_JOINING : CHANGE_ADDED;
     }
-    return m->state == MEMBER_DRAINED ? CHANGE_DRAINED : CHANGE_LEAVING;
+    return m->state == NODE_DRAINED ? CHANGE_DRAINED : CHANGE_LEAVING;
 }
 
 static void report_node_change(
@@ -474,11 +474,11 @@ static void rule_node_changes(const struct survey *s, struct problems *out)
 /* If the nodes of @p are all in one of several zones, say so: the zone is then the likely cause. */
 static void name_common_zone(const struct survey *s, struct problem *p)
 {
-    const struct members *list = s->in->members;
-    const struct member *first = members_find(list, p->nodes[0]);
+    const struct cluster_nodes *list = s->in->members;
+    const struct cluster_node *first = cluster_nodes_find(list, p->nodes[0]);
     unsigned in_zone = 0, affected = 0;
-    for (const struct member *m = list->nodes; first != NULL && m < list->nodes + list->n_nodes; m++) {
-        if (member_same_zone(m, first)) {
+    for (const struct cluster_node *m = list->nodes; first != NULL && m < list->nodes + list->n_nodes; m++) {
+        if (cluster_node_same_zone(m, first)) {
             in_zone++;
             if (problem_names_node(p, m->id)) {
                 affected++;
@@ -486,7 +486,7 @@ static void name_common_zone(const struct survey *s, struct problem *p)
         }
     }
     if (first != NULL && affected == p->n_nodes && in_zone < list->n_nodes) {
-        struct bytes zone = member_zone(first);
+        struct bytes zone = cluster_node_zone(first);
         buf_printf(&p->title, ", all in zone %.*s", (int)zone.len, (const char *)zone.data);
     }
 }

@@ -13,10 +13,11 @@ enum {
 
 /* ---- Moves and splits ---- */
 
-/* The voters of the group's row that do not run. A move ends only when all voters have confirmed it. */
+/* The voters of the group's replica set that do not run. A move ends only when all voters have confirmed
+ * it. */
 static node_set stopped_voters(const struct survey *s, const struct survey_group *g)
 {
-    return survey_row_nodes(s, g->row, g->row->n_voters) & ~s->running;
+    return survey_set_nodes(s, g->set, g->set->n_voters) & ~s->running;
 }
 
 static node_set nodes_short_of_disk(const struct survey *s)
@@ -36,7 +37,7 @@ static bool move_is_stuck(const struct survey *s, const struct survey_group *g)
     const char *waits_for = g->status->change_waits_for;
     bool blocked =
         stopped_voters(s, g) != 0 || word_is(waits_for, "silent") || word_is(waits_for, "too-few-voters");
-    return g->leader != 0 && g->row->moving && g->status->moving_ms > (blocked ? BLOCKED_MS : SLOW_MS);
+    return g->leader != 0 && g->set->moving && g->status->moving_ms > (blocked ? BLOCKED_MS : SLOW_MS);
 }
 
 static void rule_moves(const struct survey *s, struct problems *out)
@@ -76,13 +77,13 @@ static void rule_moves(const struct survey *s, struct problems *out)
 static void rule_split(const struct survey *s, struct problems *out)
 {
     const struct placement *placement = s->placement;
-    uint32_t parent = slot_parent(placement->born, placement->n_rows);
+    uint32_t parent = slot_parent(placement->born, placement->n_replica_sets);
     if (placement->paused || s->group_count >= placement->groups_wanted ||
-        s->group_count != placement->n_rows) {
+        s->group_count != placement->n_replica_sets) {
         return;
     }
     const struct survey_group *g = &s->groups[parent];
-    node_set full = survey_row_nodes(s, g->row, g->row->n_voters) & nodes_short_of_disk(s);
+    node_set full = survey_set_nodes(s, g->set, g->set->n_voters) & nodes_short_of_disk(s);
     if (g->leader == 0 || (g->status->split_waits_for == NULL && stopped_voters(s, g) == 0 && full == 0)) {
         return;
     }
@@ -112,7 +113,7 @@ static bool rule_progress(const struct survey *s, struct problems *out)
     struct problem *p = problem_add(out, PROBLEM_SCALING, s, 0);
     buf_printf(&p->title, "%s", progress);
     for (uint32_t group = 0; group < s->group_count; group++) {
-        p->groups[group] = s->groups[group].row->moving;
+        p->groups[group] = s->groups[group].set->moving;
     }
     if (nodes_short_of_disk(s) != 0) {
         buf_printf(&p->text, "No group goes to %s, for lack of disk space.",
@@ -127,34 +128,34 @@ static bool rule_progress(const struct survey *s, struct problems *out)
 /* ---- Advice ---- */
 
 /* Count the zones of the nodes that are UP, but no more than ZONES_MIN. */
-static unsigned count_first_zones(const struct members *list)
+static unsigned count_first_zones(const struct cluster_nodes *list)
 {
-    const struct member *zones[ZONES_MIN];
+    const struct cluster_node *zones[ZONES_MIN];
     unsigned n = 0;
-    for (const struct member *m = list->nodes; m < list->nodes + list->n_nodes && n < ZONES_MIN; m++) {
+    for (const struct cluster_node *m = list->nodes; m < list->nodes + list->n_nodes && n < ZONES_MIN; m++) {
         unsigned i = 0;
-        while (i < n && !member_same_zone(zones[i], m)) {
+        while (i < n && !cluster_node_same_zone(zones[i], m)) {
             i++;
         }
-        if (i == n && m->state == MEMBER_UP) {
+        if (i == n && m->state == NODE_UP) {
             zones[n++] = m;
         }
     }
     return n;
 }
 
-static bool one_zone_has_majority(const struct members *list, const struct placement_row *row)
+static bool one_zone_has_majority(const struct cluster_nodes *list, const struct replica_set *set)
 {
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        const struct member *first = members_find(list, row->nodes[i]);
+    for (unsigned i = 0; i < set->n_voters; i++) {
+        const struct cluster_node *first = cluster_nodes_find(list, set->nodes[i]);
         unsigned votes = 0;
-        for (unsigned k = i; first != NULL && k < row->n_voters; k++) {
-            const struct member *other = members_find(list, row->nodes[k]);
-            if (other != NULL && member_same_zone(first, other)) {
+        for (unsigned k = i; first != NULL && k < set->n_voters; k++) {
+            const struct cluster_node *other = cluster_nodes_find(list, set->nodes[k]);
+            if (other != NULL && cluster_node_same_zone(first, other)) {
                 votes++;
             }
         }
-        if (votes > row->n_voters / 2) {
+        if (votes > set->n_voters / 2) {
             return true;
         }
     }
@@ -164,10 +165,10 @@ static bool one_zone_has_majority(const struct members *list, const struct place
 /* Are there enough zones, but an UP node can take no group? */
 static bool planner_lacks_a_node(const struct survey *s)
 {
-    const struct members *list = s->in->members;
+    const struct cluster_nodes *list = s->in->members;
     node_set unfit = nodes_short_of_disk(s) | ~s->running;
-    for (const struct member *m = list->nodes; m < list->nodes + list->n_nodes; m++) {
-        if (m->state == MEMBER_UP && (survey_nodes(s, &m->id, 1) & unfit) != 0) {
+    for (const struct cluster_node *m = list->nodes; m < list->nodes + list->n_nodes; m++) {
+        if (m->state == NODE_UP && (survey_nodes(s, &m->id, 1) & unfit) != 0) {
             return count_first_zones(list) >= ZONES_MIN;
         }
     }
@@ -178,7 +179,7 @@ static void rule_zones(const struct survey *s, struct problems *out)
 {
     struct problem *p = NULL;
     for (uint32_t group = 0; group < s->group_count; group++) {
-        if (one_zone_has_majority(s->in->members, s->groups[group].row)) {
+        if (one_zone_has_majority(s->in->members, s->groups[group].set)) {
             if (p == NULL) {
                 p = problem_add(out, PROBLEM_FEW_ZONES, s, 0);
             }
@@ -207,13 +208,14 @@ static void rule_few_groups(const struct survey *s, struct problems *out)
 {
     unsigned nodes = 0;
     for (unsigned i = 0; i < s->in->members->n_nodes; i++) {
-        if (s->in->members->nodes[i].state == MEMBER_UP) {
+        if (s->in->members->nodes[i].state == NODE_UP) {
             nodes++;
         }
     }
-    if (s->placement->n_rows < nodes) {
+    if (s->placement->n_replica_sets < nodes) {
         struct problem *p = problem_add(out, PROBLEM_FEW_GROUPS, s, 0);
-        buf_printf(&p->title, "%u nodes share %s", nodes, phrase_count(s->placement->n_rows, "group").s);
+        buf_printf(
+            &p->title, "%u nodes share %s", nodes, phrase_count(s->placement->n_replica_sets, "group").s);
         buf_printf(&p->text, "A node that leads no group takes little load from the others.");
         buf_printf(&p->todo, "If the leaders are busy, see `wbclient scale --groups %u --dry-run`.", nodes);
     }

@@ -8,7 +8,7 @@
 #include "proto/base/status.h"
 #include "proto/client.pb-c.h"
 #include "proto/maps/maps.h"
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 
 /* X(NAME, word, severity), in the order in which problems are shown. Alerts and scripts depend on the words.
  * Each word has a row in docs/reference/status.md. */
@@ -112,9 +112,9 @@ struct problems_node {
 struct problems_input {
     struct problems_node nodes[LIMIT_NODES];
     unsigned n_nodes;
-    uint64_t asker_id;             /* the node that collected the statuses; 0 if a client did */
-    const struct members *members; /* the newest list; NULL: none is known */
-    const struct maps *maps;       /* the newest mappings, or NULL */
+    uint64_t asker_id;                   /* the node that collected the statuses; 0 if a client did */
+    const struct cluster_nodes *members; /* the newest list; NULL: none is known */
+    const struct maps *maps;             /* the newest mappings, or NULL */
 };
 
 /* @in is borrowed until return. Cannot fail. Release @out with problems_deinit. */

@@ -24,8 +24,8 @@ struct survey_group {
     /* The leader's status of the group; without a leader, that of the replica with the highest commit
      * index; without any replica, zeros. */
     const Wbrpc__GroupStatus *status;
-    const struct placement_row *row; /* NULL: there is no placement. An uncounted child has its parent's */
-    node_set holders;                /* the nodes that should have a replica */
+    const struct replica_set *set; /* NULL: there is no placement. An uncounted child has its parent's */
+    node_set holders;              /* the nodes that should have a replica */
     bool electing;     /* under a placement: a leader is missing only just now, and all voters answer */
     node_set leader;   /* a set of at most one node: the leader with the highest term */
     bool led;          /* there is a leader, even if the asker has no status from it */
@@ -60,8 +60,8 @@ const Wbrpc__GroupStatus *survey_replica(const struct survey *s, unsigned i, uin
 const Wbrpc__PeerStatus *survey_peer(const struct survey *s, unsigned i, unsigned j);
 /* The set of the nodes with these ids. */
 node_set survey_nodes(const struct survey *s, const uint64_t *ids, size_t n);
-/* The set of the first @n nodes of @row. */
-node_set survey_row_nodes(const struct survey *s, const struct placement_row *row, unsigned n);
+/* The set of the first @n nodes of @set. */
+node_set survey_set_nodes(const struct survey *s, const struct replica_set *set, unsigned n);
 /* Could @nodes alone form a quorum of @g? True if some voter in @nodes has links to enough other voters in
  * @nodes to make a majority with them. */
 bool survey_has_quorum(const struct survey *s, const struct survey_group *g, node_set nodes);
@@ -87,7 +87,7 @@ struct phrase problem_nodes(const struct problem *p);
 struct phrase phrase_nodes(const struct survey *s, node_set nodes);
 /* "group 0", "groups 0, 2", "17 groups", "all groups" */
 struct phrase problem_groups(const struct problem *p, const struct survey *s);
-/* "1 row", "2 rows" */
+/* "1 replica set", "2 replica sets" */
 struct phrase phrase_count(uint64_t n, const char *noun);
 /* "12 s", "3 min", "5 h" */
 struct phrase phrase_duration(uint64_t ms);

@@ -55,11 +55,11 @@ node_set survey_nodes(const struct survey *s, const uint64_t *ids, size_t n)
     return nodes;
 }
 
-node_set survey_row_nodes(const struct survey *s, const struct placement_row *row, unsigned n)
+node_set survey_set_nodes(const struct survey *s, const struct replica_set *set, unsigned n)
 {
     uint64_t ids[LIMIT_REPLICAS];
     for (unsigned i = 0; i < n; i++) {
-        ids[i] = row->nodes[i];
+        ids[i] = set->nodes[i];
     }
     return survey_nodes(s, ids, n);
 }
@@ -80,8 +80,9 @@ bool survey_has_quorum(const struct survey *s, const struct survey_group *g, nod
 static void survey_node(struct survey *s, unsigned i)
 {
     const struct problems_node *node = &s->in->nodes[i];
-    const struct member *member = s->in->members != NULL ? members_find(s->in->members, node->id) : NULL;
-    if (member != NULL && member->state == MEMBER_JOINING) {
+    const struct cluster_node *member =
+        s->in->members != NULL ? cluster_nodes_find(s->in->members, node->id) : NULL;
+    if (member != NULL && member->state == NODE_JOINING) {
         s->joining |= node_bit(i);
     }
     if (node->status != NULL) {
@@ -165,7 +166,7 @@ static void find_stragglers(const struct survey *s, uint32_t group, struct surve
         if (replica == NULL || replica == g->status) {
             continue;
         }
-        if (g->row != NULL && !(g->voters & node_bit(i))) {
+        if (g->set != NULL && !(g->voters & node_bit(i))) {
             continue; /* the node receives the group, or has left it: see rule_moves */
         }
         /* A large contact age alone does not prove a lost leader: a replica that is replaying its log reports
@@ -187,11 +188,11 @@ static void find_holders(const struct survey *s, uint32_t group, struct survey_g
         g->holders = ~(node_set)0;
         return;
     }
-    while (group >= s->placement->n_rows) {
+    while (group >= s->placement->n_replica_sets) {
         group = slot_parent(s->placement->born, group);
     }
-    g->row = &s->placement->rows[group];
-    g->holders = survey_row_nodes(s, g->row, g->row->n_nodes);
+    g->set = &s->placement->replica_sets[group];
+    g->holders = survey_set_nodes(s, g->set, g->set->n_nodes);
 }
 
 static void find_voters(const struct survey *s, struct survey_group *g)
@@ -199,9 +200,9 @@ static void find_voters(const struct survey *s, struct survey_group *g)
     if (g->status->n_voters > 0) {
         g->voters = survey_nodes(s, g->status->voters, g->status->n_voters);
         g->n_voters = (unsigned)g->status->n_voters;
-    } else if (g->row != NULL) {
-        g->voters = survey_row_nodes(s, g->row, g->row->n_voters);
-        g->n_voters = g->row->n_voters;
+    } else if (g->set != NULL) {
+        g->voters = survey_set_nodes(s, g->set, g->set->n_voters);
+        g->n_voters = g->set->n_voters;
     } else { /* an older release or an empty log reports no voters: assume that all nodes vote */
         g->voters = s->in->n_nodes < LIMIT_NODES ? node_bit(s->in->n_nodes) - 1 : g->holders;
         g->n_voters = s->in->n_nodes;
@@ -212,7 +213,7 @@ static void find_voters(const struct survey *s, struct survey_group *g)
  * its contact age. */
 static bool election_is_routine(const struct survey *s, uint32_t group, const struct survey_group *g)
 {
-    if (g->row == NULL || (g->voters & ~s->answering) != 0) {
+    if (g->set == NULL || (g->voters & ~s->answering) != 0) {
         return false;
     }
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
@@ -244,7 +245,7 @@ void survey_take(const struct problems_input *in, struct survey *s)
 {
     CHECK(in->n_nodes <= LIMIT_NODES);
     *s = (struct survey){.in = in};
-    if (in->members != NULL && members_are_placed(in->members)) {
+    if (in->members != NULL && cluster_nodes_are_placed(in->members)) {
         s->placement = &in->members->placement;
     }
     s->asker = survey_nodes(s, &in->asker_id, 1);

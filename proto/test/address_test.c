@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 #include "proto/test/test.h"
 
 TEST(addresses_split_at_the_last_colon)
@@ -60,16 +60,16 @@ TEST(a_member_address_is_judged_as_in_every_release)
     const char *good[] = {"a:1", "A-b_c.0:65535", "[::1]:80", "[fe80::1%eth0]:80"};
     const char *bad[] = {":1", "a:0", "a:080", "[abc]:1", "[::1-]:1", "a%b:1", "a/b:1", "\xc3\xa4:1"};
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
-        assert_true(member_address_is_valid(good[i]));
+        assert_true(node_address_is_valid(good[i]));
     }
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        assert_false(member_address_is_valid(bad[i]));
+        assert_false(node_address_is_valid(bad[i]));
     }
     for (int len = 255; len <= 256; len++) {
         char text[300];
         snprintf(text, sizeof text, "%0*d:1", len, 0);
-        assert_int_equal(member_address_is_valid(text), len == 255);
+        assert_int_equal(node_address_is_valid(text), len == 255);
         snprintf(text, sizeof text, "[:%0*d]:1", len - 3, 0);
-        assert_int_equal(member_address_is_valid(text), len == 255);
+        assert_int_equal(node_address_is_valid(text), len == 255);
     }
 }

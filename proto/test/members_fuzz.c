@@ -4,13 +4,13 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-static void check_round_trip(const struct members *m)
+static void check_round_trip(const struct cluster_nodes *m)
 {
     struct buf first = {0}, second = {0};
-    struct members again;
-    members_encode(m, &first);
-    CHECK(members_decode(buf_bytes(&first), &again));
-    members_encode(&again, &second);
+    struct cluster_nodes again;
+    cluster_nodes_encode(m, &first);
+    CHECK(cluster_nodes_decode(buf_bytes(&first), &again));
+    cluster_nodes_encode(&again, &second);
     CHECK(bytes_equal(buf_bytes(&first), buf_bytes(&second)));
     buf_deinit(&first);
     buf_deinit(&second);
@@ -20,11 +20,11 @@ enum { GROUPS_MAX = 16, STEPS_MAX = 64, STEP_BYTES = 5 };
 
 /* Let the groups look as @bits says, and make the next list if one is due. */
 static bool plan_by_bits(
-    const struct members *m, uint8_t bits, struct members_view view, struct members *next)
+    const struct cluster_nodes *m, uint8_t bits, struct cluster_nodes_view view, struct cluster_nodes *next)
 {
-    static struct members_group groups[LIMIT_GROUPS];
+    static struct cluster_nodes_group groups[LIMIT_GROUPS];
     const struct placement *p = &m->placement;
-    if (members_are_placed(m)) {
+    if (cluster_nodes_are_placed(m)) {
         for (uint32_t g = 0; g < p->n_rows; g++) {
             groups[g].leader_id = bits & 1;
             groups[g].may_split = (bits & 2) != 0;
@@ -34,7 +34,7 @@ static bool plan_by_bits(
         view.group_count = p->n_rows;
         view.groups_known = p->n_rows + ((bits & 4) != 0 && p->n_rows < GROUPS_MAX);
     }
-    if (members_are_recovering(m)) {
+    if (cluster_nodes_are_recovering(m)) {
         for (uint32_t g = 0; g < p->born; g++) {
             groups[g] = view.groups[0];
             groups[g].applied_index = bits;
@@ -46,16 +46,17 @@ static bool plan_by_bits(
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct members m = {0}, next;
+    struct cluster_nodes m = {0}, next;
     char why[LIMIT_REFUSAL_BYTES];
-    if (!members_decode(bytes_of(data, size), &m)) {
-        members_insert(&m, 1, "a:1", "a:2", NULL);
-        members_insert(&m, 2, "b:1", "b:2", NULL);
-        members_insert(&m, 3, "c:1", "c:2", NULL);
+    if (!cluster_nodes_decode(bytes_of(data, size), &m)) {
+        cluster_nodes_insert(&m, 1, "a:1", "a:2", NULL);
+        cluster_nodes_insert(&m, 2, "b:1", "b:2", NULL);
+        cluster_nodes_insert(&m, 3, "c:1", "c:2", NULL);
     }
     check_round_trip(&m);
-    struct members_group group = {.current = true, .voters = {{1, 2, 3}, 3}, .standbys = {{4, 5, 6}, 3}};
-    struct members_view view = {.answering = {{1, 2, 4, 5, 6, 7}, 6},
+    struct cluster_nodes_group group = {
+        .current = true, .voters = {{1, 2, 3}, 3}, .standbys = {{4, 5, 6}, 3}};
+    struct cluster_nodes_view view = {.answering = {{1, 2, 4, 5, 6, 7}, 6},
         .able = {{1, 2, 4, 5, 7}, 5},
         .groups = &group,
         .group_count = 1};
@@ -63,7 +64,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         const uint8_t *step = data + i * STEP_BYTES;
         char peer[] = "?:1", client[] = "?:2", zone[] = {(char)step[4], '\0'};
         peer[0] = client[0] = (char)step[3];
-        struct members_change change = {.action = step[0] % 16,
+        struct cluster_nodes_change change = {.action = step[0] % 16,
             .id = step[1],
             .new_id = step[2],
             .peer = peer,
@@ -71,7 +72,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             .zone = zone,
             .groups = step[2],
             .replicas = step[3]};
-        if (members_change(&m, &change, &view, &next, why) == MEMBERS_CHANGED ||
+        if (cluster_nodes_change(&m, &change, &view, &next, why) == NODES_CHANGED ||
             plan_by_bits(&m, step[4], view, &next)) {
             check_round_trip(&next);
             m = next;

@@ -13,7 +13,7 @@ enum { NODES = 48, BORN = 3, CLIENT = 0, HELD_MAX = 5 };
 
 static struct world {
     unsigned n;
-    struct members list;
+    struct cluster_nodes list;
     uint64_t voters[LIMIT_GROUPS][3];
     struct world_node {
         bool down;
@@ -41,14 +41,14 @@ static Wbrpc__GroupStatus *give_replica(unsigned id, uint32_t group)
 
 static void add_group(uint32_t group)
 {
-    struct placement_row *row = &placement->rows[placement->n_rows++];
-    *row = (struct placement_row){.n_voters = 3, .n_nodes = 3, .version = 1, .floor = {1, 1}};
+    struct replica_set *set = &placement->replica_sets[placement->n_replica_sets++];
+    *set = (struct replica_set){.n_voters = 3, .n_nodes = 3, .version = 1, .floor = {1, 1}};
     for (unsigned i = 0; i < 3; i++) {
-        w.voters[group][i] = row->nodes[i] = (group + i) % w.n + 1;
-        Wbrpc__GroupStatus *g = give_replica(row->nodes[i], group);
+        w.voters[group][i] = set->nodes[i] = (group + i) % w.n + 1;
+        Wbrpc__GroupStatus *g = give_replica(set->nodes[i], group);
         g->role = TEXT(i == 0 ? "leader" : "follower");
         g->ready = i == 0;
-        g->leader_id = row->nodes[0];
+        g->leader_id = set->nodes[0];
         g->term = 2;
         g->commit_index = g->applied_index = 50000;
         g->voters = w.voters[group];
@@ -62,7 +62,7 @@ static void begin(unsigned nodes, uint32_t groups)
     w.n = nodes;
     for (unsigned id = 1; id <= nodes; id++) {
         struct world_node *node = &w.nodes[id];
-        snprintf(members_insert(&w.list, id, "peer:1", "client:1", NULL)->zone, MEMBER_ZONE_BYTES, "z%u",
+        snprintf(cluster_nodes_insert(&w.list, id, "peer:1", "client:1", NULL)->zone, NODE_ZONE_BYTES, "z%u",
             (id - 1) % 3);
         node->status =
             (Wbrpc__StatusReply){.group_count = groups, .groups = node->group_list, .peers = node->peer_list};
@@ -206,7 +206,7 @@ TEST(a_partition_is_one_problem_and_not_one_for_each_link)
 TEST(a_move_is_a_problem_only_when_it_lasts)
 {
     begin(NODES, NODES);
-    placement->rows[20] = (struct placement_row){
+    placement->replica_sets[20] = (struct replica_set){
         .nodes = {21, 22, 5, 23}, .n_voters = 3, .n_nodes = 4, .moving = true, .floor = {1, 1}};
     give_replica(5, 20)->contact_age_ms = 9000; /* waits for a snapshot */
     Wbrpc__GroupStatus *leader = replica(21, 20);
@@ -277,7 +277,7 @@ TEST(a_split_waits_for_disk_space_on_the_nodes_of_its_group)
 TEST(a_crowded_zone_is_named_while_its_repair_waits_for_disk_space)
 {
     begin(NODES, NODES);
-    snprintf(w.list.nodes[0].zone, MEMBER_ZONE_BYTES, "z1");
+    snprintf(w.list.nodes[0].zone, NODE_ZONE_BYTES, "z1");
     expect_both("scaling", "*");
     w.nodes[4].status.disk_low = 1;
     expect_both("disk-low, scaling, few-zones", "*one zone has a majority*have disk space*");
@@ -287,7 +287,7 @@ TEST(joining_nodes_are_one_note)
 {
     begin(NODES, BORN);
     for (unsigned id = 6; id <= NODES; id++) {
-        w.list.nodes[id - 1].state = MEMBER_JOINING;
+        w.list.nodes[id - 1].state = NODE_JOINING;
         if (id > 30) {
             kill_node(id);
         }
@@ -304,7 +304,7 @@ TEST(the_shape_of_a_cluster_gets_only_notes)
     }
     expect_both("few-zones", "the nodes are in only 1 zone|*stop all groups.*");
     begin(3, 3);
-    placement->born = placement->n_rows = placement->groups_wanted = 1;
+    placement->born = placement->n_replica_sets = placement->groups_wanted = 1;
     for (unsigned id = 1; id <= 3; id++) {
         w.nodes[id].status.group_count = w.nodes[id].status.n_groups = 1;
     }

@@ -11,9 +11,9 @@
 enum { TICK_MS = 100, IDS_MAX = 256 };
 
 struct cluster {
-    struct members m, next;
-    struct members_view view;
-    struct members_group groups[LIMIT_GROUPS];
+    struct cluster_nodes m, next;
+    struct cluster_nodes_view view;
+    struct cluster_nodes_group groups[LIMIT_GROUPS];
     struct placement_pace pace;
     uint64_t now_ms, random;
     unsigned zones; /* node N is in the zone N % zones */
@@ -38,10 +38,10 @@ static int destroy_cluster(void **state)
 
 /* ---- The rules ---- */
 
-static bool row_has_voter(const struct placement_row *row, uint64_t id)
+static bool replica_set_has_voter(const struct replica_set *set, uint64_t id)
 {
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        if (row->nodes[i] == id) {
+    for (unsigned i = 0; i < set->n_voters; i++) {
+        if (set->nodes[i] == id) {
             return true;
         }
     }
@@ -51,29 +51,30 @@ static bool row_has_voter(const struct placement_row *row, uint64_t id)
 static void check_end_of_move(const struct cluster *c, uint32_t g)
 {
     const struct placement *p = &c->m.placement;
-    const struct placement_row *after = &c->next.placement.rows[g];
+    const struct replica_set *after = &c->next.placement.replica_sets[g];
     assert_int_not_equal(c->groups[g].settled.index, 0);
     assert_int_equal(after->n_nodes, after->n_voters);
-    assert_int_equal(after->version, p->rows[g].version);
-    assert_true(
-        after->floor.index >= c->groups[g].settled.index && after->floor.index >= p->rows[g].floor.index);
-    assert_true(c->view.groups_known <= p->n_rows);
-    for (uint32_t child = p->born; child < p->n_rows; child++) {
-        assert_true(slot_parent(p->born, child) != g || p->rows[child].floor.index != 0);
+    assert_int_equal(after->version, p->replica_sets[g].version);
+    assert_true(after->floor.index >= c->groups[g].settled.index &&
+                after->floor.index >= p->replica_sets[g].floor.index);
+    assert_true(c->view.groups_known <= p->n_replica_sets);
+    for (uint32_t child = p->born; child < p->n_replica_sets; child++) {
+        assert_true(slot_parent(p->born, child) != g || p->replica_sets[child].floor.index != 0);
     }
 }
 
-static void check_row_change(struct cluster *c, uint32_t g)
+static void check_set_change(struct cluster *c, uint32_t g)
 {
-    const struct placement_row *before = &c->m.placement.rows[g], *after = &c->next.placement.rows[g];
+    const struct replica_set *before = &c->m.placement.replica_sets[g],
+                             *after = &c->next.placement.replica_sets[g];
     bool same_voters = before->n_voters == after->n_voters;
     for (unsigned i = 0; i < after->n_voters; i++) {
         uint64_t id = after->nodes[i];
-        if (!row_has_voter(before, id)) {
+        if (!replica_set_has_voter(before, id)) {
             same_voters = false;
             c->moves++;
-            assert_int_equal(members_find(&c->m, id)->state, MEMBER_UP);
-            assert_true(member_ids_has(&c->view.able, id) && !member_ids_has(&c->view.disk_low, id));
+            assert_int_equal(cluster_nodes_find(&c->m, id)->state, NODE_UP);
+            assert_true(node_ids_has(&c->view.able, id) && !node_ids_has(&c->view.disk_low, id));
         }
     }
     assert_int_equal(after->version, same_voters ? before->version : c->next.version);
@@ -84,36 +85,38 @@ static void check_row_change(struct cluster *c, uint32_t g)
     assert_int_equal(after->moving, before->moving || !same_voters);
     assert_memory_equal(&after->floor, &before->floor, sizeof after->floor);
     for (unsigned i = 0; i < before->n_nodes; i++) {
-        assert_true(placement_row_names(after, before->nodes[i]) || members_is_gone(&c->m, before->nodes[i]));
+        assert_true(
+            replica_set_names(after, before->nodes[i]) || cluster_nodes_is_gone(&c->m, before->nodes[i]));
     }
 }
 
 static void check_splits(const struct cluster *c)
 {
     const struct placement *before = &c->m.placement, *after = &c->next.placement;
-    uint32_t parent = slot_parent(before->born, before->n_rows);
-    const struct placement_row *row = &before->rows[parent];
-    assert_int_equal(after->n_rows, before->n_rows + (c->view.groups_known > before->n_rows));
-    if (after->n_rows > before->n_rows) {
-        const struct placement_row *child = &after->rows[before->n_rows];
-        assert_true(child->n_nodes == row->n_nodes && child->n_voters == row->n_voters);
-        assert_memory_equal(child->nodes, row->nodes, row->n_nodes * sizeof *row->nodes);
+    uint32_t parent = slot_parent(before->born, before->n_replica_sets);
+    const struct replica_set *set = &before->replica_sets[parent];
+    assert_int_equal(
+        after->n_replica_sets, before->n_replica_sets + (c->view.groups_known > before->n_replica_sets));
+    if (after->n_replica_sets > before->n_replica_sets) {
+        const struct replica_set *child = &after->replica_sets[before->n_replica_sets];
+        assert_true(child->n_nodes == set->n_nodes && child->n_voters == set->n_voters);
+        assert_memory_equal(child->nodes, set->nodes, set->n_nodes * sizeof *set->nodes);
         assert_true(child->moving && child->floor.index == 0 && child->version == c->next.version);
         assert_false(after->splitting);
     } else if (after->splitting && !before->splitting) {
-        assert_true(!row->moving && c->groups[parent].leader_id != 0 && c->groups[parent].may_split);
-        for (unsigned i = 0; i < row->n_voters; i++) {
-            assert_false(member_ids_has(&c->view.disk_low, row->nodes[i]));
+        assert_true(!set->moving && c->groups[parent].leader_id != 0 && c->groups[parent].may_split);
+        for (unsigned i = 0; i < set->n_voters; i++) {
+            assert_false(node_ids_has(&c->view.disk_low, set->nodes[i]));
         }
-        assert_true(!before->paused && before->n_rows < before->groups_wanted);
+        assert_true(!before->paused && before->n_replica_sets < before->groups_wanted);
     }
 }
 
-static unsigned groups_held(const struct members *m, uint64_t id)
+static unsigned groups_held(const struct cluster_nodes *m, uint64_t id)
 {
     unsigned n = 0;
-    for (uint32_t g = 0; g < m->placement.n_rows; g++) {
-        n += members_node_holds(m, id, g);
+    for (uint32_t g = 0; g < m->placement.n_replica_sets; g++) {
+        n += cluster_node_holds(m, id, g);
     }
     return n;
 }
@@ -121,14 +124,15 @@ static unsigned groups_held(const struct members *m, uint64_t id)
 /* Check c->next, which the planner has made. */
 static void check_plan(struct cluster *c)
 {
-    assert_true(placement_in_transition(&c->m) || c->view.groups_known > c->m.placement.n_rows);
+    assert_true(placement_in_transition(&c->m) || c->view.groups_known > c->m.placement.n_replica_sets);
     check_splits(c);
-    for (uint32_t g = 0; g < c->m.placement.n_rows; g++) {
-        check_row_change(c, g);
+    for (uint32_t g = 0; g < c->m.placement.n_replica_sets; g++) {
+        check_set_change(c, g);
     }
-    for (const struct member *node = c->m.nodes; node < c->m.nodes + c->m.n_nodes; node++) {
+    for (const struct cluster_node *node = c->m.nodes; node < c->m.nodes + c->m.n_nodes; node++) {
         unsigned held = groups_held(&c->next, node->id);
-        assert_true(members_find(&c->next, node->id) != NULL || (held == 0 && node->state == MEMBER_LEAVING));
+        assert_true(
+            cluster_nodes_find(&c->next, node->id) != NULL || (held == 0 && node->state == NODE_LEAVING));
         c->holds_most = held > c->holds_most ? held : c->holds_most;
     }
 }
@@ -140,7 +144,7 @@ static void see_nodes(struct cluster *c)
     c->view.able.n = 0;
     for (unsigned i = 0; i < c->m.n_nodes; i++) {
         if (!c->dead[c->m.nodes[i].id]) {
-            member_ids_add(&c->view.able, c->m.nodes[i].id);
+            node_ids_add(&c->view.able, c->m.nodes[i].id);
         }
     }
     c->view.answering = c->view.able;
@@ -150,49 +154,49 @@ static void see_nodes(struct cluster *c)
 static void take_next(struct cluster *c)
 {
     assert_int_equal(c->next.version, c->m.version + 1);
-    for (uint32_t g = 0; g < c->next.placement.n_rows; g++) {
-        if (c->next.placement.rows[g].version == c->next.version) {
+    for (uint32_t g = 0; g < c->next.placement.n_replica_sets; g++) {
+        if (c->next.placement.replica_sets[g].version == c->next.version) {
             c->groups[g].settled = (struct log_floor){0, 0};
         }
     }
     struct buf encoded = {0};
-    members_encode(&c->next, &encoded);
-    assert_true(members_decode(buf_bytes(&encoded), &c->m));
+    cluster_nodes_encode(&c->next, &encoded);
+    assert_true(cluster_nodes_decode(buf_bytes(&encoded), &c->m));
     buf_deinit(&encoded);
-    if (members_are_placed(&c->m)) {
-        c->view.group_count = c->m.placement.n_rows;
+    if (cluster_nodes_are_placed(&c->m)) {
+        c->view.group_count = c->m.placement.n_replica_sets;
     }
     see_nodes(c);
 }
 
-static enum members_verdict operate(struct cluster *c, struct members_change change)
+static enum cluster_nodes_verdict operate(struct cluster *c, struct cluster_nodes_change change)
 {
-    enum members_verdict verdict = members_change(&c->m, &change, &c->view, &c->next, c->why);
-    if (verdict == MEMBERS_CHANGED) {
+    enum cluster_nodes_verdict verdict = cluster_nodes_change(&c->m, &change, &c->view, &c->next, c->why);
+    if (verdict == NODES_CHANGED) {
         take_next(c);
     }
     return verdict;
 }
 
-#define OPERATE(c, what, ...) operate(c, (struct members_change){.action = MEMBERS_##what, __VA_ARGS__})
-#define CHANGE(c, what, ...)  assert_int_equal(OPERATE(c, what, __VA_ARGS__), MEMBERS_CHANGED)
+#define OPERATE(c, what, ...) operate(c, (struct cluster_nodes_change){.action = NODES_##what, __VA_ARGS__})
+#define CHANGE(c, what, ...)  assert_int_equal(OPERATE(c, what, __VA_ARGS__), NODES_CHANGED)
 
-static void assert_refused(const struct cluster *c, enum members_verdict verdict, const char *words)
+static void assert_refused(const struct cluster *c, enum cluster_nodes_verdict verdict, const char *words)
 {
-    if (verdict != MEMBERS_REFUSED || strstr(c->why, words) == NULL) {
+    if (verdict != NODES_REFUSED || strstr(c->why, words) == NULL) {
         fail_msg("'%s' in the place of '%s'", c->why, words);
     }
 }
 
-static enum members_verdict add_node(struct cluster *c)
+static enum cluster_nodes_verdict add_node(struct cluster *c)
 {
     char peer[32], client[32];
-    unsigned id = (unsigned)members_next_id(&c->m);
+    unsigned id = (unsigned)cluster_nodes_next_id(&c->m);
     snprintf(peer, sizeof peer, "z%u:1%03u", id % c->zones, id);
     snprintf(client, sizeof client, "z%u:2%03u", id % c->zones, id);
     if (c->m.version == 0) {
-        members_insert(&c->m, id, peer, client, NULL);
-        return MEMBERS_CHANGED;
+        cluster_nodes_insert(&c->m, id, peer, client, NULL);
+        return NODES_CHANGED;
     }
     return OPERATE(c, ADD, .id = id, .peer = peer, .client = client);
 }
@@ -200,7 +204,7 @@ static enum members_verdict add_node(struct cluster *c)
 static void add_nodes_up_to(struct cluster *c, unsigned n)
 {
     while (c->m.n_nodes < n) {
-        assert_int_equal(add_node(c), MEMBERS_CHANGED);
+        assert_int_equal(add_node(c), NODES_CHANGED);
     }
 }
 
@@ -210,7 +214,7 @@ static struct cluster *cluster_init(void **state, unsigned nodes, unsigned zones
     struct cluster *c = memset(*state, 0, sizeof *c);
     c->zones = zones;
     c->now_ms = TICK_MS;
-    c->view = (struct members_view){.groups = c->groups, .group_count = born, .groups_known = born};
+    c->view = (struct cluster_nodes_view){.groups = c->groups, .group_count = born, .groups_known = born};
     add_nodes_up_to(c, nodes);
     for (unsigned i = nodes < 5 ? 3 : 5; i < nodes; i++) {
         c->m.nodes[i].voter = false;
@@ -220,17 +224,17 @@ static struct cluster *cluster_init(void **state, unsigned nodes, unsigned zones
     return c;
 }
 
-/* Group @g does what its row asks for, as far as its nodes live. */
-static void follow_row(struct cluster *c, uint32_t g)
+/* Group @g does what its replica set asks for, as far as its nodes live. */
+static void follow_replica_set(struct cluster *c, uint32_t g)
 {
-    const struct placement_row *row = &c->m.placement.rows[g];
-    struct members_group *group = &c->groups[g];
+    const struct replica_set *set = &c->m.placement.replica_sets[g];
+    struct cluster_nodes_group *group = &c->groups[g];
     bool all_live = true;
     group->leader_id = group->voters.n = 0;
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        member_ids_add(&group->voters, row->nodes[i]);
-        if (member_ids_has(&c->view.able, row->nodes[i])) {
-            group->leader_id = row->nodes[i];
+    for (unsigned i = 0; i < set->n_voters; i++) {
+        node_ids_add(&group->voters, set->nodes[i]);
+        if (node_ids_has(&c->view.able, set->nodes[i])) {
+            group->leader_id = set->nodes[i];
         } else {
             all_live = false;
         }
@@ -240,10 +244,10 @@ static void follow_row(struct cluster *c, uint32_t g)
     group->settled = (struct log_floor){1, all_live ? c->now_ms + 1 : 0};
 }
 
-static void follow_rows(struct cluster *c)
+static void follow_replica_sets(struct cluster *c)
 {
-    for (uint32_t g = 0; g < c->m.placement.n_rows; g++) {
-        follow_row(c, g);
+    for (uint32_t g = 0; g < c->m.placement.n_replica_sets; g++) {
+        follow_replica_set(c, g);
     }
 }
 
@@ -273,8 +277,9 @@ static uint64_t run_to_rest(struct cluster *c)
     while (c->now_ms < last_ms + 2000) {
         assert_in_range(c->now_ms - start_ms, 0, 1000 * 1000);
         uint64_t version = c->m.version;
-        follow_rows(c);
-        c->view.groups_known += c->m.placement.splitting && c->view.groups_known == c->m.placement.n_rows;
+        follow_replica_sets(c);
+        c->view.groups_known +=
+            c->m.placement.splitting && c->view.groups_known == c->m.placement.n_replica_sets;
         plan_all(c);
         last_ms = c->m.version != version ? c->now_ms : last_ms;
     }
@@ -298,12 +303,12 @@ static void kill_node(struct cluster *c, uint64_t id)
 }
 
 /* @expected is like "1 2 4 (3)": the voters, and then the nodes that leave. */
-static void assert_row(const struct cluster *c, uint32_t g, const char *expected)
+static void assert_set(const struct cluster *c, uint32_t g, const char *expected)
 {
-    const struct placement_row *row = &c->m.placement.rows[g];
+    const struct replica_set *set = &c->m.placement.replica_sets[g];
     struct buf text = {0};
-    for (unsigned i = 0; i < row->n_nodes; i++) {
-        buf_printf(&text, i < row->n_voters ? " %u" : " (%u)", row->nodes[i]);
+    for (unsigned i = 0; i < set->n_nodes; i++) {
+        buf_printf(&text, i < set->n_voters ? " %u" : " (%u)", set->nodes[i]);
     }
     assert_string_equal((const char *)text.data + 1, expected);
     buf_deinit(&text);
@@ -333,12 +338,12 @@ CLUSTER_TEST(the_first_placement_keeps_working_voters_and_leaders_and_names_ever
     struct cluster *c = cluster_init(state, 6, 3, 2);
     kill_node(c, 3);
     CHANGE(c, SCALE, .groups = 0);
-    assert_row(c, 0, "1 2 4 (3) (5) (6)");
-    assert_row(c, 1, "2 1 5 (3) (4) (6)");
-    const struct placement_row *row = &c->m.placement.rows[1];
-    assert_true(row->moving && row->floor.index == 0 && row->version == c->m.version);
+    assert_set(c, 0, "1 2 4 (3) (5) (6)");
+    assert_set(c, 1, "2 1 5 (3) (4) (6)");
+    const struct replica_set *set = &c->m.placement.replica_sets[1];
+    assert_true(set->moving && set->floor.index == 0 && set->version == c->m.version);
     assert_true(c->m.placement.born == 2 && c->m.placement.groups_wanted == 2 && c->m.nodes[5].voter);
-    assert_int_equal(OPERATE(c, SCALE, .groups = 2, .replicas = 3), MEMBERS_UNCHANGED);
+    assert_int_equal(OPERATE(c, SCALE, .groups = 2, .replicas = 3), NODES_UNCHANGED);
 }
 
 CLUSTER_TEST(a_refusal_to_scale_names_its_cause)
@@ -365,26 +370,26 @@ CLUSTER_TEST(a_running_node_can_change_its_zone_and_a_replacement_inherits_it)
     struct cluster *c = placed_cluster(state, 4, 1, 1);
     assert_refused(c, OPERATE(c, MOVE, .id = 4, .zone = "a b"), "name of a zone");
     CHANGE(c, MOVE, .id = 4, .zone = "east");
-    assert_int_equal(OPERATE(c, MOVE, .id = 4, .zone = "east"), MEMBERS_UNCHANGED);
+    assert_int_equal(OPERATE(c, MOVE, .id = 4, .zone = "east"), NODES_UNCHANGED);
     run_to_rest(c);
-    assert_row(c, 0, "1 2 4");
+    assert_set(c, 0, "1 2 4");
     kill_node(c, 4);
     CHANGE(c, REPLACE, .id = 4, .new_id = 5);
-    assert_string_equal(members_find(&c->m, 5)->zone, "east");
+    assert_string_equal(cluster_nodes_find(&c->m, 5)->zone, "east");
     assert_to_do(c, "group 0 needs a node in the place of node 4; node 5 is joining");
     plan_all(c);
-    assert_row(c, 0, "1 2 5");
+    assert_set(c, 0, "1 2 5");
 }
 
 CLUSTER_TEST(only_the_groups_of_a_dead_node_must_be_able_to_spare_it)
 {
     struct cluster *c = placed_cluster(state, 6, 3, 2);
-    const struct placement_row *rows = c->m.placement.rows;
-    kill_node(c, rows[0].nodes[0]);
-    kill_node(c, rows[0].nodes[1]);
-    kill_node(c, rows[1].nodes[0]);
-    assert_refused(c, OPERATE(c, REPLACE, .id = rows[0].nodes[0], .new_id = 7), "1 of 3 votes");
-    CHANGE(c, REPLACE, .id = rows[1].nodes[0], .new_id = 7);
+    const struct replica_set *replica_sets = c->m.placement.replica_sets;
+    kill_node(c, replica_sets[0].nodes[0]);
+    kill_node(c, replica_sets[0].nodes[1]);
+    kill_node(c, replica_sets[1].nodes[0]);
+    assert_refused(c, OPERATE(c, REPLACE, .id = replica_sets[0].nodes[0], .new_id = 7), "1 of 3 votes");
+    CHANGE(c, REPLACE, .id = replica_sets[1].nodes[0], .new_id = 7);
 }
 
 /* ---- Moves ---- */
@@ -393,7 +398,7 @@ CLUSTER_TEST(only_the_groups_of_a_dead_node_must_be_able_to_spare_it)
 static struct cluster *drain_in_three_zones(void **state)
 {
     struct cluster *c = placed_cluster(state, 6, 3, 1);
-    assert_row(c, 0, "1 2 3");
+    assert_set(c, 0, "1 2 3");
     CHANGE(c, DRAIN, .id = 1);
     return c;
 }
@@ -401,61 +406,61 @@ static struct cluster *drain_in_three_zones(void **state)
 CLUSTER_TEST(a_drain_waits_for_a_full_or_silent_node_rather_than_give_a_zone_a_majority)
 {
     struct cluster *c = drain_in_three_zones(state);
-    member_ids_add(&c->view.disk_low, 4);
+    node_ids_add(&c->view.disk_low, 4);
     run_to_rest(c);
-    assert_row(c, 0, "1 2 3");
+    assert_set(c, 0, "1 2 3");
     c->view.disk_low.n = 0;
     kill_node(c, 4);
     run_to_rest(c);
-    assert_row(c, 0, "1 2 3");
+    assert_set(c, 0, "1 2 3");
     c->dead[4] = false;
     see_nodes(c);
     run_to_rest(c);
-    assert_row(c, 0, "2 3 4");
+    assert_set(c, 0, "2 3 4");
 }
 
 CLUSTER_TEST(a_dead_voter_is_replaced_even_in_a_crowded_zone)
 {
     struct cluster *c = drain_in_three_zones(state);
-    member_ids_add(&c->view.disk_low, 4);
+    node_ids_add(&c->view.disk_low, 4);
     kill_node(c, 1);
     run_to_rest(c);
-    assert_row(c, 0, "2 3 5");
+    assert_set(c, 0, "2 3 5");
 }
 
 CLUSTER_TEST(a_group_does_not_split_while_one_of_its_nodes_is_short_of_disk)
 {
     struct cluster *c = placed_cluster(state, 3, 3, 1);
-    member_ids_add(&c->view.disk_low, 3);
+    node_ids_add(&c->view.disk_low, 3);
     CHANGE(c, SCALE, .groups = 2);
     run_to_rest(c);
-    assert_int_equal(c->m.placement.n_rows, 1);
+    assert_int_equal(c->m.placement.n_replica_sets, 1);
     c->view.disk_low.n = 0;
     run_to_rest(c);
-    assert_int_equal(c->m.placement.n_rows, 2);
+    assert_int_equal(c->m.placement.n_replica_sets, 2);
 }
 
 CLUSTER_TEST(a_leaving_node_stays_until_its_groups_have_settled_elsewhere)
 {
     struct cluster *c = placed_cluster(state, 4, 1, 1);
-    struct log_floor floor = c->m.placement.rows[0].floor;
+    struct log_floor floor = c->m.placement.replica_sets[0].floor;
     CHANGE(c, REMOVE, .id = 1);
-    member_ids_add(&c->view.disk_low, 4);
+    node_ids_add(&c->view.disk_low, 4);
     plan_all(c);
-    assert_row(c, 0, "1 2 3");
+    assert_set(c, 0, "1 2 3");
     c->view.disk_low.n = 0;
     plan_all(c);
-    assert_row(c, 0, "2 3 4 (1)");
+    assert_set(c, 0, "2 3 4 (1)");
     assert_to_do(c, "group 0 is settling on nodes 2, 3, 4; node 1 is leaving");
     c->groups[0].settled = (struct log_floor){floor.term, floor.index - 1};
     plan_all(c);
-    assert_row(c, 0, "2 3 4");
-    assert_memory_equal(&c->m.placement.rows[0].floor, &floor, sizeof floor);
-    assert_true(members_is_gone(&c->m, 1));
+    assert_set(c, 0, "2 3 4");
+    assert_memory_equal(&c->m.placement.replica_sets[0].floor, &floor, sizeof floor);
+    assert_true(cluster_nodes_is_gone(&c->m, 1));
     assert_to_do(c, "");
 }
 
-CLUSTER_TEST(a_full_row_takes_only_nodes_that_it_names)
+CLUSTER_TEST(a_full_replica_set_takes_only_nodes_that_it_names)
 {
     struct cluster *c = cluster_init(state, LIMIT_REPLICAS, 1, 1);
     CHANGE(c, SCALE, .replicas = 3);
@@ -465,11 +470,11 @@ CLUSTER_TEST(a_full_row_takes_only_nodes_that_it_names)
     }
     CHANGE(c, DRAIN, .id = 3);
     plan_all(c);
-    assert_row(c, 0, "1 2 3 (4) (5) (6) (7) (8) (9)");
+    assert_set(c, 0, "1 2 3 (4) (5) (6) (7) (8) (9)");
     c->dead[9] = false;
     see_nodes(c);
     plan_all(c);
-    assert_row(c, 0, "1 2 9 (4) (5) (6) (7) (8) (3)");
+    assert_set(c, 0, "1 2 9 (4) (5) (6) (7) (8) (3)");
 }
 
 CLUSTER_TEST(a_node_receives_one_replica_at_a_time)
@@ -491,14 +496,14 @@ CLUSTER_TEST(only_repairs_go_on_while_scaling_is_paused_or_a_flush_fails)
         CHANGE(c, SCALE, .groups = 4);
         add_nodes_up_to(c, 4);
         run_to_rest(c);
-        assert_true(groups_held(&c->m, 4) == 0 && c->m.placement.n_rows == 3);
+        assert_true(groups_held(&c->m, 4) == 0 && c->m.placement.n_replica_sets == 3);
         CHANGE(c, DRAIN, .id = 1);
         run_to_rest(c);
         assert_int_equal(groups_held(&c->m, 1), 0);
         c->groups[2].flush_fails = false;
-        assert_int_equal(OPERATE(c, RESUME, .id = 0), paused ? MEMBERS_CHANGED : MEMBERS_UNCHANGED);
+        assert_int_equal(OPERATE(c, RESUME, .id = 0), paused ? NODES_CHANGED : NODES_UNCHANGED);
         run_to_rest(c);
-        assert_int_equal(c->m.placement.n_rows, 4);
+        assert_int_equal(c->m.placement.n_replica_sets, 4);
     }
 }
 
@@ -511,19 +516,19 @@ CLUSTER_TEST(the_first_split_waits_for_clients_of_several_slots_unless_it_is_for
         CHANGE(c, SCALE, .groups = 2, .guarded = true);
         c->view.cross_slot = true;
         run_to_rest(c);
-        assert_int_equal(c->m.placement.n_rows, 1);
-        assert_int_equal(OPERATE(c, SCALE, .replicas = 3), MEMBERS_UNCHANGED);
+        assert_int_equal(c->m.placement.n_replica_sets, 1);
+        assert_int_equal(OPERATE(c, SCALE, .replicas = 3), NODES_UNCHANGED);
         if (forced) {
             CHANGE(c, SCALE, .groups = 2);
         } else {
             c->view.cross_slot = false;
         }
         run_to_rest(c);
-        assert_int_equal(c->m.placement.n_rows, 2);
+        assert_int_equal(c->m.placement.n_replica_sets, 2);
         c->view.cross_slot = true;
         CHANGE(c, SCALE, .groups = 3, .guarded = true);
         run_to_rest(c);
-        assert_int_equal(c->m.placement.n_rows, 3);
+        assert_int_equal(c->m.placement.n_replica_sets, 3);
     }
 }
 
@@ -538,12 +543,12 @@ CLUSTER_TEST(a_late_child_is_counted_and_holds_back_the_move_of_its_parent)
     plan_all(c);
     assert_to_do(
         c, "1 of 2 groups; group 0 splits next; group 0 is settling on nodes 1, 2, 4; scaling is paused");
-    follow_row(c, 0);
+    follow_replica_set(c, 0);
     c->view.groups_known = 2;
     plan_all(c);
-    assert_row(c, 0, "1 2 4 (3)");
-    assert_row(c, 1, "1 2 4 (3)");
-    follow_row(c, 1);
+    assert_set(c, 0, "1 2 4 (3)");
+    assert_set(c, 1, "1 2 4 (3)");
+    follow_replica_set(c, 1);
     plan_all(c);
     assert_int_equal(groups_held(&c->m, 3), 0);
 }
@@ -555,10 +560,11 @@ CLUSTER_TEST(a_group_moves_for_balance_only_when_its_split_is_withdrawn)
     plan_all(c);
     add_nodes_up_to(c, 6);
     plan_all(c);
-    assert_true(c->m.placement.splitting && !c->m.placement.rows[0].moving && c->m.placement.rows[1].moving);
+    assert_true(c->m.placement.splitting && !c->m.placement.replica_sets[0].moving &&
+                c->m.placement.replica_sets[1].moving);
     c->groups[0].may_split = false;
     plan_all(c);
-    assert_true(!c->m.placement.splitting && c->m.placement.rows[0].moving);
+    assert_true(!c->m.placement.splitting && c->m.placement.replica_sets[0].moving);
 }
 
 CLUSTER_TEST(a_dead_node_stops_splits_only_at_a_group_that_has_never_settled)
@@ -567,7 +573,7 @@ CLUSTER_TEST(a_dead_node_stops_splits_only_at_a_group_that_has_never_settled)
     kill_node(c, 3);
     CHANGE(c, SCALE, .groups = 12);
     run_to_rest(c);
-    assert_int_equal(c->m.placement.n_rows, 9); /* group 3 would be next */
+    assert_int_equal(c->m.placement.n_replica_sets, 9); /* group 3 would be next */
 }
 
 /* ---- Growth ---- */
@@ -635,9 +641,9 @@ static unsigned draw(struct cluster *c, unsigned bound)
 static void disturb(struct cluster *c)
 {
     uint64_t id = c->m.nodes[draw(c, c->m.n_nodes)].id;
-    struct members_group *group = &c->groups[draw(c, c->m.placement.n_rows)];
-    static const enum members_action actions[] = {
-        MEMBERS_DRAIN, MEMBERS_UNDRAIN, MEMBERS_REMOVE, MEMBERS_REPLACE};
+    struct cluster_nodes_group *group = &c->groups[draw(c, c->m.placement.n_replica_sets)];
+    static const enum cluster_nodes_action actions[] = {
+        NODES_DRAIN, NODES_UNDRAIN, NODES_REMOVE, NODES_REPLACE};
     switch (draw(c, 10)) {
     case 0:
     case 1:
@@ -648,21 +654,22 @@ static void disturb(struct cluster *c)
         see_nodes(c);
         break;
     case 3:
-        OPERATE(c, SCALE, .groups = c->m.placement.n_rows + draw(c, 5), .replicas = draw(c, 3) == 0 ? 5 : 3);
+        OPERATE(c, SCALE, .groups = c->m.placement.n_replica_sets + draw(c, 5),
+            .replicas = draw(c, 3) == 0 ? 5 : 3);
         break;
     case 4:
-        operate(c, (struct members_change){.action = draw(c, 3) == 0 ? MEMBERS_PAUSE : MEMBERS_RESUME});
+        operate(c, (struct cluster_nodes_change){.action = draw(c, 3) == 0 ? NODES_PAUSE : NODES_RESUME});
         break;
     case 5:
-        c->view.disk_low = (struct member_ids){{id}, draw(c, 2)};
+        c->view.disk_low = (struct node_ids){{id}, draw(c, 2)};
         break;
     case 6:
         group->may_split = false;
         group->leader_id *= draw(c, 2);
         break;
     default:
-        operate(c, (struct members_change){
-                       .action = actions[draw(c, 4)], .id = id, .new_id = members_next_id(&c->m)});
+        operate(c, (struct cluster_nodes_change){
+                       .action = actions[draw(c, 4)], .id = id, .new_id = cluster_nodes_next_id(&c->m)});
     }
 }
 
@@ -673,9 +680,9 @@ static void run_with_faults(struct cluster *c)
         if (draw(c, 6) == 0) {
             disturb(c);
         }
-        follow_row(c, draw(c, c->m.placement.n_rows));
+        follow_replica_set(c, draw(c, c->m.placement.n_replica_sets));
         c->groups[0].flush_fails = draw(c, 20) == 0;
-        asked = c->view.groups_known == c->m.placement.n_rows && (asked || c->m.placement.splitting);
+        asked = c->view.groups_known == c->m.placement.n_replica_sets && (asked || c->m.placement.splitting);
         if (asked && draw(c, 4) == 0) {
             c->view.groups_known++;
             asked = false;
@@ -685,12 +692,12 @@ static void run_with_faults(struct cluster *c)
     c->groups[0].flush_fails = false;
 }
 
-/* Count the voters of @row, or with NULL all UP nodes, but of each zone at most a minority of a group. */
-static unsigned count_spread(const struct cluster *c, const struct placement_row *row)
+/* Count the voters of @set, or with NULL all UP nodes, but of each zone at most a minority of a group. */
+static unsigned count_spread(const struct cluster *c, const struct replica_set *set)
 {
     unsigned by_zone[IDS_MAX] = {0}, spread = 0;
-    for (const struct member *node = c->m.nodes; node < c->m.nodes + c->m.n_nodes; node++) {
-        bool counts = row != NULL ? row_has_voter(row, node->id) : node->state == MEMBER_UP;
+    for (const struct cluster_node *node = c->m.nodes; node < c->m.nodes + c->m.n_nodes; node++) {
+        bool counts = set != NULL ? replica_set_has_voter(set, node->id) : node->state == NODE_UP;
         if (counts && ++by_zone[node->peer[1] - '0'] <= c->m.placement.replicas / 2) {
             spread++;
         }
@@ -702,13 +709,13 @@ static void assert_all_is_repaired(const struct cluster *c)
 {
     const struct placement *p = &c->m.placement;
     unsigned possible = count_spread(c, NULL) < p->replicas ? count_spread(c, NULL) : p->replicas;
-    assert_true(p->n_rows >= p->groups_wanted);
+    assert_true(p->n_replica_sets >= p->groups_wanted);
     assert_to_do(c, "");
-    for (const struct placement_row *row = p->rows; row < p->rows + p->n_rows; row++) {
-        assert_int_equal(row->n_nodes, p->replicas);
-        assert_int_equal(count_spread(c, row), possible);
-        for (unsigned i = 0; i < row->n_nodes; i++) {
-            assert_true(members_find(&c->m, row->nodes[i])->voter);
+    for (const struct replica_set *set = p->replica_sets; set < p->replica_sets + p->n_replica_sets; set++) {
+        assert_int_equal(set->n_nodes, p->replicas);
+        assert_int_equal(count_spread(c, set), possible);
+        for (unsigned i = 0; i < set->n_nodes; i++) {
+            assert_true(cluster_nodes_find(&c->m, set->nodes[i])->voter);
         }
     }
 }

@@ -15,7 +15,7 @@ enum { NODES_MAX = 5, GROUPS = 2, CLIENT = 0 };
 static struct world {
     unsigned n;
     bool only_shown;
-    struct members list;
+    struct cluster_nodes list;
     struct maps maps;
     struct map map;
     Wbmap__Map def;
@@ -39,7 +39,7 @@ static void begin(unsigned n)
     w = (struct world){.n = n, .voters = {1, 2, 3, 4, 5}, .maps = {.all = &w.map}, .map = {.def = &w.def}};
     for (unsigned id = 1; id <= n; id++) {
         struct world_node *node = &w.nodes[id];
-        members_insert(&w.list, id, "peer:1", "client:1", NULL);
+        cluster_nodes_insert(&w.list, id, "peer:1", "client:1", NULL);
         node->status = (Wbrpc__StatusReply){.node_id = id,
             .group_count = GROUPS,
             .n_groups = GROUPS,
@@ -259,9 +259,9 @@ TEST(a_replaced_node_is_only_a_missing_vote)
 {
     begin(3);
     kill_node(2);
-    members_erase(&w.list, 2);
-    struct member *successor = members_insert(&w.list, 4, "peer:1", "client:1", NULL);
-    successor->state = MEMBER_JOINING;
+    cluster_nodes_erase(&w.list, 2);
+    struct cluster_node *successor = cluster_nodes_insert(&w.list, 4, "peer:1", "client:1", NULL);
+    successor->state = NODE_JOINING;
     successor->voter = false;
     w.list.version = 1;
     w.nodes[4].code = STATUS_UNAVAILABLE;

@@ -221,13 +221,14 @@ static enum status read_identity(const char *path, char *text, size_t room, stru
     return status;
 }
 
-static enum status read_members_copy(struct data_dir *d, uint64_t node_id, struct errmsg e)
+static enum status read_stored_nodes(struct data_dir *d, uint64_t node_id, struct errmsg e)
 {
-    uint8_t content[MEMBERS_COPY_BYTES_MAX];
+    uint8_t content[STORED_NODES_BYTES_MAX];
     size_t len = sizeof content;
     enum status status = read_file(d->path, "members", content, &len, e);
-    if (len > 0 && (!members_copy_parse(bytes_of(content, len), &d->copy) ||
-                       (d->copy.members.version > 0 && members_find(&d->copy.members, node_id) == NULL))) {
+    if (len > 0 &&
+        (!stored_nodes_parse(bytes_of(content, len), &d->copy) ||
+            (d->copy.members.version > 0 && cluster_nodes_find(&d->copy.members, node_id) == NULL))) {
         return data_dir_fail(e, STATUS_INVALID,
             "%s/members is damaged: delete this file. If the configuration has no node sections, start with "
             "--join once",
@@ -236,11 +237,11 @@ static enum status read_members_copy(struct data_dir *d, uint64_t node_id, struc
     return status;
 }
 
-enum status data_dir_save_members(
-    const struct data_dir *d, const struct members_copy *copy, char *errmsg, size_t errmsg_len)
+enum status data_dir_save_nodes(
+    const struct data_dir *d, const struct stored_nodes *copy, char *errmsg, size_t errmsg_len)
 {
     struct buf content = {0};
-    members_copy_encode(copy, &content);
+    stored_nodes_encode(copy, &content);
     enum status status = replace_file(
         d->path, "members", buf_bytes(&content), (struct errmsg){.text = errmsg, .len = errmsg_len});
     buf_deinit(&content);
@@ -392,7 +393,7 @@ static enum status parse_identity_file(
     if (!read_numbers(d, "peers", d->sightings, LIMIT_REPLICAS * sizeof *d->sightings)) {
         read_numbers(d, "peers", d->sightings, sizeof d->sightings);
     }
-    return read_members_copy(d, owner->node_id, e);
+    return read_stored_nodes(d, owner->node_id, e);
 }
 
 /* In how many of the first @group_count groups has a log been started? */
@@ -444,7 +445,7 @@ static enum status load_identity(struct data_dir *d, const struct data_dir_owner
     }
     status = parse_identity_file(d, owner, text, e);
     if (status == STATUS_OK && d->identity.standing == STANDING_VOTER &&
-        !members_are_placed(&d->copy.members) &&
+        !cluster_nodes_are_placed(&d->copy.members) &&
         count_group_logs(d, owner->group_count) < owner->group_count) {
         d->identity.standing = STANDING_CATCHING_UP; /* the log of some group is gone */
         return data_dir_save(d, &d->identity, e.text, e.len);
@@ -542,7 +543,7 @@ enum status data_dir_open(
     if (status == STATUS_OK) {
         status = load_identity(d, owner, e);
     }
-    if (status == STATUS_OK && !members_are_placed(&d->copy.members)) {
+    if (status == STATUS_OK && !cluster_nodes_are_placed(&d->copy.members)) {
         status = make_group_folders(d, 0, owner->group_count, e);
     }
     if (status != STATUS_OK) {

@@ -4,7 +4,7 @@
  *   lock        flock(2) is held on this file as long as the folder is open
  *   identity    the lines "wbcache-data 2", "cluster=NAME", "node=ID" and "groups=N", followed by the lines
  *               of identity.h. Format 1 has only the first four lines
- *   members     the list of members: see members_copy.h
+ *   members     the list of members: see stored_nodes.h
  *   starts      the last starts of this node: struct folder_history
  *   peers       the peers' last known positions (struct folder_sighting); not synced, ignored if damaged
  *   clients     written by the node: see node/process/client_watch.h
@@ -19,7 +19,7 @@
 #include "proto/base/status.h"
 #include "raft/disk/folder_history.h"
 #include "raft/disk/identity.h"
-#include "raft/members/members_copy.h"
+#include "raft/roster/stored_nodes.h"
 
 struct data_dir {
     char *path;
@@ -28,7 +28,7 @@ struct data_dir {
     /* The contents of the files when the folder was opened. A new folder gets a new identity; for the other
      * files, a missing one leaves its field zeroed. */
     struct identity identity;
-    struct members_copy copy;
+    struct stored_nodes copy;
     struct folder_history history;
     struct folder_sighting sightings[LIMIT_NODES];
 };
@@ -54,7 +54,7 @@ struct data_dir_contents {
     uint64_t node_id; /* 0: the folder is new, and the other fields are 0 too */
     uint32_t level;
     enum standing standing;
-    struct members_copy copy;
+    struct stored_nodes copy;
 };
 
 /* Check whether data_dir_open could use @path for @owner, as far as that can be told without writing. Takes
@@ -66,8 +66,8 @@ enum status data_dir_check(const char *path, const struct data_dir_owner *owner,
 enum status data_dir_save(
     const struct data_dir *d, const struct identity *identity, char *errmsg, size_t errmsg_len);
 /* Durably replace the file `members`. Fails like data_dir_save. */
-enum status data_dir_save_members(
-    const struct data_dir *d, const struct members_copy *copy, char *errmsg, size_t errmsg_len);
+enum status data_dir_save_nodes(
+    const struct data_dir *d, const struct stored_nodes *copy, char *errmsg, size_t errmsg_len);
 /* Durably replace the file `starts`. Fails like data_dir_save. */
 enum status data_dir_save_history(
     const struct data_dir *d, const struct folder_history *history, char *errmsg, size_t errmsg_len);

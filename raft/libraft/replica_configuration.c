@@ -64,7 +64,7 @@ bool replica_configuration_fits_snapshot(const struct replica *r)
  * and from a standby while the leader is not ready, because that leader may lack the standby's promotion. */
 bool replica_takes_result_of(const struct replica *r, uint64_t node_id)
 {
-    enum member_role role = replica_role_of(r, node_id);
-    return r->raft.state != RAFT_LEADER || role == MEMBER_VOTER ||
-           (role == MEMBER_STANDBY && r->p->leadership == LEADERSHIP_READY);
+    enum configuration_role role = replica_role_of(r, node_id);
+    return r->raft.state != RAFT_LEADER || role == CONFIG_VOTER ||
+           (role == CONFIG_STANDBY && r->p->leadership == LEADERSHIP_READY);
 }

@@ -227,7 +227,7 @@ static void pass_to_library(struct replica *r, struct raft_message *message)
 {
     if (message->type == RAFT_APPEND_ENTRIES && message->append_entries.n_entries > 0) {
         receive_in_pieces(r, message);
-    } else if (message->type == RAFT_REQUEST_VOTE && replica_role_of(r, r->raft.id) != MEMBER_VOTER) {
+    } else if (message->type == RAFT_REQUEST_VOTE && replica_role_of(r, r->raft.id) != CONFIG_VOTER) {
         replica_receive_as_voter(r, message);
     } else {
         r->p->recv(r->raft.io, message);
@@ -264,7 +264,7 @@ static bool standby_has_lost_log(struct replica *r, const struct raft_message *m
     const struct raft_append_entries_result *result = &message->append_entries_result;
     return message->type == RAFT_APPEND_ENTRIES_RESULT && r->raft.state == RAFT_LEADER &&
            result->term == raft_current_term(&r->raft) && result->rejected > 0 &&
-           result->last_log_index == 0 && replica_role_of(r, message->server_id) == MEMBER_STANDBY &&
+           result->last_log_index == 0 && replica_role_of(r, message->server_id) == CONFIG_STANDBY &&
            replica_match_index(r, message->server_id) > 0;
 }
 
@@ -453,7 +453,7 @@ static void replica_on_tick(struct raft_io *io)
     if (r->raft.state == RAFT_CANDIDATE) {
         r->raft.candidate_state.disrupt_leader = false;
     }
-    if (!may_campaign(r) || replica_role_of(r, r->raft.id) != MEMBER_VOTER) {
+    if (!may_campaign(r) || replica_role_of(r, r->raft.id) != CONFIG_VOTER) {
         forget_silent_leader(r);
     }
     if (may_campaign(r)) {

@@ -58,7 +58,7 @@ void greeting_encode(const struct greeting *greeting, struct buf *out)
     m.cluster_tag = greeting->cluster_tag;
     struct buf members = {0};
     if (greeting->members.version > 0) {
-        members_encode(&greeting->members, &members);
+        cluster_nodes_encode(&greeting->members, &members);
         m.has_members = true;
         m.members = pb_borrow(buf_bytes(&members));
     }
@@ -119,7 +119,8 @@ bool greeting_parse(struct bytes input, struct greeting *out)
         for (size_t g = 0; g < m->n_terms; g++) {
             out->terms[g] = m->terms[g];
         }
-        valid = !m->has_members || members_decode(bytes_of(m->members.data, m->members.len), &out->members);
+        valid =
+            !m->has_members || cluster_nodes_decode(bytes_of(m->members.data, m->members.len), &out->members);
         valid = valid && servers_merge_encoded(&out->servers, pb_bytes(m->servers));
     }
     arena_deinit(&arena);

@@ -3,13 +3,13 @@
 #ifndef WB_RAFT_GREETING_H
 #define WB_RAFT_GREETING_H
 
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 #include "proto/servers.h"
 #include "raft/disk/folder_history.h"
 #include "raft/disk/identity.h"
 
 /* Room for the list of members, plus 8 KiB for the other fields, which need up to 7 KiB with 256 groups. */
-enum { GREETING_BYTES_MAX = 8192 + MEMBERS_ENCODED_BYTES_MAX };
+enum { GREETING_BYTES_MAX = 8192 + NODES_ENCODED_BYTES_MAX };
 
 /* The fields describe the sender, unless their comments name the receiver. */
 struct greeting {
@@ -41,10 +41,10 @@ struct greeting {
     struct folder_position position; /* of the sender's folder */
     uint64_t seen_folder_id;         /* the receiver's folder when the sender last saw it; 0: never */
     struct folder_position seen;     /* the position at which the sender last saw that folder */
-    uint64_t cluster_tag;            /* see members_copy.h */
+    uint64_t cluster_tag;            /* see stored_nodes.h */
     struct servers servers;          /* PostgreSQL's, as far as the sender knows */
-    bool list_confirmed;    /* in an ack: the sender leads group 0 under a lease, so no list is newer */
-    struct members members; /* version 0: the sender has no list of members. Keep this field last */
+    bool list_confirmed;          /* in an ack: the sender leads group 0 under a lease, so no list is newer */
+    struct cluster_nodes members; /* version 0: the sender has no list of members. Keep this field last */
 };
 
 void greeting_encode(const struct greeting *greeting, struct buf *out);

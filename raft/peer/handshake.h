@@ -27,7 +27,7 @@ enum {
     HANDSHAKE_ACK_HEAD_BYTES = 16,
     HANDSHAKE_ACK_BYTES_MAX = HANDSHAKE_ACK_HEAD_BYTES + GREETING_BYTES_MAX,
     HANDSHAKE_NO_GROUP = INT32_MAX, /* a hello's `group` must be this, because a link serves all groups */
-    HANDSHAKE_ANY_NODE = 0,         /* as the target: a query for the list of members (members_query.h) */
+    HANDSHAKE_ANY_NODE = 0,         /* as the target: a query for the list of members (nodes_query.h) */
 };
 
 /* X(NAME, number on the wire, sentence for operators). In the sentences, "here" is the node that refused. */
@@ -90,7 +90,7 @@ struct handshake_self {
     uint32_t election_timeout_ms;
     const struct handshake_node *nodes; /* all nodes, including this one; borrowed */
     unsigned n_nodes;
-    const struct members *members; /* tells which nodes were removed; borrowed, may be NULL */
+    const struct cluster_nodes *members; /* tells which nodes were removed; borrowed, may be NULL */
 };
 
 /* NULL: no node has this @id. */

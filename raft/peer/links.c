@@ -21,7 +21,7 @@ enum {
 struct peer_link {
     struct links *links;
     uint64_t node_id;
-    char address[MEMBER_ADDRESS_BYTES];
+    char address[CLUSTER_NODE_ADDRESS_BYTES];
     struct link_stream *stream; /* NULL: not connected */
     uint64_t folder_id;         /* of the peer at the other end of the stream */
     uint64_t process_id;        /* of the peer at the other end of the stream */
@@ -370,7 +370,7 @@ void links_follow_roster(struct links *links)
         }
     }
     for (unsigned i = 0; i < roster->n_peers; i++) {
-        const struct member *node = members_find(&roster->copy.members, roster->peers[i].node_id);
+        const struct cluster_node *node = cluster_nodes_find(&roster->copy.members, roster->peers[i].node_id);
         struct peer_link *l = link_to(links, node->id);
         if (l == NULL) {
             l = links->peers[links->n_peers++] = xmalloc(sizeof *l);

@@ -122,8 +122,8 @@ static enum handshake_verdict judge_sender(const struct peer_port *port, const s
         return HANDSHAKE_NOT_READY;
     }
     struct greeting greeting = hello->greeting;
-    const struct member *sender = members_find(&greeting.members, hello->sender_id);
-    /* Ignore the greeting's list of members if the hello is only a query (members_query.h), or if the list
+    const struct cluster_node *sender = cluster_nodes_find(&greeting.members, hello->sender_id);
+    /* Ignore the greeting's list of members if the hello is only a query (nodes_query.h), or if the list
      * does not name the sender at the hello's address. */
     if (hello->target_id == HANDSHAKE_ANY_NODE || sender == NULL ||
         strcmp(sender->peer, hello->address) != 0) {

@@ -10,7 +10,7 @@
 #include <uv.h>
 
 #include "raft/peer/peer_socket.h"
-#include "raft/members/roster.h"
+#include "raft/roster/roster.h"
 
 enum {
     PEER_PORT_HANDSHAKE_TIMEOUT_MS = 2000,

@@ -196,7 +196,7 @@ static void refuse_for_proof(struct peer_setup *o)
 {
     /* Tell a removed node that it was removed, not that its proof failed. Its certificate cannot be checked
      * any more, because the list of members no longer has its host name. */
-    if (!o->dials && o->self->members != NULL && members_is_gone(o->self->members, o->peer_id)) {
+    if (!o->dials && o->self->members != NULL && cluster_nodes_is_gone(o->self->members, o->peer_id)) {
         setup_refuse(o, HANDSHAKE_GONE, "");
         return;
     }

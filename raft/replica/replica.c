@@ -357,7 +357,7 @@ void replica_poll(struct replica *r)
             replica_end_leadership(r);
         }
     }
-    replica_members_poll(r);
+    replica_nodes_poll(r);
     transfer_poll(r);
     if (p->leadership == LEADERSHIP_NONE && p->transfer == TRANSFER_NONE &&
         raft_state(&r->raft) == RAFT_LEADER && raft_transferee(&r->raft) == 0) {

@@ -21,7 +21,7 @@
 #include "proto/base/status.h"
 #include "proto/cluster/report.h"
 #include "raft/replica/lease.h"
-#include "raft/members/configuration_step.h"
+#include "raft/roster/configuration_step.h"
 
 /* Upcalls. They must not call replica_propose or replica_barrier: propose in the next turn, after
  * replica_poll. */
@@ -181,11 +181,11 @@ bool replica_transferring(const struct replica *r);
 
 /* Whenever this replica leads, replica_poll changes the configuration step by step towards @target
  * (copied). */
-void replica_set_target(struct replica *r, const struct member_target *target);
+void replica_set_target(struct replica *r, const struct configuration_target *target);
 /* Fill @view. Return the next change of the configuration, or what that change waits for. Changes nothing. */
-struct member_step replica_members(struct replica *r, struct member_view *view);
+struct configuration_step replica_nodes(struct replica *r, struct configuration_view *view);
 /* The role of @node_id in the newest configuration of this replica's log. */
-enum member_role replica_role_of(const struct replica *r, uint64_t node_id);
+enum configuration_role replica_role_of(const struct replica *r, uint64_t node_id);
 /* Write the ids of the voters in that configuration to @ids, and return their number. */
 unsigned replica_voters(const struct replica *r, uint64_t ids[LIMIT_REPLICAS]);
 

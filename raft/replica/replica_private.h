@@ -70,9 +70,9 @@ struct snapshot_job {
     uint64_t old_index;          /* the index of the state that will be replaced */
 };
 
-/* What a leader needs to change the configuration (replica_members.c). Times are by the raft_io's clock. */
+/* What a leader needs to change the configuration (replica_nodes.c). Times are by the raft_io's clock. */
 struct changes {
-    struct member_target target;
+    struct configuration_target target;
     struct raft_change request;
     struct server_answer {
         uint64_t node_id;
@@ -159,7 +159,7 @@ void replica_print_label(uint64_t version, uint64_t node_id, char out[REPLICA_LA
 /* Record that @node_id answers. Call this after libraft has handled its AppendEntries result. */
 void replica_note_answer(struct replica *r, uint64_t node_id);
 /* If this replica leads, make the next change of the configuration. */
-void replica_members_poll(struct replica *r);
+void replica_nodes_poll(struct replica *r);
 
 /* How many of the first entries of @append to pass to libraft in one message: all up to the next
  * configuration, which must begin a message. @append has at least one entry. */

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "proto/test/test.h"
-#include "raft/members/cluster_clock.h"
+#include "raft/roster/cluster_clock.h"
 #include "raft/peer/handshake.h"
 #include "raft/replica/lease.h"
 #include "raft/spread.h"

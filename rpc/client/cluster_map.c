@@ -41,14 +41,14 @@ int cluster_map_add(struct cluster_map *map, struct bytes address)
     if (at == map->n_nodes) {
         map->n_nodes++;
     }
-    map->nodes[at] = (struct cluster_node){0};
+    map->nodes[at] = (struct known_node){0};
     memcpy(map->nodes[at].address, address.data, address.len);
     return (int)at;
 }
 
 bool cluster_map_has_left(const struct cluster_map *map, int node)
 {
-    const struct cluster_node *n = &map->nodes[node];
+    const struct known_node *n = &map->nodes[node];
     bool left = map->members_version > 0 && !n->member && !n->seed && n->address[0] != '\0';
     for (uint32_t group = 0; left && group < map->group_count; group++) {
         left = map->leaders[group] != node; /* an unlisted leader may have joined after our list was made */
@@ -58,7 +58,7 @@ bool cluster_map_has_left(const struct cluster_map *map, int node)
 
 void cluster_map_drop(struct cluster_map *map, int node)
 {
-    map->nodes[node] = (struct cluster_node){0};
+    map->nodes[node] = (struct known_node){0};
 }
 
 static const Wbrpc__Node *topology_node_by_id(const Wbrpc__TopologyReply *reply, uint64_t id)
@@ -111,7 +111,7 @@ static void cluster_map_add_member(struct cluster_map *map, uint64_t id, const c
     if (at == CLUSTER_MAP_NO_NODE) {
         return;
     }
-    struct cluster_node *node = &map->nodes[at];
+    struct known_node *node = &map->nodes[at];
     node->id = id;
     node->member = true;
     if (strlen(peer) < sizeof node->peer_address) {
@@ -180,7 +180,7 @@ static void cluster_map_learn_nodes(struct cluster_map *map, const Wbrpc__Topolo
     map->placed = map->holders[0][0] != 0;
 }
 
-void cluster_map_learn_members(struct cluster_map *map, const struct members *list)
+void cluster_map_learn_members(struct cluster_map *map, const struct cluster_nodes *list)
 {
     if (list->version <= map->members_version) {
         return;

@@ -16,12 +16,12 @@
 
 #include "proto/address.h"
 #include "proto/client.pb-c.h"
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 
 /* Beside the members, the map has room for seeds that are aliases, and for nodes that have just left. */
 enum { CLUSTER_MAP_NODES_MAX = LIMIT_NODES + 64, CLUSTER_MAP_NO_NODE = -1 };
 
-struct cluster_node {
+struct known_node {
     char address[ADDRESS_TEXT_BYTES];      /* HOST:PORT, as it was given; "": this element is unused */
     char peer_address[ADDRESS_TEXT_BYTES]; /* "" when not known */
     uint64_t id;                           /* 0 when not known */
@@ -40,7 +40,7 @@ struct cluster_map {
     int16_t leaders[LIMIT_GROUPS];                  /* node index, or CLUSTER_MAP_NO_NODE */
     bool confirmed[LIMIT_GROUPS];                   /* learned from a NOT_LEADER answer */
     uint32_t holders[LIMIT_GROUPS][LIMIT_REPLICAS]; /* node ids, up to the first 0; none: all nodes */
-    struct cluster_node nodes[CLUSTER_MAP_NODES_MAX]; /* a node keeps its index while it is known */
+    struct known_node nodes[CLUSTER_MAP_NODES_MAX]; /* a node keeps its index while it is known */
 };
 
 void cluster_map_init(struct cluster_map *map);
@@ -57,7 +57,7 @@ enum status cluster_map_learn(struct cluster_map *map, const Wbrpc__TopologyRepl
 void cluster_map_grow(struct cluster_map *map, uint32_t group_count);
 
 /* Adopt the @list of nodes from a status answer, if it is newer than the map's. */
-void cluster_map_learn_members(struct cluster_map *map, const struct members *list);
+void cluster_map_learn_members(struct cluster_map *map, const struct cluster_nodes *list);
 /* Has @node left the cluster? If so, call cluster_map_drop as soon as no call needs the node. */
 bool cluster_map_has_left(const struct cluster_map *map, int node);
 void cluster_map_drop(struct cluster_map *map, int node);

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/cluster/members_change.h"
+#include "proto/cluster/cluster_nodes_change.h"
 #include "proto/pb.h"
 #include "proto/slot.h"
 #include "rpc/client/client.h"
@@ -372,7 +372,7 @@ static int control_nodes(
     }
     bool found = false;
     for (unsigned i = 0; i < cache->map.n_nodes; i++) {
-        const struct cluster_node *node = &cache->map.nodes[i];
+        const struct known_node *node = &cache->map.nodes[i];
         if (!node->member || (node_id != 0 && node->id != node_id)) {
             continue;
         }
@@ -509,7 +509,7 @@ static int client_scale(
 {
     client_enter(cache);
     Wbrpc__NodeChange message = WBRPC__NODE_CHANGE__INIT;
-    message.action = MEMBERS_SCALE;
+    message.action = NODES_SCALE;
     message.has_groups = groups != 0;
     message.groups = groups;
     message.has_replicas = replicas != 0;
@@ -532,7 +532,7 @@ int wbcache_scale_pause(struct wbcache *cache, bool paused, uint64_t *version)
 {
     client_enter(cache);
     Wbrpc__NodeChange message = WBRPC__NODE_CHANGE__INIT;
-    message.action = paused ? MEMBERS_PAUSE : MEMBERS_RESUME;
+    message.action = paused ? NODES_PAUSE : NODES_RESUME;
     return client_change_members(cache, "scale", &message, version);
 }
 
@@ -553,11 +553,11 @@ static int client_ask_to_recover(
 }
 
 /* The index of a member that is not in @passed, if possible of a connected one; n_nodes: there is none. */
-static unsigned client_choose_node(const struct wbcache *cache, const struct member_ids *passed)
+static unsigned client_choose_node(const struct wbcache *cache, const struct node_ids *passed)
 {
     unsigned chosen = cache->map.n_nodes;
     for (unsigned i = 0; i < cache->map.n_nodes; i++) {
-        if (!cache->map.nodes[i].member || member_ids_has(passed, cache->map.nodes[i].id)) {
+        if (!cache->map.nodes[i].member || node_ids_has(passed, cache->map.nodes[i].id)) {
             continue;
         }
         if (cache->conns[i].phase == CONN_READY) {
@@ -580,7 +580,7 @@ static unsigned client_find_member(const struct wbcache *cache, uint64_t id)
 
 /* Ask the nodes that are not in @passed until one answers, and then the node that it names. Those that fail
  * are added to @passed. */
-static int client_ask_decider(struct wbcache *cache, struct member_ids *passed, const Wbrpc__Recover *message,
+static int client_ask_decider(struct wbcache *cache, struct node_ids *passed, const Wbrpc__Recover *message,
     const Wbrpc__Response **out)
 {
     enum { REDIRECTS_MAX = 2 };
@@ -590,7 +590,7 @@ static int client_ask_decider(struct wbcache *cache, struct member_ids *passed, 
     }
     int code = client_ask_to_recover(cache, node, message, out);
     while (code != WBCACHE_OK && code != WBCACHE_INVALID && passed->n < LIMIT_NODES) {
-        member_ids_add(passed, cache->map.nodes[node].id);
+        node_ids_add(passed, cache->map.nodes[node].id);
         node = client_choose_node(cache, passed);
         if (node == cache->map.n_nodes) {
             return code;
@@ -636,14 +636,14 @@ int wbcache_recover(struct wbcache *cache, const uint64_t *lost, size_t n_lost, 
 {
     client_enter(cache);
     *n_groups = 0;
-    struct member_ids passed = {0};
+    struct node_ids passed = {0};
     uint32_t ids[LIMIT_NODES];
     for (size_t i = 0; i < n_lost; i++) {
         if (n_lost > LIMIT_NODES || lost[i] > UINT32_MAX) {
             return client_fail(cache, WBCACHE_INVALID, "recover: these are not the ids of a cluster's nodes");
         }
         ids[i] = (uint32_t)lost[i];
-        member_ids_add(&passed, lost[i]);
+        node_ids_add(&passed, lost[i]);
     }
     Wbrpc__Recover message = WBRPC__RECOVER__INIT;
     message.n_lost = n_lost;

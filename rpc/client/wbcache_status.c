@@ -36,7 +36,7 @@ struct status_answers {
     struct call *calls[CLUSTER_MAP_NODES_MAX];
     bool asked[CLUSTER_MAP_NODES_MAX];
     uint64_t versions[CLUSTER_MAP_NODES_MAX]; /* of each node's list of members */
-    struct members list;                      /* the newest; it has no nodes if no answer has a list */
+    struct cluster_nodes list;                /* the newest; it has no nodes if no answer has a list */
     struct bytes encoded_list;                /* borrowed from an answer */
 };
 
@@ -231,7 +231,7 @@ static const struct wbcache_group_status *status_fill_groups(struct piece *p, co
     return groups;
 }
 
-static void status_fill_node(struct piece *p, const struct cluster_node *known, const struct call *call,
+static void status_fill_node(struct piece *p, const struct known_node *known, const struct call *call,
     uint64_t members_version, struct wbcache_node_status *to, const struct status_details **details)
 {
     struct wbcache_node_status n = {
@@ -325,21 +325,22 @@ static void status_find_list(struct status_answers *a, unsigned n)
         }
         struct bytes encoded = pb_bytes(call->response->node->members);
         a->versions[i] = status_list_version(encoded);
-        if ((a->list.n_nodes == 0 || a->versions[i] > a->list.version) && members_decode(encoded, &a->list)) {
+        if ((a->list.n_nodes == 0 || a->versions[i] > a->list.version) &&
+            cluster_nodes_decode(encoded, &a->list)) {
             a->encoded_list = encoded;
         }
     }
 }
 
-static void status_fill_members(struct piece *p, const struct members *list, struct status_head *head)
+static void status_fill_members(struct piece *p, const struct cluster_nodes *list, struct status_head *head)
 {
     struct wbcache_member *members =
         piece_reserve(p, list->n_nodes * sizeof *members, _Alignof(struct wbcache_member));
     for (unsigned i = 0; i < list->n_nodes; i++) {
-        const struct member *m = &list->nodes[i];
-        struct wbcache_member member = {m->id, member_state_name(m->state), m->voter,
+        const struct cluster_node *m = &list->nodes[i];
+        struct wbcache_member member = {m->id, cluster_node_state_name(m->state), m->voter,
             piece_copy_text(p, m->peer), piece_copy_text(p, m->client), piece_copy_text(p, m->redis),
-            piece_copy_bytes(p, member_zone(m))};
+            piece_copy_bytes(p, cluster_node_zone(m))};
         if (members != NULL) {
             members[i] = member;
         }
@@ -352,22 +353,22 @@ static void status_fill_members(struct piece *p, const struct members *list, str
 static void status_fill_placement(struct piece *p, const struct placement *from, struct status_head *head)
 {
     struct wbcache_group_nodes *rows =
-        piece_reserve(p, from->n_rows * sizeof *rows, _Alignof(struct wbcache_group_nodes));
-    for (uint32_t g = 0; g < from->n_rows; g++) {
-        const struct placement_row *row = &from->rows[g];
+        piece_reserve(p, from->n_replica_sets * sizeof *rows, _Alignof(struct wbcache_group_nodes));
+    for (uint32_t g = 0; g < from->n_replica_sets; g++) {
+        const struct replica_set *set = &from->replica_sets[g];
         uint64_t ids[LIMIT_REPLICAS];
-        for (unsigned i = 0; i < row->n_nodes; i++) {
-            ids[i] = row->nodes[i];
+        for (unsigned i = 0; i < set->n_nodes; i++) {
+            ids[i] = set->nodes[i];
         }
-        struct wbcache_group_nodes nodes = {piece_copy_ids(p, ids, row->n_voters),
-            piece_copy_ids(p, ids + row->n_voters, row->n_nodes - row->n_voters), row->moving};
+        struct wbcache_group_nodes nodes = {piece_copy_ids(p, ids, set->n_voters),
+            piece_copy_ids(p, ids + set->n_voters, set->n_nodes - set->n_voters), set->moving};
         if (rows != NULL) {
             rows[g] = nodes;
         }
     }
     head->rows = rows;
     head->placement = (struct wbcache_placement){
-        from->replicas, from->born, from->n_rows, from->groups_wanted, from->splitting, from->paused};
+        from->replicas, from->born, from->n_replica_sets, from->groups_wanted, from->splitting, from->paused};
 }
 
 static struct wbcache_status *status_fill(

@@ -50,7 +50,7 @@ bool args_number(struct bytes word, uint64_t max, uint64_t *out)
     return true;
 }
 
-bool args_ids(struct bytes word, struct member_ids *out)
+bool args_ids(struct bytes word, struct node_ids *out)
 {
     out->n = 0;
     do {
@@ -63,10 +63,10 @@ bool args_ids(struct bytes word, struct member_ids *out)
             return false;
         }
         for (uint64_t id = first; id <= last; id++) {
-            if (out->n == LIMIT_NODES || member_ids_has(out, id)) {
+            if (out->n == LIMIT_NODES || node_ids_has(out, id)) {
                 return false;
             }
-            member_ids_add(out, id);
+            node_ids_add(out, id);
         }
     } while (scan_one_of(&word, ","));
     return word.len == 0;

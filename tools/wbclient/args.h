@@ -3,7 +3,7 @@
 #define WB_TOOLS_WBCLIENT_ARGS_H
 
 #include "proto/base/bytes.h"
-#include "proto/cluster/members_change.h"
+#include "proto/cluster/cluster_nodes_change.h"
 #include "rpc/client/wbcache.h"
 
 /* Is @word equal to @text, ignoring upper and lower case? */
@@ -15,7 +15,7 @@ bool args_is_file(struct bytes word);
 /* Parse @word, which must consist of digits only, as a number up to @max. *@out is set only on success. */
 bool args_number(struct bytes word, uint64_t max, uint64_t *out);
 /* Parse node ids, such as "4", "4-12" or "2,3,19-48": at most LIMIT_NODES, and none twice. */
-bool args_ids(struct bytes word, struct member_ids *out);
+bool args_ids(struct bytes word, struct node_ids *out);
 
 /* The client port in the configuration file of the Debian packages. */
 #define ARGS_DEFAULT_PORT "7101"

@@ -162,11 +162,11 @@ static bool knows_a_member(const struct sim_node *n)
     return knows;
 }
 
-static bool follows_list(const struct replica *r, const struct members *list)
+static bool follows_list(const struct replica *r, const struct cluster_nodes *list)
 {
     bool follows = r->raft.configuration.n == list->n_nodes && r->raft.configuration_uncommitted_index == 0;
-    for (const struct member *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
-        follows = follows && replica_role_of(r, node->id) == (node->voter ? MEMBER_VOTER : MEMBER_STANDBY);
+    for (const struct cluster_node *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
+        follows = follows && replica_role_of(r, node->id) == (node->voter ? CONFIG_VOTER : CONFIG_STANDBY);
     }
     return follows;
 }
@@ -176,10 +176,10 @@ const char *sim_members_find_unsettled(struct sim *sim)
     if (sim->members == NULL) {
         return NULL;
     }
-    const struct members *list = &sim->members->list;
+    const struct cluster_nodes *list = &sim->members->list;
     /* The operator may have removed a replacement while it joined. Then an old voter keeps its place. */
     uint64_t ids[LIMIT_NODES];
-    bool reachable = members_target_voters(list, ids) >= MEMBER_VOTERS_MIN;
+    bool reachable = cluster_nodes_target_voters(list, ids) >= CONFIG_VOTERS_MIN;
     for (const struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
         if (!sim_node_is_member(n)) {
             /* Here it learns of that only by its next greeting, for which a lean run does not wait. */
@@ -191,15 +191,15 @@ const char *sim_members_find_unsettled(struct sim *sim)
         if (!sim_node_runs(n) || n->copy.members.version != list->version) {
             return "a member lacks the list";
         }
-        enum member_state state = members_find(list, n->index + 1)->state;
-        if (state == MEMBER_JOINING || (state == MEMBER_LEAVING && reachable)) {
+        enum cluster_node_state state = cluster_nodes_find(list, n->index + 1)->state;
+        if (state == NODE_JOINING || (state == NODE_LEAVING && reachable)) {
             return "a node is still joining or leaving";
         }
-        for (uint32_t g = 0; reachable && !members_are_placed(list) && g < sim->n_groups; g++) {
+        for (uint32_t g = 0; reachable && !cluster_nodes_are_placed(list) && g < sim->n_groups; g++) {
             if (!follows_list(&n->replicas[g].replica, list)) {
                 return "a configuration differs from the list";
             }
         }
     }
-    return reachable && members_are_placed(list) ? sim_scale_find_unsettled(sim) : NULL;
+    return reachable && cluster_nodes_are_placed(list) ? sim_scale_find_unsettled(sim) : NULL;
 }

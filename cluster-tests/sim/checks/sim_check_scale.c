@@ -61,7 +61,7 @@ static bool would_vote(const struct sim_replica *voter, struct log_floor end)
 static bool would_campaign_after_start(const struct sim_replica *s, struct log_floor end)
 {
     const struct placement *stored = &s->node->copy.members.placement;
-    return s->index >= stored->n_rows || !is_before(end, stored->rows[s->index].floor);
+    return s->index >= stored->n_replica_sets || !is_before(end, stored->replica_sets[s->index].floor);
 }
 
 static void check_not_electable(const struct sim_replica *s, struct log_floor committed)
@@ -110,30 +110,30 @@ void sim_scale_check_replica(struct sim_replica *s)
     }
 }
 
-static bool has_voters_of(const struct replica *r, const struct placement_row *row)
+static bool has_voters_of(const struct replica *r, const struct replica_set *set)
 {
     uint64_t voters[LIMIT_REPLICAS];
-    bool has = replica_voters(r, voters) == row->n_voters;
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        has = has && replica_role_of(r, row->nodes[i]) == MEMBER_VOTER;
+    bool has = replica_voters(r, voters) == set->n_voters;
+    for (unsigned i = 0; i < set->n_voters; i++) {
+        has = has && replica_role_of(r, set->nodes[i]) == CONFIG_VOTER;
     }
     return has;
 }
 
 /* A leader with an older list could bring a node back that is about to delete its log. A node with other
  * voters may have got them from such a leader already. */
-void sim_scale_check_move(struct sim *sim, uint32_t group, const struct placement_row *row)
+void sim_scale_check_move(struct sim *sim, uint32_t group, const struct replica_set *set)
 {
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        const struct sim_node *n = &sim->nodes[row->nodes[i] - 1];
-        if (n->identity.standing == STANDING_VOTER && n->copy.members.version < row->version) {
+    for (unsigned i = 0; i < set->n_voters; i++) {
+        const struct sim_node *n = &sim->nodes[set->nodes[i] - 1];
+        if (n->identity.standing == STANDING_VOTER && n->copy.members.version < set->version) {
             sim_history_fail(&sim->history, "the move of group %" PRIu32 " ends, but node %u lacks its row",
                 group, n->index);
         }
         /* A node that has started again may have lost the configuration that it had reported. */
         const struct sim_replica *s = &n->replicas[group];
         if (sim_node_runs(n) && n->process_id <= sim->scale->of[group].last_process && s->held &&
-            !has_voters_of(&s->replica, row)) {
+            !has_voters_of(&s->replica, set)) {
             sim_history_fail(&sim->history,
                 "the move of group %" PRIu32 " ends, but node %u has other voters", group, n->index);
         }
@@ -159,31 +159,31 @@ void sim_scale_check_drop(const struct sim_replica *s)
     }
 }
 
-static bool follows_row(const struct replica *r, const struct placement_row *row)
+static bool follows_set(const struct replica *r, const struct replica_set *set)
 {
-    return has_voters_of(r, row) && r->raft.configuration.n == row->n_voters &&
+    return has_voters_of(r, set) && r->raft.configuration.n == set->n_voters &&
            r->raft.configuration_uncommitted_index == 0;
 }
 
 const char *sim_scale_find_unsettled(struct sim *sim)
 {
-    const struct members *list = &sim->members->list;
+    const struct cluster_nodes *list = &sim->members->list;
     const struct placement *p = &list->placement;
-    if (p->n_rows != sim->n_groups) {
+    if (p->n_replica_sets != sim->n_groups) {
         return "the list has not counted a group";
     }
-    for (uint32_t g = 0; g < p->n_rows; g++) {
-        if (p->rows[g].moving) {
+    for (uint32_t g = 0; g < p->n_replica_sets; g++) {
+        if (p->replica_sets[g].moving) {
             return "a group is still moving";
         }
-        for (const struct member *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
+        for (const struct cluster_node *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
             const struct sim_replica *s = &sim->nodes[node->id - 1].replicas[g];
-            bool named = placement_row_names(&p->rows[g], node->id);
+            bool named = replica_set_names(&p->replica_sets[g], node->id);
             /* A child's folder from before a crash may stay unopened, until the next start deletes it. */
             if (s->held != named || (!named && g < sim->n_born && s->disk.term != 0)) {
                 return "a node has other replicas than the rows say";
             }
-            if (named && !follows_row(&s->replica, &p->rows[g])) {
+            if (named && !follows_set(&s->replica, &p->replica_sets[g])) {
                 return "a configuration differs from its row";
             }
         }
@@ -200,8 +200,8 @@ void sim_scale_trace_replicas(struct sim *sim)
             if (!sim_node_runs(n) || !s->held) {
                 continue;
             }
-            struct member_view view;
-            struct member_step step = replica_members(&s->replica, &view);
+            struct configuration_view view;
+            struct configuration_step step = replica_nodes(&s->replica, &view);
             struct sim_configuration c = sim_configuration_on_disk(&s->disk);
             struct log_floor end = sim_disk_end(&s->disk);
             sim_trace(sim,
@@ -211,7 +211,7 @@ void sim_scale_trace_replicas(struct sim *sim)
                 n->index, g, raft_state_name(s->replica.raft.state), s->replica.raft.current_term, end.term,
                 end.index, c.voters, c.standbys, n->copy.members.version, standing_name(n->identity.standing),
                 leader != NULL ? replica_match_index(&leader->replica, n->index + 1) : 0,
-                member_wait_name(step.wait), replica_caught_up(&s->replica) ? ", caught up" : "");
+                configuration_wait_name(step.wait), replica_caught_up(&s->replica) ? ", caught up" : "");
         }
     }
 }

@@ -1,5 +1,6 @@
-/* What a recovery promises. No row goes back, and no version is used twice. An acknowledged write survives if
- * the best log that is left has it, unless the database is ahead of that log. Afterwards all groups serve. */
+/* What a recovery promises. No replica set goes back, and no version is used twice. An acknowledged write
+ * survives if the best log that is left has it, unless the database is ahead of that log. Afterwards all
+ * groups serve. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -11,7 +12,7 @@
 
 enum { WRITE_DEADLINE_MS = 2000 };
 
-/* ---- Writes and rows ---- */
+/* ---- Writes and replica sets ---- */
 
 static void on_write_done(struct group_request *request)
 {
@@ -112,10 +113,10 @@ void sim_recover_note_wipe(struct sim_node *n)
 }
 
 /* The end of the best log of @group that is left, also on a node that is down. Zero if it lacks a split. */
-static struct log_floor find_best_log(const struct sim *sim, const struct members *list, uint32_t group)
+static struct log_floor find_best_log(const struct sim *sim, const struct cluster_nodes *list, uint32_t group)
 {
     struct log_floor best = {0, 0};
-    for (const struct member *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
+    for (const struct cluster_node *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
         const struct sim_node *n = &sim->nodes[node->id - 1];
         struct log_floor end = sim_disk_end(&n->replicas[group].disk);
         if (n->identity.standing == STANDING_VOTER && log_floor_is_below(best, end)) {
@@ -152,25 +153,25 @@ void sim_recover_check_plan(struct sim *sim, const struct recovery *plan)
             &sim->history, "the version %" PRIu64 " of the list is used twice", plan->next.version);
     }
     for (const struct recovered_group *g = plan->groups; g < plan->groups + plan->n_groups; g++) {
-        const struct placement_row *row = &plan->next.placement.rows[g->group];
+        const struct replica_set *set = &plan->next.placement.replica_sets[g->group];
         CHECK(r->n_restarts < SIM_RESTARTS_MAX);
         struct sim_restart *restart = &r->restarts[r->n_restarts++];
         *restart = (struct sim_restart){.group = g->group,
-            .seeder_id = row->seeder,
-            .floor = row->floor,
+            .seeder_id = set->seeder,
+            .floor = set->floor,
             .kept = find_best_log(sim, &plan->next, g->group)};
         sim_recover_note_fence(sim, g->group);
         check_nobody_flushes(sim, g->group);
         for (unsigned i = 0; i < sim->n_nodes; i++) {
             r->forgotten[i][g->group] = 0;
         }
-        sim->result->logs_kept += row->keeps_log;
-        sim->result->logs_dropped += !row->keeps_log && g->survivor_id != 0;
+        sim->result->logs_kept += set->keeps_log;
+        sim->result->logs_dropped += !set->keeps_log && g->survivor_id != 0;
         sim->result->logs_gone += g->survivor_id == 0;
         sim_trace(sim,
             "group %" PRIu32 ": node %u seeds it %s its log at %" PRIu64 "/%" PRIu64 "; %" PRIu64 "/%" PRIu64
             " must survive",
-            g->group, row->seeder - 1, row->keeps_log ? "with" : "without", row->floor.term, row->floor.index,
+            g->group, set->seeder - 1, set->keeps_log ? "with" : "without", set->floor.term, set->floor.index,
             restart->kept.term, restart->kept.index);
     }
 }
@@ -188,18 +189,18 @@ static bool must_survive(const struct sim_recover *r, const struct sim_recover_w
 
 /* ---- Replicas ---- */
 
-static const struct placement_row *row_of(const struct sim_replica *s)
+static const struct replica_set *set_of(const struct sim_replica *s)
 {
-    static const struct placement_row none;
-    const struct members *list = &s->node->roster.copy.members;
-    return s->index < members_count_rows(list) ? &list->placement.rows[s->index] : &none;
+    static const struct replica_set none;
+    const struct cluster_nodes *list = &s->node->roster.copy.members;
+    return s->index < cluster_nodes_count_sets(list) ? &list->placement.replica_sets[s->index] : &none;
 }
 
 void sim_recover_check_state(const struct sim_replica *s)
 {
     struct sim *sim = s->node->sim;
     const struct state *state = group_state(s->group);
-    if (state->applied_index < row_of(s)->floor.index) {
+    if (state->applied_index < set_of(s)->floor.index) {
         return; /* a seeder also applies what was never committed */
     }
     struct sim_recover_point *point =
@@ -215,14 +216,14 @@ void sim_recover_check_state(const struct sim_replica *s)
 
 static bool remains_in_list(const struct sim_node *n)
 {
-    return sim_node_is_member(n) && !member_ids_has(&n->sim->recover->lost, n->index + 1);
+    return sim_node_is_member(n) && !node_ids_has(&n->sim->recover->lost, n->index + 1);
 }
 
-static bool lists_differ(const struct members *a, const struct members *b)
+static bool lists_differ(const struct cluster_nodes *a, const struct cluster_nodes *b)
 {
     struct buf encoded_a = {0}, encoded_b = {0};
-    members_encode(a, &encoded_a);
-    members_encode(b, &encoded_b);
+    cluster_nodes_encode(a, &encoded_a);
+    cluster_nodes_encode(b, &encoded_b);
     bool differ = !bytes_equal(buf_bytes(&encoded_a), buf_bytes(&encoded_b));
     buf_deinit(&encoded_a);
     buf_deinit(&encoded_b);
@@ -232,9 +233,9 @@ static bool lists_differ(const struct members *a, const struct members *b)
 /* A version may be used again if its list was lost with the only folder that had it. */
 void sim_recover_check_list(const struct sim_node *n)
 {
-    const struct members *own = &n->roster.copy.members;
+    const struct cluster_nodes *own = &n->roster.copy.members;
     for (const struct sim_node *other = n->sim->nodes; other < n->sim->nodes + n->sim->n_nodes; other++) {
-        const struct members *stored = &other->copy.members;
+        const struct cluster_nodes *stored = &other->copy.members;
         if (remains_in_list(other) && own->version != 0 && stored->version == own->version &&
             lists_differ(own, stored)) {
             sim_history_fail(&n->sim->history, "nodes %u and %u have different lists of version %" PRIu64,
@@ -249,17 +250,17 @@ void sim_recover_check_node(const struct sim_node *n)
         if (!s->held) {
             continue;
         }
-        const struct placement_row *row = row_of(s);
-        if (row->seeder != 0 && s->replica.raft.state == RAFT_LEADER &&
+        const struct replica_set *set = set_of(s);
+        if (set->seeder != 0 && s->replica.raft.state == RAFT_LEADER &&
             s->replica.raft.last_stored < RECOVERY_FLOOR_INDEX_GAP &&
-            row->floor.index > RECOVERY_FLOOR_INDEX_GAP) {
+            set->floor.index > RECOVERY_FLOOR_INDEX_GAP) {
             sim_history_fail(&n->sim->history,
                 "node %u leads group %" PRIu32 " with a log from before the recovery", n->index, s->index);
         }
         /* sim_roster_check_early_votes checks a replica that has caught up. */
-        if (row->seeder != 0 && n->identity.standing != STANDING_VOTER && !replica_caught_up(&s->replica) &&
+        if (set->seeder != 0 && n->identity.standing != STANDING_VOTER && !replica_caught_up(&s->replica) &&
             s->replica.p->vote != REPLICA_VOTE_NONE &&
-            n->sim->recover->forgotten[n->index][s->index] >= row->floor.index) {
+            n->sim->recover->forgotten[n->index][s->index] >= set->floor.index) {
             sim_history_fail(&n->sim->history,
                 "node %u group %" PRIu32 " votes in a recovery whose entries it has forgotten", n->index,
                 s->index);
@@ -271,8 +272,8 @@ void sim_recover_check_node(const struct sim_node *n)
 
 static uint32_t count_groups(const struct sim *sim)
 {
-    const struct members *list = &sim->members->list;
-    return members_are_placed(list) ? list->placement.n_rows : sim->n_born;
+    const struct cluster_nodes *list = &sim->members->list;
+    return cluster_nodes_are_placed(list) ? list->placement.n_replica_sets : sim->n_born;
 }
 
 static const char *find_unsettled_in_group(struct sim *sim, uint32_t group)
@@ -290,7 +291,7 @@ static const char *find_unsettled_in_group(struct sim *sim, uint32_t group)
     }
     for (const struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
         const struct sim_replica *s = &n->replicas[group];
-        if (remains_in_list(n) && replica_role_of(&leader->replica, n->index + 1) != MEMBER_ABSENT &&
+        if (remains_in_list(n) && replica_role_of(&leader->replica, n->index + 1) != CONFIG_ABSENT &&
             (!s->held || group_state(s->group)->applied_index != state->applied_index)) {
             return "a replica is behind";
         }
@@ -300,7 +301,7 @@ static const char *find_unsettled_in_group(struct sim *sim, uint32_t group)
 
 const char *sim_recover_find_unsettled(struct sim *sim)
 {
-    const struct members *list = &sim->members->list;
+    const struct cluster_nodes *list = &sim->members->list;
     for (const struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
         if (remains_in_list(n) && (!sim_node_runs(n) || n->identity.standing != STANDING_VOTER)) {
             return "a node has no vote";
@@ -312,7 +313,7 @@ const char *sim_recover_find_unsettled(struct sim *sim)
             return unsettled;
         }
     }
-    return members_are_recovering(list) ? "the list still has the rows of a recovery" : NULL;
+    return cluster_nodes_are_recovering(list) ? "the list still has the rows of a recovery" : NULL;
 }
 
 static void compare_key(struct sim *sim, unsigned key)
@@ -350,7 +351,7 @@ void sim_recover_compare(struct sim *sim)
             sim_history_fail(&sim->history, "group %" PRIu32 " still has the slots of a child", g);
         }
     }
-    if (members_are_placed(&sim->members->list) != r->was_placed) {
+    if (cluster_nodes_are_placed(&sim->members->list) != r->was_placed) {
         sim_history_fail(&sim->history, "the recovery has scaled the cluster");
     }
 }

@@ -202,11 +202,11 @@ void world_elect(struct world *w, unsigned id)
 
 void world_set_target(struct world *w, const char *roles)
 {
-    w->target = (struct member_target){.version = w->target.version + 1};
+    w->target = (struct configuration_target){.version = w->target.version + 1};
     for (unsigned i = 0; roles[i] != '\0'; i++) {
         if (roles[i] != '-') {
             w->target.nodes[w->target.n_nodes++] =
-                (struct member_target_node){.id = i + 1, .voter = roles[i] == 'V'};
+                (struct configuration_target_node){.id = i + 1, .voter = roles[i] == 'V'};
         }
     }
     for (unsigned id = 1; id <= SIM_NODES_MAX; id++) {
@@ -232,8 +232,8 @@ void world_settle(struct world *w)
 {
     for (unsigned i = 0; i < w->target.n_nodes;) {
         struct server *s = &w->servers[w->target.nodes[i++].id];
-        struct member_view view;
-        if (s->runs && replica_members(&s->replica, &view).wait != MEMBER_SETTLED) {
+        struct configuration_view view;
+        if (s->runs && replica_nodes(&s->replica, &view).wait != CONFIG_SETTLED) {
             world_step(w);
             i = 0;
         }

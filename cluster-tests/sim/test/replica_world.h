@@ -31,7 +31,7 @@ struct world {
     struct sim_clock clock;
     struct sim_net net;
     struct server servers[SIM_NODES_MAX + 1]; /* by id */
-    struct member_target target;
+    struct configuration_target target;
     uint64_t ledger[WORLD_WRITES_MAX]; /* the writes that have applied anywhere */
     uint64_t n_writes, next_write_ms;
 };

@@ -3,16 +3,16 @@
 
 #include "cluster-tests/sim/test/replica_world.h"
 
-static struct member_step step_of(struct world *w, unsigned id)
+static struct configuration_step step_of(struct world *w, unsigned id)
 {
-    struct member_view view;
-    return replica_members(&w->servers[id].replica, &view);
+    struct configuration_view view;
+    return replica_nodes(&w->servers[id].replica, &view);
 }
 
 static uint64_t configuration_index(struct world *w, unsigned id)
 {
-    struct member_view view;
-    replica_members(&w->servers[id].replica, &view);
+    struct configuration_view view;
+    replica_nodes(&w->servers[id].replica, &view);
     return view.index;
 }
 
@@ -78,7 +78,7 @@ TEST(a_target_that_keeps_only_the_dead_is_not_followed)
 
     assert_way(&w, "V--VV", "");
 
-    assert_int_equal(step_of(&w, 1).wait, MEMBER_WAIT_SILENT);
+    assert_int_equal(step_of(&w, 1).wait, CONFIG_WAIT_SILENT);
     world_end(&w);
 }
 
@@ -103,7 +103,7 @@ TEST(a_leader_with_an_older_list_removes_no_newer_server)
     w.target.version = 0;
     assert_way(&w, "VVV", "");
 
-    assert_int_equal(step_of(&w, 1).wait, MEMBER_WAIT_LIST);
+    assert_int_equal(step_of(&w, 1).wait, CONFIG_WAIT_LIST);
     world_end(&w);
 }
 
@@ -190,7 +190,7 @@ static void move_with_crash(uint64_t seed, const char *crash_at, const char *tar
     while ((leader = world_leader(&w)) == 0 || strcmp(world_roles(&w, leader), crash_at) != 0) {
         world_step(&w);
     }
-    assert_int_equal(replica_role_of(&w.servers[leader].replica, leader), MEMBER_VOTER);
+    assert_int_equal(replica_role_of(&w.servers[leader].replica, leader), CONFIG_VOTER);
     world_run_for(&w, sim_random(&w.clock, 4));
     world_cut_off(&w, leader);
     world_kill(&w, leader);

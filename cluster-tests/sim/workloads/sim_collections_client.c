@@ -44,7 +44,7 @@ static struct fake_collection content_after_step(
 }
 
 /* Give the @n members @names of @value what they have in @next. Either all are removed, or none. */
-static struct value *change_members(struct value *value, uint8_t type, const struct bytes *names, uint32_t n,
+static struct value *change_nodes(struct value *value, uint8_t type, const struct bytes *names, uint32_t n,
     const struct fake_collection *next)
 {
     struct set_member members[COLLECTION_MEMBERS];
@@ -84,7 +84,7 @@ static void write_step(struct collection_client *client, struct transaction *t,
     if (step->act == COLLECTION_DELETE) {
         transaction_delete(t, client->keys[step->key]);
     } else {
-        value = change_members(value, type, names, (uint32_t)change.n_fields, next);
+        value = change_nodes(value, type, names, (uint32_t)change.n_fields, next);
         transaction_update(t, client->keys[step->key], type, value, 0, &change);
     }
     effect->after[step->key] = *next;

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "proto/base/alloc.h"
-#include "raft/members/member_survey.h"
+#include "raft/roster/nodes_survey.h"
 
 enum {
     OPERATOR_MAX_US = 120 * 1000,
@@ -17,7 +17,7 @@ enum {
 
 bool sim_node_is_member(const struct sim_node *n)
 {
-    return n->sim->members == NULL || members_find(&n->sim->members->list, n->index + 1) != NULL;
+    return n->sim->members == NULL || cluster_nodes_find(&n->sim->members->list, n->index + 1) != NULL;
 }
 
 unsigned sim_draw_node(struct sim *sim)
@@ -67,7 +67,7 @@ bool sim_members_prepare_start(struct sim_node *n)
     if (n->copy.members.version == 0 && !(may_start_from_file(n) && sim_chance(&sim->clock, 700))) {
         const struct sim_node *asked = &sim->nodes[sim_draw_node(sim)];
         if (asked->alive && asked->copy.members.version > 0 &&
-            members_find(&asked->copy.members, n->index + 1) != NULL) {
+            cluster_nodes_find(&asked->copy.members, n->index + 1) != NULL) {
             n->copy = asked->copy;
             sim_scale_age_list(n);
         } else if (!may_start_from_file(n)) {
@@ -100,24 +100,25 @@ static bool has_link(void *data, unsigned node, unsigned peer, bool receives)
     struct sim *sim = data;
     struct sim_node *n = &sim->nodes[node];
     if (receives && roster_find_peer(&n->roster, peer + 1) == NULL) {
-        roster_set_members(&n->roster, &sim->nodes[peer].copy.members, sim_node_now_ms(n));
+        roster_set_nodes(&n->roster, &sim->nodes[peer].copy.members, sim_node_now_ms(n));
     }
     return !n->exited && roster_find_peer(&n->roster, peer + 1) != NULL;
 }
 
 /* ---- The list ---- */
 
-static void count_list_change(struct sim_result *r, const struct members *before, const struct members *after)
+static void count_list_change(
+    struct sim_result *r, const struct cluster_nodes *before, const struct cluster_nodes *after)
 {
-    for (const struct member *old = before->nodes; old < before->nodes + before->n_nodes; old++) {
-        const struct member *now = members_find(after, old->id);
+    for (const struct cluster_node *old = before->nodes; old < before->nodes + before->n_nodes; old++) {
+        const struct cluster_node *now = cluster_nodes_find(after, old->id);
         if (now == NULL) {
             r->replacements += after->n_nodes == before->n_nodes;
             r->removals += after->n_nodes < before->n_nodes;
         } else if (now->state != old->state) {
-            r->joins += old->state == MEMBER_JOINING;
-            r->drains += now->state == MEMBER_DRAINED;
-            r->undrains += old->state != MEMBER_JOINING && now->state == MEMBER_UP;
+            r->joins += old->state == NODE_JOINING;
+            r->drains += now->state == NODE_DRAINED;
+            r->undrains += old->state != NODE_JOINING && now->state == NODE_UP;
         }
     }
     r->full_lists += after->n_nodes == LIMIT_REPLICAS;
@@ -126,22 +127,22 @@ static void count_list_change(struct sim_result *r, const struct members *before
 void sim_members_applied(const struct sim_replica *s)
 {
     struct sim *sim = s->node->sim;
-    const struct members *list = group_state(s->group)->members;
+    const struct cluster_nodes *list = group_state(s->group)->members;
     if (list == NULL || list->version <= sim->members->list.version) {
         return;
     }
     char text[SIM_TRACE_BYTES] = "";
     for (size_t i = 0, at = 0; i < list->n_nodes; i++) {
-        const struct member *node = &list->nodes[i];
+        const struct cluster_node *node = &list->nodes[i];
         at += (size_t)snprintf(text + at, sizeof text - at, " %" PRIu64 ":%s", node->id - 1,
-            node->voter ? "voter" : member_state_name(node->state));
+            node->voter ? "voter" : cluster_node_state_name(node->state));
     }
     sim_trace(sim, "list %" PRIu64 ":%s", list->version, text);
     count_list_change(sim->result, &sim->members->list, list);
     sim_scale_list_applied(sim, list);
     sim->members->list = *list;
     sim->members->doomed = 0;
-    if (members_find(list, sim->n_nodes + 1) != NULL) {
+    if (cluster_nodes_find(list, sim->n_nodes + 1) != NULL) {
         struct sim_node *added = &sim->nodes[sim->n_nodes];
         sim_node_init(sim, sim->n_nodes++);
         sim_level_note_offer(added, sim->levels[0]); /* it has no say in that level */
@@ -164,26 +165,26 @@ static struct addresses addresses_of(uint64_t id)
 }
 
 /* Many of these are refused, as the product sees fit. */
-static struct members_change draw_change(struct sim *sim, const struct members_view *view)
+static struct cluster_nodes_change draw_change(struct sim *sim, const struct cluster_nodes_view *view)
 {
-    const struct members *list = &sim->members->list;
-    const struct member *node = &list->nodes[sim_random(&sim->clock, list->n_nodes)];
+    const struct cluster_nodes *list = &sim->members->list;
+    const struct cluster_node *node = &list->nodes[sim_random(&sim->clock, list->n_nodes)];
     bool has_ids = sim->n_nodes < SIM_NODES_MAX;
-    struct members_change c = {.id = node->id, .new_id = sim->n_nodes + 1};
-    if (has_ids && !member_ids_has(&view->answering, node->id) && sim_chance(&sim->clock, 600)) {
-        c.action = MEMBERS_REPLACE;
+    struct cluster_nodes_change c = {.id = node->id, .new_id = sim->n_nodes + 1};
+    if (has_ids && !node_ids_has(&view->answering, node->id) && sim_chance(&sim->clock, 600)) {
+        c.action = NODES_REPLACE;
     } else if (has_ids && sim_chance(&sim->clock, list->n_nodes < sim->members->size ? 800 : 50)) {
-        c.action = MEMBERS_ADD;
+        c.action = NODES_ADD;
         c.id = c.new_id;
     } else if (sim_chance(&sim->clock, 300)) {
-        c.action = MEMBERS_REMOVE;
+        c.action = NODES_REMOVE;
     } else {
-        c.action = node->state == MEMBER_UP ? MEMBERS_DRAIN : MEMBERS_UNDRAIN;
+        c.action = node->state == NODE_UP ? NODES_DRAIN : NODES_UNDRAIN;
     }
     return c;
 }
 
-/* node_change_members begins no placement before each group has raised its level, which needs the claim. A
+/* node_change_nodes begins no placement before each group has raised its level, which needs the claim. A
  * group learns of the claim from its node's replica of group 0, which a placement may remove. */
 static bool all_groups_are_claimed(const struct sim_node *n)
 {
@@ -198,21 +199,21 @@ static bool all_groups_are_claimed(const struct sim_node *n)
 static void request_change(struct sim *sim)
 {
     struct sim_replica *leader = sim_ready_leader(sim, 0);
-    struct member_survey survey;
+    struct nodes_survey survey;
     if (leader == NULL || leader->node->process.paused ||
-        !member_survey_take(&leader->node->roster, &survey)) {
+        !nodes_survey_take(&leader->node->roster, &survey)) {
         return;
     }
-    const struct members *applied = group_state(leader->group)->members;
-    struct members_change change;
+    const struct cluster_nodes *applied = group_state(leader->group)->members;
+    struct cluster_nodes_change change;
     if (!sim_scale_draw_change(sim, &change)) {
         change = draw_change(sim, &survey.view);
     }
-    if (change.action == MEMBERS_SCALE && (applied == NULL || !members_are_placed(applied)) &&
+    if (change.action == NODES_SCALE && (applied == NULL || !cluster_nodes_are_placed(applied)) &&
         !all_groups_are_claimed(leader->node)) {
         return;
     }
-    bool replaces = change.action == MEMBERS_REPLACE;
+    bool replaces = change.action == NODES_REPLACE;
     if (replaces && !sim_members_have_quorums(sim, &sim->nodes[change.id - 1])) {
         return; /* the leader may not yet know of a wiped folder, and a majority would be lost */
     }
@@ -220,12 +221,12 @@ static void request_change(struct sim *sim)
     change.peer = addresses.peer;
     change.client = addresses.client;
     change.zone = sim_scale_zone(sim, change.new_id);
-    struct members next;
+    struct cluster_nodes next;
     char why[LIMIT_REFUSAL_BYTES];
-    if (members_change(applied != NULL ? applied : &sim->members->list, &change, &survey.view, &next, why) ==
-        MEMBERS_CHANGED) {
+    if (cluster_nodes_change(applied != NULL ? applied : &sim->members->list, &change, &survey.view, &next,
+            why) == NODES_CHANGED) {
         sim->members->doomed |= replaces ? UINT32_C(1) << (change.id - 1) : 0;
-        group_propose_members(leader->group, &next);
+        group_propose_nodes(leader->group, &next);
         sim_node_schedule_turn(leader->node);
     }
 }
@@ -241,7 +242,7 @@ static void on_member_operator(struct sim_event *event)
     if (n->copy.removed && !n->alive && sim_chance(&sim->clock, 200)) {
         sim_roster_wipe(n); /* so it has forgotten its removal */
         sim_faults_start_later(n, 0);
-    } else if (sim_node_runs(n) && sim->levels[0] >= LEVEL_MEMBERS && sim_chance(&sim->clock, 12)) {
+    } else if (sim_node_runs(n) && sim->levels[0] >= LEVEL_NODES && sim_chance(&sim->clock, 12)) {
         sim_node_crash(n); /* for long enough to be replaced */
         sim_faults_start_later(n, sim_random(&sim->clock, DEATH_MAX_US));
     } else {
@@ -311,24 +312,25 @@ void sim_members_follow_list(struct sim_node *n)
         roster_set_cluster_tag(&n->roster, load_be64(first->cluster_id));
     }
     if (first->members != NULL) {
-        roster_set_members(&n->roster, first->members, sim_node_now_ms(n));
+        roster_set_nodes(&n->roster, first->members, sim_node_now_ms(n));
     }
 }
 
-/* As node/process/node_members.c does. */
+/* As node/process/node_list.c does. */
 static void advance_list(struct sim_node *n, uint64_t now_ms)
 {
     struct group *first = n->replicas[0].group;
-    const struct members *applied = group_state(first)->members;
+    const struct cluster_nodes *applied = group_state(first)->members;
     if (applied == NULL || n->exited || !group_leads(first) ||
-        !(members_are_placed(applied) ? sim_scale_plans_now(n->sim) : members_in_transition(applied))) {
+        !(cluster_nodes_are_placed(applied) ? sim_scale_plans_now(n->sim)
+                                            : cluster_nodes_in_transition(applied))) {
         return;
     }
-    struct member_survey survey;
-    struct members next;
-    if (applied->version == n->roster.copy.members.version && member_survey_take(&n->roster, &survey) &&
+    struct nodes_survey survey;
+    struct cluster_nodes next;
+    if (applied->version == n->roster.copy.members.version && nodes_survey_take(&n->roster, &survey) &&
         placement_advance(applied, &survey.view, &n->pace, now_ms * PLANNER_HASTE, &next)) {
-        group_propose_members(first, &next);
+        group_propose_nodes(first, &next);
     }
 }
 
@@ -372,7 +374,7 @@ void sim_members_start(struct sim *sim)
     m->strike_permille = (unsigned)sim_random(&sim->clock, 300);
     for (unsigned id = 1; id <= sim->n_founders; id++) {
         struct addresses addresses = addresses_of(id);
-        members_insert(&m->list, id, addresses.peer, addresses.client, NULL);
+        cluster_nodes_insert(&m->list, id, addresses.peer, addresses.client, NULL);
     }
     if (sim_chance(&sim->clock, 800)) { /* safety must not depend on the refusal of removed nodes */
         sim->net.has_link = has_link;

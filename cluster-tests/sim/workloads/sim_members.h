@@ -16,7 +16,7 @@ struct sim_configuration {
 
 struct sim_members {
     struct sim *sim;
-    struct members list; /* the newest that has applied */
+    struct cluster_nodes list; /* the newest that has applied */
     struct sim_committed {
         uint64_t scanned_index;
         struct sim_configuration newest;

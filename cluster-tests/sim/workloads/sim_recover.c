@@ -6,7 +6,7 @@
 #include "node/state/state_recovery.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "raft/members/member_survey.h"
+#include "raft/roster/nodes_survey.h"
 
 enum {
     WRITE_EVERY_MAX_US = 40 * 1000,
@@ -24,7 +24,7 @@ enum sim_loss { SIM_LOSS_DEAD, SIM_LOSS_CUT_OFF, SIM_LOSS_FROZEN };
 
 static bool is_lost(const struct sim_node *n)
 {
-    return member_ids_has(&n->sim->recover->lost, n->index + 1);
+    return node_ids_has(&n->sim->recover->lost, n->index + 1);
 }
 
 static bool remains(const struct sim_node *n)
@@ -81,7 +81,7 @@ void sim_recover_turn(struct sim_node *n)
 {
     struct sim *sim = n->sim;
     struct sim_recover *r = sim->recover;
-    const struct members *list = &n->roster.copy.members;
+    const struct cluster_nodes *list = &n->roster.copy.members;
     if (!sim_node_runs(n)) {
         return;
     }
@@ -197,13 +197,13 @@ static void change_list(struct sim *sim, bool splits)
     if (leader == NULL) {
         return;
     }
-    struct members next = sim->members->list;
+    struct cluster_nodes next = sim->members->list;
     next.version++;
     if (splits && sim->n_groups < SIM_GROUPS_MAX) {
         next.placement.paused = false;
         next.placement.groups_wanted = sim->n_groups + 1;
     }
-    group_propose_members(leader->group, &next);
+    group_propose_nodes(leader->group, &next);
     sim_node_schedule_turn(leader->node);
 }
 
@@ -243,7 +243,7 @@ static void strike(struct sim *sim, uint32_t victims, enum sim_loss loss)
         }
         if (two_would_remain && (loss != SIM_LOSS_DEAD || sim_chance(&sim->clock, 500))) {
             sim_trace(sim, "node %u: is lost", n->index);
-            member_ids_add(&r->lost, n->index + 1);
+            node_ids_add(&r->lost, n->index + 1);
         } else {
             empty_folder(n);
         }
@@ -385,25 +385,25 @@ static void view_fence_rows(const struct sim *sim, struct recovery_view *view)
 }
 
 /* As node/process/node_recover.c does. */
-static enum members_verdict plan_on(struct sim_node *n, struct recovery *plan)
+static enum cluster_nodes_verdict plan_on(struct sim_node *n, struct recovery *plan)
 {
     plan->ask_id = 0;
     if (!sim_node_runs(n) || n->roster.copy.cluster_tag == 0) {
-        return MEMBERS_NOT_NOW;
+        return NODES_NOT_NOW;
     }
     struct group_report own[LIMIT_GROUPS];
     struct recovery_view view = {0};
-    const struct members *list = &n->roster.copy.members;
+    const struct cluster_nodes *list = &n->roster.copy.members;
     if (list->version == 0) {
         list = &n->sim->recover->file;
     }
     roster_view_nodes(&n->roster, own, &view);
     view_fence_rows(n->sim, &view);
     sim_recover_spoil_view(list, &n->sim->recover->lost, &view);
-    enum members_verdict verdict = recovery_plan(list, &n->sim->recover->lost, &view, plan);
-    if (verdict == MEMBERS_CHANGED) {
+    enum cluster_nodes_verdict verdict = recovery_plan(list, &n->sim->recover->lost, &view, plan);
+    if (verdict == NODES_CHANGED) {
         sim_recover_spoil_plan(&view, plan);
-    } else if (verdict != MEMBERS_UNCHANGED) {
+    } else if (verdict != NODES_UNCHANGED) {
         sim_trace(n->sim, "node %u: recover: %s", n->index, plan->why);
     }
     return verdict;
@@ -414,9 +414,9 @@ static void accept_plan(struct sim_node *n, const struct recovery *plan)
     sim_recover_check_plan(n->sim, plan);
     n->sim->recover->planned_version = plan->next.version;
     if (recovery_restarts_first_group(plan)) {
-        roster_set_members(&n->roster, &plan->next, sim_node_now_ms(n));
+        roster_set_nodes(&n->roster, &plan->next, sim_node_now_ms(n));
     } else {
-        group_propose_members(n->replicas[0].group, &plan->next);
+        group_propose_nodes(n->replicas[0].group, &plan->next);
     }
     sim_node_schedule_turn(n);
 }
@@ -427,7 +427,7 @@ static void ask_beside(const struct sim_node *first)
     struct sim *sim = first->sim;
     for (struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
         struct recovery plan;
-        if (n != first && remains(n) && plan_on(n, &plan) == MEMBERS_CHANGED) {
+        if (n != first && remains(n) && plan_on(n, &plan) == NODES_CHANGED) {
             accept_plan(n, &plan);
         }
     }
@@ -438,12 +438,12 @@ static bool ask_to_recover(struct sim *sim)
 {
     struct sim_node *n = draw_remaining_node(sim);
     struct recovery plan;
-    enum members_verdict verdict = plan_on(n, &plan);
+    enum cluster_nodes_verdict verdict = plan_on(n, &plan);
     if (plan.ask_id != 0) {
         n = &sim->nodes[plan.ask_id - 1];
-        verdict = is_lost(n) ? MEMBERS_NOT_NOW : plan_on(n, &plan);
+        verdict = is_lost(n) ? NODES_NOT_NOW : plan_on(n, &plan);
     }
-    if (verdict != MEMBERS_CHANGED) {
+    if (verdict != NODES_CHANGED) {
         return false;
     }
     accept_plan(n, &plan);
@@ -541,7 +541,7 @@ static void begin_recovery_part(struct sim *sim)
     sim_trace(sim, "the part with a recovery begins");
     r->begun = true;
     r->key_step = 1;
-    r->was_placed = members_are_placed(&sim->members->list);
+    r->was_placed = cluster_nodes_are_placed(&sim->members->list);
     sim->db.on_commit = sim_recover_check_commit;
     sim->db.on_changed = on_fence_changed;
     for (uint32_t g = 0; g < SIM_GROUPS_MAX; g++) {

@@ -8,7 +8,7 @@
 #define WB_SIM_RECOVER_H
 
 #include "cluster-tests/sim/workloads/sim_scale.h"
-#include "raft/members/roster_recovery.h"
+#include "raft/roster/roster_recovery.h"
 
 enum { SIM_RECOVER_KEYS = 24, SIM_RESTARTS_MAX = 256, SIM_RECOVER_POINTS = 1024 };
 
@@ -34,10 +34,10 @@ struct sim_restart {
 
 struct sim_recover {
     bool begun;
-    struct member_ids lost;
+    struct node_ids lost;
 
     /* sim_recover.c */
-    struct members file;                      /* the founders */
+    struct cluster_nodes file;                /* the founders */
     uint64_t planned_version;                 /* of the list that the last plan has made */
     unsigned key_step;                        /* 2: half of the keys rest, so that a loss stays visible */
     uint64_t changed_us[SIM_GROUPS_MAX];      /* when the fence row last changed */
@@ -100,7 +100,7 @@ void sim_recover_compare(struct sim *sim);
 
 void sim_recover_set_defect(enum sim_defect defect);
 void sim_recover_spoil_view(
-    const struct members *list, const struct member_ids *lost, struct recovery_view *view);
+    const struct cluster_nodes *list, const struct node_ids *lost, struct recovery_view *view);
 void sim_recover_spoil_plan(const struct recovery_view *view, struct recovery *plan);
 /* The number of groups by which the seed of @group is made from @state, if @groups exist. */
 uint32_t sim_recover_spoil_groups(const struct state *state, uint32_t group, uint32_t groups);

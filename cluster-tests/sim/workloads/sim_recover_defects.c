@@ -4,7 +4,7 @@
 
 #include "node/state/state_recovery.h"
 #include "node/state/state_split.h"
-#include "raft/members/roster_private.h"
+#include "raft/roster/roster_private.h"
 
 static enum sim_defect active;
 static bool seeding;
@@ -25,7 +25,7 @@ static const struct recovery_node *find_in_view(const struct recovery_view *view
 }
 
 void sim_recover_spoil_view(
-    const struct members *list, const struct member_ids *lost, struct recovery_view *view)
+    const struct cluster_nodes *list, const struct node_ids *lost, struct recovery_view *view)
 {
     for (uint32_t g = 0; active == SIM_FENCE_UNWATCHED && g < view->groups; g++) {
         view->fences[g].use = RECOVERY_FENCE_SILENT;
@@ -41,7 +41,7 @@ void sim_recover_spoil_view(
     }
     for (unsigned i = 0; active == SIM_SILENT_IS_EMPTY && i < list->n_nodes; i++) {
         uint64_t id = list->nodes[i].id;
-        if (find_in_view(view, id) == NULL && !member_ids_has(lost, id)) {
+        if (find_in_view(view, id) == NULL && !node_ids_has(lost, id)) {
             view->nodes[view->n_nodes++] = (struct recovery_node){.id = id};
         }
     }
@@ -53,19 +53,19 @@ void sim_recover_spoil_plan(const struct recovery_view *view, struct recovery *p
         plan->next.version -= RECOVERY_LIST_VERSION_GAP;
     }
     for (const struct recovered_group *g = plan->groups; g < plan->groups + plan->n_groups; g++) {
-        struct placement_row *row = &plan->next.placement.rows[g->group];
-        row->version = plan->next.version < row->version ? plan->next.version : row->version;
-        if (active == SIM_SECOND_LOG_SEEDS && find_in_view(view, row->nodes[1])->able) {
-            row->seeder = row->nodes[1];
+        struct replica_set *set = &plan->next.placement.replica_sets[g->group];
+        set->version = plan->next.version < set->version ? plan->next.version : set->version;
+        if (active == SIM_SECOND_LOG_SEEDS && find_in_view(view, set->nodes[1])->able) {
+            set->seeder = set->nodes[1];
         }
         if (active == SIM_OLD_SURVIVOR_KEPT || active == SIM_MISSED_SPLIT_KEPT) {
-            row->keeps_log = g->survivor_id != 0;
+            set->keeps_log = g->survivor_id != 0;
         }
         if (active == SIM_FLOOR_WITHOUT_GAP) {
-            row->floor.index -= RECOVERY_FLOOR_INDEX_GAP - 1;
+            set->floor.index -= RECOVERY_FLOOR_INDEX_GAP - 1;
         }
         if (active == SIM_TERM_WITHOUT_GAP) {
-            row->floor.term -= RECOVERY_FLOOR_TERM_GAP - 1;
+            set->floor.term -= RECOVERY_FLOOR_TERM_GAP - 1;
         }
     }
 }

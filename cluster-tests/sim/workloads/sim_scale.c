@@ -19,7 +19,7 @@ enum {
 
 /* ---- The operator ---- */
 
-bool sim_scale_draw_change(struct sim *sim, struct members_change *out)
+bool sim_scale_draw_change(struct sim *sim, struct cluster_nodes_change *out)
 {
     const struct placement *p = &sim->members->list.placement;
     if (sim->scale == NULL || sim->scale->groups == 0 || sim->levels[0] < LEVEL_SHARED_TABLES) {
@@ -31,12 +31,12 @@ bool sim_scale_draw_change(struct sim *sim, struct members_change *out)
         if (sim_chance(&sim->clock, 30)) {
             sim->scale->replicas = sim->scale->replicas == 3 ? 5 : 3;
         }
-        *out = (struct members_change){
-            .action = MEMBERS_SCALE, .groups = groups, .replicas = sim->scale->replicas};
+        *out = (struct cluster_nodes_change){
+            .action = NODES_SCALE, .groups = groups, .replicas = sim->scale->replicas};
         return true;
     }
     if (sim_chance(&sim->clock, p->paused ? 300 : 10)) {
-        *out = (struct members_change){.action = p->paused ? MEMBERS_RESUME : MEMBERS_PAUSE};
+        *out = (struct cluster_nodes_change){.action = p->paused ? NODES_RESUME : NODES_PAUSE};
         return true;
     }
     return false;
@@ -61,15 +61,15 @@ bool sim_scale_plans_now(struct sim *sim)
     return true;
 }
 
-static void trace_row(struct sim *sim, uint32_t group, const struct placement_row *row)
+static void trace_replica_set(struct sim *sim, uint32_t group, const struct replica_set *set)
 {
     char text[SIM_TRACE_BYTES] = "";
-    for (size_t i = 0, at = 0; i < row->n_nodes; i++) {
+    for (size_t i = 0, at = 0; i < set->n_nodes; i++) {
         at += (size_t)snprintf(
-            text + at, sizeof text - at, i < row->n_voters ? " %u" : " (%u)", row->nodes[i] - 1);
+            text + at, sizeof text - at, i < set->n_voters ? " %u" : " (%u)", set->nodes[i] - 1);
     }
     sim_trace(sim, "group %" PRIu32 ": row%s%s, floor %" PRIu64 "/%" PRIu64, group, text,
-        row->moving ? ", moving" : "", row->floor.term, row->floor.index);
+        set->moving ? ", moving" : "", set->floor.term, set->floor.index);
 }
 
 /* Keep a node down for long, so that it comes back with an old list and an old configuration. */
@@ -104,39 +104,39 @@ static void deafen(struct sim_node *n)
     }
 }
 
-static struct sim_node *draw_node_of_row(struct sim *sim, const struct placement_row *row)
+static struct sim_node *draw_node_of_set(struct sim *sim, const struct replica_set *set)
 {
-    return &sim->nodes[row->nodes[sim_random(&sim->clock, row->n_nodes)] - 1];
+    return &sim->nodes[set->nodes[sim_random(&sim->clock, set->n_nodes)] - 1];
 }
 
-void sim_scale_list_applied(struct sim *sim, const struct members *list)
+void sim_scale_list_applied(struct sim *sim, const struct cluster_nodes *list)
 {
     const struct placement *before = &sim->members->list.placement, *now = &list->placement;
     if (before->replicas != 0 && sim_chance(&sim->clock, 60)) {
         sim->scale->old_list = sim->members->list;
     }
     sim->result->placements += before->replicas == 0 && now->replicas != 0;
-    for (uint32_t g = 0; g < now->n_rows; g++) {
-        const struct placement_row *old = &before->rows[g], *row = &now->rows[g];
-        if (g < before->n_rows && old->moving == row->moving && old->version == row->version) {
+    for (uint32_t g = 0; g < now->n_replica_sets; g++) {
+        const struct replica_set *old = &before->replica_sets[g], *set = &now->replica_sets[g];
+        if (g < before->n_replica_sets && old->moving == set->moving && old->version == set->version) {
             continue;
         }
-        trace_row(sim, g, row);
-        if (!row->moving) {
+        trace_replica_set(sim, g, set);
+        if (!set->moving) {
             sim->result->moves++;
-            sim_scale_check_move(sim, g, row);
+            sim_scale_check_move(sim, g, set);
         }
         sim->scale->of[g].last_process = sim->processes_started;
-        for (unsigned i = 0; i < row->n_voters; i++) {
-            bool returns = !placement_row_names(old, row->nodes[i]) &&
-                           (sim->scale->of[g].left >> (row->nodes[i] - 1) & 1);
+        for (unsigned i = 0; i < set->n_voters; i++) {
+            bool returns =
+                !replica_set_names(old, set->nodes[i]) && (sim->scale->of[g].left >> (set->nodes[i] - 1) & 1);
             sim->result->replicas_returned += returns;
         }
-        if (row->moving && sim_chance(&sim->clock, sim->scale->sleep_permille)) {
-            put_to_sleep(draw_node_of_row(sim, row));
+        if (set->moving && sim_chance(&sim->clock, sim->scale->sleep_permille)) {
+            put_to_sleep(draw_node_of_set(sim, set));
         }
-        if (row->moving && sim_chance(&sim->clock, sim->scale->deaf_permille)) {
-            deafen(draw_node_of_row(sim, row));
+        if (set->moving && sim_chance(&sim->clock, sim->scale->deaf_permille)) {
+            deafen(draw_node_of_set(sim, set));
         }
     }
 }
@@ -144,7 +144,7 @@ void sim_scale_list_applied(struct sim *sim, const struct members *list)
 void sim_scale_age_list(struct sim_node *n)
 {
     const struct sim_scale *scale = n->sim->scale;
-    if (scale != NULL && members_find(&scale->old_list, n->index + 1) != NULL &&
+    if (scale != NULL && cluster_nodes_find(&scale->old_list, n->index + 1) != NULL &&
         sim_chance(&n->sim->clock, 500)) {
         n->copy.members = scale->old_list;
     }
@@ -156,12 +156,12 @@ void sim_scale_want_splits(struct sim_node *n)
 {
     for (uint32_t g = 0; n->sim->scale != NULL && g < n->n_groups; g++) {
         struct group_split split = {0};
-        const struct placement_row *row = roster_split_is_due(&n->roster, g, &split.child);
-        if (row != NULL) {
-            split.n_voters = row->n_voters;
-            memcpy(split.voters, row->nodes, sizeof split.voters);
+        const struct replica_set *set = roster_split_is_due(&n->roster, g, &split.child);
+        if (set != NULL) {
+            split.n_voters = set->n_voters;
+            memcpy(split.voters, set->nodes, sizeof split.voters);
         }
-        group_want_split(n->replicas[g].group, row != NULL ? &split : NULL);
+        group_want_split(n->replicas[g].group, set != NULL ? &split : NULL);
     }
 }
 
@@ -184,7 +184,7 @@ static void on_split_wipe(struct sim_event *event)
     struct sim *sim = scale->sim;
     uint32_t parent = slot_parent(sim->n_born, scale->struck);
     if (sim_scheduled(&sim->fault)) {
-        sim_faults_wipe(sim, draw_node_of_row(sim, &sim->members->list.placement.rows[parent]));
+        sim_faults_wipe(sim, draw_node_of_set(sim, &sim->members->list.placement.replica_sets[parent]));
     }
 }
 

@@ -28,11 +28,11 @@ struct sim_scale {
         } elections[SIM_TERMS_KEPT]; /* by term */
         uint64_t split_index;        /* at which it has split off; 0: it is as old as the cluster */
         uint64_t split_us;
-        uint64_t last_process; /* the newest of any node when the group's row last changed */
+        uint64_t last_process; /* the newest of any node when the group's replica set last changed */
         uint32_t left;         /* nodes, as bits, that have dropped a replica */
     } of[SIM_GROUPS_MAX];
     uint64_t plan_us;                      /* the planner does not run before this time */
-    struct members old_list;               /* an earlier list, as a node that lags could pass it on */
+    struct cluster_nodes old_list;         /* an earlier list, as a node that lags could pass it on */
     uint64_t deaf_until_us[SIM_NODES_MAX]; /* reports to the node arrive only then */
     bool loses_seeds;                      /* no seed reaches its disk before such a strike */
     bool slow_seeds; /* replicas of the child that open before the strike have slow disks */
@@ -52,13 +52,13 @@ struct sim_scale {
 void sim_scale_start(struct sim *sim);
 void sim_scale_deinit(struct sim *sim);
 /* False: the operator changes nodes this time. */
-bool sim_scale_draw_change(struct sim *sim, struct members_change *out);
+bool sim_scale_draw_change(struct sim *sim, struct cluster_nodes_change *out);
 /* The zone of the new node @id; NULL: its own. */
 const char *sim_scale_zone(const struct sim *sim, uint64_t id);
 /* Does the leader of group 0 run the planner in this turn? */
 bool sim_scale_plans_now(struct sim *sim);
 /* @list is about to replace sim_members.list. */
-void sim_scale_list_applied(struct sim *sim, const struct members *list);
+void sim_scale_list_applied(struct sim *sim, const struct cluster_nodes *list);
 /* Tell the groups of @n which of them should split. */
 void sim_scale_want_splits(struct sim_node *n);
 /* @parent was the first to apply a split. */
@@ -86,8 +86,8 @@ void sim_links_send_report(void *node, uint64_t node_id, struct bytes report);
 struct log_floor sim_disk_end(const struct sim_disk *d);
 /* Check the open replica @s after a turn. */
 void sim_scale_check_replica(struct sim_replica *s);
-/* Check the end of the move of @group, after which its row is @row. */
-void sim_scale_check_move(struct sim *sim, uint32_t group, const struct placement_row *row);
+/* Check the end of the move of @group, after which its replica set is @set. */
+void sim_scale_check_move(struct sim *sim, uint32_t group, const struct replica_set *set);
 /* Check that the node of @s may delete it. */
 void sim_scale_check_drop(const struct sim_replica *s);
 /* Add the state of each open replica to the trace, to explain a failure. */

@@ -56,8 +56,8 @@ TEST_WITH(new_instance_joins_through_the_first_node_and_gets_ports_of_its_own, e
     assert_string_equal(c.advice[c.n_advice - 1],
         "limits.memory_max is not set, and its default suits one node "
         "on a machine: set it to this node's share");
-    static struct members list;
-    members_insert(&list, 4, "h1:7204", "h1:7104", NULL);
+    static struct cluster_nodes list;
+    cluster_nodes_insert(&list, 4, "h1:7204", "h1:7104", NULL);
     assert_false(config_set_nodes(&c, &list));
     assert_string_equal(config_listen_address(&c, CONFIG_PEER), "h1:7204");
     assert_string_equal(config_listen_address(&c, CONFIG_CLIENT), "0.0.0.0:7104");

@@ -404,20 +404,20 @@ static void eval_upgrade(struct admin *ad, struct group_request *r)
 }
 
 /* Has @m a placement or a zone? A release of level 4 would drop both from the list. */
-static bool uses_scaling(const struct members *m)
+static bool uses_scaling(const struct cluster_nodes *m)
 {
     for (unsigned i = 0; i < m->n_nodes; i++) {
         if (m->nodes[i].zone[0] != '\0') {
             return true;
         }
     }
-    return members_are_placed(m);
+    return cluster_nodes_are_placed(m);
 }
 
 static void eval_members(struct admin *ad, struct group_request *r)
 {
     const struct state *s = &ad->context->state;
-    if (s->level < LEVEL_MEMBERS) {
+    if (s->level < LEVEL_NODES) {
         bool rises_soon = cluster_commands_upgrade_is_urgent(ad->cluster) && !s->level_held;
         request_finish(r, rises_soon ? STATUS_UNAVAILABLE : STATUS_INVALID,
             "nodes can be changed from feature level 4 on: see `wbclient upgrade status`");
@@ -430,7 +430,7 @@ static void eval_members(struct admin *ad, struct group_request *r)
         return;
     }
     if (r->admin->members != NULL) {
-        enum status status = cluster_commands_propose_members(ad->cluster, r->admin->members);
+        enum status status = cluster_commands_propose_nodes(ad->cluster, r->admin->members);
         if (status != STATUS_OK) {
             request_finish(r, status, NULL);
             return;
@@ -561,7 +561,7 @@ static void admin_entries_applied(struct group_context *g, struct group_request 
     } else if (a->kind == ADMIN_FORGET_KEY) {
         a->stays = state_find(&g->state, a->keys[0]) != NULL || overlay_find(&g->overlay, a->keys[0]) != NULL;
         request_finish(r, STATUS_OK, NULL);
-    } else if (a->kind == ADMIN_MEMBERS && !effect) {
+    } else if (a->kind == ADMIN_NODES && !effect) {
         request_finish(r, STATUS_UNAVAILABLE, "the list of nodes has changed meanwhile; try again");
     } else if (a->next < a->n) {
         request_make_ready(r); /* its next entries must not be proposed from inside an apply */
@@ -626,7 +626,7 @@ void admin_evaluate(struct admin *ad, struct group_request *r)
     case ADMIN_UPGRADE:
         eval_upgrade(ad, r);
         break;
-    case ADMIN_MEMBERS:
+    case ADMIN_NODES:
         eval_members(ad, r);
         break;
     }

@@ -22,11 +22,11 @@ void cluster_commands_raise_level(struct cluster_commands *c, uint32_t level)
     (void)group_propose(g, LOG_COMMAND(LEVEL, level, &command), LOG_ESSENTIAL, &c->level);
 }
 
-enum status cluster_commands_propose_members(struct cluster_commands *c, const struct members *next)
+enum status cluster_commands_propose_nodes(struct cluster_commands *c, const struct cluster_nodes *next)
 {
     struct buf encoded;
     buf_init(&encoded);
-    members_encode(next, &encoded);
+    cluster_nodes_encode(next, &encoded);
     CHECK(!encoded.failed);
     Wblog__Entry *entry = LOG_COMMAND(MEMBERS, members, pb_borrow(buf_bytes(&encoded)));
     enum status status = group_propose(c->context, entry, LOG_ESSENTIAL, &c->members);
@@ -34,13 +34,13 @@ enum status cluster_commands_propose_members(struct cluster_commands *c, const s
     return status;
 }
 
-void cluster_commands_offer_members(struct cluster_commands *c, const struct members *next)
+void cluster_commands_offer_nodes(struct cluster_commands *c, const struct cluster_nodes *next)
 {
     struct group_context *g = c->context;
-    if (g->state.level >= LEVEL_MEMBERS && !group_is_in_flight(g, c->members) && group_serves(g)) {
+    if (g->state.level >= LEVEL_NODES && !group_is_in_flight(g, c->members) && group_serves(g)) {
         group_wake(g);
         /* If it is refused, the caller decides again later. */
-        (void)cluster_commands_propose_members(c, next);
+        (void)cluster_commands_propose_nodes(c, next);
     }
 }
 

@@ -25,7 +25,7 @@ enum group_admin_kind {
     ADMIN_FORGET,
     ADMIN_FORGET_KEY, /* one key, whatever its version */
     ADMIN_UPGRADE,
-    ADMIN_MEMBERS, /* a new list of nodes; UNAVAILABLE if another list came first */
+    ADMIN_NODES, /* a new list of nodes; UNAVAILABLE if another list came first */
 };
 
 /* Limits for requests of operators. A request beyond a limit gets INVALID, unless noted otherwise. */
@@ -108,7 +108,7 @@ struct group_admin {
     uint32_t one_in;     /* VERIFY: compare 1/one_in of the keys, chosen by their hash; 0 and 1: all */
     bool hold;           /* UPGRADE: true keeps the present feature level, false lets it rise again */
     /* MEMBERS: the next list of nodes, borrowed; NULL: only prove that this node leads */
-    const struct members *members;
+    const struct cluster_nodes *members;
     /* out */
     /* malloc'd. KEY_STATUS: one for each key, in their order. LIST: oldest first, or in the order of `keys`;
      * fewer than `count` if more would not fit in a reply. */

@@ -10,16 +10,16 @@ enum {
     CORRECTION_LOADS_MAX = 2000, /* no load starts while this many keys are loading: misses come first */
 };
 
-/* Bring the row @key into its copy, and add the work to *@bytes. False: that is not possible yet. */
+/* Bring the row @key into its collection, and add the work to *@bytes. False: that is not possible yet. */
 static bool correct_member(struct group_context *g, struct bytes key, size_t *bytes)
 {
     struct field member;
-    struct copy *c = copies_find_of_row(&g->copies, g->state.maps, key, &member.name);
-    if (c == NULL || c->state == COPY_TOO_LARGE) {
+    struct collection *c = collections_find_of_row(&g->collections, g->state.maps, key, &member.name);
+    if (c == NULL || c->state == COLLECTION_TOO_LARGE) {
         return true;
     }
     /* While the table is away, key_lookup accepts entries that are known to need a reload. */
-    if (c->state != COPY_READY || group_table_is_away(g, c->map)) {
+    if (c->state != COLLECTION_READY || group_table_is_away(g, c->map)) {
         return false;
     }
     struct key_lookup k;
@@ -30,15 +30,15 @@ static bool correct_member(struct group_context *g, struct bytes key, size_t *by
         }
         return false;
     }
-    c->stale -= c->stale > 0 ? 1 : 0;
+    c->changed_n -= c->changed_n > 0 ? 1 : 0;
     member.value = member_text_of_row(c->map, k.now.value, k.now.type);
-    /* If the log refuses a pending write of the row, the copy must not go back to the stale member. */
+    /* If the log refuses a pending write of the row, the collection must not go back to the old member. */
     bool may_be_undone = k.pending != NULL && !list_empty(&c->changed);
     if (may_be_undone || !member_is_current(c->map, c->value, member)) {
         *bytes += c->value != NULL ? c->value->len : 0;
-        copy_put(&g->copies, c, &member, 1);
-        if (!copies_fit(&g->copies, c->map, c->value)) {
-            copy_drop(&g->copies, c);
+        collection_put(&g->collections, c, &member, 1);
+        if (!collections_fit(&g->collections, c->map, c->value)) {
+            collection_drop(&g->collections, c);
         }
     }
     return true;
@@ -47,8 +47,8 @@ static bool correct_member(struct group_context *g, struct bytes key, size_t *by
 void corrections_turn(struct corrections *c)
 {
     struct group_context *g = c->context;
-    struct stale_rows *rows = &g->stale_rows;
-    if (rows->bytes == 0 || (!g->leader_ready && !list_empty(&g->copies.all))) {
+    struct changed_members *rows = &g->changed_members;
+    if (rows->bytes == 0 || (!g->leader_ready && !list_empty(&g->collections.all))) {
         return; /* a follower cannot refresh retained entries */
     }
     /* Until the sweeps have ended, an entry in memory may be older than its row. */
@@ -61,13 +61,13 @@ void corrections_turn(struct corrections *c)
         c->retry_at_ms = g->now_ms + RETRY_MS;
     }
     for (size_t bytes = 0; bytes < TURN_BYTES && !list_empty(&rows->due); bytes += ROW_BYTES) {
-        struct stale_row *row = list_entry(list_pop_front(&rows->due), struct stale_row, link);
+        struct changed_member *row = list_entry(list_pop_front(&rows->due), struct changed_member, link);
         if (!correct_member(g, row->key, &bytes)) {
             list_push_back(&rows->waiting, &row->link);
         } else if (provisional) {
             list_push_back(&rows->later, &row->link);
         } else {
-            stale_rows_remove(rows, row);
+            changed_members_remove(rows, row);
         }
     }
     if (!list_empty(&rows->due)) {

@@ -1,4 +1,4 @@
-/* Brings stale rows (stale_rows.h) into the copies of their collections. The leader reads each row like any
+/* Brings changed members (changed_members.h) into the loaded collections. The leader reads each row like any
  * mapped key: from memory, or by a load. No request waits for this; it only takes a notification a moment
  * longer to show. Pure. */
 #ifndef WB_NODE_CORRECTIONS_H

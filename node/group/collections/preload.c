@@ -4,11 +4,12 @@
 
 enum {
     PRELOAD_KEYS_MAX = 256,
-    LARGE_COPY_BYTES = 512 * 1024, /* about 10,000 members; smaller collections load within milliseconds */
+    LARGE_COLLECTION_BYTES =
+        512 * 1024, /* about 10,000 members; smaller collections load within milliseconds */
     IN_USE_MS = 60000,
-    PRELOADED_MS = 60000, /* a follower keeps a copy this long */
+    PRELOADED_MS = 60000, /* a follower keeps a collection this long */
     SIZE_LIMITS_MAX = 4,  /* all together take at most this many times the limit of one */
-    COPIES_LOOKED_AT_MAX = 100000,
+    COLLECTIONS_LOOKED_AT_MAX = 100000,
 };
 
 uint64_t preload_propose(struct preload *p, uint64_t node_id)
@@ -19,13 +20,13 @@ uint64_t preload_propose(struct preload *p, uint64_t node_id)
     preload.node_id = node_id;
     preload.keys = keys;
     uint64_t bytes = 0, looked = 0;
-    for (const struct list *it = g->copies.ready.prev; it != &g->copies.ready; it = it->prev) {
-        const struct copy *c = list_entry(it, const struct copy, link);
-        if (preload.n_keys == PRELOAD_KEYS_MAX || bytes >= SIZE_LIMITS_MAX * g->copies.bytes_max ||
-            c->used_ms + IN_USE_MS < g->now_ms || ++looked > COPIES_LOOKED_AT_MAX) {
+    for (const struct list *it = g->collections.ready.prev; it != &g->collections.ready; it = it->prev) {
+        const struct collection *c = list_entry(it, const struct collection, link);
+        if (preload.n_keys == PRELOAD_KEYS_MAX || bytes >= SIZE_LIMITS_MAX * g->collections.bytes_max ||
+            c->used_ms + IN_USE_MS < g->now_ms || ++looked > COLLECTIONS_LOOKED_AT_MAX) {
             break;
         }
-        if (c->bytes >= LARGE_COPY_BYTES && value_is_tree(c->value)) {
+        if (c->bytes >= LARGE_COLLECTION_BYTES && value_is_tree(c->value)) {
             keys[preload.n_keys++] = pb_borrow(c->key);
             bytes += c->bytes;
         }
@@ -46,25 +47,25 @@ void preload_on_applied(struct preload *p, const Wblog__Entry *entry)
     p->index = g->state.applied_index;
     /* Ignore an old entry, as in the replay of the log after a restart. */
     for (size_t i = 0; i < entry->preload->n_keys && entry->stamp_ms + PRELOADED_MS > g->wall_ms; i++) {
-        struct copy *c = copies_find(&g->copies, pb_bytes(entry->preload->keys[i]));
+        struct collection *c = collections_find(&g->collections, pb_bytes(entry->preload->keys[i]));
         if (c == NULL) {
-            copy_loads_begin(p->loads, pb_bytes(entry->preload->keys[i]));
-        } else if (c->state == COPY_READY) {
-            copy_touch(&g->copies, c, g->now_ms);
+            collection_loads_begin(p->loads, pb_bytes(entry->preload->keys[i]));
+        } else if (c->state == COLLECTION_READY) {
+            collection_touch(&g->collections, c, g->now_ms);
         }
     }
 }
 
 uint64_t preload_done_index(const struct preload *p)
 {
-    const struct copies *copies = &p->loads->context->copies;
-    return copies->bytes == copies->ready_bytes ? p->index : 0;
+    const struct collections *collections = &p->loads->context->collections;
+    return collections->bytes == collections->ready_bytes ? p->index : 0;
 }
 
 void preload_turn(struct preload *p)
 {
     struct group_context *g = p->loads->context;
     while (!g->leader_ready && g->now_ms > PRELOADED_MS &&
-           copies_evict_one(&g->copies, g->now_ms - PRELOADED_MS) > 0) {
+           collections_evict_one(&g->collections, g->now_ms - PRELOADED_MS) > 0) {
     }
 }

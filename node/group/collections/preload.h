@@ -4,10 +4,10 @@
 #ifndef WB_NODE_PRELOAD_H
 #define WB_NODE_PRELOAD_H
 
-#include "node/group/collections/copy_loads.h"
+#include "node/group/collections/collection_loads.h"
 
 struct preload {
-    struct copy_loads *loads;
+    struct collection_loads *loads;
     uint64_t index; /* of the last Preload for this node */
 };
 
@@ -15,7 +15,7 @@ struct preload {
 uint64_t preload_propose(struct preload *p, uint64_t node_id);
 uint64_t preload_done_index(const struct preload *p);
 void preload_on_applied(struct preload *p, const Wblog__Entry *entry);
-/* Drop a follower's copies when it has not become leader in time. */
+/* Drop a follower's collections when it has not become leader in time. */
 void preload_turn(struct preload *p);
 
 #endif

@@ -41,8 +41,8 @@ static void sweep_after_flush(struct invalidation *inv)
 {
     struct group_context *g = inv->context;
     for (const struct deferred_key *k = inv->first; k != NULL; k = k->next) {
-        stale_rows_add(
-            &g->stale_rows, g->state.maps, bytes_of(k->data, k->len)); /* a sweep does not do this */
+        changed_members_add(
+            &g->changed_members, g->state.maps, bytes_of(k->data, k->len)); /* a sweep does not do this */
     }
     deferred_clear(inv); /* the sweep includes the deferred keys */
     inv->sweep_later = true;
@@ -86,7 +86,7 @@ static void invalidate_key(struct invalidation *inv, struct bytes key)
 {
     struct group_context *g = inv->context;
     struct state_entry *e = state_find(&g->state, key);
-    stale_rows_add(&g->stale_rows, g->state.maps, key);
+    changed_members_add(&g->changed_members, g->state.maps, key);
     if (e != NULL && state_entry_batch(e) != NULL) {
         deferred_push(inv, e);
     } else if (e != NULL) {
@@ -132,7 +132,7 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
         group_filter_add(g, key);
     }
     group_drop_copy(g, key);
-    stale_rows_add_notified(&g->stale_rows, g->state.maps, key);
+    changed_members_add_notified(&g->changed_members, g->state.maps, key);
     invalidate_key(inv, key);
 }
 

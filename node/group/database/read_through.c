@@ -31,7 +31,7 @@ static void loads_finish_held(struct read_through *t)
         bool done = load->reloads ? g->state.applied_index >= load->held_for_index
                                   : e == NULL || !e->maybe_changed || e->version != load->old_version;
         if (done) {
-            stale_rows_wake(&g->stale_rows, load->key);
+            changed_members_wake(&g->changed_members, load->key);
             loads_finish(&g->loads, load, &ready);
         }
     }
@@ -44,7 +44,7 @@ static void load_batch_finish(struct read_through *t, struct load_batch *batch)
     struct list ready;
     list_init(&ready);
     list_for_each (it, next, &batch->loads) {
-        stale_rows_wake(&g->stale_rows, list_entry(it, struct load, link)->key);
+        changed_members_wake(&g->changed_members, list_entry(it, struct load, link)->key);
         loads_finish(&g->loads, list_entry(it, struct load, link), &ready);
     }
     request_queue_end_loads(t->queue, &ready);
@@ -146,7 +146,7 @@ void read_through_turn(struct read_through *t)
     } else {
         group_wake_at(g, t->resume_at_ms);
     }
-    copy_loads_turn(t->copy_loads);
+    collection_loads_turn(t->collection_loads);
     if (loads_may_gather(t)) {
         group_wake_at(g, t->gather_until_ms);
         return;
@@ -178,9 +178,10 @@ static void handle_unusable_rows(struct read_through *t, const struct load_resul
             load->dead = load->unusable = true;
         }
         struct bytes member;
-        struct copy *copy = copies_find_of_row(&g->copies, g->state.maps, result->bad[i], &member);
+        struct collection *copy =
+            collections_find_of_row(&g->collections, g->state.maps, result->bad[i], &member);
         if (copy != NULL) {
-            copy_drop(&g->copies, copy); /* it cannot be corrected; its next load says why */
+            collection_drop(&g->collections, copy); /* it cannot be corrected; its next load says why */
         }
         const struct state_entry *e = state_find(&g->state, result->bad[i]);
         if (e != NULL && state_entry_row(e) != NULL) {

@@ -3,14 +3,14 @@
 #ifndef WB_NODE_READ_THROUGH_H
 #define WB_NODE_READ_THROUGH_H
 
-#include "node/group/collections/copy_loads.h"
+#include "node/group/collections/collection_loads.h"
 #include "node/group/requests/open_entry.h"
 
 struct read_through {
     struct group_context *context;
     struct request_queue *queue;
     struct open_entry *entry;
-    struct copy_loads *copy_loads;
+    struct collection_loads *collection_loads;
     uint64_t resume_at_ms;    /* when the postponed loads are sent again */
     uint64_t gather_until_ms; /* how long new loads may wait for the answer to the last SELECT */
     uint64_t selects;

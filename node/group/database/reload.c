@@ -153,7 +153,7 @@ static void reload_dirty(struct open_entry *entry, const struct load *load, stru
         value_unref(now.value);
     } else if (open_entry_make_room(entry, (struct entry_need){.items = 1, .bytes = bytes})) {
         open_entry_add_write(entry, load->key, now.type, now.value, now.expires_at_ms, 0);
-        stale_rows_add(&g->stale_rows, g->state.maps, load->key);
+        changed_members_add(&g->changed_members, g->state.maps, load->key);
     } else {
         value_unref(now.value);
         return;

@@ -35,7 +35,7 @@ void transaction_draft_destroy(struct transaction *draft)
 {
     if (draft != NULL) {
         write_set_deinit(&draft->writes);
-        write_set_deinit(&draft->copies);
+        write_set_deinit(&draft->collections);
         write_set_deinit(draft->reads);
         free(list_entry(draft, struct draft, t));
     }
@@ -81,9 +81,9 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         to->changed_columns = from->changed_columns;
         sums_join(&to->sums, from->sums, &t->writes.arena);
     }
-    for (const struct transaction_write *w = draft->copies.all; w < draft->copies.all + draft->copies.n;
-         w++) {
-        write_set_put(&t->copies, w->key, w->value != NULL ? value_ref(w->value) : NULL, w->type, 0);
+    for (const struct transaction_write *w = draft->collections.all;
+         w < draft->collections.all + draft->collections.n; w++) {
+        write_set_put(&t->collections, w->key, w->value != NULL ? value_ref(w->value) : NULL, w->type, 0);
     }
     t->refused = draft->refused;
     t->too_big = draft->too_big;

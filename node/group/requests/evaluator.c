@@ -392,8 +392,9 @@ static void log_write(struct evaluator *e, struct transaction *t, struct transac
 static void update_copies(struct evaluator *e, struct transaction *t)
 {
     struct group_context *g = e->context;
-    for (struct transaction_write *w = t->copies.all; w < t->copies.all + t->copies.n; w++) {
-        copy_on_written(&g->copies, copies_find(&g->copies, w->key), w->value, g->overlay.open->seq);
+    for (struct transaction_write *w = t->collections.all; w < t->collections.all + t->collections.n; w++) {
+        collection_on_written(
+            &g->collections, collections_find(&g->collections, w->key), w->value, g->overlay.open->seq);
         w->value = NULL;
     }
 }
@@ -418,7 +419,7 @@ static bool write_changes_nothing(void *data, const struct transaction_write *w)
 static void discard_writes(struct transaction *t, enum status status)
 {
     write_set_clear(&t->writes);
-    write_set_clear(&t->copies);
+    write_set_clear(&t->collections);
     if (status == STATUS_INVALID || status == STATUS_TOO_BIG) {
         request_clear_results(t->request); /* they may describe the writes, or be too large for the log */
     }
@@ -441,7 +442,7 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
         status = STATUS_TOO_BIG;
         r->message = t->too_big;
     }
-    if (t->copies.n > 0) {
+    if (t->collections.n > 0) {
         t->has_one_key = t->lookup_cached = false; /* from here on, the keys of rows are looked up */
     }
     if (status == STATUS_OK) {
@@ -457,7 +458,7 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     size_t kept_bytes = once != NULL ? add_need_of_once(once, &need) : 0;
     if (need.bytes > ENTRY_NEED_BYTES_MAX || need.items > LIMIT_ENTRY_WRITES) {
         status = STATUS_TOO_BIG;
-        if (t->copies.n > 0) {
+        if (t->collections.n > 0) {
             r->message =
                 "the rows that one command or transaction writes can have at most 1 MiB: change fewer "
                 "members at a time";
@@ -549,7 +550,7 @@ static void count_use(struct evaluator *e, struct transaction *t)
     for (uint32_t i = 0; i < r->n && !r->progress.loaded; i++) {
         const struct key_lookup *k = transaction_lookup(t, request_key(r, i));
         if (k->copy != NULL) {
-            copy_touch(&e->context->copies, k->copy, e->context->now_ms);
+            collection_touch(&e->context->collections, k->copy, e->context->now_ms);
         } else if (state_entry_present(k->entry)) {
             state_touch(k->entry);
         }
@@ -574,7 +575,7 @@ static void transaction_end(struct evaluator *e, struct transaction *t)
 {
     e->order->queue->ready.turn_work += t->work;
     write_set_deinit(&t->writes);
-    write_set_deinit(&t->copies);
+    write_set_deinit(&t->collections);
 }
 
 /* Let the request of @t wait if its function must run again. @status is what the function has returned. */

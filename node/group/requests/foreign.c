@@ -22,7 +22,7 @@ bool request_is_foreign(const struct state *s, const struct group_request *r)
 static bool request_is_about_all_keys(const struct group_request *r)
 {
     if (r->op == GROUP_ADMIN) {
-        return r->admin->n == 0 && r->admin->kind != ADMIN_UPGRADE && r->admin->kind != ADMIN_MEMBERS;
+        return r->admin->n == 0 && r->admin->kind != ADMIN_UPGRADE && r->admin->kind != ADMIN_NODES;
     }
     return r->op == GROUP_SCAN || (r->op == GROUP_WAIT && r->wait_index == 0);
 }

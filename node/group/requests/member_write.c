@@ -238,12 +238,12 @@ bool transaction_update_collection(struct transaction *t, const struct map *map,
         value_unref(w.new);
         return true;
     }
-    const struct copies *copies = &t->context->copies;
-    w.new = copies_shape(copies, map, w.new);
-    if (!copies_has_room(copies, map, w.old, w.new)) {
+    const struct collections *collections = &t->context->collections;
+    w.new = collections_shape(collections, map, w.new);
+    if (!collections_has_room(collections, map, w.old, w.new)) {
         value_unref(w.new);
-        return refuse_as_too_big(t, copies_limit_text(map));
+        return refuse_as_too_big(t, collections_limit_text(map));
     }
-    write_set_put(&t->copies, key, w.new, (uint8_t)map->def->collection, 0);
+    write_set_put(&t->collections, key, w.new, (uint8_t)map->def->collection, 0);
     return true;
 }

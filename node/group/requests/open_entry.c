@@ -74,7 +74,7 @@ static void drop_refused_entry(struct open_entry *e, enum status status)
 {
     struct proposal *p = overlay_refused(&e->context->overlay);
     struct list *link;
-    copies_on_refused(&e->context->copies);
+    collections_on_refused(&e->context->collections);
     while ((link = list_pop_front(&p->writers)) != NULL) {
         request_finish(list_entry(link, struct group_request, link), status, NULL);
     }
@@ -107,7 +107,7 @@ static bool propose_open_entry(struct open_entry *e)
         return false;
     }
     overlay_proposed(&g->overlay, mark.index);
-    copies_on_proposed(&g->copies);
+    collections_on_proposed(&g->collections);
     return true;
 }
 

@@ -22,7 +22,7 @@ void transaction_begin(struct transaction *t, struct group_request *r)
     t->lookup_cached = false;
     t->reads = NULL;
     write_set_init(&t->writes, t->context->config.hash_seed);
-    write_set_init(&t->copies, t->context->config.hash_seed);
+    write_set_init(&t->collections, t->context->config.hash_seed);
 }
 
 const struct map *transaction_map(const struct transaction *t, struct bytes key)
@@ -142,8 +142,8 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     /* To walk over a hash takes several times longer than to copy a string. */
     enum { COPIES_PER_WALK = 4 };
     const struct transaction_write *own = write_set_find(&t->writes, key);
-    if (own == NULL && t->copies.n > 0) {
-        own = write_set_find(&t->copies, key);
+    if (own == NULL && t->collections.n > 0) {
+        own = write_set_find(&t->collections, key);
     }
     if (own != NULL) {
         /* A key that is read was loaded. So a blind write of it adds to a row that the load has not found. */

@@ -21,7 +21,7 @@ struct transaction {
     bool has_one_key, lookup_cached;
     struct write_set *reads; /* what a draft has read; NULL: this is no draft */
     struct write_set writes;
-    struct write_set copies; /* the new values of mapped collections, whose rows are in `writes` */
+    struct write_set collections; /* the new values of mapped collections, whose rows are in `writes` */
 };
 
 void transaction_begin(struct transaction *t, struct group_request *r);

@@ -15,9 +15,9 @@
 
 enum { NAME_BYTES = 16, TREE_MEMBERS = 500, THIS_NODE = 1, OTHER_NODE = 3 };
 
-static struct copy *copy_of(struct fixture *f, const char *key)
+static struct collection *copy_of(struct fixture *f, const char *key)
 {
-    return copies_find(&f->group->context.copies, bytes_from_text(key));
+    return collections_find(&f->group->context.collections, bytes_from_text(key));
 }
 
 /* ---- Commands ---- */
@@ -287,7 +287,7 @@ TABLES_TEST(a_new_copy_waits_for_the_write_to_the_dropped_one, HASHES)
     group_invalidate_key(f->group, bytes_from_text("h{1}"));
     command_begin(f, &reader, "h{1}", NULL);
     answer_member(f, "1", 0);
-    assert_int_equal(copy_of(f, "h{1}")->state, COPY_PATCHING);
+    assert_int_equal(copy_of(f, "h{1}")->state, COLLECTION_PATCHING);
     assert_int_equal(reader.runs, 0);
     command_end(f, &reader, STATUS_OK, "a=1 b=2");
 }
@@ -459,7 +459,7 @@ TABLES_TEST(dirty_rows_are_gathered_over_several_turns, SORTED_SETS)
     fixture_turn(f);
     answer_numbered(f, FLUSHED);
     fixture_turn(f); /* the patch takes three turns, too */
-    assert_int_equal(copy_of(f, "z{1}")->state, COPY_READY);
+    assert_int_equal(copy_of(f, "z{1}")->state, COLLECTION_READY);
     assert_int_equal(set_count(copy_of(f, "z{1}")->value), DIRTY + ADDED);
     assert_true(score_of(f, "0") == 2 && score_of(f, "8999") == 2);
 }

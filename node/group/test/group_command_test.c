@@ -479,9 +479,9 @@ GROUP_TEST(a_refusal_keeps_its_sentence_while_it_waits_for_the_lease)
 
 /* ---- The list of nodes ---- */
 
-static void ask_members(struct fixture *f, struct admin_ask *x, const struct members *next)
+static void ask_members(struct fixture *f, struct admin_ask *x, const struct cluster_nodes *next)
 {
-    ask_admin_init(x, ADMIN_MEMBERS);
+    ask_admin_init(x, ADMIN_NODES);
     x->a.members = next;
     ask_admin(f, x);
     fixture_turn(f);
@@ -490,12 +490,14 @@ static void ask_members(struct fixture *f, struct admin_ask *x, const struct mem
 GROUP_TEST(zones_and_placements_need_level_5)
 {
     struct admin_ask x;
-    static struct members zoned = {.version = 1}, placed = {.version = 1};
-    members_insert(&zoned, 1, "a:1", "a:2", NULL)->zone[0] = 'z';
-    members_insert(&placed, 1, "a:1", "a:2", NULL);
-    placed.placement = (struct placement){
-        .replicas = 3, .born = 1, .n_rows = 1, .rows = {{.nodes = {1}, .n_voters = 1, .n_nodes = 1}}};
-    group_raise_level(f->group, LEVEL_MEMBERS);
+    static struct cluster_nodes zoned = {.version = 1}, placed = {.version = 1};
+    cluster_nodes_insert(&zoned, 1, "a:1", "a:2", NULL)->zone[0] = 'z';
+    cluster_nodes_insert(&placed, 1, "a:1", "a:2", NULL);
+    placed.placement = (struct placement){.replicas = 3,
+        .born = 1,
+        .n_replica_sets = 1,
+        .replica_sets = {{.nodes = {1}, .n_voters = 1, .n_nodes = 1}}};
+    group_raise_level(f->group, LEVEL_NODES);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
     ask_members(f, &x, &zoned);
     assert_admin_done(&x, STATUS_UNAVAILABLE); /* the level of a new cluster is about to rise */
@@ -511,34 +513,34 @@ GROUP_TEST(zones_and_placements_need_level_5)
 
 GROUP_TEST(the_level_does_not_rise_while_a_list_may_add_a_node)
 {
-    static struct members list = {.version = 1};
-    members_insert(&list, 1, "a:1", "a:2", NULL);
-    group_raise_level(f->group, LEVEL_MEMBERS);
+    static struct cluster_nodes list = {.version = 1};
+    cluster_nodes_insert(&list, 1, "a:1", "a:2", NULL);
+    group_raise_level(f->group, LEVEL_NODES);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
-    group_propose_members(f->group, &list);
+    group_propose_nodes(f->group, &list);
     group_raise_level(f->group, LEVEL_SHARED_TABLES);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
-    assert_int_equal(group_state(f->group)->level, LEVEL_MEMBERS);
+    assert_int_equal(group_state(f->group)->level, LEVEL_NODES);
 }
 
 GROUP_TEST(of_two_lists_with_one_version_the_first_counts)
 {
     struct admin_ask x, y;
-    struct members first = {.version = 1}, second = {.version = 1};
-    members_insert(&first, 1, "a:1", "a:2", NULL);
-    members_insert(&second, 2, "b:1", "b:2", NULL);
+    struct cluster_nodes first = {.version = 1}, second = {.version = 1};
+    cluster_nodes_insert(&first, 1, "a:1", "a:2", NULL);
+    cluster_nodes_insert(&second, 2, "b:1", "b:2", NULL);
     ask_members(f, &x, &first);
-    group_propose_members(f->group, &first);
+    group_propose_nodes(f->group, &first);
     assert_admin_done(&x, STATUS_UNAVAILABLE); /* the level of a new cluster is about to rise */
-    group_raise_level(f->group, LEVEL_MEMBERS);
+    group_raise_level(f->group, LEVEL_NODES);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
 
     ask_members(f, &x, &first);
     ask_members(f, &y, &second);
-    group_propose_members(f->group, &second);
+    group_propose_nodes(f->group, &second);
     assert_false(x.done);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 2);
     assert_admin_done(&x, STATUS_OK);
     assert_admin_done(&y, STATUS_UNAVAILABLE);
-    assert_non_null(members_find(group_state(f->group)->members, 1));
+    assert_non_null(cluster_nodes_find(group_state(f->group)->members, 1));
 }

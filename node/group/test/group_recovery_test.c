@@ -11,13 +11,13 @@ enum { FLOOR_INDEX = 1000000, FLOOR_TERM = 1000 };
 /* Replace the state by its seed, and lead. The fence is not acquired yet. */
 static void seed_at_and_lead(struct fixture *f, struct log_floor floor, bool keeps_log, uint32_t groups)
 {
-    static struct members list;
+    static struct cluster_nodes list;
     const struct state *s = group_state(f->group);
-    list = (struct members){
-        .version = 9, .placement = {.replicas = 3, .born = 1, .n_rows = 1, .version_base = s->version_base}};
-    members_insert(&list, 1, "a:1", "a:2", NULL);
+    list = (struct cluster_nodes){.version = 9,
+        .placement = {.replicas = 3, .born = 1, .n_replica_sets = 1, .version_base = s->version_base}};
+    cluster_nodes_insert(&list, 1, "a:1", "a:2", NULL);
     memcpy(list.placement.cluster_id, s->cluster_id, CLUSTER_ID_BYTES);
-    list.placement.rows[0] = (struct placement_row){.nodes = {1},
+    list.placement.replica_sets[0] = (struct replica_set){.nodes = {1},
         .n_voters = 1,
         .n_nodes = 1,
         .moving = true,

@@ -284,7 +284,7 @@ TABLES_TEST(a_foreign_collection_is_dropped_and_not_loaded_again,
     call_end(f, &get, STATUS_NOT_LEADER, NULL);
     group_loader_events.loaded(f->group, f->members_token, &(struct load_result){.fence_found = true});
     fixture_turn(f);
-    assert_true(f->member_loads == 1 && list_empty(&f->group->context.copies.all));
+    assert_true(f->member_loads == 1 && list_empty(&f->group->context.collections.all));
     assert_int_equal(f->group->context.loads.n, 0);
 }
 

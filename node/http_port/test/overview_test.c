@@ -46,7 +46,7 @@ TEST(a_status_keeps_its_process_when_an_earlier_node_is_removed)
     test_tell(&o, 3, 0, (Wbrpc__GroupStatus){.ready = 1});
     o.nodes[1].process = 22;
     o.nodes[2].process = 33;
-    const struct members list = {.n_nodes = 2, .nodes = {{.id = 1}, {.id = 3}}};
+    const struct cluster_nodes list = {.n_nodes = 2, .nodes = {{.id = 1}, {.id = 3}}};
     overview_set_nodes(&o, &list, 1);
     assert_non_null(o.nodes[1].status);
     assert_int_equal(o.nodes[1].process, 33);
@@ -138,10 +138,10 @@ TEST(statuses_stay_fresh_when_a_cluster_becomes_large_and_a_new_node_is_asked_at
     struct overview o;
     test_overview_init(&o, LIMIT_REPLICAS);
     count_rounds(&o, 100);
-    static struct members list;
+    static struct cluster_nodes list;
     list = *o.list;
     for (unsigned id = LIMIT_REPLICAS + 1; id <= LIMIT_REPLICAS + 2; id++) {
-        members_insert(&list, id, "a:2", "a:1", NULL);
+        cluster_nodes_insert(&list, id, "a:2", "a:1", NULL);
         overview_set_nodes(&o, &list, 1);
         assert_int_equal(count_rounds(&o, 1), 1);
         assert_true(count_rounds(&o, 100) < 20);

@@ -7,7 +7,7 @@
 enum { GROUPS = 2, NODES_MAX = 5, LEADER = 1, TICK_MS = 1000 };
 
 struct cluster {
-    struct members list;
+    struct cluster_nodes list;
     struct settled settled;
     struct settled_view view;
     uint64_t ids[NODES_MAX];
@@ -44,7 +44,7 @@ static void start(struct cluster *c, unsigned nodes, unsigned voters)
     *c = (struct cluster){.view = {.list = &c->list, .group_count = GROUPS}};
     for (unsigned i = 0; i < nodes; i++) {
         c->ids[i] = i + 1;
-        members_insert(&c->list, i + 1, "a:1", "a:2", NULL)->voter = i < voters;
+        cluster_nodes_insert(&c->list, i + 1, "a:1", "a:2", NULL)->voter = i < voters;
         c->statuses[i] =
             (Wbrpc__StatusReply){.standing = TEXT("voter"), .groups = c->pointers[i], .n_groups = GROUPS};
         for (unsigned g = 0; g < GROUPS; g++) {
@@ -146,7 +146,7 @@ TEST(a_standby_counts_only_for_its_own_probe)
     assert_reason(&c, "node 4 is 1 log entries behind in group 0");
     hear(&c, 3, 100);
     assert_reason(&c, "");
-    c.list.nodes[3].state = MEMBER_JOINING;
+    c.list.nodes[3].state = NODE_JOINING;
     assert_reason(&c, "node 4 began with an empty folder, and may not vote yet");
 }
 
@@ -168,9 +168,9 @@ TEST(under_a_placement_each_group_is_judged_by_its_row)
     static struct cluster c;
     start_settled(&c, 5, 3);
     c.list.nodes[3].voter = c.list.nodes[4].voter = true;
-    c.list.placement = (struct placement){.replicas = 3, .born = 1, .n_rows = GROUPS};
-    c.list.placement.rows[0] = (struct placement_row){.nodes = {2, 1, 3}, .n_voters = 3, .n_nodes = 3};
-    c.list.placement.rows[1] = (struct placement_row){.nodes = {2, 3, 4}, .n_voters = 3, .n_nodes = 3};
+    c.list.placement = (struct placement){.replicas = 3, .born = 1, .n_replica_sets = GROUPS};
+    c.list.placement.replica_sets[0] = (struct replica_set){.nodes = {2, 1, 3}, .n_voters = 3, .n_nodes = 3};
+    c.list.placement.replica_sets[1] = (struct replica_set){.nodes = {2, 3, 4}, .n_voters = 3, .n_nodes = 3};
     assert_reason(&c, "group 1 is changing its voters");
     c.replicas[LEADER][1].voters = &c.ids[1];
     c.statuses[0].n_groups = c.statuses[3].n_groups = 1;
@@ -178,6 +178,6 @@ TEST(under_a_placement_each_group_is_judged_by_its_row)
     c.statuses[3].groups++;
     c.view.nodes[4].status = NULL; /* node 5 holds no group */
     assert_reason(&c, "");
-    c.list.placement.rows[1].moving = true;
+    c.list.placement.replica_sets[1].moving = true;
     assert_reason(&c, "group 1 is changing its voters");
 }

@@ -30,9 +30,9 @@ static inline void test_overview_init(struct overview *o, unsigned n_nodes)
 {
     static struct state empty;
     list_init(&empty.quarantine);
-    static struct members list;
+    static struct cluster_nodes list;
     for (list.n_nodes = 0; list.n_nodes < n_nodes;) {
-        members_insert(&list, list.n_nodes + 1, "a:2", "a:1", NULL);
+        cluster_nodes_insert(&list, list.n_nodes + 1, "a:2", "a:1", NULL);
     }
     *o = (struct overview){.group_count = 1, .states = {&empty}};
     overview_set_nodes(o, &list, 1);

@@ -1,6 +1,6 @@
 # The Redis commands, pure. Keyed commands are tested on a fake transaction (test/transaction_fake.c).
 wb_core(redis_core
-  additions.c client.c local/cluster_view.c sets/collection.c sets/collection_reply.c
+  additions.c client.c local/cluster_view.c sets/container.c sets/container_reply.c
   command_rows.c command_table.c database.c errors.c expiry.c glob.c
   number.c rights.c local/stats.c hashes/hashes.c hashes/hashes_number.c hashes/hashes_scan.c
   strings/bits.c strings/bits_field.c lists/lists.c lists/lists_index.c lists/lists_items.c

@@ -76,9 +76,9 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     if (m->has_claimed && !(m->claimed && born)) {
         return false;
     }
-    if (m->has_members && m->level >= LEVEL_MEMBERS) {
+    if (m->has_members && m->level >= LEVEL_NODES) {
         s->members = xcalloc(1, sizeof *s->members);
-        if (!members_decode(pb_bytes(m->members), s->members)) {
+        if (!cluster_nodes_decode(pb_bytes(m->members), s->members)) {
             return false;
         }
     }

@@ -537,11 +537,11 @@ static void put_level(const struct state *s, struct buf *out)
     snapshot_commit(out, at);
 }
 
-static void put_members(const struct members *members, struct buf *out)
+static void put_members(const struct cluster_nodes *members, struct buf *out)
 {
     struct buf encoded;
     buf_init(&encoded);
-    members_encode(members, &encoded);
+    cluster_nodes_encode(members, &encoded);
     CHECK(!encoded.failed);
     snapshot_commit(out, put_field_bytes(snapshot_reserve(out, 1 + encoded.len), 20, buf_bytes(&encoded)));
     buf_deinit(&encoded);

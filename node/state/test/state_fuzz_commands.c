@@ -529,13 +529,13 @@ static void make_level_hold(struct maker *m, Wblog__Entry *entry)
 /* A list of nodes with the next version, or now and then with the one after that. */
 static void make_members(struct maker *m, Wblog__Entry *entry)
 {
-    struct members list = {.version = m->state->members != NULL ? m->state->members->version : 0};
+    struct cluster_nodes list = {.version = m->state->members != NULL ? m->state->members->version : 0};
     list.version += choose(m) % 4 == 3 ? 2 : 1;
-    members_insert(&list, 1, "a:1", "a:2", NULL);
-    members_insert(&list, 2, "b:1", "b:2", NULL);
-    members_insert(&list, 3 + choose(m), "c:1", "c:2", NULL);
+    cluster_nodes_insert(&list, 1, "a:1", "a:2", NULL);
+    cluster_nodes_insert(&list, 2, "b:1", "b:2", NULL);
+    cluster_nodes_insert(&list, 3 + choose(m), "c:1", "c:2", NULL);
     struct buf encoded = {0};
-    members_encode(&list, &encoded);
+    cluster_nodes_encode(&list, &encoded);
     entry->members = take_buf(m, &encoded);
 }
 

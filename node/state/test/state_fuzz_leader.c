@@ -174,7 +174,7 @@ static bool reload_is_valid(const Wblog__Reload *reload, const struct state *s)
 /* The switch has no default, so that a new command does not compile until it is listed. */
 bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
 {
-    struct members members;
+    struct cluster_nodes members;
     switch (entry->command_case) {
     case WBLOG__ENTRY__COMMAND_WRITES:
         return writes_are_valid(entry->writes, s);
@@ -208,7 +208,7 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_TRIM:
         return s->level >= LEVEL_TABLES;
     case WBLOG__ENTRY__COMMAND_MEMBERS:
-        return s->level >= LEVEL_MEMBERS && members_decode(pb_bytes(entry->members), &members);
+        return s->level >= LEVEL_NODES && cluster_nodes_decode(pb_bytes(entry->members), &members);
     case WBLOG__ENTRY__COMMAND_SERVERS:
         return s->level >= LEVEL_SERVERS &&
                servers_merge_encoded(&(struct servers){0}, pb_bytes(entry->servers));

@@ -100,18 +100,18 @@ TEST(digests_tell_other_values_logs_and_sizes)
 
 TEST(the_list_of_nodes_needs_its_level_and_survives_a_snapshot)
 {
-    struct members m = {.version = 1};
+    struct cluster_nodes m = {.version = 1};
     struct buf encoded;
     struct state s;
-    members_insert(&m, 7, "a:1", "a:2", "a:3");
+    cluster_nodes_insert(&m, 7, "a:1", "a:2", "a:3");
     buf_init(&encoded);
-    members_encode(&m, &encoded);
+    cluster_nodes_encode(&m, &encoded);
     init_cluster(&s, 1, LEVEL_TABLES);
-    assert_false(state_apply_members(&s, buf_bytes(&encoded)));
-    state_apply_level(&s, LEVEL_MEMBERS);
-    assert_true(state_apply_members(&s, buf_bytes(&encoded)));
+    assert_false(state_apply_nodes(&s, buf_bytes(&encoded)));
+    state_apply_level(&s, LEVEL_NODES);
+    assert_true(state_apply_nodes(&s, buf_bytes(&encoded)));
     assert_int_equal(reload(&s), 6);
-    assert_string_equal(members_find(s.members, 7)->redis, "a:3");
+    assert_string_equal(cluster_nodes_find(s.members, 7)->redis, "a:3");
     buf_deinit(&encoded);
     state_deinit(&s);
 }

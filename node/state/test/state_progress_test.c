@@ -8,7 +8,7 @@
 #include "proto/base/alloc.h"
 #include "proto/test/seed.h"
 
-static void copy_state(const struct state *from, struct state *to)
+static void collection_state(const struct state *from, struct state *to)
 {
     struct buf snapshot = {0};
     state_snapshot(from, &snapshot);
@@ -76,7 +76,7 @@ TEST(a_batch_may_end_within_a_log_entry_and_outdates_what_is_retained)
         state_apply_write(&p.leader, i, bytes_of(&"abc"[i], 1), 0, text_value("old"), 0);
     }
     sessions_apply_open(&p.leader.sessions, state_session_id(&p.leader, 0));
-    copy_state(&p.leader, &p.folder);
+    collection_state(&p.leader, &p.folder);
     put(&p.leader, 5, "a", NULL);
     put(&p.leader, 6, "c", "new");
     assert_int_equal(settle_by(&p, begin_in_term(&p.leader, 7, 1)), 0);
@@ -94,7 +94,7 @@ TEST(a_row_that_has_left_the_last_batch_of_the_log_stays_dirty)
     put(&p.leader, 2, "b", "refused");
     put(&p.leader, 3, "c", "locked");
     struct state_batch *batch = begin_in_term(&p.leader, 4, 3);
-    copy_state(&p.leader, &p.folder);
+    collection_state(&p.leader, &p.folder);
     refuse(&p.leader, 5, 4, "b");
     at(&p.leader, 6);
     state_apply_set_aside(&p.leader, 4, &(struct bytes){(const uint8_t *)"c", 1}, 1);
@@ -109,7 +109,7 @@ TEST(an_uncommitted_write_does_not_replace_that_of_the_next_leader)
     struct pair p;
     pair_init(&p);
     put(&p.leader, 1, "x", "committed");
-    copy_state(&p.leader, &p.folder);
+    collection_state(&p.leader, &p.folder);
     p.folder.stamp_ms = stamp_of(500);
     put(&p.folder, 3, "a", "never committed");
     put(&p.folder, 4, "b", "never committed");
@@ -130,7 +130,7 @@ TEST(with_too_many_skipped_keys_only_those_that_were_not_taken_or_are_listed_sta
         snprintf(key, sizeof key, "k%u", i);
         put(&p.leader, i, key, "v");
     }
-    copy_state(&p.leader, &p.folder);
+    collection_state(&p.leader, &p.folder);
     struct state_batch *batch = begin_in_term(&p.leader, BATCH, REFUSED + 1);
     for (unsigned i = 1; i <= REFUSED; i++) {
         snprintf(key, sizeof key, "k%u", i);
@@ -329,7 +329,7 @@ static void make_copy(struct run *r)
     to->history = NULL;
     give_database(r);
     for (struct state *s = to->replicas; s < to->replicas + BENCH_REPLICAS; s++) {
-        copy_state(from->s, s);
+        collection_state(from->s, s);
         s->stamp_ms += (r->troubles & TAIL) != 0 ? 1000000 : 0; /* two leaders give two stamps */
     }
     memcpy(r->acknowledged, from->acknowledged, sizeof r->acknowledged);

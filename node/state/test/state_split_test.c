@@ -249,13 +249,13 @@ TEST(the_children_of_a_group_follow_the_order_of_all_splits)
 TEST(the_list_of_nodes_the_hold_and_the_loss_stay_in_the_parent)
 {
     static struct cluster c;
-    struct members list = {.version = 1};
+    struct cluster_nodes list = {.version = 1};
     struct buf encoded = {0};
-    members_insert(&list, 1, "a:1", "a:2", NULL);
-    members_encode(&list, &encoded);
+    cluster_nodes_insert(&list, 1, "a:1", "a:2", NULL);
+    cluster_nodes_encode(&list, &encoded);
     cluster_init(&c, 1);
     for_each_replica (s, &c, 0) {
-        assert_true(state_apply_members(s, buf_bytes(&encoded)));
+        assert_true(state_apply_nodes(s, buf_bytes(&encoded)));
         state_apply_level_hold(s, true);
         s->lost = 3;
     }

@@ -7,7 +7,7 @@
 
 #include "proto/base/check.h"
 #include "raft/peer/handshake.h"
-#include "raft/members/members_copy.h"
+#include "raft/roster/stored_nodes.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -90,16 +90,16 @@ static void check_identity(struct buf *text)
 }
 
 /* @input is what follows the hash. */
-static void check_members_copy(struct bytes input)
+static void check_stored_nodes(struct bytes input)
 {
-    struct members_copy copy, again;
+    struct stored_nodes copy, again;
     struct buf file = {0};
     buf_append_be64(&file, bytes_hash(input, 0));
     buf_append(&file, input.data, input.len);
-    if (members_copy_parse(buf_bytes(&file), &copy)) {
+    if (stored_nodes_parse(buf_bytes(&file), &copy)) {
         buf_clear(&file);
-        members_copy_encode(&copy, &file);
-        CHECK(file.len <= MEMBERS_COPY_BYTES_MAX && members_copy_parse(buf_bytes(&file), &again));
+        stored_nodes_encode(&copy, &file);
+        CHECK(file.len <= STORED_NODES_BYTES_MAX && stored_nodes_parse(buf_bytes(&file), &again));
         CHECK(again.removed == copy.removed && again.members.version == copy.members.version);
     }
     buf_deinit(&file);
@@ -119,9 +119,9 @@ static void append_good_input(enum input_kind kind, struct buf *out)
         .greeting = {.folder_id = 77, .level = 1, .level_min = 1, .level_max = 2, .terms = {3, 4, 5}}};
     hello.greeting.supports_link = true;
     hello.greeting.members.version = 1;
-    members_insert(&hello.greeting.members, 2, "a:1", "a:2", NULL);
+    cluster_nodes_insert(&hello.greeting.members, 2, "a:1", "a:2", NULL);
     if (kind == INPUT_MEMBERS) {
-        members_copy_encode(&(struct members_copy){.members = hello.greeting.members}, out);
+        stored_nodes_encode(&(struct stored_nodes){.members = hello.greeting.members}, out);
         buf_consume(out, 8);
     } else if (kind == INPUT_HELLO) {
         handshake_hello_encode(&hello, out);
@@ -150,7 +150,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     buf_append(&input, data + 1 + over, size - 1 - over);
     check_hello(buf_bytes(&input));
     check_ack(buf_bytes(&input));
-    check_members_copy(buf_bytes(&input));
+    check_stored_nodes(buf_bytes(&input));
     check_identity(&input);
     buf_deinit(&input);
     return 0;

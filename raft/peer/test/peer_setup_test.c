@@ -240,7 +240,7 @@ TEST(a_proof_for_any_node_is_only_for_a_question)
 
 TEST(a_removal_is_believed_only_of_a_proven_node)
 {
-    static const struct members list = {.gone = {1}, .n_gone = 1};
+    static const struct cluster_nodes list = {.gone = {1}, .n_gone = 1};
     const struct handshake_self without_dialer = {7, 2, 1, 300, test_nodes + 1, 2, &list};
     for (unsigned i = 0; i < 3; i++) {
         begin(i < 2 ? certified("n1") : test_secrets("a"),

@@ -386,15 +386,16 @@ TEST(a_node_that_stops_writes_its_last_frames_and_is_dialed_when_it_returns)
 TEST(connections_follow_the_list_of_members)
 {
     open_relays(NULL);
-    struct members_copy copy = {.members.version = 1};
+    struct stored_nodes copy = {.members.version = 1};
     for (unsigned i = 0; i < TEST_NODES; i++) {
-        members_insert(&copy.members, c.nodes[i].id, c.nodes[i].address, "client:1", NULL);
+        cluster_nodes_insert(&copy.members, c.nodes[i].id, c.nodes[i].address, "client:1", NULL);
     }
-    members_erase(&copy.members, 3);
-    struct member *added = members_insert(&copy.members, 7, three->node->address, "client:1", NULL);
-    added->state = MEMBER_JOINING;
+    cluster_nodes_erase(&copy.members, 3);
+    struct cluster_node *added =
+        cluster_nodes_insert(&copy.members, 7, three->node->address, "client:1", NULL);
+    added->state = NODE_JOINING;
     added->voter = false;
-    roster_set_members(raft_host_roster(one->node->host), &copy.members, clock_boot_ms());
+    roster_set_nodes(raft_host_roster(one->node->host), &copy.members, clock_boot_ms());
     assert_int_equal(one->closed[3][RELAY_FRONT], 1);
     assert_true(is_open(one, 2));
 

@@ -20,7 +20,7 @@ void advice_find(const struct wbcache_status *status, struct problems *out)
 {
     struct arena arena;
     arena_init(&arena);
-    struct members *list = arena_alloc(&arena, sizeof *list);
+    struct cluster_nodes *list = arena_alloc(&arena, sizeof *list);
     struct maps *maps = maps_from_status(status);
     struct problems_input in = {.maps = maps};
     for (size_t i = 0; i < status->n_nodes && i < LIMIT_NODES; i++) {
@@ -32,7 +32,7 @@ void advice_find(const struct wbcache_status *status, struct problems *out)
     }
     size_t len;
     const void *encoded = wbcache_members_encoded(status, &len);
-    if (len > 0 && members_decode(bytes_of(encoded, len), list)) {
+    if (len > 0 && cluster_nodes_decode(bytes_of(encoded, len), list)) {
         in.members = list;
     }
     problems_find(&in, out);

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 #include "tools/wbclient/admin/advice.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
@@ -138,12 +138,12 @@ static size_t parse_address_option(const struct bytes *args, size_t n, struct no
         return 1;
     }
     const char *value = n > 1 ? (const char *)args[1].data : "";
-    if (args_is(args[0], "--zone") && r->zone == NULL && member_zone_is_valid(value)) {
+    if (args_is(args[0], "--zone") && r->zone == NULL && node_zone_is_valid(value)) {
         r->zone = value;
         return 2;
     }
     for (int port = 0; port < PORTS; port++) {
-        if (args_is(args[0], names[port]) && r->addresses[port] == NULL && member_address_is_valid(value) &&
+        if (args_is(args[0], names[port]) && r->addresses[port] == NULL && node_address_is_valid(value) &&
             port_of_address(value) + r->wait.ids.n - 1 <= UINT16_MAX) {
             r->addresses[port] = value;
             return 2;
@@ -184,14 +184,14 @@ static bool parse_change(const struct bytes *args, size_t n, struct node_request
 
 /* Make the change for the node r->wait.ids.ids[@i]. Its addresses are written to @addresses. */
 static struct wbcache_node_change change_of_node(
-    const struct node_request *r, unsigned i, char addresses[PORTS][MEMBER_ADDRESS_BYTES])
+    const struct node_request *r, unsigned i, char addresses[PORTS][CLUSTER_NODE_ADDRESS_BYTES])
 {
     const char *given[PORTS] = {NULL};
     for (int port = 0; port < PORTS; port++) {
         const char *first = r->addresses[port];
         if (first != NULL) {
-            snprintf(addresses[port], MEMBER_ADDRESS_BYTES, "%.*s:%lu", (int)(strrchr(first, ':') - first),
-                first, port_of_address(first) + i);
+            snprintf(addresses[port], CLUSTER_NODE_ADDRESS_BYTES, "%.*s:%lu",
+                (int)(strrchr(first, ':') - first), first, port_of_address(first) + i);
             given[port] = addresses[port];
         }
     }
@@ -289,7 +289,7 @@ static void report_changes(struct session *s, const struct node_request *r, cons
 }
 
 /* Return an address of @node, an element of @list, that @list has a second time; or NULL. */
-static const char *address_used_twice(const struct members *list, const struct member *node)
+static const char *address_used_twice(const struct cluster_nodes *list, const struct cluster_node *node)
 {
     const char *own[PORTS] = {node->peer, node->client, node->redis};
     for (unsigned i = 0; i < list->n_nodes; i++) {
@@ -306,18 +306,18 @@ static const char *address_used_twice(const struct members *list, const struct m
 }
 
 /* Try the additions of @r on @list, a copy. Returns an exit code. */
-static int check_additions(struct session *s, const struct node_request *r, struct members *list)
+static int check_additions(struct session *s, const struct node_request *r, struct cluster_nodes *list)
 {
     for (unsigned i = 0; i < r->wait.ids.n; i++) {
-        char addresses[PORTS][MEMBER_ADDRESS_BYTES];
+        char addresses[PORTS][CLUSTER_NODE_ADDRESS_BYTES];
         struct wbcache_node_change c = change_of_node(r, i, addresses);
-        if (members_find(list, c.id) != NULL) {
+        if (cluster_nodes_find(list, c.id) != NULL) {
             continue; /* the command may be repeated */
         }
-        if (members_is_gone(list, c.id)) {
+        if (cluster_nodes_is_gone(list, c.id)) {
             return session_fail(s, WBCACHE_INVALID,
                 "node %" PRIu64 " was removed, and an id is never used again: take %" PRIu64, c.id,
-                members_next_id(list));
+                cluster_nodes_next_id(list));
         }
         if (list->n_nodes == LIMIT_NODES) {
             return session_fail(s, WBCACHE_INVALID, "a cluster has at most %d nodes", LIMIT_NODES);
@@ -326,8 +326,8 @@ static int check_additions(struct session *s, const struct node_request *r, stru
             return session_fail(
                 s, WBCACHE_INVALID, "give --redis if, and only if, the other nodes have that port");
         }
-        const struct member *added =
-            members_insert(list, c.id, c.peer_address, c.client_address, c.redis_address);
+        const struct cluster_node *added =
+            cluster_nodes_insert(list, c.id, c.peer_address, c.client_address, c.redis_address);
         const char *shared = address_used_twice(list, added);
         if (shared != NULL) {
             return session_fail(s, WBCACHE_INVALID,
@@ -338,18 +338,19 @@ static int check_additions(struct session *s, const struct node_request *r, stru
     return EXIT_DONE;
 }
 
-static int check_retirements(struct session *s, const struct node_request *r, const struct members *list)
+static int check_retirements(
+    struct session *s, const struct node_request *r, const struct cluster_nodes *list)
 {
-    const struct member_ids *ids = &r->wait.ids;
+    const struct node_ids *ids = &r->wait.ids;
     for (unsigned i = 0; i < ids->n; i++) {
-        if (members_find(list, ids->ids[i]) == NULL && !members_is_gone(list, ids->ids[i])) {
+        if (cluster_nodes_find(list, ids->ids[i]) == NULL && !cluster_nodes_is_gone(list, ids->ids[i])) {
             return session_fail(
                 s, WBCACHE_INVALID, "there is no node %" PRIu64 ": see `wbclient node list`", ids->ids[i]);
         }
     }
-    unsigned replicas = members_are_placed(list) ? list->placement.replicas : 3, left = 0;
+    unsigned replicas = cluster_nodes_are_placed(list) ? list->placement.replicas : 3, left = 0;
     for (unsigned i = 0; i < list->n_nodes; i++) {
-        if (list->nodes[i].state == MEMBER_UP && !member_ids_has(ids, list->nodes[i].id)) {
+        if (list->nodes[i].state == NODE_UP && !node_ids_has(ids, list->nodes[i].id)) {
             left++;
         }
     }
@@ -391,7 +392,7 @@ static int begin_placement(
 static int prepare_changes(
     struct session *s, const struct wbcache_status *status, const struct node_request *r)
 {
-    struct members *list = status != NULL ? node_view_list(status) : NULL;
+    struct cluster_nodes *list = status != NULL ? node_view_list(status) : NULL;
     if (list == NULL) {
         return EXIT_DONE; /* the change itself will say what is wrong */
     }
@@ -402,7 +403,7 @@ static int prepare_changes(
     } else if (r->wait.ids.n > 1) {
         result = check_retirements(s, r, list);
     }
-    if (result == EXIT_DONE && list->n_nodes > LIMIT_REPLICAS && !members_are_placed(list)) {
+    if (result == EXIT_DONE && list->n_nodes > LIMIT_REPLICAS && !cluster_nodes_are_placed(list)) {
         result = begin_placement(s, status, r, list->n_nodes - before);
     }
     free(list);
@@ -412,7 +413,7 @@ static int prepare_changes(
 static int send_changes(struct session *s, struct node_request *r)
 {
     for (unsigned i = 0; i < r->wait.ids.n; i++) {
-        char addresses[PORTS][MEMBER_ADDRESS_BYTES];
+        char addresses[PORTS][CLUSTER_NODE_ADDRESS_BYTES];
         struct wbcache_node_change change = change_of_node(r, i, addresses);
         int code = wbcache_change_node_in_zone(s->cache, &change, r->zone, &r->wait.version);
         if (code != WBCACHE_OK) {

@@ -20,12 +20,12 @@ bool node_ids_have(struct wbcache_node_ids set, uint64_t id)
     return false;
 }
 
-struct members *node_view_list(const struct wbcache_status *status)
+struct cluster_nodes *node_view_list(const struct wbcache_status *status)
 {
     size_t len;
     const void *encoded = wbcache_members_encoded(status, &len);
-    struct members *list = xmalloc(sizeof *list);
-    if (!members_decode(bytes_of(encoded, len), list)) {
+    struct cluster_nodes *list = xmalloc(sizeof *list);
+    if (!cluster_nodes_decode(bytes_of(encoded, len), list)) {
         free(list);
         return NULL;
     }
@@ -230,9 +230,9 @@ static void explain_scaling_obstacle(const struct wbcache_status *status, char w
 
 bool node_view_scaled(const struct wbcache_status *status, char why[NODE_VIEW_TEXT_BYTES])
 {
-    struct members *list = node_view_list(status);
+    struct cluster_nodes *list = node_view_list(status);
     char progress[LIMIT_REFUSAL_BYTES], obstacle[NODE_VIEW_TEXT_BYTES];
-    bool busy = list != NULL && members_are_placed(list) && placement_describe(list, progress);
+    bool busy = list != NULL && cluster_nodes_are_placed(list) && placement_describe(list, progress);
     free(list);
     if (!busy) {
         return node_view_settled(status, why);

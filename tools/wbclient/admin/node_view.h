@@ -2,14 +2,14 @@
 #ifndef WB_TOOLS_WBCLIENT_NODE_VIEW_H
 #define WB_TOOLS_WBCLIENT_NODE_VIEW_H
 
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 #include "tools/wbclient/admin/status_view.h"
 
 enum { NODE_VIEW_TEXT_BYTES = 640 };
 
 bool node_ids_have(struct wbcache_node_ids set, uint64_t id);
 /* The newest member list, which the caller frees; NULL if the nodes are too old to have one. */
-struct members *node_view_list(const struct wbcache_status *status);
+struct cluster_nodes *node_view_list(const struct wbcache_status *status);
 /* The entry of node @id in the member list, or NULL. */
 const struct wbcache_member *node_view_member(const struct wbcache_status *status, uint64_t id);
 bool node_view_is_joining(const struct wbcache_status *status, uint64_t id);

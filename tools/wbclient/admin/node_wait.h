@@ -2,7 +2,7 @@
 #ifndef WB_TOOLS_WBCLIENT_NODE_WAIT_H
 #define WB_TOOLS_WBCLIENT_NODE_WAIT_H
 
-#include "proto/cluster/members_change.h"
+#include "proto/cluster/cluster_nodes_change.h"
 #include "tools/wbclient/admin/node_view.h"
 #include "tools/wbclient/session.h"
 
@@ -20,7 +20,7 @@ enum node_goal {
 
 struct node_wait {
     enum node_goal goal;
-    struct member_ids ids;
+    struct node_ids ids;
     uint64_t version;
     /* 0: NODE_WAIT_DEFAULT_S. Under a placement that time begins again with each new list, because each step
      * of a split or move makes one. */

@@ -14,7 +14,7 @@
 enum { WATCH_MS = 12000 };
 
 struct recover_request {
-    struct member_ids lost;
+    struct node_ids lost;
     bool dry_run, accept_loss, begin_again;
     struct node_wait wait;
 };

@@ -156,7 +156,7 @@ static int scale_dry_run(struct session *s, const struct wbcache_status *status,
     }
     v.even_above = 2 * v.even_below;
     v.uneven = v.even_below != groups;
-    struct members *list = node_view_list(status);
+    struct cluster_nodes *list = node_view_list(status);
     bool possible = list != NULL &&
                     placement_forecast(list, born, (uint32_t)r->groups, (unsigned)r->replicas, &v.forecast);
     free(list);
@@ -192,7 +192,7 @@ static int scale_await(struct session *s, int code, struct node_wait *w)
 
 static bool split_is_guarded(const struct wbcache_status *status)
 {
-    struct members *list = node_view_list(status);
+    struct cluster_nodes *list = node_view_list(status);
     bool guarded = list != NULL && list->placement.guarded;
     free(list);
     return guarded;

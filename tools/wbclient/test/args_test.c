@@ -110,7 +110,7 @@ TEST(a_mistyped_option_gets_the_nearest_one)
 
 TEST(ids_may_be_ranges_and_lists)
 {
-    struct member_ids ids;
+    struct node_ids ids;
     assert_true(args_ids(bytes_from_text("9,2-4,4294967295"), &ids));
     const uint64_t expected[] = {9, 2, 3, 4, UINT32_MAX};
     assert_int_equal(ids.n, 5);

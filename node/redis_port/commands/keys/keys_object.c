@@ -1,7 +1,7 @@
 /* OBJECT and MEMORY USAGE. Values are not stored as in Redis, but clients and people judge the size of a key
  * by its encoding. So the reply names the encoding that Redis would choose if the value were written in one
  * piece. */
-#include "node/redis_port/commands/sets/collection.h"
+#include "node/redis_port/commands/sets/container.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/fields.h"
 

@@ -30,8 +30,8 @@ static struct item_span find_at_side(
 
 static void push_items(struct redis_call *c, enum side side, bool creates)
 {
-    struct collection list;
-    if (!collection_read(c, c->args[1], VALUE_LIST, &list)) {
+    struct container list;
+    if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     if (list.value == NULL && !creates) {
@@ -41,7 +41,7 @@ static void push_items(struct redis_call *c, enum side side, bool creates)
     items_charge_handling(c, c->n - 2);
     struct value *longer = items_push(list.value, side, c->args + 2, c->n - 2);
     const uint32_t count = items_count(longer);
-    if (collection_write(c, &list, longer)) {
+    if (container_write(c, &list, longer)) {
         resp_integer(c->out, count);
     }
 }
@@ -75,7 +75,7 @@ static uint32_t popped_count(const struct value *list, int64_t wanted)
 }
 
 /* Remove @n items, at least one, from one @side of @list, and reply with each, the outermost first. */
-static void pop_items(struct redis_call *c, const struct collection *list, enum side side, uint32_t n)
+static void pop_items(struct redis_call *c, const struct container *list, enum side side, uint32_t n)
 {
     const struct item_span span = find_at_side(c, list->value, side, n);
     struct bytes *items = xmalloc(n * sizeof *items);
@@ -88,13 +88,13 @@ static void pop_items(struct redis_call *c, const struct collection *list, enum 
     }
     free(items);
     items_charge_handling(c, n);
-    collection_write(c, list, items_replace(list->value, span, NULL, 0));
+    container_write(c, list, items_replace(list->value, span, NULL, 0));
 }
 
 static void pop_one_item(struct redis_call *c, enum side side)
 {
-    struct collection list;
-    if (!collection_read(c, c->args[1], VALUE_LIST, &list)) {
+    struct container list;
+    if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     if (list.value == NULL) {
@@ -107,10 +107,10 @@ static void pop_one_item(struct redis_call *c, enum side side)
 static void pop_counted_items(struct redis_call *c, enum side side)
 {
     int64_t wanted;
-    struct collection list;
+    struct container list;
     if (!redis_parse_at_least(
             c->out, c->args[2], 0, "ERR value is out of range, must be positive", &wanted) ||
-        !collection_read(c, c->args[1], VALUE_LIST, &list)) {
+        !container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     if (list.value == NULL) {
@@ -180,9 +180,9 @@ void redis_lmpop(struct redis_call *c)
     if (!parse_lmpop(c, &keys, &side, &wanted)) {
         return;
     }
-    struct collection list = {0};
+    struct container list = {0};
     for (int64_t i = 0; i < keys && list.value == NULL; i++) {
-        if (!collection_read(c, c->args[2 + i], VALUE_LIST, &list)) {
+        if (!container_read(c, c->args[2 + i], VALUE_LIST, &list)) {
             return;
         }
     }
@@ -192,7 +192,7 @@ void redis_lmpop(struct redis_call *c)
     }
     const uint32_t n = popped_count(list.value, wanted);
     resp_array(c->out, 2);
-    collection_reply_key(c, list.key);
+    container_reply_key(c, list.key);
     resp_array(c->out, n);
     pop_items(c, &list, side, n);
 }
@@ -201,15 +201,15 @@ void redis_lmpop(struct redis_call *c)
 
 static void move_item(struct redis_call *c, enum side from, enum side to)
 {
-    struct collection source, target;
-    if (!collection_read(c, c->args[1], VALUE_LIST, &source)) {
+    struct container source, target;
+    if (!container_read(c, c->args[1], VALUE_LIST, &source)) {
         return;
     }
     if (source.value == NULL) {
         resp_null(c->out);
         return;
     }
-    if (!collection_read(c, c->args[2], VALUE_LIST, &target)) {
+    if (!container_read(c, c->args[2], VALUE_LIST, &target)) {
         return;
     }
     const struct item_span span = find_at_side(c, source.value, from, 1);
@@ -218,17 +218,17 @@ static void move_item(struct redis_call *c, enum side from, enum side to)
     struct value *rest = items_replace(source.value, span, NULL, 0);
     if (bytes_equal(source.key, target.key)) {
         resp_bulk(c->out, item);
-        collection_write(c, &source, items_push(rest, to, &item, 1));
+        container_write(c, &source, items_push(rest, to, &item, 1));
         value_unref(rest);
         return;
     }
     /* The target comes first: if it has no room, nothing may be written. */
-    if (!collection_write(c, &target, items_push(target.value, to, &item, 1))) {
+    if (!container_write(c, &target, items_push(target.value, to, &item, 1))) {
         value_unref(rest);
         return;
     }
     resp_bulk(c->out, item);
-    collection_write(c, &source, rest);
+    container_write(c, &source, rest);
 }
 
 void redis_lmove(struct redis_call *c)

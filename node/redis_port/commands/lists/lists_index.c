@@ -4,8 +4,8 @@
 
 void redis_llen(struct redis_call *c)
 {
-    struct collection list;
-    if (collection_read(c, c->args[1], VALUE_LIST, &list)) {
+    struct container list;
+    if (container_read(c, c->args[1], VALUE_LIST, &list)) {
         resp_integer(c->out, items_count(list.value));
     }
 }
@@ -24,10 +24,10 @@ static bool find_indexed_item(
 
 void redis_lindex(struct redis_call *c)
 {
-    struct collection list;
+    struct container list;
     int64_t index;
     struct item_span span;
-    if (!collection_read(c, c->args[1], VALUE_LIST, &list)) {
+    if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     if (list.value == NULL) { /* Redis does not look at the index then */
@@ -46,10 +46,10 @@ void redis_lindex(struct redis_call *c)
 
 void redis_lset(struct redis_call *c)
 {
-    struct collection list;
+    struct container list;
     int64_t index;
     struct item_span span;
-    if (!collection_read(c, c->args[1], VALUE_LIST, &list)) {
+    if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     if (list.value == NULL) {
@@ -61,19 +61,19 @@ void redis_lset(struct redis_call *c)
     }
     if (!find_indexed_item(c, list.value, index, &span)) {
         resp_error(c->out, "ERR index out of range");
-    } else if (collection_write(c, &list, items_replace(list.value, span, &c->args[3], 1))) {
+    } else if (container_write(c, &list, items_replace(list.value, span, &c->args[3], 1))) {
         resp_simple(c->out, "OK");
     }
 }
 
 /* Read the list args[1], and find its items from the index args[2] to the index args[3]. Returns false after
  * replying with an error. */
-static bool read_item_range(struct redis_call *c, struct collection *list, struct item_span *span)
+static bool read_item_range(struct redis_call *c, struct container *list, struct item_span *span)
 {
     int64_t first, last;
     if (!redis_parse_argument(c->out, c->args[2], &first) ||
         !redis_parse_argument(c->out, c->args[3], &last) ||
-        !collection_read(c, c->args[1], VALUE_LIST, list)) {
+        !container_read(c, c->args[1], VALUE_LIST, list)) {
         return false;
     }
     const int64_t count = items_count(list->value);
@@ -94,7 +94,7 @@ static bool read_item_range(struct redis_call *c, struct collection *list, struc
 
 void redis_lrange(struct redis_call *c)
 {
-    struct collection list;
+    struct container list;
     struct item_span span;
     if (!read_item_range(c, &list, &span)) {
         return;
@@ -109,7 +109,7 @@ void redis_lrange(struct redis_call *c)
 /* A list that loses no item is written too, because WATCH notices that in Redis. */
 void redis_ltrim(struct redis_call *c)
 {
-    struct collection list;
+    struct container list;
     struct item_span kept;
     if (!read_item_range(c, &list, &kept)) {
         return;
@@ -117,7 +117,7 @@ void redis_ltrim(struct redis_call *c)
     if (list.value != NULL) {
         struct bytes encoded = bytes_of(list.value->data + kept.from, kept.to - kept.from);
         bool whole = kept.n == items_count(list.value);
-        collection_write(c, &list, whole ? value_ref(list.value) : items_create(encoded, kept.n));
+        container_write(c, &list, whole ? value_ref(list.value) : items_create(encoded, kept.n));
     }
     resp_simple(c->out, "OK");
 }

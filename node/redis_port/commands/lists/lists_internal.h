@@ -3,7 +3,7 @@
 #ifndef WB_NODE_REDIS_LISTS_INTERNAL_H
 #define WB_NODE_REDIS_LISTS_INTERNAL_H
 
-#include "node/redis_port/commands/sets/collection.h"
+#include "node/redis_port/commands/sets/container.h"
 #include "proto/base/varint.h"
 #include "proto/fields.h"
 

@@ -76,8 +76,8 @@ void redis_linsert(struct redis_call *c)
         resp_error(c->out, redis_error_syntax);
         return;
     }
-    struct collection list;
-    if (!collection_read(c, c->args[1], VALUE_LIST, &list)) {
+    struct container list;
+    if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     const uint32_t count = items_count(list.value);
@@ -88,7 +88,7 @@ void redis_linsert(struct redis_call *c)
     }
     const size_t at = after ? search.at : search.match_at;
     const struct item_span place = {.from = at, .to = at};
-    if (collection_write(c, &list, items_replace(list.value, place, &c->args[4], 1))) {
+    if (container_write(c, &list, items_replace(list.value, place, &c->args[4], 1))) {
         resp_integer(c->out, count + 1);
     }
 }
@@ -96,7 +96,7 @@ void redis_linsert(struct redis_call *c)
 /* ---- LREM ---- */
 
 /* Write @list without the next @n matches of @search, or all if it has fewer. Returns their number. */
-static uint32_t remove_matches(const struct collection *list, struct item_search *search, uint64_t n)
+static uint32_t remove_matches(const struct container *list, struct item_search *search, uint64_t n)
 {
     const struct value *old = list->value;
     uint8_t *kept = xmalloc(old->len);
@@ -110,7 +110,7 @@ static uint32_t remove_matches(const struct collection *list, struct item_search
     if (removed > 0) {
         memcpy(kept + len, old->data + from, old->len - from);
         len += old->len - from;
-        collection_write(search->call, list, items_create(bytes_of(kept, len), items_count(old) - removed));
+        container_write(search->call, list, items_create(bytes_of(kept, len), items_count(old) - removed));
     }
     free(kept);
     return removed;
@@ -119,9 +119,9 @@ static uint32_t remove_matches(const struct collection *list, struct item_search
 void redis_lrem(struct redis_call *c)
 {
     int64_t count;
-    struct collection list;
+    struct container list;
     if (!redis_parse_argument(c->out, c->args[2], &count) ||
-        !collection_read(c, c->args[1], VALUE_LIST, &list)) {
+        !container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     if (list.value == NULL) {
@@ -203,8 +203,8 @@ void redis_lpos(struct redis_call *c)
             return;
         }
     }
-    struct collection list;
-    if (!collection_read(c, c->args[1], VALUE_LIST, &list)) {
+    struct container list;
+    if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     uint32_t n, *positions = find_positions(c, list.value, &options, &n);
@@ -212,7 +212,7 @@ void redis_lpos(struct redis_call *c)
         resp_null(c->out);
     } else if (options.count < 0) {
         resp_integer(c->out, positions[0]);
-    } else if (collection_afford(c, n, 0, "use a smaller COUNT")) {
+    } else if (container_afford(c, n, 0, "use a smaller COUNT")) {
         resp_array(c->out, n);
         for (uint32_t i = 0; i < n; i++) {
             resp_integer(c->out, positions[options.rank < 0 ? n - 1 - i : i]);

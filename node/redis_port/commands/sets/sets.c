@@ -13,7 +13,7 @@ bool sets_afford_names(struct redis_call *c, const struct set_member *members, u
     for (uint32_t i = 0; i < n; i++) {
         bytes += members[i].name.len;
     }
-    return collection_afford(c, 0, bytes, advice);
+    return container_afford(c, 0, bytes, advice);
 }
 
 struct set_member *sets_all(struct value *set)
@@ -33,11 +33,11 @@ void sets_reply(struct redis_call *c, const struct set_member *members, uint32_t
 
 /* Read the command's set, and look up the arguments behind the key. Returns their scores, which the caller
  * frees, or NULL after replying with an error. */
-static double *find_named_members(struct redis_call *c, struct collection *set)
+static double *find_named_members(struct redis_call *c, struct container *set)
 {
     uint32_t n = c->n - 2;
-    if (!collection_read(c, c->args[1], VALUE_SET, set) ||
-        !collection_afford_changes(c, n, "name fewer at a time")) {
+    if (!container_read(c, c->args[1], VALUE_SET, set) ||
+        !container_afford_changes(c, n, "name fewer at a time")) {
         return NULL;
     }
     double *scores = xmalloc(n * sizeof *scores);
@@ -50,7 +50,7 @@ static double *find_named_members(struct redis_call *c, struct collection *set)
 /* SADD with the @score 0, and SREM with SET_ABSENT. */
 static void add_or_remove_members(struct redis_call *c, double score)
 {
-    struct collection set;
+    struct container set;
     double *before = find_named_members(c, &set);
     if (before == NULL) {
         return;
@@ -71,7 +71,7 @@ static void add_or_remove_members(struct redis_call *c, double score)
     for (uint32_t i = 0; i < n; i++) {
         changes[i].score = score;
     }
-    if (collection_change(c, &set, changes, n, no_increment)) {
+    if (container_change(c, &set, changes, n, no_increment)) {
         resp_integer(c->out, n);
     }
     value_unref(distinct);
@@ -91,12 +91,12 @@ void redis_srem(struct redis_call *c)
 
 void redis_smove(struct redis_call *c)
 {
-    struct collection from, to;
+    struct container from, to;
     struct bytes name = c->args[3];
-    if (!collection_read(c, c->args[1], VALUE_SET, &from)) {
+    if (!container_read(c, c->args[1], VALUE_SET, &from)) {
         return;
     }
-    if (from.value != NULL && !collection_read(c, c->args[2], VALUE_SET, &to)) {
+    if (from.value != NULL && !container_read(c, c->args[2], VALUE_SET, &to)) {
         return; /* without a source, Redis ignores the destination's type */
     }
     if (from.value == NULL || isnan(set_find(from.value, name))) {
@@ -106,10 +106,10 @@ void redis_smove(struct redis_call *c)
     if (!bytes_equal(from.key, to.key)) {
         /* The destination comes first, because only an addition can fail. */
         if (isnan(set_find(to.value, name)) &&
-            !collection_change(c, &to, &(struct set_member){name, 0}, 1, no_increment)) {
+            !container_change(c, &to, &(struct set_member){name, 0}, 1, no_increment)) {
             return;
         }
-        if (!collection_change(c, &from, &(struct set_member){name, SET_ABSENT}, 1, no_increment)) {
+        if (!container_change(c, &from, &(struct set_member){name, SET_ABSENT}, 1, no_increment)) {
             return;
         }
     }
@@ -120,23 +120,23 @@ void redis_smove(struct redis_call *c)
 
 void redis_scard(struct redis_call *c)
 {
-    struct collection set;
-    if (collection_read(c, c->args[1], VALUE_SET, &set)) {
+    struct container set;
+    if (container_read(c, c->args[1], VALUE_SET, &set)) {
         resp_integer(c->out, set_count(set.value));
     }
 }
 
 void redis_sismember(struct redis_call *c)
 {
-    struct collection set;
-    if (collection_read(c, c->args[1], VALUE_SET, &set)) {
+    struct container set;
+    if (container_read(c, c->args[1], VALUE_SET, &set)) {
         resp_integer(c->out, isnan(set_find(set.value, c->args[2])) ? 0 : 1);
     }
 }
 
 void redis_smismember(struct redis_call *c)
 {
-    struct collection set;
+    struct container set;
     double *scores = find_named_members(c, &set);
     if (scores == NULL) {
         return;
@@ -151,9 +151,9 @@ void redis_smismember(struct redis_call *c)
 void redis_smembers(struct redis_call *c)
 {
     static const char advice[] = "use SSCAN";
-    struct collection set;
-    if (!collection_read(c, c->args[1], VALUE_SET, &set) ||
-        !collection_afford(c, set_count(set.value), 0, advice)) {
+    struct container set;
+    if (!container_read(c, c->args[1], VALUE_SET, &set) ||
+        !container_afford(c, set_count(set.value), 0, advice)) {
         return;
     }
     struct set_member *members = sets_all(set.value);

@@ -2,7 +2,7 @@
 #ifndef WB_NODE_REDIS_SETS_H
 #define WB_NODE_REDIS_SETS_H
 
-#include "node/redis_port/commands/sets/collection.h"
+#include "node/redis_port/commands/sets/container.h"
 
 /* Call this before copying the names of @n @members. Returns false after replying with an error that ends
  * with @advice if they are too long. */

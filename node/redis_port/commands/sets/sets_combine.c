@@ -28,7 +28,7 @@ struct combination {
 /* Computes the result. Returns false after replying with an error. */
 typedef bool combine_function(struct redis_call *c, struct combination *all);
 
-/* Like collection_afford, with COMBINED_MAX for the whole command. */
+/* Like container_afford, with COMBINED_MAX for the whole command. */
 static bool afford_combination(
     struct redis_call *c, struct combination *all, uint64_t members, uint64_t bytes)
 {
@@ -40,7 +40,7 @@ static bool afford_combination(
         return false;
     }
     transaction_add_work(c->t, members * HASHING_WORK_BYTES);
-    return collection_afford(c, members, bytes, combine_advice);
+    return container_afford(c, members, bytes, combine_advice);
 }
 
 /* Put the union of the @n @sets into all->united. Returns false after replying with an error. */
@@ -175,8 +175,8 @@ static bool combine_keys(struct redis_call *c, combine_function *combine, const 
 {
     *all = (struct combination){.sets = xmalloc(n * sizeof(struct value *)), .n_sets = n};
     for (uint32_t i = 0; i < n; i++) {
-        struct collection set;
-        if (!collection_read(c, keys[i], VALUE_SET, &set)) {
+        struct container set;
+        if (!container_read(c, keys[i], VALUE_SET, &set)) {
             return false;
         }
         all->sets[i] = set.value;
@@ -209,7 +209,7 @@ static void store_combination(struct redis_call *c, combine_function *combine)
             result = combine == combine_union ? value_ref(all.united)
                                               : set_change(NULL, VALUE_SET, all.members, all.n);
         }
-        if (collection_store(c, c->args[1], VALUE_SET, result)) {
+        if (container_store(c, c->args[1], VALUE_SET, result)) {
             resp_integer(c->out, all.n);
         }
     }

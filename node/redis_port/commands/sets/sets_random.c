@@ -61,8 +61,8 @@ static struct set_member *draw_members(struct redis_call *c, struct value *set, 
         return NULL;
     }
     const bool listed = listing_is_cheaper(set, n);
-    if (!collection_afford_changes(c, n, draw_advice) ||
-        (listed && !collection_afford(c, set_count(set), 0, draw_advice))) {
+    if (!container_afford_changes(c, n, draw_advice) ||
+        (listed && !container_afford(c, set_count(set), 0, draw_advice))) {
         return NULL;
     }
     uint64_t state = member_draw_begin(c);
@@ -98,9 +98,9 @@ static void reply_random_members(struct redis_call *c, uint8_t type)
 {
     int64_t count = 1;
     bool with_scores = false, counted = c->n > 2;
-    struct collection set;
+    struct container set;
     if ((counted && !member_draw_parse(c, "withscores", &count, &with_scores)) ||
-        !collection_read(c, c->args[1], type, &set)) {
+        !container_read(c, c->args[1], type, &set)) {
         return;
     }
     if (set.value == NULL) {
@@ -117,7 +117,7 @@ static void reply_random_members(struct redis_call *c, uint8_t type)
         return;
     }
     if (counted) {
-        collection_reply_members(c, drawn, (uint32_t)n, with_scores);
+        container_reply_members(c, drawn, (uint32_t)n, with_scores);
     } else {
         resp_bulk(c->out, drawn[0].name);
     }
@@ -139,7 +139,7 @@ void redis_zrandmember(struct redis_call *c)
 }
 
 /* Remove @count random members of @set, which exists, and reply with them. */
-static void pop_random_members(struct redis_call *c, const struct collection *set, int64_t count)
+static void pop_random_members(struct redis_call *c, const struct container *set, int64_t count)
 {
     struct value *held = value_ref(set->value); /* the names are needed after the write */
     uint32_t n = distinct_draws(held, count);
@@ -147,7 +147,7 @@ static void pop_random_members(struct redis_call *c, const struct collection *se
     for (uint32_t i = 0; drawn != NULL && i < n; i++) {
         drawn[i].score = SET_ABSENT;
     }
-    if (drawn != NULL && collection_change(c, set, drawn, n, bytes_of(NULL, 0))) {
+    if (drawn != NULL && container_change(c, set, drawn, n, bytes_of(NULL, 0))) {
         if (c->n == 2) {
             resp_bulk(c->out, drawn[0].name);
         } else {
@@ -161,7 +161,7 @@ static void pop_random_members(struct redis_call *c, const struct collection *se
 void redis_spop(struct redis_call *c)
 {
     int64_t count = 1;
-    struct collection set;
+    struct container set;
     if (c->n > 3) {
         resp_error(c->out, redis_error_syntax);
         return;
@@ -170,7 +170,7 @@ void redis_spop(struct redis_call *c)
         resp_error(c->out, "ERR value is out of range, must be positive");
         return;
     }
-    if (!collection_read(c, c->args[1], VALUE_SET, &set)) {
+    if (!container_read(c, c->args[1], VALUE_SET, &set)) {
         return;
     }
     if (set.value != NULL) {

@@ -1,6 +1,6 @@
 /* SSCAN and ZSCAN. The cursors are those of set_scan. */
 #include "node/redis_port/commands/sets/members.h"
-#include "node/redis_port/commands/sets/collection.h"
+#include "node/redis_port/commands/sets/container.h"
 
 enum { SCAN_COUNT_MAX = 3000 }; /* as for SCAN; a step returns at most about 3 MiB of a tree */
 
@@ -28,8 +28,8 @@ static void scan_set(struct redis_call *c, uint8_t type)
 {
     enum { MEMBER_WORK_BYTES = 64 };
     struct set_visit visit = {.with_scores = type == VALUE_ZSET};
-    struct collection set;
-    if (!member_scan_begin(c, &visit.scan) || !collection_read(c, c->args[1], type, &set) ||
+    struct container set;
+    if (!member_scan_begin(c, &visit.scan) || !container_read(c, c->args[1], type, &set) ||
         (set.value != NULL && !member_scan_parse(c, &visit.scan))) {
         return;
     }

@@ -67,7 +67,7 @@ void zset_store(struct redis_call *c, struct set_member *members, uint32_t n)
     for (uint32_t i = 0; i < n; i++) {
         members[i].score = stored_score(members[i].score);
     }
-    if (collection_store(c, c->args[1], VALUE_ZSET, set_change(NULL, VALUE_ZSET, members, n))) {
+    if (container_store(c, c->args[1], VALUE_ZSET, set_change(NULL, VALUE_ZSET, members, n))) {
         resp_integer(c->out, n);
     }
 }
@@ -159,7 +159,7 @@ static double add_to_score(const struct map *map, double old, double by, struct 
 }
 
 static void zadd_increment(
-    struct redis_call *c, const struct zadd *z, const struct collection *set, struct set_member m)
+    struct redis_call *c, const struct zadd *z, const struct container *set, struct set_member m)
 {
     char room[SCORE_TEXT_BYTES];
     struct bytes increment = score_print(m.score, room);
@@ -178,14 +178,14 @@ static void zadd_increment(
     /* A counter's column may notice an increment that is too small for a double. */
     const struct map *map = transaction_map(c->t, set->key);
     bool changes = score != old || (by != 0 && map != NULL && map->counter_bits != 0);
-    if (!changes || collection_change(c, set, &m, 1, increment)) {
-        collection_reply_score(c->out, score);
+    if (!changes || container_change(c, set, &m, 1, increment)) {
+        container_reply_score(c->out, score);
     }
 }
 
 /* Give the members their scores, one after the other, since a name may repeat. @members is overwritten. */
 static void zadd_members(
-    struct redis_call *c, const struct zadd *z, const struct collection *set, struct set_member *members)
+    struct redis_call *c, const struct zadd *z, const struct container *set, struct set_member *members)
 {
     uint32_t *first = zset_first_of_names(c, members, z->n), counted = 0, n_changes = 0;
     double *old = zset_find_scores(set->value, members, z->n);
@@ -205,7 +205,7 @@ static void zadd_members(
             members[n_changes++] = members[i];
         }
     }
-    if (collection_change(c, set, members, n_changes, (struct bytes){0})) {
+    if (container_change(c, set, members, n_changes, (struct bytes){0})) {
         resp_integer(c->out, counted);
     }
     free(old);
@@ -231,12 +231,12 @@ static void run_zadd(struct redis_call *c, struct zadd *z)
         resp_error(c->out, error);
         return;
     }
-    if (!collection_afford_changes(c, z->n, fewer_members)) {
+    if (!container_afford_changes(c, z->n, fewer_members)) {
         return;
     }
     struct set_member *members = xmalloc(z->n * sizeof *members);
-    struct collection set;
-    if (parse_zadd_pairs(c, z, members) && collection_read(c, c->args[1], VALUE_ZSET, &set)) {
+    struct container set;
+    if (parse_zadd_pairs(c, z, members) && container_read(c, c->args[1], VALUE_ZSET, &set)) {
         if (z->incr) {
             zadd_increment(c, z, &set, members[0]);
         } else {
@@ -261,9 +261,8 @@ void redis_zincrby(struct redis_call *c)
 void redis_zrem(struct redis_call *c)
 {
     uint32_t n = c->n - 2, removed = 0;
-    struct collection set;
-    if (!collection_read(c, c->args[1], VALUE_ZSET, &set) ||
-        !collection_afford_changes(c, n, fewer_members)) {
+    struct container set;
+    if (!container_read(c, c->args[1], VALUE_ZSET, &set) || !container_afford_changes(c, n, fewer_members)) {
         return;
     }
     struct set_member *members = xmalloc(n * sizeof *members);
@@ -277,7 +276,7 @@ void redis_zrem(struct redis_call *c)
             members[removed++] = members[i];
         }
     }
-    if (collection_change(c, &set, members, removed, (struct bytes){0})) {
+    if (container_change(c, &set, members, removed, (struct bytes){0})) {
         resp_integer(c->out, removed);
     }
     free(old);
@@ -287,41 +286,40 @@ void redis_zrem(struct redis_call *c)
 
 void redis_zcard(struct redis_call *c)
 {
-    struct collection set;
-    if (collection_read(c, c->args[1], VALUE_ZSET, &set)) {
+    struct container set;
+    if (container_read(c, c->args[1], VALUE_ZSET, &set)) {
         resp_integer(c->out, set_count(set.value));
     }
 }
 
 void redis_zscore(struct redis_call *c)
 {
-    struct collection set;
-    if (collection_read(c, c->args[1], VALUE_ZSET, &set)) {
-        collection_reply_score(c->out, set_find(set.value, c->args[2]));
+    struct container set;
+    if (container_read(c, c->args[1], VALUE_ZSET, &set)) {
+        container_reply_score(c->out, set_find(set.value, c->args[2]));
     }
 }
 
 void redis_zmscore(struct redis_call *c)
 {
     uint32_t n = c->n - 2;
-    struct collection set;
-    if (!collection_read(c, c->args[1], VALUE_ZSET, &set) ||
-        !collection_afford_changes(c, n, fewer_members)) {
+    struct container set;
+    if (!container_read(c, c->args[1], VALUE_ZSET, &set) || !container_afford_changes(c, n, fewer_members)) {
         return;
     }
     double *scores = xmalloc(n * sizeof *scores);
     set_find_all(set.value, c->args + 2, n, scores);
     resp_array(c->out, n);
     for (uint32_t i = 0; i < n; i++) {
-        collection_reply_score(c->out, scores[i]);
+        container_reply_score(c->out, scores[i]);
     }
     free(scores);
 }
 
 static void reply_rank(struct redis_call *c, bool reverse)
 {
-    struct collection set;
-    if (!collection_read(c, c->args[1], VALUE_ZSET, &set)) {
+    struct container set;
+    if (!container_read(c, c->args[1], VALUE_ZSET, &set)) {
         return;
     }
     struct set_member m = {.name = c->args[2], .score = set_find(set.value, c->args[2])};

@@ -2,7 +2,7 @@
 #ifndef WB_NODE_REDIS_ZSETS_H
 #define WB_NODE_REDIS_ZSETS_H
 
-#include "node/redis_port/commands/sets/collection.h"
+#include "node/redis_port/commands/sets/container.h"
 
 /* Parse a score or a weight. False: @text is no number, is NaN, or is too large or too small for a double. */
 bool zset_parse_score(struct bytes text, double *out);

@@ -157,7 +157,7 @@ static bool list_combine_inputs(struct redis_call *c, struct combination *k, uin
         }
     }
     uint32_t uses = 1 + k->n_inputs - n_listed;
-    if (!collection_afford_changes(c, listed * uses, combine_advice)) {
+    if (!container_afford_changes(c, listed * uses, combine_advice)) {
         return false;
     }
     k->members = xmalloc((listed + 1) * sizeof *k->members);
@@ -169,7 +169,7 @@ static bool list_combine_inputs(struct redis_call *c, struct combination *k, uin
         }
     }
     return listed == 0 ||
-           collection_afford(c, 0, bytes + zset_name_bytes(k->members, k->n) * uses, combine_advice);
+           container_afford(c, 0, bytes + zset_name_bytes(k->members, k->n) * uses, combine_advice);
 }
 
 /* Merge the members that have the same name. */
@@ -241,7 +241,7 @@ static void output_combination(struct redis_call *c, struct combination *k)
         resp_integer(c->out, k->limit > 0 && k->limit < k->n ? k->limit : k->n);
     } else {
         qsort(k->members, k->n, sizeof *k->members, compare_combined_members);
-        collection_reply_members(c, k->members, k->n, k->with_scores);
+        container_reply_members(c, k->members, k->n, k->with_scores);
     }
 }
 

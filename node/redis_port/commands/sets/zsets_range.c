@@ -25,7 +25,7 @@ struct range_query {
 
 /* The @n members of @set from the rank @first on. */
 struct range {
-    struct collection set;
+    struct container set;
     uint32_t first, n;
     bool reverse;
 };
@@ -124,7 +124,7 @@ static bool find_range(
         return false;
     }
     *out = (struct range){.reverse = q->reverse};
-    if (!collection_read(c, args[0], VALUE_ZSET, &out->set)) {
+    if (!container_read(c, args[0], VALUE_ZSET, &out->set)) {
         return false;
     }
     struct value *set = out->set.value;
@@ -146,14 +146,14 @@ static struct set_member *read_range(
     struct redis_call *c, const struct range *range, bool with_scores, const char *advice)
 {
     uint32_t n = range->n;
-    if (!collection_afford(c, with_scores ? 2 * (uint64_t)n : n, 0, advice)) {
+    if (!container_afford(c, with_scores ? 2 * (uint64_t)n : n, 0, advice)) {
         return NULL;
     }
     struct set_member *members = xmalloc((n + (size_t)1) * sizeof *members);
     if (n > 0) {
         set_range(range->set.value, range->first, n, members);
     }
-    if (!collection_afford(c, 0, zset_name_bytes(members, n), advice)) {
+    if (!container_afford(c, 0, zset_name_bytes(members, n), advice)) {
         free(members);
         return NULL;
     }
@@ -244,7 +244,7 @@ static void reply_range(struct redis_call *c, enum range_kind kind, bool reverse
     struct set_member *members =
         read_range(c, &range, q.with_scores, "ask for a smaller range, or use LIMIT, ZSCAN or SQL");
     if (members != NULL) {
-        collection_reply_members(c, members, range.n, q.with_scores);
+        container_reply_members(c, members, range.n, q.with_scores);
     }
     free(members);
 }
@@ -284,7 +284,7 @@ void redis_zrangestore(struct redis_call *c)
     static const char advice[] = "store a smaller range, or use LIMIT or SQL";
     struct range_query q = {.kind = RANGE_BY_RANK};
     struct range range;
-    if (!find_range_with_options(c, 2, &q, &range) || !collection_afford_changes(c, range.n, advice)) {
+    if (!find_range_with_options(c, 2, &q, &range) || !container_afford_changes(c, range.n, advice)) {
         return;
     }
     struct set_member *members = read_range(c, &range, false, advice);
@@ -325,7 +325,7 @@ static bool remove_named_members(
     for (uint32_t i = 0; i < range->n; i++) {
         changes[i] = (struct set_member){.name = members[i].name, .score = SET_ABSENT};
     }
-    bool written = collection_change(c, &range->set, changes, range->n, (struct bytes){0});
+    bool written = container_change(c, &range->set, changes, range->n, (struct bytes){0});
     free(changes);
     return written;
 }
@@ -336,7 +336,7 @@ static void remove_range(struct redis_call *c, const struct range *range, range_
     /* A key in wb.entry can always be trimmed. Only a mapping needs the names of the removed members. */
     bool at_once = range->n > COLLECTION_CHANGES_MAX && !value_is_tree(range->set.value) &&
                    transaction_map(c->t, range->set.key) == NULL;
-    if (!at_once && !collection_afford_changes(c, range->n, advice)) {
+    if (!at_once && !container_afford_changes(c, range->n, advice)) {
         return;
     }
     struct set_member *members = read_range(c, range, false, advice);
@@ -344,7 +344,7 @@ static void remove_range(struct redis_call *c, const struct range *range, range_
         return;
     }
     struct value *names_owner = range->n > 0 ? value_ref(range->set.value) : NULL;
-    if (at_once ? collection_write(c, &range->set, flat_without_range(range))
+    if (at_once ? container_write(c, &range->set, flat_without_range(range))
                 : remove_named_members(c, range, members)) {
         reply(c, range, members);
     }
@@ -388,7 +388,7 @@ static bool find_range_at_end(
     struct redis_call *c, struct bytes key, bool highest, int64_t count, struct range *out)
 {
     *out = (struct range){.reverse = highest};
-    if (!collection_read(c, key, VALUE_ZSET, &out->set)) {
+    if (!container_read(c, key, VALUE_ZSET, &out->set)) {
         return false;
     }
     out->n = set_count(out->set.value);
@@ -400,7 +400,7 @@ static void reply_scored_pair(struct resp_writer *out, struct set_member m)
 {
     resp_array(out, 2);
     resp_bulk(out, m.name);
-    collection_reply_score(out, m.score);
+    container_reply_score(out, m.score);
 }
 
 static void reply_popped(struct redis_call *c, const struct range *range, const struct set_member *removed)
@@ -408,7 +408,7 @@ static void reply_popped(struct redis_call *c, const struct range *range, const 
     if (c->n == 2 && range->n == 1) {
         reply_scored_pair(c->out, removed[0]);
     } else {
-        collection_reply_members(c, removed, range->n, true);
+        container_reply_members(c, removed, range->n, true);
     }
 }
 
@@ -439,7 +439,7 @@ static void reply_popped_with_key(
     struct redis_call *c, const struct range *range, const struct set_member *removed)
 {
     resp_array(c->out, 2);
-    collection_reply_key(c, range->set.key);
+    container_reply_key(c, range->set.key);
     resp_array(c->out, range->n);
     for (uint32_t i = 0; i < range->n; i++) {
         reply_scored_pair(c->out, removed[i]);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/redis_port/commands/strings/bits_internal.h"
-#include "node/redis_port/commands/sets/collection.h"
+#include "node/redis_port/commands/sets/container.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/base/alloc.h"
 #include "proto/limits.h"
@@ -287,7 +287,7 @@ void redis_bitop(struct redis_call *c)
             c->t, c->args[2], VALUE_STRING, combine_bit_sources(operation, sources, c->n - 3, len), 0);
     }
     free(sources);
-    if (len > 0 || collection_store_nothing(c, c->args[2], VALUE_STRING)) {
+    if (len > 0 || container_store_nothing(c, c->args[2], VALUE_STRING)) {
         resp_integer(c->out, (int64_t)len);
     }
 }

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/redis_port/commands/sets/collection.h"
+#include "node/redis_port/commands/sets/container.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/test/transaction_fake.h"
 #include "node/redis_port/commands/rights.h"

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <sys/wait.h>
 
-#include "proto/cluster/members.h"
+#include "proto/cluster/cluster_nodes.h"
 #include "proto/pb.h"
 #include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
@@ -19,20 +19,22 @@ struct plan {
 
 static void encode_list(const struct fake_cluster *cluster, struct plan *plan)
 {
-    static struct members list;
-    list = (struct members){.version = 1, .placement = {.replicas = 3, .born = 3, .n_rows = GROUPS}};
+    static struct cluster_nodes list;
+    list = (struct cluster_nodes){
+        .version = 1, .placement = {.replicas = 3, .born = 3, .n_replica_sets = GROUPS}};
     for (unsigned i = 0; i < FAKE_NODES; i++) {
-        members_insert(&list, i + 1, "peer:1", cluster->nodes[i].address, NULL)->zone[0] = (char)('a' + i);
+        cluster_nodes_insert(&list, i + 1, "peer:1", cluster->nodes[i].address, NULL)->zone[0] =
+            (char)('a' + i);
     }
     for (uint32_t g = 0; g < GROUPS; g++) {
-        list.placement.rows[g] =
-            (struct placement_row){.nodes = {g % 3 + 1, (g + 1) % 3 + 1, (g + 2) % 3 + 1},
+        list.placement.replica_sets[g] =
+            (struct replica_set){.nodes = {g % 3 + 1, (g + 1) % 3 + 1, (g + 2) % 3 + 1},
                 .n_voters = 3,
                 .n_nodes = 3,
                 .floor = {1, 1}};
     }
-    list.placement.rows[1].moving = plan->moving;
-    members_encode(&list, &plan->list);
+    list.placement.replica_sets[1].moving = plan->moving;
+    cluster_nodes_encode(&list, &plan->list);
 }
 
 /* The answer is static: the nodes answer one at a time, under the cluster's lock. */

@@ -1,0 +1,295 @@
+#include "node/group/collections/collections.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+enum { DEFAULT_BYTES_MAX = 256 << 20, DEFAULT_FLAT_BYTES = 4096, FREED_IN_TURN_MAX = 1024 };
+
+void collections_init(
+    struct collections *cs, struct loads *loads, uint64_t hash_seed, uint64_t bytes_max, uint32_t flat_bytes)
+{
+    *cs = (struct collections){.loads = loads,
+        .hash_seed = hash_seed,
+        .bytes_max = bytes_max != 0 ? bytes_max : DEFAULT_BYTES_MAX,
+        .flat_bytes = flat_bytes != 0 ? flat_bytes : DEFAULT_FLAT_BYTES};
+    list_init(&cs->all);
+    list_init(&cs->ready);
+    list_init(&cs->changed);
+    list_init(&cs->dropped);
+}
+
+void collections_deinit(struct collections *cs)
+{
+    collections_drop_all(cs);
+    while (collections_free_dropped(cs)) {
+    }
+    hash_table_deinit(&cs->by_key);
+}
+
+bool collections_free_dropped(struct collections *cs)
+{
+    for (int i = 0; i < FREED_IN_TURN_MAX && !list_empty(&cs->dropped); i++) {
+        struct collection *c = list_entry(cs->dropped.next, struct collection, all);
+        bool is_tree = value_is_tree(c->value);
+        if (c->value != NULL && !value_unref_gradually(c->value)) {
+            break;
+        }
+        list_pop_front(&cs->dropped);
+        free(c);
+        if (is_tree) {
+            break;
+        }
+    }
+    return !list_empty(&cs->dropped);
+}
+
+/* ---- The table ---- */
+
+struct collection *collections_find(const struct collections *cs, struct bytes key)
+{
+    uint64_t hash = bytes_hash(key, cs->hash_seed);
+    for (struct hash_link *l = hash_table_first(&cs->by_key, hash); l != NULL; l = hash_table_next(l)) {
+        struct collection *c = list_entry(l, struct collection, in_table);
+        if (bytes_equal(c->key, key)) {
+            return c;
+        }
+    }
+    return NULL;
+}
+
+struct collection *collections_find_of_row(
+    const struct collections *cs, const struct maps *maps, struct bytes key, struct bytes *member)
+{
+    struct bytes collection;
+    if (list_empty(&cs->all) || !map_split_member_key(maps_find(maps, key), key, &collection, member)) {
+        return NULL;
+    }
+    return collections_find(cs, collection);
+}
+
+static void collection_count_bytes(struct collections *cs, struct collection *c, uint64_t bytes)
+{
+    cs->bytes += bytes - c->bytes;
+    if (c->load == NULL) {
+        cs->ready_bytes += bytes - c->bytes;
+    }
+    c->bytes = bytes;
+}
+
+/* Give @c its next @value, without releasing the old one. */
+static void collection_assign(struct collections *cs, struct collection *c, struct value *value)
+{
+    enum { OVERHEAD_BYTES = 48 }; /* of malloc and the hash table */
+    c->value = value;
+    c->version = ++cs->last_version;
+    collection_count_bytes(cs, c, sizeof *c + OVERHEAD_BYTES + c->key.len + value_memory(value));
+}
+
+struct collection *collections_add(struct collections *cs, const struct map *map, struct bytes key)
+{
+    struct collection *c = xmalloc(sizeof *c + key.len);
+    *c = (struct collection){.map = map, .state = COLLECTION_PAGING, .load = xcalloc(1, sizeof *c->load)};
+    c->key = bytes_of(memcpy(c->key_data, key.data, key.len), key.len);
+    write_set_init(&c->load->patch, cs->hash_seed);
+    list_init(&c->link);
+    list_init(&c->changed);
+    list_push_back(&cs->all, &c->all);
+    hash_table_insert(&cs->by_key, &c->in_table, bytes_hash(key, cs->hash_seed));
+    collection_assign(cs, c, NULL);
+    return c;
+}
+
+static void collection_free_load(struct collections *cs, struct collection *c)
+{
+    if (c->load->slot != NULL) {
+        *c->load->slot = NULL;
+    }
+    write_set_deinit(&c->load->patch);
+    buf_deinit(&c->load->after);
+    free(c->load);
+    c->load = NULL;
+    cs->ready_bytes += c->bytes;
+}
+
+void collection_touch(struct collections *cs, struct collection *c, uint64_t now_ms)
+{
+    c->used_ms = now_ms;
+    list_remove(&c->link);
+    list_push_back(&cs->ready, &c->link);
+}
+
+void collection_end_load(
+    struct collections *cs, struct collection *c, enum collection_state state, uint64_t now_ms)
+{
+    c->state = state;
+    collection_free_load(cs, c);
+    collection_touch(cs, c, now_ms);
+}
+
+static void collection_forget_before(struct collection *c)
+{
+    value_unref(c->before);
+    c->before = NULL;
+    c->before_known = false;
+}
+
+void collection_drop(struct collections *cs, struct collection *c)
+{
+    struct load *load = loads_find(cs->loads, c->key);
+    if (load != NULL && load->collects) {
+        loads_restart(cs->loads, load);
+    }
+    if (c->load != NULL) {
+        collection_free_load(cs, c);
+    }
+    collection_count_bytes(cs, c, 0);
+    collection_forget_before(c);
+    hash_table_remove(&cs->by_key, &c->in_table);
+    list_remove(&c->link);
+    list_remove(&c->changed);
+    list_remove(&c->all);
+    list_push_back(&cs->dropped, &c->all);
+}
+
+void collections_drop_all(struct collections *cs)
+{
+    list_for_each (it, next, &cs->all) {
+        collection_drop(cs, list_entry(it, struct collection, all));
+    }
+}
+
+/* The mapping among @maps that has the definition of @old, or NULL. A new generation may replace a mapping by
+ * an equal one, to repair its triggers. */
+static const struct map *find_unchanged_map(const struct maps *maps, const struct map *old)
+{
+    for (uint32_t i = 0; i < maps_count(maps) && maps->generation == old->owner->generation; i++) {
+        if (maps->all[i].hash == old->hash) {
+            return &maps->all[i];
+        }
+    }
+    return NULL;
+}
+
+void collections_remap(struct collections *cs, const struct maps *maps)
+{
+    list_for_each (it, next, &cs->all) {
+        struct collection *c = list_entry(it, struct collection, all);
+        c->map = find_unchanged_map(maps, c->map);
+        if (c->map == NULL || c->state != COLLECTION_READY) {
+            collection_drop(cs, c);
+        }
+    }
+}
+
+uint64_t collections_evict_one(struct collections *cs, uint64_t used_ms)
+{
+    if (list_empty(&cs->ready)) {
+        return 0;
+    }
+    struct collection *c = list_entry(cs->ready.next, struct collection, link);
+    uint64_t bytes = c->used_ms <= used_ms ? c->bytes : 0;
+    if (bytes > 0) {
+        collection_drop(cs, c);
+    }
+    return bytes;
+}
+
+/* ---- Changes ---- */
+
+struct value *collections_shape(const struct collections *cs, const struct map *map, struct value *value)
+{
+    if (map->def->collection == VALUE_HASH || value == NULL || value_is_tree(value) ||
+        value->len <= cs->flat_bytes) {
+        return value;
+    }
+    struct value *tree = set_to_tree(value, (uint8_t)map->def->collection);
+    value_unref(value);
+    return tree;
+}
+
+bool collections_fit(const struct collections *cs, const struct map *map, const struct value *value)
+{
+    if (map->def->collection == VALUE_HASH) {
+        return value == NULL || value->len <= LIMIT_VALUE_BYTES;
+    }
+    /* Allow more than commands can make: the same members take more memory if they come in another order. */
+    return value_memory(value) <= cs->bytes_max + cs->bytes_max / 2;
+}
+
+bool collections_has_room(
+    const struct collections *cs, const struct map *map, const struct value *old, const struct value *value)
+{
+    if (map->def->collection == VALUE_HASH) {
+        return collections_fit(cs, map, value);
+    }
+    return set_count(value) <= set_count(old) || value_memory(value) <= cs->bytes_max;
+}
+
+const char *collections_limit_text(const struct map *map)
+{
+    return map->def->collection == VALUE_HASH
+               ? "a mapped hash can have at most 1 MiB: map its rows as keys of their own"
+               : "a mapped collection can take at most an eighth of limits.memory_max";
+}
+
+void collection_put(struct collections *cs, struct collection *c, const struct field *members, uint32_t n)
+{
+    collection_forget_before(c); /* it lacks this change */
+    collection_assign(cs, c, collections_shape(cs, c->map, members_put(c->map, c->value, members, n)));
+}
+
+void collections_on_row_applied(struct collections *cs, const struct maps *maps, struct bytes key,
+    struct value *value, uint8_t type, bool proposed_here)
+{
+    struct field member;
+    struct collection *c = collections_find_of_row(cs, maps, key, &member.name);
+    if (c == NULL) {
+        return;
+    }
+    if (c->load != NULL) {
+        struct write_set *patch = &c->load->patch;
+        struct bytes kept = write_set_find(patch, key) != NULL ? key : write_set_copy_key(patch, key);
+        write_set_put(patch, kept, value != NULL ? value_ref(value) : NULL, type, 0);
+    }
+    if (c->state == COLLECTION_PATCHING || (c->state == COLLECTION_READY && !proposed_here)) {
+        member.value = member_text_of_row(c->map, value, type);
+        collection_put(cs, c, &member, 1);
+    }
+}
+
+void collection_on_written(struct collections *cs, struct collection *c, struct value *value, uint64_t seq)
+{
+    CHECK(c->state == COLLECTION_READY);
+    if (list_empty(&c->changed)) {
+        list_push_back(&cs->changed, &c->changed);
+        c->before = c->value;
+        c->before_known = true;
+    } else {
+        value_unref(c->value);
+    }
+    c->seq = seq;
+    collection_assign(cs, c, value);
+}
+
+void collections_on_proposed(struct collections *cs)
+{
+    for (struct list *link; (link = list_pop_front(&cs->changed)) != NULL;) {
+        collection_forget_before(list_entry(link, struct collection, changed));
+    }
+}
+
+void collections_on_refused(struct collections *cs)
+{
+    for (struct list *link; (link = list_pop_front(&cs->changed)) != NULL;) {
+        struct collection *c = list_entry(link, struct collection, changed);
+        if (!c->before_known) {
+            collection_drop(cs, c);
+            continue;
+        }
+        value_unref(c->value);
+        collection_assign(cs, c, c->before);
+        c->before = NULL;
+    }
+}

@@ -1,0 +1,57 @@
+/* What the commands on sets, sorted sets and lists share. Pure. */
+#ifndef WB_NODE_REDIS_CONTAINER_H
+#define WB_NODE_REDIS_CONTAINER_H
+
+#include "node/redis_port/commands/command.h"
+
+/* The most members that one command may read from its keys, or return, and the most bytes that their names
+ * may have. A score in a reply counts as a member. Beyond these, the command would hold up other clients for
+ * more than 20 ms. */
+enum { COLLECTION_MEMBERS_MAX = 200000, COLLECTION_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
+/* The most members that one command may look up, sort or change: each takes several times longer than to be
+ * returned. */
+enum { COLLECTION_CHANGES_MAX = 25000 };
+
+/* Call this before reading or returning @members members in all. @bytes is the size of their names, or 0
+ * while that is not known; then call it again when it is, with @members 0. Counts the work. Returns false
+ * after replying with an error if a limit is exceeded. The error ends with @advice, such as "use SSCAN". */
+bool container_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice);
+/* The same, with COLLECTION_CHANGES_MAX, before looking up, sorting or changing @members members. */
+bool container_afford_changes(struct redis_call *c, uint64_t members, const char *advice);
+
+/* A key as a command has read it. */
+struct container {
+    struct bytes key;
+    uint8_t type;        /* enum value_type */
+    struct value *value; /* borrowed until the key is written; NULL: the key does not exist */
+    uint64_t expires_at_ms;
+};
+
+/* Read @key. Returns false after replying with WRONGTYPE if it exists with another type than @type. */
+bool container_read(struct redis_call *c, struct bytes key, uint8_t type, struct container *out);
+/* Write @value, a changed form of what @before has, and take over its reference; NULL deletes the key. The
+ * expiry stays. Returns false after replying with an error if the value is too large. */
+bool container_write(struct redis_call *c, const struct container *before, struct value *value);
+/* Apply the @n @changes (see set_change) to the set or sorted set @before, and write it like
+ * container_write. Pass only changes that make a difference: with none, nothing is written. @increment is
+ * the number that the one change has added to the score; its data is NULL for other commands. */
+bool container_change(struct redis_call *c, const struct container *before, const struct set_member *changes,
+    uint32_t n, struct bytes increment);
+/* Replace @key, whatever it has, by @value without an expiry, as the STORE commands do. @value and the result
+ * are as in container_write. */
+bool container_store(struct redis_call *c, struct bytes key, uint8_t type, struct value *value);
+/* Delete @key, because a command's result of @type is empty. Returns false after replying with an error if a
+ * mapping would refuse any other result: the command must not delete rows that it cannot write. */
+bool container_store_nothing(struct redis_call *c, struct bytes key, uint8_t type);
+
+/* ---- collection_reply.c ---- */
+
+/* Reply with a double, or with nil for SET_ABSENT. */
+void container_reply_score(struct resp_writer *out, double score);
+/* Reply with an array of the names. In RESP3, a name and its score are an array of their own. */
+void container_reply_members(
+    struct redis_call *c, const struct set_member *members, uint32_t n, bool with_scores);
+/* Reply with the name that the client has for @key, which is one of the arguments. */
+void container_reply_key(struct redis_call *c, struct bytes key);
+
+#endif
