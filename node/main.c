@@ -68,7 +68,7 @@ static const char help[] =
     "  -h, --help         print this help\n"
     "\n"
     "With --env, each setting is a variable WBNODE_KEY, WBNODE_SECTION_KEY or WBNODE_SECTION_TITLE_KEY in\n"
-    "capitals, and a list has commas (docs/reference/environment.md). For example:\n"
+    "capitals, and a list has commas (docs/reference/settings.md). For example:\n"
     "\n"
     "  WBNODE_NODES=a,b,c           the hosts of the nodes 1, 2 and 3, with the ports 7201, 7101 and 6380\n"
     "  WBNODE_NODE_ID=ordinal       a number, or from the host name: wbcache-0 is node 1\n"

@@ -226,7 +226,7 @@ static void read_variable(struct config_reader *reader, const char *entry)
     if (!set_by_key(reader, line, key, value) && !belongs_to_others(name, value)) {
         config_error(reader, line,
             "no such setting. A name is " PREFIX "KEY, " PREFIX "SECTION_KEY or " PREFIX
-            "SECTION_TITLE_KEY, with the keys of wbnode.conf.example (docs/reference/environment.md)");
+            "SECTION_TITLE_KEY, with the keys of wbnode.conf.example (docs/reference/settings.md)");
     }
 }
 

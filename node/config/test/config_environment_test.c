@@ -92,9 +92,8 @@ TEST(every_default_of_the_example_can_be_set)
         for (char *c = variable; *c != '='; c++) {
             *c = (char)(*c == '.' ? '_' : toupper((unsigned char)*c));
         }
-        bool tls_file = strcmp(section, "tls.") == 0 && value[0] == '"';
-        struct config c = loaded(VARIABLES(GOOD, variable, tls_file ? "WBNODE_TLS_MODE=off" : "OTHER=1",
-            strcmp(name, "memory_max") != 0 ? "WBNODE_LIMITS_MEMORY_MAX=2GiB" : "OTHER=1"));
+        struct config c = loaded(VARIABLES(
+            GOOD, variable, strcmp(name, "memory_max") != 0 ? "WBNODE_LIMITS_MEMORY_MAX=2GiB" : "OTHER=1"));
         assert_non_null(config_find_key(&c, key));
         config_deinit(&c);
         n++;
