@@ -24,6 +24,8 @@ static const char help[] =
     "Runs a small wbcache cluster on 127.0.0.1, for development and tests, until Ctrl-C or SIGTERM.\n"
     "It is not for production: it has no passwords, and no copy on another machine.\n"
     "\n"
+    "      --demo             create the table demo.users with the rows 42 and 43, and map the keys\n"
+    "                         user:<id> to it, in the place of any other mapping of these keys\n"
     "      --database DSN     use this PostgreSQL (a URL or a connection string of libpq), and not a\n"
     "                         private one\n"
     "      --schema NAME      the schema for the cache's tables (default wb)\n"
@@ -45,7 +47,7 @@ static const char help[] =
     "Exit status: 0 stopped cleanly, 1 could not run or could not flush, 2 wrong usage; or that of a\n"
     "COMMAND that fails.\n";
 
-enum { OPT_DATABASE = PORTS, OPT_SCHEMA, OPT_DATA, OPT_FREE_PORTS, OPT_JSON, OPT_VERSION };
+enum { OPT_DATABASE = PORTS, OPT_SCHEMA, OPT_DATA, OPT_DEMO, OPT_FREE_PORTS, OPT_JSON, OPT_VERSION };
 
 /* The first rows are in the order of enum port. */
 static const struct option options[] = {
@@ -57,6 +59,7 @@ static const struct option options[] = {
     {"database", required_argument, NULL, OPT_DATABASE},
     {"schema", required_argument, NULL, OPT_SCHEMA},
     {"data", required_argument, NULL, OPT_DATA},
+    {"demo", no_argument, NULL, OPT_DEMO},
     {"free-ports", no_argument, NULL, OPT_FREE_PORTS},
     {"json", no_argument, NULL, OPT_JSON},
     {"version", no_argument, NULL, OPT_VERSION},
@@ -108,6 +111,9 @@ static bool check_dev_settings(const struct settings *settings)
     if (settings->database != NULL && settings->ports[PORT_POSTGRES] != 0) {
         return complain("--postgres-port is for the private PostgreSQL, and --database names another");
     }
+    if (settings->database != NULL && settings->demo) { /* it could replace the application's mapping */
+        return complain("--demo is for the private PostgreSQL, and --database names another");
+    }
     for (enum port a = 0; a < PORTS; a++) {
         for (enum port b = 0; b < a; b++) {
             if (settings->ports[a] != 0 && settings->ports[a] == settings->ports[b]) {
@@ -136,6 +142,9 @@ static int parse_dev_options(int argc, char **argv, struct settings *out)
             break;
         case OPT_DATA:
             out->data = optarg;
+            break;
+        case OPT_DEMO:
+            out->demo = true;
             break;
         case OPT_FREE_PORTS:
             free_ports = true;
@@ -239,7 +248,7 @@ static bool start_dev_server(struct dev_server *s)
             settings->schema);
     }
     return nodes_start(&s->nodes, settings, &s->folder, s->database, s->schema.owner_id) &&
-           schema_mark(&s->schema, s->nodes.cluster_id);
+           schema_mark(&s->schema, s->nodes.cluster_id) && (!settings->demo || schema_add_demo(&s->schema));
 }
 
 /* ---- Saying where it is ---- */

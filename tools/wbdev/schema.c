@@ -1,4 +1,4 @@
-/* The queries about the owner of the cache's schema. */
+/* The queries about the owner of the cache's schema, and the table of --demo. */
 #include "tools/wbdev/schema.h"
 
 #include <string.h>
@@ -6,8 +6,8 @@
 #include "proto/base/buf.h"
 #include "tools/wbdev/wbdev.h"
 
-/* Run @sql with the schema's name in place of each '@', and copy the last statement's value to @out. */
-static bool read_from_schema(struct schema *schema, const char *sql, char *out, size_t len)
+/* Run @sql with the schema's name in place of each '@'. The caller owns the last statement's result. */
+static PGresult *run_in_schema(struct schema *schema, const char *sql)
 {
     struct buf text = {0};
     for (const char *c = sql; *c != '\0'; c++) {
@@ -20,6 +20,13 @@ static bool read_from_schema(struct schema *schema, const char *sql, char *out, 
     buf_append_u8(&text, 0);
     PGresult *result = PQexec(schema->connection, (const char *)text.data);
     buf_deinit(&text);
+    return result;
+}
+
+/* Run @sql, and copy the last statement's value to @out. */
+static bool read_from_schema(struct schema *schema, const char *sql, char *out, size_t len)
+{
+    PGresult *result = run_in_schema(schema, sql);
     bool ok = PQresultStatus(result) == PGRES_TUPLES_OK;
     snprintf(out, len, "%s", ok ? PQgetvalue(result, 0, 0) : "");
     PQclear(result);
@@ -101,6 +108,18 @@ bool schema_mark(struct schema *schema, const char *cluster_id)
         "DELETE FROM @.wbdev; INSERT INTO @.wbdev VALUES ('%s') RETURNING true",
         cluster_id);
     return ask_about_schema(schema, sql, &own);
+}
+
+bool schema_add_demo(struct schema *schema)
+{
+    static const char sql[] =
+#include "tools/wbdev/demo_sql.inc"
+        ;
+    PGresult *result = run_in_schema(schema, sql);
+    bool ok = PQresultStatus(result) == PGRES_COMMAND_OK;
+    PQclear(result);
+    return ok || complain("cannot create and map demo.users: %sLeave out --demo, or choose another --data",
+                     PQerrorMessage(schema->connection));
 }
 
 void schema_close(struct schema *schema)

@@ -20,6 +20,8 @@ struct schema {
 bool schema_open(struct schema *schema, const char *database, const char *name);
 /* Record @cluster_id, in hexadecimal digits, as wbdev's. Fails if the fence rows have another id. */
 bool schema_mark(struct schema *schema, const char *cluster_id);
+/* Run demo.sql: create and map the table demo.users, and wait until the nodes have read the mapping. */
+bool schema_add_demo(struct schema *schema);
 /* Also after a failure, or without schema_open if @schema is zeroed. */
 void schema_close(struct schema *schema);
 

@@ -26,6 +26,7 @@ struct settings {
     const char *database; /* the given connection string; NULL: start a private PostgreSQL */
     const char *schema;
     const char *data; /* the given folder; NULL: keep nothing */
+    bool demo;
     bool json;
     char **command; /* ends with NULL; NULL: none */
 };

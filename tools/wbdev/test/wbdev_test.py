@@ -4,6 +4,7 @@ Usage: wbdev_test.py [-k PART_OF_A_NAME]. The default ports are tested by tools/
 import json
 import os
 import pwd
+import re
 import select
 import shutil
 import signal
@@ -117,6 +118,18 @@ class Test(unittest.TestCase):
         with direct.open(f"http://{variables['WBCACHE_HTTP']}/ready") as answer:
             self.assertEqual(answer.status, 200)
 
+    def test_the_example_of_the_readme_runs_on_the_demo_and_again_on_its_folder(self):
+        readme = (Path(__file__).resolve().parents[3] / "README.md").read_text()
+        example = re.search(r"(?s)```python\n(.*?)```", readme)[1]
+        for visits in (4, 5):
+            server = self.start("--demo", "--data", ROOT / "demo", "--schema", "cache")
+            code = example.replace("6379", str(urlsplit(server.variables["REDIS_URL"]).port))
+            self.assertEqual(subprocess.check_output(["/usr/bin/python3", "-c", code], text=True), "Ann\n")
+            server.client("flush")
+            self.assertEqual(sql(server.database, "SELECT city, visits FROM demo.users WHERE id = 42"),
+                             f"Paris|{visits}")
+            self.assertEqual(server.stop(), 0, server.errors)
+
     def test_a_signal_flushes_and_the_next_run_goes_on(self):
         for count, number in enumerate((signal.SIGINT, signal.SIGTERM), 1):
             server = self.start("--database", self.database, "--schema", "order")
@@ -208,7 +221,8 @@ class Test(unittest.TestCase):
             dsn = f"host=127.0.0.1 port={closed.getsockname()[1]}"
             self.assertIn("Correct --database", self.run_wbdev(1, "--database", dsn))
         for wrong in (["--port", "65536"], ["--port", "1x"], ["--schema", "a'b"], ["--schema", ""], ["true"],
-                      ["--database", ""], ["--port", busy, "--client-port", busy], ["--unknown"]):
+                      ["--database", ""], ["--port", busy, "--client-port", busy], ["--unknown"],
+                      ["--demo", "--database", self.database]):
             self.run_wbdev(2, *wrong)
 
 
