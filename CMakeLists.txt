@@ -49,7 +49,7 @@ if(BUILD_TESTING)
   add_subdirectory(cluster-tests)
 endif()
 
-foreach(program wbnode wbclient wbbench wbdemo wbdev)
+foreach(program wbnode wbclient wbbench wbdev)
   add_dependencies(${program} wb_version)
 endforeach()
 # Whoever has built the programs can install: none of them links the shared library.

@@ -1,5 +1,5 @@
-# The programs around a cluster: wbclient (command line), wbbench (load), wbdev (development server), wbdemo
-# (what tools/quickstart shows). They land at the top of the build folder, where the scripts look for them.
+# The programs around a cluster: wbclient (command line), wbbench (load), wbdev (development server).
+# They land at the top of the build folder, where the scripts look for them.
 function(wb_program NAME)
   add_executable(${NAME} ${ARGN})
   set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
@@ -9,12 +9,6 @@ add_subdirectory(containers)
 add_subdirectory(bench/wbbench)
 add_subdirectory(wbclient)
 add_subdirectory(wbdev)
-
-wb_core(wbdemo_core wbdemo/ledger.c)
-target_link_libraries(wbdemo_core PUBLIC proto_core)
-wb_program(wbdemo wbdemo/main.c wbdemo/writer.c wbdemo/verify.c wbdemo/progress.c)
-target_link_libraries(wbdemo PRIVATE wbdemo_core wbcache_static proto_shell PkgConfig::PQ)
-wb_test(wbdemo_ledger_test SOURCES wbdemo/test/ledger_test.c LIBS wbdemo_core)
 
 if(BUILD_TESTING)
   add_test(NAME cluster_script
