@@ -106,6 +106,15 @@ int scenario_teardown(void **state)
     return 0;
 }
 
+bool scenario_applies(struct scenario *s, bool wanted)
+{
+    if (!wanted) {
+        say("not applicable with these options");
+        s->passed = true;
+    }
+    return wanted;
+}
+
 void say(const char *format, ...)
 {
     static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards stdout and first_ms */

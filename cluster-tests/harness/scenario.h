@@ -57,6 +57,9 @@ int scenario_main(int argc, char **argv);
  * NULL. Call it before scenario_main. */
 const char *scenario_take_option(int *argc, char **argv, const char *name);
 
+/* Return @wanted. If false, the test has passed and must return: it is for other options of its program. */
+bool scenario_applies(struct scenario *s, bool wanted);
+
 /* Print one line of the transcript, with the time since the program's start. Any thread. */
 void say(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Return a number below @below, from the scenario's seed. */

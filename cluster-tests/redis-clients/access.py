@@ -410,7 +410,7 @@ def open_node_says_so(site):
     """One more node, which listens on every address of a network namespace of its own."""
     assert "unprotected" not in site.logs()
     if run("unshare", "-rn", "ip", "link", "set", "lo", "up"):
-        print("skipped without network namespaces: the warning of an unprotected node")
+        print("skipped: the warning of an unprotected node needs a network namespace")
         return
     script = """ip link set lo up
         "$0/wbnode" --config /dev/stdin <<<"$1" &

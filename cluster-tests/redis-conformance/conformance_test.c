@@ -256,7 +256,8 @@ TEST(mapped_collections_and_their_tables_equal_the_reference)
     struct conformance *c = &conformance;
     assert_true(c->started);
     if (c->options.mapped == 0 || !c->cluster.started) {
-        skip();
+        print_message("not applicable with these options\n");
+        return;
     }
     mapped_tables_init(&c->tables, &c->cluster, c->options.plain);
     run_random_part(c, c->options.mapped, &c->tables);

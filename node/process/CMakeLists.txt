@@ -14,6 +14,7 @@ if(BUILD_TESTING)
   set_tests_properties(out_of_memory_test PROPERTIES
     ENVIRONMENT "ASAN_OPTIONS=allocator_may_return_null=1;TSAN_OPTIONS=allocator_may_return_null=1")
   add_dependencies(wbnode_test wbnode)
+  set_tests_properties(wbnode_test PROPERTIES REQUIRED_FILES $<TARGET_FILE:wbnode>)
   add_test(NAME status_test
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/status_test ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
   set_tests_properties(status_test PROPERTIES LABELS cluster)

@@ -3,7 +3,7 @@
 # Everything that the tests labelled `unit` need: tools/check --quick builds nothing else.
 add_custom_target(unit_tests)
 
-# tools/check runs whole clusters in the release build and the other tests in the debug build. The targets
+# tools/check runs whole clusters in an optimised build and the other tests in the debug build. The targets
 # cluster_tests and module_tests each leave out the test programs that only the other build runs.
 add_custom_target(cluster_tests)
 add_custom_target(module_tests)
@@ -32,7 +32,7 @@ endfunction()
 cmake_language(DEFER CALL wb_collect_programs ${CMAKE_SOURCE_DIR})
 
 # gold links the many test programs faster.
-if(CMAKE_BUILD_TYPE STREQUAL Debug AND CMAKE_C_COMPILER_ID STREQUAL GNU)
+if(CMAKE_BUILD_TYPE MATCHES "^(Debug|Check)$" AND CMAKE_C_COMPILER_ID STREQUAL GNU)
   include(CheckLinkerFlag)
   check_linker_flag(C -fuse-ld=gold WB_HAVE_GOLD)
   if(WB_HAVE_GOLD)
@@ -90,9 +90,17 @@ function(wb_test NAME)
   endif()
 endfunction()
 
-# wb_long(TEST...): only tools/check --long runs these tests. Never one that guards against a loss of data.
+# wb_long(TEST... [WITH FOLDER...]): tools/check leaves these tests to --long, unless a file in a FOLDER, named
+# from the source root, has changed. Never the only test that guards against a loss of data.
 function(wb_long)
-  set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
+  cmake_parse_arguments(L "" "" WITH ${ARGN})
+  foreach(folder ${L_WITH})
+    if(NOT EXISTS ${CMAKE_SOURCE_DIR}/${folder})
+      message(FATAL_ERROR "wb_long: there is no ${folder}")
+    endif()
+  endforeach()
+  list(TRANSFORM L_WITH PREPEND with:)
+  set_property(TEST ${L_UNPARSED_ARGUMENTS} APPEND PROPERTY LABELS long ${L_WITH})
 endfunction()
 
 # wb_protobuf(OUT_VAR file.proto...): generate protobuf-c sources into the build folder.

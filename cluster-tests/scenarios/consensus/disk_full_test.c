@@ -302,7 +302,7 @@ TEST_WITH(a_full_or_failing_disk_loses_nothing, scenario_setup, teardown)
         cluster_restart(c, node);
         cluster_wait_caught_up(c, node);
     } else {
-        say("the steps with a full disk are skipped: this user may not mount a small one");
+        print_message("skipped: the steps with a full disk, as this user may not mount a small one\n");
         s->load = load_on(s);
     }
     a_failed_write_stops_the_node(s, node);

@@ -86,10 +86,10 @@ static unsigned long snapshot_keys; /* not 0: of so many small keys */
 
 SCENARIO(a_follower_far_behind_catches_up_by_snapshot)
 {
-    if (snapshot_mb != 0) {
-        skip();
-    }
     struct scenario *s = *state;
+    if (!scenario_applies(s, snapshot_mb == 0)) {
+        return;
+    }
     struct cluster *c = &s->cluster;
     cluster_start(c, &(struct cluster_options){
                          .settings = {"raft.snapshot_log_bytes=262144", "raft.snapshot_trailing=64"}});
@@ -176,10 +176,10 @@ static void measure_while_snapshots_are_made(struct cluster *c, struct steady *s
 
 SCENARIO(measure_what_a_snapshot_costs_the_clients)
 {
-    if (snapshot_mb == 0) {
-        skip();
-    }
     struct scenario *s = *state;
+    if (!scenario_applies(s, snapshot_mb != 0)) {
+        return;
+    }
     struct cluster *c = &s->cluster;
     char log_bytes[64];
     snprintf(log_bytes, sizeof log_bytes, "raft.snapshot_log_bytes=%lu", snapshot_mb * 1000000);

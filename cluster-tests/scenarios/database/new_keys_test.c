@@ -16,14 +16,6 @@ SCENARIO_DEFAULTS(.seconds = 1);
 
 static unsigned old_rows = ROWS_DEFAULT;
 
-static void run_only_if(struct scenario *s, bool wanted)
-{
-    if (!wanted) {
-        s->passed = true;
-        skip();
-    }
-}
-
 static bool filters_are(struct cluster *c, void *data)
 {
     struct wbcache_status *status = cluster_status(c);
@@ -137,7 +129,9 @@ SCENARIO(few_new_keys_are_looked_up_in_a_large_table)
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     struct redis_ask a;
-    run_only_if(s, old_rows != ROWS_DEFAULT);
+    if (!scenario_applies(s, old_rows != ROWS_DEFAULT)) {
+        return;
+    }
     start_with_old_rows(c);
     redis_ask_init(&a, c);
     cluster_wait(c, "new keys cost no SELECT", AWAIT_MS, filter_answers, &a);
@@ -155,7 +149,9 @@ SCENARIO(new_keys_work_without_the_database_also_after_a_failover)
     struct cluster *c = &s->cluster;
     struct redis_ask a;
     unsigned visitors = 0;
-    run_only_if(s, old_rows == ROWS_DEFAULT);
+    if (!scenario_applies(s, old_rows == ROWS_DEFAULT)) {
+        return;
+    }
     start_with_old_rows(c);
     redis_ask_init(&a, c);
     redis_ask_expect(&a, WORDS("INCR", "old:999"), ":42");
@@ -207,7 +203,9 @@ SCENARIO(the_rows_of_a_new_mapping_are_not_taken_for_new_keys)
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     struct redis_ask a;
-    run_only_if(s, old_rows == ROWS_DEFAULT);
+    if (!scenario_applies(s, old_rows == ROWS_DEFAULT)) {
+        return;
+    }
     cluster_start(
         c, &(struct cluster_options){.groups = "1", .settings = {"sole_writer=true", "flush.note_ms=60000"}});
     wait_for_filters(c, 1);
@@ -242,7 +240,9 @@ SCENARIO(with_the_watch_alone_the_filter_holds_until_a_gap)
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     struct redis_ask a;
-    run_only_if(s, old_rows == ROWS_DEFAULT);
+    if (!scenario_applies(s, old_rows == ROWS_DEFAULT)) {
+        return;
+    }
     cluster_start(c, &(struct cluster_options){.groups = "1", .settings = {"watch=true"}});
     PGconn *sql = sql_connect_or_fail(c->database);
     redis_ask_init(&a, c);

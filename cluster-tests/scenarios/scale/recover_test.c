@@ -283,7 +283,7 @@ TEST_WITH(
     struct cluster *c = &s->cluster;
     char why[160];
     if (!netns_available(why, sizeof why)) {
-        say("%s", why);
+        print_message("skipped: %s\n", why);
         skip();
     }
     cluster_start(c, &(struct cluster_options){.groups = "1", .netns = true});

@@ -295,7 +295,7 @@ TEST(a_full_disk_is_an_outage)
     snprintf(owner, sizeof owner, "size=4m,mode=0700,uid=%u,gid=%u", (unsigned)of_server.st_uid,
         (unsigned)of_server.st_gid);
     if (mount("none", dir, "tmpfs", 0, owner) != 0) {
-        print_message("SKIPPED: this user may not mount a small file system\n");
+        print_message("skipped: this user may not mount a small file system\n");
         rmdir(dir);
         skip();
     }

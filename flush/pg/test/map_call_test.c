@@ -312,7 +312,8 @@ TEST_WITH(a_mapping_without_watch_leaves_the_table_alone, catalog_reset, NULL)
 TEST_WITH(a_virtual_column_follows_its_sources, catalog_reset, NULL)
 {
     if (PQserverVersion(catalog_session) < 180000) {
-        skip();
+        print_message("not applicable: virtual columns came with PostgreSQL 18\n");
+        return;
     }
     catalog_run(ALTER "ADD v int; INSERT INTO users VALUES (1); SELECT wb.map(" USERS "reads => '{v}')");
     catalog_run(ALTER "DROP v, ADD v int GENERATED ALWAYS AS (n * 2) VIRTUAL");

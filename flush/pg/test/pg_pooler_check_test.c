@@ -19,6 +19,7 @@ static void start_pooler(const char *settings)
     const char *program = getenv("PGBOUNCER");
     program = program == NULL ? "/usr/sbin/pgbouncer" : program;
     if (access(program, X_OK) != 0) {
+        print_message("skipped: %s is not installed\n", program);
         skip();
     }
     char path[128];
