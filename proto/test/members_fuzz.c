@@ -25,14 +25,14 @@ static bool plan_by_bits(
     static struct cluster_nodes_group groups[LIMIT_GROUPS];
     const struct placement *p = &m->placement;
     if (cluster_nodes_are_placed(m)) {
-        for (uint32_t g = 0; g < p->n_rows; g++) {
+        for (uint32_t g = 0; g < p->n_replica_sets; g++) {
             groups[g].leader_id = bits & 1;
             groups[g].may_split = (bits & 2) != 0;
             groups[g].settled = (struct log_floor){1, bits >> (3 + g % 5) & 1};
         }
         view.groups = groups;
-        view.group_count = p->n_rows;
-        view.groups_known = p->n_rows + ((bits & 4) != 0 && p->n_rows < GROUPS_MAX);
+        view.group_count = p->n_replica_sets;
+        view.groups_known = p->n_replica_sets + ((bits & 4) != 0 && p->n_replica_sets < GROUPS_MAX);
     }
     if (cluster_nodes_are_recovering(m)) {
         for (uint32_t g = 0; g < p->born; g++) {

@@ -90,8 +90,8 @@ function(wb_test NAME)
   endif()
 endfunction()
 
-# wb_long(TEST... [WITH FOLDER...]): tools/check leaves these tests to --long, unless a file in a FOLDER, named
-# from the source root, has changed. Never the only test that guards against a loss of data.
+# wb_long(TEST... [WITH FOLDER...]): tools/check leaves these tests to --long, unless a file in a FOLDER,
+# named from the source root, has changed. Never the only test that guards against a loss of data.
 function(wb_long)
   cmake_parse_arguments(L "" "" WITH ${ARGN})
   foreach(folder ${L_WITH})
