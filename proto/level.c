@@ -6,7 +6,7 @@ static const int schema_versions[] = {[LEVEL_MIN] = 4,
     [LEVEL_STATE_CHECKS] = 5,
     [LEVEL_TABLES] = 6,
     [LEVEL_NODES] = 6,
-    [LEVEL_SHARED_TABLES] = 7,
+    [LEVEL_RELEASE_0_3] = 7,
     [LEVEL_RELEASE_0_4] = 8};
 
 uint32_t level_max(void)

@@ -7,27 +7,62 @@
 
 #include <stdint.h>
 
+/* Code tests the name of the feature that it needs, never a number or a LEVEL_RELEASE_*. */
 enum {
     /* The level of a log in which no entry has set a level. Every release can run this level. */
     LEVEL_MIN = 1,
-    /* Session ids depend on the cluster's id. Replicas compare their states. */
+    /* The level at which a new cluster begins. Every release that speaks this peer protocol can run it. */
+    LEVEL_OF_GENESIS = 2,
+
+    /* Session ids depend on the cluster's id. */
+    LEVEL_CLUSTER_SESSIONS = 2,
+    /* Replicas compare their states. */
     LEVEL_STATE_CHECKS = 2,
+
     /* Keys can be rows of the application's tables (maps.h). */
     LEVEL_TABLES = 3,
+    /* Retention also ends in a group that flushes nothing. */
+    LEVEL_IDLE_TRIM = 3,
+    /* The log can have the change of a large value instead of the value (log_change.h). */
+    LEVEL_LOG_CHANGES = 3,
+
     /* Group 0 can have a list of nodes (cluster_nodes.h), and the voters of groups can change. */
     LEVEL_NODES = 4,
-    /* A batch sets aside rows that other programs have locked. Creating a row never overwrites one that the
-     * application has inserted. After a database restore, deletes are repeated in their order. Keys can have
-     * more column types. Mappings can have counters, append events, or have collections. Values can be sets,
-     * sorted sets and lists. */
-    LEVEL_SHARED_TABLES = 5,
+
+    LEVEL_RELEASE_0_3 = 5,
+    /* Values can be sets, sorted sets and lists. */
+    LEVEL_VALUE_TYPES = 5,
+    /* A mapping can have counters, or append events. The mapping itself names the level that it needs. */
+    LEVEL_ADDITIONS = 5,
+    /* A mapping can have collections. The mapping itself names the level that it needs. */
+    LEVEL_COLLECTIONS = 5,
+    /* A batch sets aside rows that other programs have locked. */
+    LEVEL_SET_ASIDE = 5,
+    /* Creating a row never overwrites one that the application has inserted. */
+    LEVEL_EXCLUSIVE_INSERTS = 5,
+    /* After a database restore, deletes are repeated in their order (state_order.h). */
+    LEVEL_DELETE_ORDER = 5,
+    /* A group records where a rewind has forked the history of its batches. */
+    LEVEL_TIMELINES = 5,
+    /* One REWIND entry handles a database that returns with only some of the undone batches. */
+    LEVEL_PARTIAL_RETURNS = 5,
+    /* One field of a key can be dropped from the quarantine. */
+    LEVEL_FIELD_DROPS = 5,
+    /* The list of nodes can have a placement and zones (placement.h). */
+    LEVEL_SCALING = 5,
+    /* A group can give half of its slots to a new group. */
+    LEVEL_SPLITS = 5,
+    /* A group that has lost its majority can begin again from a survivor, or empty (recovery.h). */
+    LEVEL_RECOVERY = 5,
+
+    LEVEL_RELEASE_0_4 = 6,
     /* The cluster remembers which PostgreSQL servers it has left (servers.h). */
     LEVEL_SERVERS = 6,
     /* A loss has causes (loss.h). A rewind counts no rows that the database surely has, and counts those
      * whose fate in a returned database is not known. */
     LEVEL_LOSS_CAUSES = 6,
-    /* Code names the feature that it needs, and not this level. */
-    LEVEL_RELEASE_0_4 = 6,
+    /* When a database of an earlier timeline returns, the additions that it has count as stored again. */
+    LEVEL_ADDITIONS_FOLLOW_FORKS = 6,
     /* A list without a placement can carry a recovery (cluster_nodes.h). No level can rise without a leader,
      * so `wbclient recover` asks only that each remaining node can run this level. */
     LEVEL_UNPLACED_RECOVERY = 6,
@@ -43,11 +78,11 @@ enum {
     /* A mapped key that is deleted and written again before a flush has its row deleted, and then
      * inserted. */
     LEVEL_REMAKES = 6,
+    /* A write to a row that a delete may cascade to comes after that delete (cascade_wait.h). */
+    LEVEL_CASCADE_WAITS = 6,
     /* A node without a vote votes in the groups in which it has caught up. It only must be able to run this
      * level. */
     LEVEL_GROUP_VOTES = 6,
-    /* The level at which a new cluster begins. Every release that speaks this peer protocol can run it. */
-    LEVEL_OF_GENESIS = 2,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -440,7 +440,7 @@ TEST(locked_rows_are_set_aside_and_their_batch_is_sent_again)
         {.key = bytes_from_text("parent"), .sqlstate = "55P03", .message = "locked"}};
     struct session_fixture f;
     session_fixture_active(&f);
-    f.view.level = LEVEL_SHARED_TABLES;
+    f.view.level = LEVEL_RELEASE_0_3;
     assert_begins(&f, "BEGIN 64", WHOLE);
     apply_begin(&f, 8, 100);
     f.calls[0] = '\0';

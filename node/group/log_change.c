@@ -35,7 +35,7 @@ void log_changes_note_proposed(struct log_changes *c, const Wblog__Entry *entry,
 
 bool log_changes_may_encode(const struct log_changes *c, struct bytes key, const struct value *value)
 {
-    return value != NULL && value->len >= c->bytes_min && c->state->level >= LEVEL_TABLES &&
+    return value != NULL && value->len >= c->bytes_min && c->state->level >= LEVEL_LOG_CHANGES &&
            maps_find(c->state->maps, key) == NULL;
 }
 

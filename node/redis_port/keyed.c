@@ -20,6 +20,8 @@ const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16
     if (client->relayed && slot_map_group(map, a) == slot_map_group(map, b)) {
         return NULL;
     }
+    /* One mistake has two codes, and clients may rely on both, as both are released: CROSSSLOT in a cluster
+     * that has been scaled, and ERR in one that was created with several groups. */
     if (map.groups > map.born) {
         return "CROSSSLOT the keys are in different slots, and this cluster has been scaled to several "
                "groups: give them a common hash tag, as in {user1}:a and {user1}:b";

@@ -72,9 +72,10 @@ static void finish_pending(struct redis_pending *p)
     redis_meter_count(p->d.meter, &answered);
     struct redis_envelope *envelope = redis_envelope_of(&p->d);
     if (envelope != NULL) {
-        envelope->status = p->r.status;
+        envelope->decided = answered.decided;
+        envelope->status = answered.decided ? p->r.status : STATUS_OK;
         envelope->wrote = p->r.op == GROUP_TRANSACTION && p->r.index != 0;
-        envelope->begun = p->evaluated || p->leader_deadline_ms != 0 || p->r.status != STATUS_NOT_LEADER;
+        envelope->begun = p->evaluated || p->leader_deadline_ms != 0 || answered.decided;
         envelope->adds_keys = c->adds_keys;
         envelope->waits = p->r.waits;
     }

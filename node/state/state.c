@@ -257,7 +257,7 @@ void state_apply_hash(struct state *s, struct bytes entry)
 uint64_t state_session_id(const struct state *s, uint32_t ordinal)
 {
     uint64_t id = s->applied_index << 16 | state_session_ordinal(s, ordinal);
-    if (s->level < LEVEL_STATE_CHECKS) {
+    if (s->level < LEVEL_CLUSTER_SESSIONS) {
         return id;
     }
     return SESSION_OF_CLUSTER | (load_le64(s->cluster_id) + id) % SESSION_OF_CLUSTER;

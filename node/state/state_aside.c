@@ -390,7 +390,7 @@ static bool key_is_in_list(struct state *s, struct state_entry *e, const void *d
 void state_apply_set_aside(struct state *s, uint64_t batch, struct bytes *keys, size_t n)
 {
     struct state_batch *b = state_batch_find(s, batch);
-    if (b != NULL && n > 0 && s->level >= LEVEL_SHARED_TABLES) {
+    if (b != NULL && n > 0 && s->level >= LEVEL_SET_ASIDE) {
         qsort(keys, n, sizeof *keys, compare_keys);
         state_aside_select(s, b, key_is_in_list, &(struct key_list){keys, n}, false);
     }

@@ -382,7 +382,7 @@ static void rows_rewind(struct state *s, uint64_t last_batch)
         s->rewinds++;
         s->recover_index = before > s->recover_index ? before : s->recover_index;
     }
-    if (s->level >= LEVEL_SHARED_TABLES) {
+    if (s->level >= LEVEL_TIMELINES) {
         s->rewound_stamp_ms = s->stamp_ms;
         timeline_fork(&s->timeline, s->newest_batch, last_batch);
     }
@@ -426,7 +426,7 @@ static void additions_rewind(struct state *s)
             state_additions_rewind(s, row, s->last_batch, is_ancestor);
         }
     }
-    if (!is_ancestor && s->level >= LEVEL_LOSS_CAUSES) {
+    if (!is_ancestor && s->level >= LEVEL_ADDITIONS_FOLLOW_FORKS) {
         state_additions_sort(s); /* some may be stored again */
     }
     /* The rewind may have undone a merged record whose earlier additions stay stored. They need a record that
@@ -497,7 +497,7 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
     /* After a rewind, the database may be replaced by one that has only some of the undone batches. Move
      * forward to the newest of them first, so that the others are undone again, and the group recovers. That
      * step names no real database, so additions ignore it. Below level 5 it is a log entry of its own. */
-    if (s->level >= LEVEL_SHARED_TABLES && last_batch > s->last_batch &&
+    if (s->level >= LEVEL_PARTIAL_RETURNS && last_batch > s->last_batch &&
         last_batch < state_newest_flushed(s)) {
         rows_rewind(s, state_newest_flushed(s));
     }

@@ -18,7 +18,7 @@ static void init_without_keys(struct state *empty, const struct state *s)
     empty->slots = s->slots;
     empty->applied_index = s->applied_index;
     empty->stamp_ms = s->stamp_ms;
-    empty->level = s->level > LEVEL_SHARED_TABLES ? s->level : LEVEL_SHARED_TABLES;
+    empty->level = s->level > LEVEL_RECOVERY ? s->level : LEVEL_RECOVERY;
     empty->level_held = s->level_held;
     empty->control = s->control;
     empty->servers = s->servers;
@@ -43,7 +43,7 @@ void state_snapshot_recovered(
     const struct placement *p = &list->placement;
     uint64_t index = p->replica_sets[group].floor.index;
     const struct cluster_nodes *members = group == 0 ? list : NULL;
-    if (p->replica_sets[group].keeps_log && s->claimed && s->level >= LEVEL_SHARED_TABLES &&
+    if (p->replica_sets[group].keeps_log && s->claimed && s->level >= LEVEL_RECOVERY &&
         state_next_child(s, group) >= groups) {
         put_with_members(s, index, members, out);
         return;

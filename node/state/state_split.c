@@ -30,7 +30,7 @@ uint32_t state_next_child(const struct state *s, uint32_t group)
 
 bool state_may_split(const struct state *s, uint32_t group, uint32_t child)
 {
-    return s->claimed && s->level >= LEVEL_SHARED_TABLES && child < LIMIT_GROUPS &&
+    return s->claimed && s->level >= LEVEL_SPLITS && child < LIMIT_GROUPS &&
            child == state_next_child(s, group) && state_is_flushed(s);
 }
 

@@ -260,9 +260,9 @@ static enum cluster_nodes_verdict check_unplaced_cluster(
     const struct cluster_nodes *m, const struct recovery_view *view, struct recovery *out)
 {
     static const char other_way[] = "rescue the folders, and begin again (docs/operate/recovery.md)";
-    if (view->level < LEVEL_SHARED_TABLES) {
+    if (view->level < LEVEL_RECOVERY) {
         return deny_recovery(out, NODES_REFUSED, "the cluster has not reached feature level %d: %s",
-            LEVEL_SHARED_TABLES, other_way);
+            LEVEL_RECOVERY, other_way);
     }
     if (view->groups > view->born) {
         return deny_recovery(out, NODES_REFUSED,

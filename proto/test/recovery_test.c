@@ -255,7 +255,7 @@ static void unplace_world(void)
 {
     memset(&world.list.placement, 0, sizeof world.list.placement);
     world.view.born = world.view.groups = 1;
-    world.view.level = LEVEL_SHARED_TABLES;
+    world.view.level = LEVEL_RECOVERY;
     world.reports[1].leader_id = 0;
     for (uint32_t id = 4; id <= NODES; id++) {
         world.reports[id] = world.reports[1];

@@ -334,7 +334,7 @@ static bool key_is_in_batch(const struct state *state, const struct sim_key *key
 static void note_cut_batch(struct sim_history *h, uint32_t group, uint64_t index, const struct state *state)
 {
     struct sim_group_history *g = &h->groups[group];
-    g->cut_at_old_level = g->cut_at_old_level || state->level < LEVEL_SHARED_TABLES;
+    g->cut_at_old_level = g->cut_at_old_level || state->level < LEVEL_SET_ASIDE;
     if (!g->cut_at_old_level && !h->db->hid_refusal[group]) {
         return;
     }
@@ -518,7 +518,7 @@ void sim_history_check_database(struct sim_history *h, uint32_t group, uint64_t 
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_TRIM) {
         g->batch_stamp_ms = state->stamp_ms; /* it ends retention as a batch does */
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_FLUSH_BEGIN) {
-        g->begun_at_old_level = g->level_at_begin < LEVEL_SHARED_TABLES;
+        g->begun_at_old_level = g->level_at_begin < LEVEL_SET_ASIDE;
         g->level_at_begin = state->level;
         if (entry->flush_begin->cut) {
             note_cut_batch(h, group, index, state);

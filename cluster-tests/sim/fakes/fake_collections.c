@@ -158,7 +158,7 @@ struct maps *fake_collections_maps(const struct fake_catalog *catalog)
         def->has_deletes = def->deletes = def->has_level = def->has_collection = def->has_braced = true;
         def->has_facts = true;
         def->facts = catalog->facts;
-        def->level = LEVEL_SHARED_TABLES;
+        def->level = LEVEL_COLLECTIONS;
         def->collection = table->type;
         def->braced = table_is_braced(table);
     }

@@ -112,7 +112,7 @@ struct maps *fake_counters_maps(const struct fake_catalog *catalog)
         def->n_fields = m == MAP_PAGES ? PAGE_FIELDS : PAGE_VISITS;
         def->fields = list;
         def->has_writes = def->writes = def->has_creates = def->creates = def->has_level = true;
-        def->level = LEVEL_SHARED_TABLES;
+        def->level = LEVEL_ADDITIONS;
     }
     defs[MAP_PAGES].has_deletes = defs[MAP_PAGES].deletes = true;
     defs[MAP_VIEWS].has_appends = defs[MAP_VIEWS].appends = true;

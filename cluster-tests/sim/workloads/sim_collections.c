@@ -259,7 +259,7 @@ static void configure_for_collections(struct sim *sim)
     sim->n_clients = 1; /* it only reads */
     sim->mixed = false;
     sim->travels = sim_chance(clock, 800);
-    config->genesis_level = LEVEL_SHARED_TABLES;
+    config->genesis_level = LEVEL_COLLECTIONS;
     config->dirty_bytes_max = sim_chance(clock, 100) ? 4000 : 1000000;
     config->table_batch_rows = 3 * (unsigned)sim_random(clock, 5);
     config->flush.batch_rows *= 4;

@@ -244,7 +244,7 @@ static void configure_for_counters(struct sim *sim)
     sim->n_clients = 1; /* it only reads, so each counted loss is one of a page or an event */
     sim->travels = sim_chance(&sim->clock, 850);
     sim->mixed = sim->operated = false; /* an operator could acknowledge a loss */
-    sim->group_config.genesis_level = LEVEL_SHARED_TABLES;
+    sim->group_config.genesis_level = LEVEL_ADDITIONS;
     sim->group_config.dirty_bytes_max = sim_chance(&sim->clock, 100) ? 4000 : 1000000;
     sim->group_config.table_batch_rows = (unsigned)sim_random(&sim->clock, 5);
     sim->group_config.flush.batch_rows *= 4; /* events are not coalesced */

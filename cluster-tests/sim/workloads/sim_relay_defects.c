@@ -20,7 +20,7 @@ void __wrap_redis_lanes_on_answer(
     struct relay_message changed = *answer;
     struct hash_link *link = hash_table_first(&all->by_id, answer->id);
     bool overtakes_unseen =
-        sim_defect_is_on(answer->flag != 0 ? SIM_WRITES_PASS_UNSEEN : SIM_READS_PASS_UNSEEN);
+        sim_defect_is_on(answer->wrote != 0 ? SIM_WRITES_PASS_UNSEEN : SIM_READS_PASS_UNSEEN);
     if (link != NULL && answer->kind == RELAY_DONE && overtakes_unseen) {
         list_entry(link, struct redis_part, in_table)->key_bits = 0; /* it seems to share no key */
     }

@@ -22,7 +22,7 @@ enum {
 bool sim_scale_draw_change(struct sim *sim, struct cluster_nodes_change *out)
 {
     const struct placement *p = &sim->members->list.placement;
-    if (sim->scale == NULL || sim->scale->groups == 0 || sim->levels[0] < LEVEL_SHARED_TABLES) {
+    if (sim->scale == NULL || sim->scale->groups == 0 || sim->levels[0] < LEVEL_SCALING) {
         return false;
     }
     bool wants_more = p->groups_wanted < sim->scale->groups || p->replicas == 0;
@@ -44,7 +44,7 @@ bool sim_scale_draw_change(struct sim *sim, struct cluster_nodes_change *out)
 
 const char *sim_scale_zone(const struct sim *sim, uint64_t id)
 {
-    if (sim->scale == NULL || sim->scale->zones == 0 || sim->levels[0] < LEVEL_SHARED_TABLES) {
+    if (sim->scale == NULL || sim->scale->zones == 0 || sim->levels[0] < LEVEL_SCALING) {
         return NULL;
     }
     return sim_io_address((unsigned)id % sim->scale->zones); /* the host of a founder */

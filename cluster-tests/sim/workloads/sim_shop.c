@@ -384,7 +384,7 @@ void sim_shop_start(struct sim *sim)
     sim->n_clients = 2;
     sim->travels = true;
     sim->mixed = sim->operated = false; /* an operator could acknowledge a loss */
-    sim->group_config.genesis_level = LEVEL_SHARED_TABLES;
+    sim->group_config.genesis_level = LEVEL_DELETE_ORDER;
     sim->group_config.dirty_bytes_max = 1000000;
     sim->group_config.retention_ms = RETENTION_MS;
     sim->group_config.retention_bytes = UINT32_MAX;

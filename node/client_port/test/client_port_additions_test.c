@@ -13,7 +13,7 @@ static void bench_init_mapped(struct bench *b, bool appends)
     bench_init(b, 1);
     Wblog__Level level = WBLOG__LEVEL__INIT;
     Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    level.level = LEVEL_SHARED_TABLES;
+    level.level = LEVEL_ADDITIONS;
     entry.command_case = WBLOG__ENTRY__COMMAND_LEVEL;
     entry.level = &level;
     fixture_apply(&b->f, &entry);

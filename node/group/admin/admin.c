@@ -302,7 +302,7 @@ static void eval_quarantine_drop(struct admin *ad, struct group_request *r)
         request_finish(r, STATUS_INVALID, "name the keys to drop, at most 256");
         return;
     }
-    if (a->has_field && g->state.level < LEVEL_SHARED_TABLES) {
+    if (a->has_field && g->state.level < LEVEL_FIELD_DROPS) {
         request_finish(r, STATUS_INVALID,
             "dropping one field needs feature level 5: finish the upgrade (`wbclient upgrade`), or write "
             "another value to the field");
@@ -423,7 +423,7 @@ static void eval_members(struct admin *ad, struct group_request *r)
             "nodes can be changed from feature level 4 on: see `wbclient upgrade status`");
         return;
     }
-    if (r->admin->members != NULL && s->level < LEVEL_SHARED_TABLES && uses_scaling(r->admin->members)) {
+    if (r->admin->members != NULL && s->level < LEVEL_SCALING && uses_scaling(r->admin->members)) {
         bool rises_soon = cluster_commands_upgrade_is_urgent(ad->cluster) && !s->level_held;
         request_finish(r, rises_soon ? STATUS_UNAVAILABLE : STATUS_INVALID,
             "scaling and zones need feature level 5: `wbclient upgrade status` names the nodes that lack it");

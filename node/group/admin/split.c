@@ -12,7 +12,7 @@ void splitter_want(struct splitter *s, const struct group_split *split)
 {
     struct group_context *g = s->context;
     bool was_wanted = s->wanted;
-    s->wanted = split != NULL && group_serves(g) && g->state.level >= LEVEL_SHARED_TABLES &&
+    s->wanted = split != NULL && group_serves(g) && g->state.level >= LEVEL_SPLITS &&
                 split->child == state_next_child(&g->state, g->config.group) && split->child < LIMIT_GROUPS;
     if (s->wanted) {
         s->split = *split;

@@ -60,7 +60,7 @@ static enum status propose_flushed(struct group_context *g, const struct flush_c
     flushed.predecessor = command->predecessor;
     flushed.exact = pb_borrow(flush_session_exact(&g->flush, command->batch));
     flushed.has_exact = flushed.exact.len > 0;
-    flushed.has_clock_us = g->state.level >= LEVEL_SHARED_TABLES;
+    flushed.has_clock_us = g->state.level >= LEVEL_DELETE_ORDER;
     flushed.clock_us = (uint64_t)command->clock_us;
     return group_propose(g, LOG_COMMAND(FLUSHED, flushed, &flushed), LOG_ESSENTIAL, NULL);
 }

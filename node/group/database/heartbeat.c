@@ -148,7 +148,7 @@ void heartbeat_send_if_due(struct group_context *g, const struct flush_view *vie
 static void propose_trim(struct group_context *g)
 {
     const struct state *s = &g->state;
-    if (s->level < LEVEL_TABLES || s->queued_entries + s->batched_entries > 0 ||
+    if (s->level < LEVEL_IDLE_TRIM || s->queued_entries + s->batched_entries > 0 ||
         !state_trim_due(s, group_stamp(g))) {
         return;
     }

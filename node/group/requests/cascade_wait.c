@@ -45,7 +45,7 @@ static bool is_pending_cascade(struct transaction *t, const struct pending_write
 bool cascade_wait_if_needed(struct request_order *o, struct transaction *t)
 {
     const struct state *s = &t->context->state;
-    if (maps_count(s->maps) == 0 || s->level < LEVEL_REMAKES) {
+    if (maps_count(s->maps) == 0 || s->level < LEVEL_CASCADE_WAITS) {
         return false;
     }
     for (const struct transaction_write *w = t->writes.all; w < t->writes.all + t->writes.n; w++) {

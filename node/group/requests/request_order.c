@@ -132,7 +132,7 @@ static bool request_needs_key(
         return true; /* such a key may be written only if it exists */
     }
     if (map != NULL && map->def->sql_expires != NULL && map_starts_cascades(map) &&
-        g->state.level >= LEVEL_REMAKES) {
+        g->state.level >= LEVEL_CASCADE_WAITS) {
         return true; /* if the row has expired, its cascade must come before the write: see cascade_wait.h */
     }
     if (r->op == GROUP_UPDATE) {

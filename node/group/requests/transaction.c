@@ -228,7 +228,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         row->old = own->blind ? NULL : own->value;
     }
     if (own == NULL && k.state != KEY_NOT_LOADED) {
-        row->absent = row->old == NULL && t->context->state.level >= LEVEL_SHARED_TABLES;
+        row->absent = row->old == NULL && t->context->state.level >= LEVEL_EXCLUSIVE_INSERTS;
         row->null_row = k.pending == NULL && k.entry->absent && k.entry->null_row;
     }
     if (!row_write_check(row)) {
@@ -266,7 +266,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         transaction_refuse(t, "the value is larger than 1 MiB");
         return false;
     }
-    if (value != NULL && type > VALUE_HASH && t->context->state.level < LEVEL_SHARED_TABLES) {
+    if (value != NULL && type > VALUE_HASH && t->context->state.level < LEVEL_VALUE_TYPES) {
         value_unref(value);
         transaction_refuse(t, "sets, sorted sets and lists need feature level 5: see `wbclient status`");
         return false;

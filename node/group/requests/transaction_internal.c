@@ -57,7 +57,7 @@ void transaction_join_changes(
 {
     uint64_t bits = changed_columns | sums->counters;
     bool only_updates = bits != 0 && w->value != NULL && (bits & (CHANGED_MADE | CHANGED_BARE)) == 0;
-    if (only_updates && t->context->state.level >= LEVEL_REMAKES && write_follows_cascade(t, w, bits)) {
+    if (only_updates && t->context->state.level >= LEVEL_CASCADE_WAITS && write_follows_cascade(t, w, bits)) {
         changed_columns |= CHANGED_BARE;
     }
     w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);

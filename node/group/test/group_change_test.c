@@ -96,7 +96,7 @@ TEST(only_large_values_at_level_3_become_changes)
     begin(&f, LEVEL_STATE_CHECKS, LARGE_BYTES);
     assert_appends(&f, 2, "w w");
     fixture_deinit(&f);
-    begin(&f, LEVEL_TABLES, VALUE_LARGE_BYTES - 2);
+    begin(&f, LEVEL_LOG_CHANGES, VALUE_LARGE_BYTES - 2);
     assert_appends(&f, 2, "wc");
     fixture_deinit(&f);
 }
@@ -105,7 +105,7 @@ TEST(a_base_may_be_applied_in_flight_or_in_the_same_entry)
 {
     struct fixture f;
     struct ask a;
-    begin(&f, LEVEL_TABLES, LARGE_BYTES);
+    begin(&f, LEVEL_LOG_CHANGES, LARGE_BYTES);
     assert_appends(&f, 12, "cccccccccc cc");
     ask_update(&f, &a,
         &(struct operation){.kind = OPERATION_EXPIRE,
@@ -122,7 +122,7 @@ TEST(a_refused_write_is_no_base)
 {
     struct fixture f;
     struct ask a;
-    begin(&f, LEVEL_TABLES, LARGE_BYTES);
+    begin(&f, LEVEL_LOG_CHANGES, LARGE_BYTES);
     f.propose_status = STATUS_OVERLOADED;
     ask_append(&f, &a);
     fixture_turn(&f);
@@ -136,7 +136,7 @@ TEST(a_retained_value_is_a_base_and_a_clean_one_is_not)
 {
     for (unsigned retained = 0; retained <= 1; retained++) {
         struct fixture f;
-        begin(&f, LEVEL_TABLES, LARGE_BYTES);
+        begin(&f, LEVEL_LOG_CHANGES, LARGE_BYTES);
         state_apply_retention(&f.group->context.state, RETENTION_MS, retained << 30);
         propose_flushed(&f, begin_batch(&f));
         fixture_commit(&f, UINT32_MAX);
@@ -149,7 +149,7 @@ TEST(behind_a_flushed_only_a_queued_value_is_a_base)
 {
     for (unsigned queued = 0; queued <= 1; queued++) {
         struct fixture f;
-        begin(&f, LEVEL_TABLES, LARGE_BYTES);
+        begin(&f, LEVEL_LOG_CHANGES, LARGE_BYTES);
         state_apply_retention(&f.group->context.state, 0, 0);
         uint64_t batch = begin_batch(&f);
         assert_appends(&f, queued, queued ? "c" : "");
@@ -162,7 +162,7 @@ TEST(behind_a_flushed_only_a_queued_value_is_a_base)
 TEST(a_value_that_is_being_forgotten_is_no_base)
 {
     struct fixture f;
-    begin(&f, LEVEL_TABLES, LARGE_BYTES);
+    begin(&f, LEVEL_LOG_CHANGES, LARGE_BYTES);
     propose_flushed(&f, begin_batch(&f));
     fixture_commit(&f, UINT32_MAX);
     Wblog__ForgetKey one = WBLOG__FORGET_KEY__INIT, *keys = &one;
@@ -182,7 +182,7 @@ TEST(a_value_that_is_being_forgotten_is_no_base)
 TEST(behind_a_quarantine_drop_all_is_whole_and_fits_its_entry)
 {
     struct fixture f;
-    begin(&f, LEVEL_TABLES, LARGE_BYTES);
+    begin(&f, LEVEL_LOG_CHANGES, LARGE_BYTES);
     assert_true(state_apply_quarantine(&f.group->context.state, begin_batch(&f), key, "23514", "refused"));
     Wblog__QuarantineDrop drop = WBLOG__QUARANTINE_DROP__INIT;
     drop.key = pb_borrow(key);
@@ -214,7 +214,7 @@ TEST(many_transactions_on_one_value_make_one_change)
     enum { N = 30 };
     struct fixture f;
     struct group_request requests[N];
-    begin(&f, LEVEL_TABLES, LARGE_BYTES);
+    begin(&f, LEVEL_LOG_CHANGES, LARGE_BYTES);
     for (unsigned i = 0; i < N; i++) {
         requests[i] = (struct group_request){.op = GROUP_TRANSACTION,
             .conn_id = i,

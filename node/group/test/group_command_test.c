@@ -504,7 +504,7 @@ GROUP_TEST(zones_and_placements_need_level_5)
     ask_members(f, &x, &placed);
     assert_admin_done(&x, STATUS_UNAVAILABLE);
 
-    group_raise_level(f->group, LEVEL_SHARED_TABLES);
+    group_raise_level(f->group, LEVEL_RELEASE_0_3);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
     ask_members(f, &x, &placed);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
@@ -518,7 +518,7 @@ GROUP_TEST(the_level_does_not_rise_while_a_list_may_add_a_node)
     group_raise_level(f->group, LEVEL_NODES);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
     group_propose_nodes(f->group, &list);
-    group_raise_level(f->group, LEVEL_SHARED_TABLES);
+    group_raise_level(f->group, LEVEL_RELEASE_0_3);
     assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
     assert_int_equal(group_state(f->group)->level, LEVEL_NODES);
 }

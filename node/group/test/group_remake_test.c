@@ -87,7 +87,7 @@ TABLES_TEST(in_one_transaction_they_are_an_update, {USERS})
 
 TABLES_TEST(below_level_6_they_are_an_update, {USERS})
 {
-    f->group->context.state.level = LEVEL_SHARED_TABLES;
+    f->group->context.state.level = LEVEL_RELEASE_0_3;
     remake_user(f);
     assert_sends(f, "user:1 made name=Bo visits=NULL;");
 }

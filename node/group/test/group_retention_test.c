@@ -31,7 +31,7 @@ static uint64_t retained_after(struct fixture *f, uint64_t ms, bool database_ans
 TEST(retention_ends_only_when_the_database_answers)
 {
     struct fixture f;
-    init_with_retained_key(&f, LEVEL_TABLES);
+    init_with_retained_key(&f, LEVEL_IDLE_TRIM);
     unsigned proposals = f.proposals;
     assert_int_equal(retained_after(&f, 2000, true), 1);
     assert_int_equal(retained_after(&f, BEYOND_RETENTION_MS, false), 1);
@@ -61,7 +61,7 @@ static void set_large(struct fixture *f, const char *key)
 TEST(the_status_tells_how_much_time_the_bytes_of_the_retention_cover)
 {
     struct fixture f;
-    init_with_retained_key(&f, LEVEL_TABLES);
+    init_with_retained_key(&f, LEVEL_IDLE_TRIM);
     uint64_t whole_ms = group_state(f.group)->retention_ms;
     for (int i = 0; i < 30; i++) {
         set_large(&f, "busy");
@@ -81,7 +81,7 @@ TEST(the_status_tells_how_much_time_the_bytes_of_the_retention_cover)
 TEST(an_answer_just_before_a_failure_ends_no_retention)
 {
     struct fixture f;
-    init_with_retained_key(&f, LEVEL_TABLES);
+    init_with_retained_key(&f, LEVEL_IDLE_TRIM);
     fixture_pass(&f, BEYOND_RETENTION_MS);
     group_flusher_events()->heartbeat_done(group_flusher_events_data(f.group), 1);
     db_failed(&f, FLUSH_ERROR_OUTAGE, "gone");

@@ -278,7 +278,7 @@ static int set_up_bench(void **state, bool counts)
         entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_CONTROL;
         entry.flush_control = &control;
         apply(f, &entry);
-        raise_level(f, counts ? LEVEL_SHARED_TABLES : LEVEL_TABLES);
+        raise_level(f, counts ? LEVEL_RELEASE_0_3 : LEVEL_TABLES);
         retain(f, HOUR, 1 << 20);
         group_host_add(&b->host, f->group);
         f->db_maps = b->maps;
@@ -459,7 +459,7 @@ TEST_WITH(a_row_is_tried_at_once_without_the_dropped_field, setup, teardown)
     insert(b, 2, 1, "bad");
     pass(b, 500);
     assert_false(drop_field(b, 2, "f2", STATUS_INVALID));
-    raise_level(group_of(b, 2), LEVEL_SHARED_TABLES);
+    raise_level(group_of(b, 2), LEVEL_RELEASE_0_3);
     assert_false(drop_field(b, 2, "f0", STATUS_OK)); /* of the key */
     assert_false(drop_field(b, 2, "unknown", STATUS_OK));
     assert_true(drop_field(b, 2, "f2", STATUS_OK));
@@ -474,7 +474,7 @@ TEST_WITH(a_rewind_does_not_write_a_dropped_field, setup, teardown)
 {
     struct bench *b = *state;
     struct fixture *f = group_of(b, 2);
-    raise_level(f, LEVEL_SHARED_TABLES);
+    raise_level(f, LEVEL_RELEASE_0_3);
     insert(b, 2, 0, "good");
     pass(b, 500);
     insert(b, 2, 0, "bad");

@@ -26,7 +26,7 @@ struct back_client {
 };
 
 struct back_request {
-    struct redis_envelope envelope; /* a question and a new session use only its reply, `once` and `status` */
+    struct redis_envelope envelope; /* a question and a new session use only its reply, `once` and status */
     struct redis_back *back;
     struct list link; /* in one of the lists of redis_back */
     enum relay_kind kind;
@@ -142,8 +142,7 @@ static struct back_request *create_back_request(
         .groups = (uint32_t)m->groups,
         .deadline_ms = now_us / 1000 + m->timeout_ms,
         .waited_ms = m->waited_ms,
-        .once = {m->session, m->sequence, m->first_awaited, &e->request.reply, m->kind == RELAY_QUESTION},
-        .status = STATUS_NOT_LEADER};
+        .once = {m->session, m->sequence, m->first_awaited, &e->request.reply, m->kind == RELAY_QUESTION}};
     b->back = back;
     b->kind = (enum relay_kind)m->kind;
     b->node_id = node_id;
@@ -209,7 +208,7 @@ static void run_back_command(struct redis_back *back, struct back_request *b, co
     if (b->node_id != config->node_id && back->bytes > config->multi_bytes_max) {
         error = "OOM the leader's memory for clients is used up; nothing was done; try again later";
     } else if (!access_adopt_login(config->access, m->user, &b->envelope.login) ||
-               (m->flag != 0 &&
+               (m->user_is_limited != 0 &&
                    !access_has_users(config->access))) { /* scripts and listings would see all keys */
         error = "NOPERM the leader does not know this user: give all nodes the same users";
     }
@@ -231,7 +230,8 @@ static void run_back_command(struct redis_back *back, struct back_request *b, co
 static void back_request_done(struct group_request *r)
 {
     struct back_request *b = list_entry(r, struct back_request, r);
-    b->envelope.status = r->status;
+    b->envelope.decided = r->status != STATUS_NOT_LEADER;
+    b->envelope.status = b->envelope.decided ? r->status : STATUS_OK;
     queue_back_answer(&b->envelope.request);
 }
 
@@ -271,7 +271,7 @@ static enum relay_kind judge_question(struct back_request *b)
     if (e->status == STATUS_SESSION_EXPIRED) {
         set_back_error(
             b, "UNKNOWN the answer was lost, and the leader no longer knows whether the write was executed");
-    } else if (e->status != STATUS_OK) {
+    } else if (!e->decided || e->status != STATUS_OK) {
         return RELAY_IN_DOUBT;
     } else if (e->request.reply.len == 0) {
         e->status = STATUS_UNKNOWN;
@@ -283,11 +283,13 @@ static enum relay_kind judge_question(struct back_request *b)
 
 static enum relay_kind judge_session(struct back_request *b, struct relay_message *answer)
 {
+    if (!b->envelope.decided) {
+        return RELAY_NOT_RUN;
+    }
     switch (b->envelope.status) {
     case STATUS_OK:
         answer->session = b->r.index;
         return RELAY_DONE;
-    case STATUS_NOT_LEADER:
     case STATUS_UNAVAILABLE:
     case STATUS_UNKNOWN:
     case STATUS_TIMEOUT:
@@ -321,7 +323,8 @@ static void limit_back_reply(struct redis_back *back, struct back_request *b)
     }
     if (request->reply.len > RELAY_BACK_FRAME_BYTES_MAX - ANSWER_HEAD_BYTES_MAX ||
         config->ops->relay_unsent_bytes(config->data, b->node_id, RELAY_BACK) > config->multi_bytes_max) {
-        b->envelope.status = STATUS_NOT_LEADER;
+        b->envelope.decided = false;
+        b->envelope.status = STATUS_OK;
         set_back_error(
             b, b->envelope.wrote
                    ? "UNKNOWN the write was executed, but the leader has no room for so long a reply"
@@ -345,17 +348,18 @@ static void send_back_answer(struct redis_back *back, struct back_request *b)
         answer.body = buf_bytes(&e->request.reply);
     }
     const struct redis_context *context = back_context(back);
-    answer.flag = e->wrote;
+    answer.wrote = e->wrote;
     if (answer.kind == RELAY_NOT_RUN && b->kind == RELAY_RUN && !e->begun && e->group < context->map.groups &&
         redis_group_has_split(context, e->group, e->groups)) {
         answer.groups = redis_map_of_group(context, e->group).groups;
-        answer.flag = true;
+        answer.refused_by_split = true;
     }
     if (e->wrote) {
         answer.results_max = redis_session_results_max(redis_group_at(context, e->group));
     }
     answer.cross_slot = e->cross_slot;
     answer.adds_keys = e->adds_keys;
+    answer.decided = e->decided;
     answer.status = e->status;
     answer.disk_us = e->waits.disk_us;
     answer.quorum_us = e->waits.quorum_us;

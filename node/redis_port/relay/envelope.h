@@ -19,8 +19,8 @@ struct redis_envelope {
     struct group_once once; /* session 0: none */
 
     /* What the answer says beside the reply; see struct relay_message. */
-    enum status status;
-    bool wrote, cross_slot, adds_keys;
+    enum status status; /* STATUS_OK unless `decided` */
+    bool decided, wrote, cross_slot, adds_keys;
     /* The group has evaluated the command, or has refused it for another reason than a split. Later commands
      * of the client may then have run on its keys. */
     bool begun;

@@ -102,7 +102,7 @@ static void finish_relay(struct redis_relay *relay, const struct relay_message *
         .command = d.command,
         .client = c->client,
         .waits = &waits,
-        .decided = answer->status != STATUS_NOT_LEADER,
+        .decided = answer->decided,
         .status = (enum status)answer->status,
         .keyed =
             d.command->run != NULL || (relay->part.n_keys > 0 && strncmp(d.command->name, "wb.", 3) != 0),
@@ -281,7 +281,7 @@ static void piece_done(struct redis_part *part, const struct relay_message *answ
     keep_piece_reply(p, answer->body);
     s->answered++;
     /* The last piece is the slowest, so its waits stand for the command. An error is counted by its text. */
-    s->summary = (struct relay_message){.status = STATUS_NOT_LEADER,
+    s->summary = (struct relay_message){.decided = false,
         .disk_us = answer->disk_us,
         .quorum_us = answer->quorum_us,
         .database_us = answer->database_us};
@@ -328,7 +328,7 @@ static void refuse_part(struct redis_part *part, const char *error)
 {
     struct buf reply = {0};
     resp_error(&(struct resp_writer){.out = &reply, .protocol = part->protocol}, error);
-    part->done(part, &(struct relay_message){.status = STATUS_NOT_LEADER, .body = buf_bytes(&reply)});
+    part->done(part, &(struct relay_message){.decided = false, .body = buf_bytes(&reply)});
     buf_deinit(&reply);
 }
 

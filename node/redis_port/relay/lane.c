@@ -163,8 +163,7 @@ static void finish_part(struct redis_lane *lane, struct redis_part *p, const str
 /* @reply is an error with its minus and its line end. */
 static void fail_part(struct redis_lane *lane, struct redis_part *p, const char *reply)
 {
-    finish_part(
-        lane, p, &(struct relay_message){.status = STATUS_NOT_LEADER, .body = bytes_from_text(reply)});
+    finish_part(lane, p, &(struct relay_message){.decided = false, .body = bytes_from_text(reply)});
 }
 
 static void fail_late_part(struct redis_lane *lane, struct redis_part *p)
@@ -230,7 +229,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
     const struct user *user = redis_user(all->context, p->conn->client);
     if (user != NULL && access_has_users(all->context->config.access)) {
         m.user = bytes_from_text(user->name);
-        m.flag = !user_may(user, RIGHT_READ | RIGHT_WRITE | RIGHT_ALL_KEYS);
+        m.user_is_limited = !user_may(user, RIGHT_READ | RIGHT_WRITE | RIGHT_ALL_KEYS);
     }
     if (p->kind == REDIS_PART_WRITE) {
         number_part(lane, p, &m);
@@ -575,7 +574,7 @@ static void on_part_answer(
         lane->results_max = answer->results_max;
     }
     if (answer->kind == RELAY_DONE && answer->body.len > 0) {
-        bool wrote = answer->flag != 0;
+        bool wrote = answer->wrote != 0;
         /* Once the lane is in doubt, an earlier write may have been refused. What @p has read without that
          * write must not count: see settle_lane. */
         if (wrote || p->state == REDIS_PART_SENT || !part_must_follow(p)) {
@@ -587,7 +586,7 @@ static void on_part_answer(
         }
         return;
     }
-    if (answer->kind == RELAY_NOT_RUN && answer->groups != 0 && answer->flag != 0) {
+    if (answer->kind == RELAY_NOT_RUN && answer->groups != 0 && answer->refused_by_split != 0) {
         /* The group has split before it began @p, and refuses the parts behind @p, too. Those before @p will
          * be answered. Until the split, the group itself has kept later parts off the keys of @p, also
          * scripts. */

@@ -3,10 +3,12 @@
 #include <string.h>
 
 #include "node/redis_port/commands/database.h"
+#include "proto/base/status.h"
 #include "proto/base/varint.h"
 
 enum {
     NUMBERS = offsetof(struct relay_message, user) / sizeof(uint64_t),
+    WIRE_STATUS_UNDECIDED = STATUS_NOT_LEADER,
     /* More than fits into a client's command or transaction. It bounds the memory of a decoded body. */
     ARGUMENTS_MAX = 1024 * 1024,
 };
@@ -38,10 +40,18 @@ static bool take_relay_bytes(struct bytes *in, struct bytes *out)
 
 /* ---- Messages ---- */
 
+static bool message_is_answer(const struct relay_message *m)
+{
+    return m->kind < RELAY_RUN;
+}
+
 void relay_message_encode_head(const struct relay_message *m, struct buf *out)
 {
     uint64_t numbers[NUMBERS];
     memcpy(numbers, m, sizeof numbers);
+    if (message_is_answer(m) && !m->decided) {
+        numbers[offsetof(struct relay_message, status) / sizeof(uint64_t)] = WIRE_STATUS_UNDECIDED;
+    }
     unsigned n = NUMBERS;
     while (n > 0 && numbers[n - 1] == 0) {
         n--;
@@ -72,6 +82,7 @@ bool relay_message_decode(struct bytes frame, struct relay_message *out)
         return false;
     }
     out->body = frame;
+    out->decided = message_is_answer(out) && out->status != WIRE_STATUS_UNDECIDED;
     return out->kind < RELAY_KINDS && out->status <= UINT8_MAX;
 }
 

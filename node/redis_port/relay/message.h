@@ -23,7 +23,7 @@ enum relay_kind {
     RELAY_OPEN_SESSION,
     /* From the front, without an answer. */
     RELAY_CLIENT_GONE,  /* end the walks and the waits for the flush of this client */
-    RELAY_SCRIPT,       /* store the script in the body; `flag` says that it is from SCRIPT LOAD */
+    RELAY_SCRIPT,       /* store the script in the body */
     RELAY_SCRIPT_FLUSH, /* drop all scripts */
     RELAY_KINDS,
 };
@@ -31,10 +31,14 @@ enum relay_kind {
 struct relay_message {
     uint64_t kind; /* enum relay_kind */
     uint64_t id;   /* chosen by the front; an answer repeats it */
-    /* RELAY_DONE: the command has written. RELAY_RUN: the user may not read and write all keys.
-     * RELAY_NOT_RUN: `groups` can be trusted. Release 0.3 sets `groups` also for a command that has begun. */
-    uint64_t flag;
-    /* Answers. `status` is the enum status of the group, or NOT_LEADER if no group has decided the reply. */
+    /* One number on the wire, whose meaning depends on `kind`. */
+    union {
+        uint64_t wrote;            /* RELAY_DONE: the command has written */
+        uint64_t refused_by_split; /* RELAY_NOT_RUN: see `groups` */
+        uint64_t user_is_limited;  /* RELAY_RUN: the user may not read and write all keys */
+        uint64_t script_is_loaded; /* RELAY_SCRIPT: it is from SCRIPT LOAD */
+    };
+    /* Answers. `status` is the enum status of the group, and means nothing unless `decided`. */
     uint64_t status, disk_us, quorum_us, database_us;
     uint64_t results_max; /* the answer to a write: see redis_session_results_max */
     /* Exactly once, see struct group_once; session 0: the command writes nothing. An answer to
@@ -42,8 +46,9 @@ struct relay_message {
     uint64_t session, sequence, first_awaited;
     /* Requests. */
     uint64_t group, timeout_ms;
-    /* By which the front has chosen `group`. RELAY_NOT_RUN: not 0 if that group has split since, and the
-     * command has not begun (redis_envelope.begun). */
+    /* By which the front has chosen `group`. RELAY_NOT_RUN: not 0, with `refused_by_split`, if that group has
+     * split since and the command has not begun (redis_envelope.begun). Release 0.3 never sets
+     * `refused_by_split`, and sets `groups` also for a command that has begun. */
     uint64_t groups;
     uint64_t client;       /* the id of the connection at the front */
     uint64_t protocol;     /* 2 or 3 */
@@ -53,6 +58,9 @@ struct relay_message {
     struct bytes user;     /* empty: the client has not logged in, or the front has no users */
     struct bytes versions; /* an answer to WATCH: 8 bytes, little endian, for each key in sorted order */
     struct bytes body;
+    /* Answers: a group has decided the reply, and not a port or a lane. On the wire, an answer that no group
+     * has decided has the status NOT_LEADER. */
+    bool decided;
 };
 
 /* Append all of @m but its body, which must follow. */

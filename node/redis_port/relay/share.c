@@ -5,7 +5,8 @@
 
 static struct relay_message script_message(const struct script *script)
 {
-    return (struct relay_message){.kind = RELAY_SCRIPT, .flag = script->loaded, .body = script_text(script)};
+    return (struct relay_message){
+        .kind = RELAY_SCRIPT, .script_is_loaded = script->loaded, .body = script_text(script)};
 }
 
 /* A peer that does not read gets nothing more. Its connection will be replaced, and it then gets all. Each
@@ -91,7 +92,7 @@ void redis_share_receive(struct redis_share *share, const struct relay_message *
         script_store_clear(&share->context->scripts);
         return;
     }
-    struct script *script = store_script(share, m->body, m->flag != 0);
+    struct script *script = store_script(share, m->body, m->script_is_loaded != 0);
     if (script != NULL) {
         script->shared = true;
     }

@@ -46,7 +46,7 @@ static Wbmap__Map *begin_table(struct table *t, uint64_t id, const char *prefix)
     map->fields = t->list;
     map->has_writes = map->has_creates = map->has_deletes = map->has_is_string = map->has_appends = 1;
     map->writes = map->creates = map->deletes = map->has_level = 1;
-    map->level = LEVEL_SHARED_TABLES;
+    map->level = LEVEL_ADDITIONS;
     Wbmap__Field *key = add_column(t, "id", MAP_TYPE_INT8, false);
     key->has_key_type = 1;
     key->key_type = WBMAP__FIELD__KEY_TYPE__INT8;
@@ -85,7 +85,7 @@ static struct maps *create_test_maps(void)
 static void map_tables(struct redis_bench *node)
 {
     node->answer_loads = false;
-    group_raise_level(node->f.group, LEVEL_SHARED_TABLES);
+    group_raise_level(node->f.group, LEVEL_ADDITIONS);
     redis_bench_settle(node);
     node->f.db_maps = maps;
     db_failed(&node->f, FLUSH_ERROR_MAPS, "changed");

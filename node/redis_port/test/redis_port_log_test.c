@@ -20,7 +20,7 @@ static int begin(void **state)
     struct buf snapshot = {0};
     redis_bench_init(&t.b, 1);
     t.b.f.group->context.config.dirty_bytes_max = 1 << 30;
-    state_apply_level(&t.b.f.group->context.state, LEVEL_SHARED_TABLES);
+    state_apply_level(&t.b.f.group->context.state, LEVEL_RELEASE_0_3);
     fixture_init(&t.follower, 0, false, false);
     state_snapshot(group_state(t.b.f.group), &snapshot);
     assert_int_equal(group_on_restore(t.follower.group, buf_bytes(&snapshot)), STATUS_OK);

@@ -18,7 +18,7 @@ struct world {
 
 static void raise_level(struct redis_bench *b)
 {
-    group_raise_level(b->f.group, LEVEL_SHARED_TABLES);
+    group_raise_level(b->f.group, LEVEL_SPLITS);
     redis_bench_settle(b);
 }
 

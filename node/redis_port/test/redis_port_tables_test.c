@@ -257,7 +257,7 @@ TEST_WITH(a_native_increment_of_a_new_row_begins_with_the_default, setup, teardo
 TEST_WITH(a_native_write_under_a_condition_spares_a_row_that_others_insert, setup, teardown)
 {
     struct table_bench *t = *state;
-    group_raise_level(t->b.f.group, LEVEL_SHARED_TABLES);
+    group_raise_level(t->b.f.group, LEVEL_RELEASE_0_3);
     settle(t);
     update_natively(t, (struct operation){.hash = HASH_SET, .condition = CONDITION_ABSENT});
     assert_true((unflushed_columns(t) & CHANGED_NEW) != 0);

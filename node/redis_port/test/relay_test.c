@@ -749,6 +749,24 @@ RELAY_TEST(a_message_with_impossible_fields_is_malformed)
     assert_false(send_forged(c, m, "DBSIZE", RELAY_BACK));
 }
 
+TEST(an_undecided_answer_has_the_released_bytes)
+{
+    const uint8_t released[] = {4, RELAY_DONE, 7, 1, STATUS_NOT_LEADER, 0, 0};
+    struct buf frame = {0};
+    relay_message_encode_head(&(struct relay_message){.kind = RELAY_DONE, .id = 7, .wrote = true}, &frame);
+    assert_true(bytes_equal(buf_bytes(&frame), bytes_of(released, sizeof released)));
+    struct relay_message m;
+    assert_true(relay_message_decode(buf_bytes(&frame), &m));
+    assert_false(m.decided);
+
+    buf_clear(&frame);
+    relay_message_encode_head(&(struct relay_message){.kind = RELAY_DONE, .decided = true}, &frame);
+    assert_true(relay_message_decode(buf_bytes(&frame), &m));
+    assert_true(m.decided);
+    assert_int_equal(m.status, STATUS_OK);
+    buf_deinit(&frame);
+}
+
 RELAY_TEST(the_back_runs_no_command_about_a_connection)
 {
     static const char *const names[] = {"QUIT", "RESET", "MULTI", "HELLO", "POST"};

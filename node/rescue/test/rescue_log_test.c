@@ -281,7 +281,7 @@ TEST(behind_a_gap_no_batch_with_counters_is_believed)
     struct maps *maps = maps_create(&d.message);
     begin_log_at_level(LEVEL_MIN);
     Wblog__Level level = WBLOG__LEVEL__INIT;
-    level.level = LEVEL_SHARED_TABLES;
+    level.level = LEVEL_RELEASE_0_3;
     APPEND(level, LEVEL, &level);
     Wblog__Entry entry = WBLOG__ENTRY__INIT;
     entry.command_case = WBLOG__ENTRY__COMMAND_MAPS;
@@ -299,7 +299,7 @@ TEST(behind_a_gap_no_batch_with_counters_is_believed)
 
 static int write_log_with_split(void **state)
 {
-    begin_log_at_level(LEVEL_SHARED_TABLES);
+    begin_log_at_level(LEVEL_RELEASE_0_3);
     Wblog__Split split = WBLOG__SPLIT__INIT;
     split.child = 1;
     split.n_voters = 1;

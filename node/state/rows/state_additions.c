@@ -251,7 +251,7 @@ static bool addition_return(struct state *s, struct state_addition *a, uint64_t 
 
 void state_additions_rewind(struct state *s, struct state_row *row, uint64_t batch, bool is_ancestor)
 {
-    bool follows_forks = s->level >= LEVEL_LOSS_CAUSES;
+    bool follows_forks = s->level >= LEVEL_ADDITIONS_FOLLOW_FORKS;
     list_for_each (link, tmp, &row->additions) {
         struct state_addition *a = addition_at(row, link);
         if (a->stored_in != 0 && a->stored_in <= batch &&

@@ -51,8 +51,8 @@ static bool snapshot_has_magic(struct bytes raw)
 
 static bool read_slots(struct state *s, const Wbsnap__Slots *m)
 {
-    if (!s->claimed || s->level < LEVEL_SHARED_TABLES || m->groups <= s->group_count ||
-        m->groups > LIMIT_GROUPS || m->group >= m->groups || m->index > s->applied_index) {
+    if (!s->claimed || s->level < LEVEL_SPLITS || m->groups <= s->group_count || m->groups > LIMIT_GROUPS ||
+        m->group >= m->groups || m->index > s->applied_index) {
         return false;
     }
     s->slots = state_slots_of(s, m->group, m->groups, m->index);

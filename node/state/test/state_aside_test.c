@@ -4,7 +4,7 @@
 static void init(struct state *s)
 {
     init_retaining(s);
-    s->level = LEVEL_SHARED_TABLES;
+    s->level = LEVEL_SET_ASIDE;
 }
 
 static void set_aside(struct state *s, uint64_t index, uint64_t batch, const char *key)

@@ -25,7 +25,7 @@ static void stream_init(struct stream *t)
 {
     *t = (struct stream){.n = 0};
     init_retaining(&t->s);
-    t->s.level = LEVEL_SHARED_TABLES;
+    t->s.level = LEVEL_RELEASE_0_3;
     next_entry(t);
     state_apply_maps(
         &t->s, test_tables_create(

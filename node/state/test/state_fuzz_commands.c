@@ -278,7 +278,7 @@ static void make_flush_begin(struct maker *m, Wblog__Entry *entry)
     if (has_bit(options, 1)) {
         begin->n_quarantined = choose_keys(m, &begin->quarantined);
     }
-    if (m->state->level < LEVEL_SHARED_TABLES) {
+    if (m->state->level < LEVEL_SET_ASIDE) {
         return;
     }
     /* The rows of this group, and perhaps those of another group, that must be written again. */
@@ -297,7 +297,7 @@ static void make_flushed(struct maker *m, Wblog__Entry *entry)
     flushed->predecessor = choose(m) % 4 == 3 ? 0 : m->state->last_batch;
     flushed->has_exact = m->choices.len > 0;
     flushed->exact = pb_borrow(m->choices);
-    flushed->has_clock_us = m->state->level >= LEVEL_SHARED_TABLES;
+    flushed->has_clock_us = m->state->level >= LEVEL_DELETE_ORDER;
     flushed->clock_us = 2 * m->state->applied_index;
 }
 
@@ -452,7 +452,7 @@ static void make_map(struct maker *m, Wbmap__Map *map, const char *prefix)
     map->sql_deleted = has_bit(rights, 4) ? (char *)"deleted" : NULL;
     map->has_cascades = map->cascades = (prefix[0] == 'c') != has_bit(rights, 5);
     map->has_deletes_cascade = map->deletes_cascade = (prefix[0] == 'p') != has_bit(rights, 6);
-    if (m->state->level < LEVEL_SHARED_TABLES) {
+    if (m->state->level < LEVEL_ADDITIONS) {
         return;
     }
     map->has_appends = map->appends = map->creates && !map->is_string && (prefix[0] == 'e') != (adds >= 224);

@@ -65,7 +65,7 @@ static bool row_write_is_valid(const Wblog__Write *w, const struct map *map, con
         allowed |= map->counter_bits != 0 ? CHANGED_MADE | CHANGED_BARE : CHANGED_MADE;
     }
     if ((w->changed_columns & CHANGED_MADE) != 0 && !state_entry_present(e) &&
-        s->level >= LEVEL_SHARED_TABLES) {
+        s->level >= LEVEL_EXCLUSIVE_INSERTS) {
         allowed |= CHANGED_NEW;
     }
     return map->def->writes && (w->changed_columns & ~allowed) == 0;
@@ -150,7 +150,7 @@ static bool maps_are_valid(struct bytes encoded, uint32_t level)
 {
     struct maps *maps = maps_decode(encoded);
     bool valid = maps != NULL || encoded.len == 0;
-    for (uint32_t i = 0; i < maps_count(maps) && level < LEVEL_SHARED_TABLES; i++) {
+    for (uint32_t i = 0; i < maps_count(maps) && level < LEVEL_ADDITIONS; i++) {
         valid = valid && maps->all[i].counter_bits == 0 && !map_appends(&maps->all[i]);
     }
     maps_unref(maps);
@@ -196,7 +196,7 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_FORGET:
         return true;
     case WBLOG__ENTRY__COMMAND_QUARANTINE_DROP:
-        return !entry->quarantine_drop->has_field || s->level >= LEVEL_SHARED_TABLES;
+        return !entry->quarantine_drop->has_field || s->level >= LEVEL_FIELD_DROPS;
     case WBLOG__ENTRY__COMMAND_STATE_CHECK:
     case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
         return s->level >= LEVEL_STATE_CHECKS;
@@ -216,7 +216,7 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_RESUME:
     case WBLOG__ENTRY__COMMAND_PRELOAD:
     case WBLOG__ENTRY__COMMAND_SPLIT:
-        return s->level >= LEVEL_SHARED_TABLES;
+        return s->level >= LEVEL_RELEASE_0_3;
     case WBLOG__ENTRY__COMMAND__NOT_SET:
     case _WBLOG__ENTRY__COMMAND__CASE_IS_INT_SIZE:
         break;

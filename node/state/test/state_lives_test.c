@@ -30,7 +30,7 @@ static void init(struct state *s)
     message.n_maps = 1;
     message.maps = &all;
     init_retaining(s);
-    s->level = LEVEL_SHARED_TABLES;
+    s->level = LEVEL_RELEASE_0_3;
     state_apply_maps(s, maps_create(&message));
 }
 

@@ -51,7 +51,7 @@ static void cluster_init(struct cluster *c, uint64_t seed)
         at(s, 1);
         state_apply_genesis(s, cluster_id, 1, 0);
         state_apply_claimed(s);
-        state_apply_level(s, LEVEL_SHARED_TABLES);
+        state_apply_level(s, LEVEL_SPLITS);
         state_apply_retention(s, UINT64_MAX, UINT64_MAX);
         state_apply_maps(
             s, test_tables_create(1, (struct test_table[]){{.prefix = "n:", .fields = "+n2"}, {0}}));

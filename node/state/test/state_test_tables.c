@@ -49,7 +49,7 @@ static void describe_test_table(struct table_message *m, const struct test_table
     def->sql_table = (char *)(table->table != NULL ? table->table : table->prefix);
     def->id = bytes_hash(bytes_from_text(def->sql_table), 0);
     def->has_writes = def->writes = def->has_level = true;
-    def->level = LEVEL_SHARED_TABLES;
+    def->level = LEVEL_RELEASE_0_3;
     def->has_creates = def->creates = !table->without_creates;
     def->has_deletes = def->deletes = !table->appends;
     def->has_appends = def->appends = table->appends;

@@ -124,13 +124,13 @@ static void check_level(const struct wbcache_status *status, json_t *reasons)
         json_array_append_new(reasons, json_string("group 0 has no ready leader: see `wbclient status`"));
         return;
     }
-    if (leader->level >= LEVEL_SHARED_TABLES) {
+    if (leader->level >= LEVEL_SCALING) {
         return;
     }
     struct buf old = {0};
     for (size_t i = 0; i < status->n_nodes; i++) {
         const struct wbcache_node_details *node = wbcache_node_details(status, i);
-        if (node != NULL && node->level_max < LEVEL_SHARED_TABLES) {
+        if (node != NULL && node->level_max < LEVEL_SCALING) {
             buf_printf(&old, "%s%" PRIu64, old.len > 0 ? ", " : "", status->nodes[i].node_id);
         }
     }
