@@ -6,7 +6,7 @@
 
 #include "flush/flush.h"
 
-/* This cache's own codes. The first two are raised by flush_advance (flush/sql/schema/flush_advance.sql). */
+/* This cache's own codes. The first two are raised by flush_advance (flush/sql/current/fence.sql). */
 #define SQLSTATE_FENCED      "WB001"
 #define SQLSTATE_PREDECESSOR "WB002"
 #define SQLSTATE_HALT        "WB003"

@@ -21,6 +21,10 @@ static const char *const steps[SCHEMA_VERSION + 1] = {
 #include "flush/schema_steps.inc"
 };
 
+static const char current[] = {
+#include "flush/schema_current.inc"
+};
+
 enum { NAME_BYTES_MAX = 63 }; /* NAMEDATALEN - 1: PostgreSQL cuts longer names silently */
 
 static void append_text(struct buf *out, const char *text)
@@ -119,22 +123,33 @@ char *schema_sql(enum schema_sql which, const char *schema)
     return sql_for_schema(statements[which], schema);
 }
 
-char *schema_step_sql(int to_version, const char *schema)
+/* Make one statement of the statements @sql, which run with a safe search_path. */
+static char *block_for_schema(const char *sql, const char *schema)
 {
-    if (to_version <= SCHEMA_VERSION_BASE || to_version > SCHEMA_VERSION) {
-        return NULL;
-    }
-    char *step = sql_for_schema(steps[to_version], schema);
+    char *renamed = sql_for_schema(sql, schema);
     struct buf body = {0}, out = {0};
     buf_printf(&body, "BEGIN\n%s;\n", statements[SCHEMA_CATALOG_PATH]);
-    append_text(&body, step);
+    append_text(&body, renamed);
     append_text(&body, "END");
     CHECK(!body.failed);
     append_text(&out, "DO ");
     append_literal(&out, buf_bytes(&body));
     buf_deinit(&body);
-    free(step);
+    free(renamed);
     return text_from_buf(&out);
+}
+
+char *schema_create_sql(const char *schema)
+{
+    return block_for_schema(current, schema);
+}
+
+char *schema_step_sql(int to_version, const char *schema)
+{
+    if (to_version < SCHEMA_VERSION_BASE || to_version > SCHEMA_VERSION) {
+        return NULL;
+    }
+    return block_for_schema(steps[to_version], schema);
 }
 
 static void append_migration_begin(struct buf *out, int from_version)

@@ -1,9 +1,5 @@
 /* The SQL that nodes execute, for a schema of any name. The texts are in flush/sql/, with their parameters
- * and results; the build embeds them. Pure.
- *
- *   schema.sql     the tables and functions of the base version
- *   steps/         to each later version from the one before
- *   statements/    what nodes execute */
+ * and results; the build embeds them. Pure. */
 #ifndef WB_FLUSH_SCHEMA_H
 #define WB_FLUSH_SCHEMA_H
 
@@ -23,27 +19,11 @@ enum { SCHEMA_STEP_LOCK_TIMEOUT_MS = 500 };
 
 /* One SQL statement each, marked with its name in flush/sql/. */
 enum schema_sql {
-    /* schema.sql, in the order of creation */
-    /* CREATE SCHEMA is sent only if the schema is missing, as the role may lack the right to run it. */
-    SCHEMA_CREATE_SCHEMA,
-    SCHEMA_CREATE_ENTRY,
-    SCHEMA_CREATE_EXPIRY_INDEX,
-    SCHEMA_CREATE_STATE,
-    SCHEMA_CREATE_QUARANTINE,
-    SCHEMA_CREATE_QUARANTINE_INDEX,
-    SCHEMA_CREATE_FRESHNESS,
-    SCHEMA_CREATE_META,
-    SCHEMA_CREATE_META_INDEX,
-    SCHEMA_CREATE_ADVANCE,
-    SCHEMA_CREATE_ISOLATE,
-    SCHEMA_CREATE_CHANGED,
-    SCHEMA_CREATE_WATCH,
-    SCHEMA_COMMENTS,
     /* statements/claim.sql */
     SCHEMA_SELECT_SERVER,
     SCHEMA_CLAIM_LOCK,
     SCHEMA_SCHEMA_EXISTS,
-    SCHEMA_INSERT_META,
+    SCHEMA_CREATE_SCHEMA,
     SCHEMA_SELECT_META,
     SCHEMA_SELECT_STATE,
     SCHEMA_SELECT_STATE_LOCKED,
@@ -119,8 +99,12 @@ char *schema_sql(enum schema_sql which, const char *schema);
  * too long for a channel, the name is shortened and a hash of it is appended. malloc'd for the caller. */
 char *schema_channel(const char *schema);
 
-/* Return one statement that migrates a schema from version @to_version - 1 to @to_version. malloc'd for the
- * caller; NULL if there is no such step. */
+/* Return one statement that creates all objects of SCHEMA_VERSION in the empty schema @schema. malloc'd for
+ * the caller. */
+char *schema_create_sql(const char *schema);
+
+/* Return one statement that migrates a schema from version @to_version - 1 to @to_version. The step to
+ * SCHEMA_VERSION_BASE creates the schema. malloc'd for the caller; NULL if there is no such step. */
 char *schema_step_sql(int to_version, const char *schema);
 
 /* SQL for psql that migrates a schema from @from_version to this version. Each step is a transaction: in one

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "flush/schema.h"
+#include "proto/base/bytes.h"
 #include "proto/test/test.h"
 
 TEST(names_are_quoted_as_identifiers)
@@ -21,11 +22,11 @@ TEST(names_are_quoted_as_identifiers)
 /* The function's body is a string constant: quotes and backslashes in the schema's name must not end it. */
 TEST(a_name_cannot_end_a_function_body)
 {
-    char *text = schema_sql(SCHEMA_CREATE_ADVANCE, "o'n\\e");
-    const char *body = strstr(text, " AS E'");
+    char *text = schema_sql(SCHEMA_IDENTIFY_SERVER, "o'n\\e");
+    const char *body = strstr(text, "DO E'");
     assert_non_null(body);
-    body += strlen(" AS E'");
-    assert_non_null(strstr(body, "\"o''n\\\\e\".flush_state"));
+    body += strlen("DO E'");
+    assert_non_null(strstr(body, "\"o''n\\\\e\".server_mark"));
     const char *end = body;
     while (*end != '\0') {
         if (*end == '\\' || (*end == '\'' && end[1] == '\'')) {
@@ -56,6 +57,9 @@ TEST(every_statement_is_for_the_schema_of_that_name)
         assert_no_name_of_the_files(text);
         free(text);
     }
+    char *text = schema_create_sql("other");
+    assert_no_name_of_the_files(text);
+    free(text);
 }
 
 TEST(the_channel_is_named_after_the_schema)
@@ -66,7 +70,7 @@ TEST(the_channel_is_named_after_the_schema)
     text = schema_sql(SCHEMA_LISTEN, "o\"n");
     assert_string_equal(text, "LISTEN \"wbcache_o\"\"n\"");
     free(text);
-    text = schema_sql(SCHEMA_CREATE_CHANGED, "o'n"); /* a string constant within the body, which is one */
+    text = schema_migration_sql(SCHEMA_VERSION - 1, "o'n"); /* a constant within a body, which is one */
     assert_non_null(strstr(text, "pg_notify(E''wbcache_o''''n'', ''*'')"));
     free(text);
 }
@@ -116,6 +120,23 @@ TEST(every_version_from_the_base_can_be_migrated_and_no_other)
         snprintf(last_step, sizeof last_step, "\"w'b\".meta SET schema_version = %d", SCHEMA_VERSION);
         assert_non_null(strstr(text, last_step));
         assert_no_name_of_the_files(text);
+        free(text);
+    }
+}
+
+/* Databases have been made by these texts, and the later steps rely on their result. Never update a hash:
+ * make the change in flush/sql/current/. Comments in the first column are no part of a text. */
+TEST(released_steps_do_not_change)
+{
+    static const uint64_t hashes[] = {[4] = 0xcb6aa7832c96acf4,
+        [5] = 0xe3d69cc1715fc59e,
+        [6] = 0x30675bfee37dd610,
+        [7] = 0x9d3d631c0deb5941};
+    enum { FIRST_UNRELEASED = sizeof hashes / sizeof hashes[0] };
+    assert_true((int)FIRST_UNRELEASED >= (int)SCHEMA_VERSION);
+    for (int version = SCHEMA_VERSION_BASE; version < FIRST_UNRELEASED; version++) {
+        char *text = schema_step_sql(version, "wb");
+        assert_int_equal(bytes_hash(bytes_from_text(text), 0), hashes[version]);
         free(text);
     }
 }

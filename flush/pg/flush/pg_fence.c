@@ -210,20 +210,9 @@ static enum pg_fence_step fence_inspect_synced(struct pg_fence *f, struct pg_con
 
 static void fence_claim_create_schema(struct pg_fence *f, struct pg_connection *c)
 {
-    static const enum schema_sql statements[] = {SCHEMA_CREATE_ENTRY, SCHEMA_CREATE_EXPIRY_INDEX,
-        SCHEMA_CREATE_STATE, SCHEMA_CREATE_QUARANTINE, SCHEMA_CREATE_QUARANTINE_INDEX,
-        SCHEMA_CREATE_FRESHNESS, SCHEMA_CREATE_META, SCHEMA_CREATE_META_INDEX, SCHEMA_CREATE_ADVANCE,
-        SCHEMA_CREATE_ISOLATE, SCHEMA_CREATE_CHANGED, SCHEMA_CREATE_WATCH, SCHEMA_COMMENTS};
-    pg_fence_send(f, c, SCHEMA_CATALOG_PATH, NULL);
-    for (size_t i = 0; i < sizeof statements / sizeof statements[0]; i++) {
-        pg_fence_send(f, c, statements[i], NULL);
-    }
-    struct pg_params ps = {.n = 0};
-    pg_params_int4(&ps, SCHEMA_VERSION_BASE);
-    pg_fence_send(f, c, SCHEMA_INSERT_META, &ps);
-    for (int version = SCHEMA_VERSION_BASE + 1; version <= SCHEMA_VERSION; version++) {
-        fence_send_step(f, c, version);
-    }
+    char *sql = schema_create_sql(f->schema_name);
+    pg_connection_query(c, sql, NULL);
+    free(sql);
 }
 
 /* Check one locked fence row. It must belong to this cluster already, or to the cluster whose database we are

@@ -1,4 +1,4 @@
-/* Migrate the schema of a running cluster by the steps in flush/sql/steps/. Each step is one transaction that
+/* Migrate the schema of a running cluster by the steps in flush/sql/. Each step is one transaction that
  * waits at most SCHEMA_STEP_LOCK_TIMEOUT_MS for a lock; other nodes and operators may migrate at the same
  * time. A run has a connection of its own. The caller retries, and logs failures. A shell. Threading:
  * the loop's thread. */

@@ -329,33 +329,12 @@ void probe_disconnect(struct probe *p)
 void probe_create_base_schema(void)
 {
     execute("DROP SCHEMA IF EXISTS wb CASCADE");
-    for (int i = SCHEMA_CREATE_SCHEMA; i <= SCHEMA_COMMENTS; i++) {
-        char *sql = schema_sql((enum schema_sql)i, "wb");
-        execute(sql);
-        free(sql);
-    }
-    execute("INSERT INTO wb.meta VALUES (4);"
-            "INSERT INTO wb.flush_state SELECT g, repeat('01', 16)::uuid, 3, 0, 0, 0, 0"
+    char *sql = schema_step_sql(SCHEMA_VERSION_BASE, "wb");
+    execute(sql);
+    free(sql);
+    execute("INSERT INTO wb.flush_state SELECT g, repeat('01', 16)::uuid, 3, 0, 0, 0, 0"
             " FROM generate_series(0, 2) AS g");
 }
-
-const char probe_catalog_sql[] =
-    "SELECT string_agg(line, E'\\n' ORDER BY line) FROM ("
-    " SELECT format('column %s.%s %s %s %s %s', table_name, column_name, ordinal_position, data_type,"
-    " is_nullable, column_default) FROM information_schema.columns WHERE table_schema = 'wb'"
-    " UNION ALL SELECT conname || pg_get_constraintdef(oid) || convalidated FROM pg_constraint"
-    "  WHERE connamespace = 'wb'::regnamespace"
-    " UNION ALL SELECT indexdef FROM pg_indexes WHERE schemaname = 'wb'"
-    " UNION ALL SELECT pg_get_functiondef(oid) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
-    " UNION ALL SELECT pg_get_viewdef('wb.freshness'::regclass)"
-    " UNION ALL SELECT format('%s %s %s %s %s', relname, relkind, reloptions, relreplident,"
-    "  pg_get_userbyid(relowner))"
-    "  FROM pg_class WHERE relnamespace = 'wb'::regnamespace"
-    " UNION ALL SELECT format('%s owned by %s', proname, pg_get_userbyid(proowner))"
-    "  FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
-    " UNION ALL SELECT format('comment %s %s %s', objoid::regclass, objsubid, description)"
-    " FROM pg_description WHERE classoid = 'pg_class'::regclass AND objoid::regclass::text LIKE 'wb.%'"
-    " UNION ALL SELECT 'version ' || m::text FROM wb.meta AS m) AS lines (line)";
 
 struct flush_identity probe_cluster(uint8_t name, uint32_t group, uint64_t version_base)
 {

@@ -92,8 +92,6 @@ void probe_disconnect(struct probe *p);
 
 /* Replace the schema wb by one of SCHEMA_VERSION_BASE, with the fence rows of cluster 1. */
 void probe_create_base_schema(void);
-/* A query that describes the whole schema wb as one text. */
-extern const char probe_catalog_sql[];
 
 /* The identity of a cluster of 3 groups, whose ID consists of 16 bytes @name. */
 struct flush_identity probe_cluster(uint8_t name, uint32_t group, uint64_t version_base);

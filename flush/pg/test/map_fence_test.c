@@ -35,16 +35,13 @@ TEST_WITH(a_connection_from_before_the_migration_notices_each_generation, catalo
 {
     struct probe *p = &catalog_flusher;
     catalog_run("DROP SCHEMA wb CASCADE; SET ROLE nodes");
-    for (int i = SCHEMA_CREATE_SCHEMA; i <= SCHEMA_COMMENTS; i++) {
-        char *sql = schema_sql((enum schema_sql)i, "wb");
-        catalog_run(sql);
-        free(sql);
-    }
-    catalog_run(
-        "RESET ROLE; INSERT INTO wb.meta VALUES (4); CREATE FUNCTION wb.map_mine() RETURNS int RETURN 1;"
-        "INSERT INTO wb.flush_state VALUES (0, repeat('01', 16)::uuid, 3, 0, 0, 0, 0)");
+    char *sql = schema_step_sql(SCHEMA_VERSION_BASE, "wb");
+    catalog_run(sql);
+    free(sql);
+    catalog_run("RESET ROLE; CREATE FUNCTION wb.map_mine() RETURNS int RETURN 1;"
+                "INSERT INTO wb.flush_state VALUES (0, repeat('01', 16)::uuid, 3, 0, 0, 0, 0)");
     assert_null(catalog_acquire());
-    char *sql = schema_migration_sql(4, "wb");
+    sql = schema_migration_sql(4, "wb");
     catalog_run(sql);
     free(sql);
     assert_text("SELECT array_agg(proname) FROM pg_proc"

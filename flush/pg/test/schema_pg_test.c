@@ -1,4 +1,4 @@
-/* Test the schema in a real server: migrations from older versions, and the notifications of changes. */
+/* Test the schema in a real server: migrations, the notifications of changes, and view entry_text. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -6,6 +6,7 @@
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/test_database.h"
 #include "flush/schema.h"
+#include "proto/base/buf.h"
 #include "proto/test/test.h"
 
 static void claim(struct probe *p, const struct flush_identity *id)
@@ -91,14 +92,147 @@ TEST(a_migration_keeps_the_rows_and_applies_only_to_its_version)
     probe_close(&p);
 }
 
-TEST(objects_migrated_by_a_superuser_belong_to_the_nodes_role)
+/* View catalog has a line for each property of schema wb that a migration could get wrong. */
+static const char create_catalog[] =
+    "CREATE FUNCTION rights(acl aclitem[], kind \"char\", owner regrole) RETURNS text[] LANGUAGE sql AS"
+    " 'SELECT owner::text || ARRAY(SELECT unnest(coalesce(acl, acldefault(kind, owner)))::text ORDER BY 1)';"
+    "CREATE FUNCTION meta() RETURNS text LANGUAGE sql AS 'SELECT m::text FROM wb.meta AS m';"
+    "CREATE VIEW catalog (line) AS"
+    " WITH r AS (SELECT * FROM pg_class WHERE relnamespace = to_regnamespace('wb'))"
+    " SELECT (relname, relkind, reloptions, relreplident, relrowsecurity, pg_get_viewdef(oid),"
+    "  pg_get_indexdef(oid), obj_description(oid, 'pg_class'), rights(relacl, 'r', relowner))::text FROM r"
+    " UNION ALL SELECT (relname, attnum, attname, format_type(atttypid, atttypmod), attcollation, attnotnull,"
+    "  attstorage, attacl, pg_get_expr(adbin, adrelid), col_description(r.oid, attnum))::text"
+    "  FROM r JOIN pg_attribute ON attrelid = r.oid AND attnum > 0"
+    "  LEFT JOIN pg_attrdef ON adrelid = r.oid AND adnum = attnum"
+    " UNION ALL SELECT (relname, conname, pg_get_constraintdef(k.oid))::text"
+    "  FROM r JOIN pg_constraint AS k ON conrelid = r.oid"
+    " UNION ALL SELECT (pg_get_triggerdef(t.oid), tgenabled)::text"
+    "  FROM r JOIN pg_trigger AS t ON tgrelid = r.oid"
+    " UNION ALL SELECT (pg_get_functiondef(oid), obj_description(oid, 'pg_proc'),"
+    "  rights(proacl, 'f', proowner))::text FROM pg_proc WHERE pronamespace = to_regnamespace('wb')"
+    " UNION ALL SELECT (typname, obj_description(oid, 'pg_type'), rights(typacl, 'T', typowner))::text"
+    "  FROM pg_type WHERE typnamespace = to_regnamespace('wb')"
+    " UNION ALL SELECT meta()";
+
+static void execute_as(const char *role, const char *sql)
 {
-    probe_create_base_schema();
-    execute("CREATE ROLE careful; ALTER TABLE wb.meta OWNER TO careful");
-    migrate_from_the_base("wb");
-    assert_text("SELECT relowner::regrole FROM pg_class WHERE oid = 'wb.mapping'::regclass", "careful");
-    assert_text("SELECT proowner::regrole FROM pg_proc WHERE proname = 'check_unchanged'", "careful");
-    execute("DROP SCHEMA wb CASCADE; DROP ROLE careful");
+    struct buf text = {0};
+    buf_printf(&text, "SET ROLE %s; %s", role, sql);
+    buf_append_u8(&text, '\0');
+    execute((const char *)text.data);
+    buf_deinit(&text);
+}
+
+/* Replace the schema by one of @version that role nodes has made. */
+static void create_released_schema(int version)
+{
+    execute("DROP SCHEMA IF EXISTS wb CASCADE");
+    for (int to = SCHEMA_VERSION_BASE; to <= version; to++) {
+        char *step = schema_step_sql(to, "wb");
+        execute_as("nodes", step);
+        free(step);
+    }
+}
+
+static void migrate_as(const char *role, int from_version)
+{
+    char *sql = schema_migration_sql(from_version, "wb");
+    execute_as(role, sql);
+    free(sql);
+}
+
+static void create_new_schema(void)
+{
+    char *sql = schema_create_sql("wb");
+    execute_as("nodes", "DROP SCHEMA IF EXISTS wb CASCADE; CREATE SCHEMA wb");
+    execute_as("nodes", sql);
+    free(sql);
+}
+
+static int create_roles(void **state)
+{
+    execute("DROP SCHEMA IF EXISTS wb CASCADE; CREATE ROLE nodes; CREATE ROLE app;"
+            "GRANT CREATE ON DATABASE postgres TO nodes; GRANT CREATE ON SCHEMA public TO nodes");
+    return 0;
+}
+
+static int drop_roles(void **state)
+{
+    execute("DROP OWNED BY nodes, app CASCADE; DROP ROLE nodes, app");
+    return 0;
+}
+
+static void assert_equals_the_new_schema(void)
+{
+    assert_text("SELECT string_agg(coalesce('new: ' || n.line, 'migrated: ' || m.line), E'\\n')"
+                " FROM new_schema AS n FULL JOIN catalog AS m USING (line)"
+                " WHERE n.line IS NULL OR m.line IS NULL",
+        "");
+}
+
+TEST_WITH(a_schema_migrated_from_any_version_by_any_role_equals_a_new_one, create_roles, drop_roles)
+{
+    create_new_schema();
+    execute_as("nodes", create_catalog);
+    execute_as("nodes", "CREATE TABLE new_schema AS TABLE catalog");
+    for (int version = SCHEMA_VERSION_BASE; version < SCHEMA_VERSION; version++) {
+        create_released_schema(version);
+        migrate_as("postgres", version);
+        assert_equals_the_new_schema();
+    }
+    create_released_schema(SCHEMA_VERSION_BASE);
+    migrate_as("nodes", SCHEMA_VERSION_BASE);
+    assert_equals_the_new_schema();
+}
+
+TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_the_last_step, create_roles, drop_roles)
+{
+    execute("ALTER DEFAULT PRIVILEGES FOR ROLE nodes REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC");
+    create_released_schema(SCHEMA_VERSION - 1);
+    execute("GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA wb TO app");
+    migrate_as("nodes", SCHEMA_VERSION - 1);
+    assert_text("SELECT array_agg(proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
+                " AND NOT has_function_privilege('app', oid, 'EXECUTE')",
+        "");
+    assert_text(
+        "SELECT array_agg(proname ORDER BY proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
+        " AND has_function_privilege('public', oid, 'EXECUTE')",
+        "{entry_escape,entry_text_rows}");
+}
+
+TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, create_roles, drop_roles)
+{
+    static const char state_sql[] =
+        "SELECT (wb.map_encode_all(), ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
+        " ARRAY(SELECT (oid, xmin) FROM pg_trigger ORDER BY oid), 'calls'::regclass,"
+        " has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m";
+    create_released_schema(SCHEMA_VERSION - 1);
+    execute_as("nodes",
+        "CREATE TABLE t (id int PRIMARY KEY, n int);"
+        "SELECT wb.map('t:<id>', 't', adds => '{n}'), wb.watch(true);"
+        "CREATE VIEW report AS SELECT * FROM wb.maps, wb.freshness, wb.check_maps() AS c (p);"
+        "CREATE VIEW calls AS SELECT wb.map('', 't'), wb.unmap(''), wb.forget(''), wb.watch(true);"
+        "GRANT SELECT ON wb.maps TO app");
+    char *before = query(state_sql);
+    assert_non_null(strstr(before, "t:<id>"));
+    migrate_as("postgres", SCHEMA_VERSION - 1);
+    assert_text(state_sql, before);
+    free(before);
+}
+
+/* Otherwise a function of version 7 could miss the inner one that it is about to call. */
+TEST_WITH(the_step_to_version_8_waits_for_those_who_check_mappings, create_roles, drop_roles)
+{
+    create_released_schema(7);
+    PGconn *loader = PQconnectdb(server.dsn);
+    PQclear(PQexec(loader, "BEGIN; SELECT wb.map_facts(m, 0) FROM wb.mapping AS m"));
+    char *sql = schema_migration_sql(7, "wb");
+    assert_false(migrate(sql));
+    PQclear(PQexec(loader, "COMMIT"));
+    assert_true(migrate(sql));
+    free(sql);
+    PQfinish(loader);
 }
 
 TEST(a_schema_of_any_name_is_migrated)
@@ -127,11 +261,8 @@ TEST(a_database_that_publishes_all_tables_is_created_and_migrated)
     assert_text("SELECT relname FROM pg_class WHERE relnamespace = 'wb'::regnamespace AND relkind = 'r'"
                 " AND relreplident <> 'f' AND pg_get_replica_identity_index(oid) IS NULL",
         "");
-    char *wanted = query(probe_catalog_sql);
     probe_create_base_schema();
     migrate_from_the_base("wb");
-    assert_text(probe_catalog_sql, wanted);
-    free(wanted);
     execute("DROP PUBLICATION everything");
 }
 
@@ -249,6 +380,48 @@ TEST(only_changes_of_others_are_notified)
     assert_notified(listener, "* ");
     PQfinish(listener);
     probe_close(&p);
+}
+
+/* ---- entry_text ---- */
+
+TEST_WITH(entry_text_shows_text_as_it_is_and_other_bytes_in_hexadecimal, create_roles, drop_roles)
+{
+    create_new_schema();
+    execute("INSERT INTO wb.entry (version, key, value, fields, type) VALUES"
+            " (1, 'cart:17', '\\xc3a4', NULL, NULL), (2, '\\xff', '\\x6100', NULL, NULL),"
+            " (3, '\\x5c7831', '', NULL, NULL), (4, 'tags', NULL, '{\"red\": \"\"}', 'set')");
+    assert_text("SELECT string_agg(concat_ws('|', key, value, fields, type), ' ' ORDER BY version)"
+                " FROM wb.entry_text",
+        "cart:17|\xc3\xa4 \\xff|\\x6100 \\x5c7831| tags|{\"red\": \"\"}|set");
+}
+
+TEST(entry_text_shows_a_character_that_the_encoding_lacks_in_hexadecimal)
+{
+    char *sql = schema_create_sql("wb");
+    execute("CREATE DATABASE latin ENCODING LATIN1 TEMPLATE template0");
+    free(query_in("latin", "CREATE SCHEMA wb"));
+    free(query_in("latin", sql));
+    free(sql);
+    char *shown = query_in("latin", "INSERT INTO wb.entry VALUES ('\\xc3a4', '\\xe282ac', 1);"
+                                    "SELECT ascii(key) || ' ' || value FROM wb.entry_text");
+    assert_string_equal(shown, "228 \\xe282ac");
+    free(shown);
+}
+
+TEST_WITH(entry_text_shows_only_what_its_reader_may_read_of_the_table, create_roles, drop_roles)
+{
+    static const char keys_sql[] = "SET ROLE app; SELECT array_agg(key ORDER BY key) FROM wb.entry_text";
+    create_new_schema();
+    execute("INSERT INTO wb.entry VALUES ('a', '', 1), ('b', '', 2); GRANT USAGE ON SCHEMA wb TO app");
+    PGconn *conn = PQconnectdb(server.dsn);
+    PQclear(PQexec(conn, keys_sql));
+    assert_non_null(strstr(PQerrorMessage(conn), "permission denied for table entry"));
+    PQfinish(conn);
+    execute("GRANT SELECT ON wb.entry TO app");
+    assert_text(keys_sql, "{a,b}");
+    execute(
+        "ALTER TABLE wb.entry ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON wb.entry USING (version = 2)");
+    assert_text(keys_sql, "{b}");
 }
 
 int main(void)

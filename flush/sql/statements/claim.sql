@@ -18,9 +18,9 @@ SELECT pg_catalog.pg_advisory_xact_lock(
 -- -> its oid, or NULL
 SELECT pg_catalog.to_regnamespace($1::pg_catalog.text)::pg_catalog.oid;
 
--- SCHEMA_INSERT_META
--- $1 int4: the schema's version
-INSERT INTO wb.meta (schema_version) VALUES ($1);
+-- SCHEMA_CREATE_SCHEMA
+-- Sent only if the schema is missing, as the role may lack the right to run it. schema_create_sql() fills it.
+CREATE SCHEMA wb;
 
 -- SCHEMA_SELECT_META
 -- Reads readable_from by way of JSON, because versions before 5 lack the column.

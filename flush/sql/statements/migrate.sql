@@ -1,4 +1,4 @@
--- Migrate the schema; the changes are in ../steps/.
+-- Migrate the schema; ../README.md describes the steps.
 
 -- SCHEMA_CATALOG_PATH
 -- For the rest of a transaction that creates or changes the schema: sql_qualify() does not cover DDL.

@@ -1,4 +1,4 @@
--- Hear of changes that others make in table entry (schema/watch.sql) and in mapped tables.
+-- Hear of changes that others make in table entry (../current/entry.sql) and in mapped tables.
 
 -- SCHEMA_LISTEN
 LISTEN wbcache_wb;

@@ -117,16 +117,6 @@ static int teardown(void **state)
     return 0;
 }
 
-TEST_WITH(a_migrated_schema_equals_a_new_one, setup, teardown)
-{
-    must_migrate("", SCHEMA_VERSION);
-    char *migrated = query(probe_catalog_sql);
-    probe_close(&probe);
-    probe_open_fresh(&probe, server.dsn, 0, NULL);
-    assert_text(probe_catalog_sql, migrated);
-    free(migrated);
-}
-
 TEST_WITH(a_held_lock_ends_a_run_and_the_next_one_goes_on_from_there, setup, teardown)
 {
     struct run r;

@@ -12,20 +12,12 @@
 #include "flush/schema.h"
 #include "proto/test/test.h"
 
-static void execute_schema(enum schema_sql which, const char *schema)
-{
-    char *sql = schema_sql(which, schema);
-    execute(sql);
-    free(sql);
-}
-
-/* Create a table entry without the trigger. */
+/* Create a schema of version 4, whose table entry has no trigger. */
 static void create_table(const char *schema)
 {
-    execute_schema(SCHEMA_CREATE_SCHEMA, schema);
-    execute_schema(SCHEMA_CREATE_ENTRY, schema);
-    execute_schema(SCHEMA_CREATE_CHANGED, schema);
-    execute_schema(SCHEMA_CREATE_WATCH, schema);
+    char *sql = schema_step_sql(SCHEMA_VERSION_BASE, schema);
+    execute(sql);
+    free(sql);
 }
 
 static int reset_table(void **state)
@@ -449,10 +441,6 @@ TEST_WITH(an_invalid_schema_name_is_refused, reset_table, NULL)
 
 TEST_WITH(mapped_tables_are_watched_with_and_without_table_entry, reset_table, NULL)
 {
-    execute_schema(SCHEMA_CREATE_STATE, "wb");
-    execute_schema(SCHEMA_CREATE_QUARANTINE, "wb");
-    execute_schema(SCHEMA_CREATE_META, "wb");
-    execute("INSERT INTO wb.meta VALUES (4)");
     char *sql = schema_migration_sql(4, "wb");
     execute(sql);
     free(sql);

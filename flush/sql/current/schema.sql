@@ -1,0 +1,7 @@
+-- A new schema, which exists and is empty. The first node that claims the database runs this.
+\ir tables.sql
+\ir fact_types.sql
+\ir functions.sql
+
+-- Functions raise readable_from when a feature is first used that older nodes would mishandle.
+INSERT INTO wb.meta (schema_version, readable_from, maps) VALUES (8, 5, 0);
