@@ -10,6 +10,10 @@ wb_core(proto_core
   problems/causes.c ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
 
+# Apart, because the client library does not need jansson.
+wb_core(proto_json_core value_json.c)
+target_link_libraries(proto_json_core PUBLIC proto_core PkgConfig::JANSSON)
+
 wb_shell(proto_shell base/log.c base/clock.c)
 target_link_libraries(proto_shell PUBLIC proto_core)
 add_subdirectory(resolve)

@@ -10,74 +10,43 @@
 #include "node/state/rows/state_additions.h"
 #include "node/state/rows/state_remake.h"
 #include "node/state/state_aside.h"
-#include "proto/base/alloc.h"
+#include "proto/base/utf8.h"
 #include "proto/fields.h"
-#include "proto/scores.h"
+#include "proto/value_json.h"
 
-/* Make a JSON string of @b, in hexadecimal if @hex. NULL: @hex is false, and @b is not text. */
-static json_t *file_string(struct bytes b, bool hex)
+/* Is @b UTF-8 without NUL? */
+static bool file_bytes_are_text(struct bytes b)
 {
-    if (b.len == 0) {
-        return json_string("");
+    for (size_t at = 0, n; at < b.len; at += n) {
+        n = utf8_character_bytes(b.data + at, b.len - at);
+        if (n == 0 || b.data[at] == 0) {
+            return false;
+        }
     }
-    if (!hex) {
-        return memchr(b.data, 0, b.len) == NULL ? json_stringn((const char *)b.data, b.len) : NULL;
-    }
-    char *digits = xmalloc(2 * b.len + 1);
-    bytes_to_hex(b, digits);
-    json_t *string = json_stringn(digits, 2 * b.len);
-    free(digits);
-    return string;
+    return true;
 }
 
-/* Make a JSON object of the fields of @hash. NULL: @hex is false, and a name or value is not text. */
-static json_t *file_hash(struct bytes hash, bool hex)
+static bool file_value_is_text(uint8_t type, struct bytes value)
 {
-    json_t *object = json_object();
+    if (type == VALUE_STRING) {
+        return file_bytes_are_text(value);
+    }
     struct field field;
-    for (size_t at = 0; object != NULL && fields_next(hash, &at, &field);) {
-        json_t *name = file_string(field.name, hex);
-        if (name == NULL ||
-            json_object_set_new(object, json_string_value(name), file_string(field.value, hex)) != 0) {
-            json_decref(object);
-            object = NULL;
+    for (size_t at = 0; fields_next(value, &at, &field);) {
+        if (!file_bytes_are_text(field.name) || (type == VALUE_HASH && !file_bytes_are_text(field.value))) {
+            return false;
         }
-        json_decref(name);
     }
-    return object;
+    return true;
 }
 
-/* Like file_hash, for a set, a sorted set or a list: an array of the members, each in a pair with its score
- * if it has one. */
-static json_t *file_members(struct bytes encoded, bool hex)
+/* Add @value, which is of @type, to @record as @name, or as NAME_hex if @value is not text. */
+static void file_set_value(json_t *record, const char *name, uint8_t type, struct bytes value)
 {
-    json_t *array = json_array();
-    struct field field;
-    char room[SCORE_TEXT_BYTES];
-    for (size_t at = 0; fields_next(encoded, &at, &field);) {
-        json_t *member = file_string(field.name, hex);
-        if (member == NULL) {
-            json_decref(array);
-            return NULL;
-        }
-        if (field.value.len == SCORE_BYTES) {
-            member = json_pack(
-                "[oo]", member, file_string(score_print(score_load(field.value.data), room), false));
-        }
-        json_array_append_new(array, member);
-    }
-    return array;
-}
-
-/* Add @b to @record as the member @name, or as NAME_hex if @b is not text. */
-static void file_set_member(
-    json_t *record, const char *name, json_t *(*make)(struct bytes b, bool hex), struct bytes b)
-{
-    if (json_object_set_new(record, name, make(b, false)) != 0) {
-        char hex_name[16];
-        snprintf(hex_name, sizeof hex_name, "%s_hex", name);
-        json_object_set_new(record, hex_name, make(b, true));
-    }
+    bool hex = !file_value_is_text(type, value);
+    char full_name[16];
+    snprintf(full_name, sizeof full_name, "%s%s", name, hex ? "_hex" : "");
+    json_object_set_new(record, full_name, value_json(type, value, hex));
 }
 
 /* Is @e an event, or a row whose copy has a counter that no client has set? An import of the copy would then
@@ -103,7 +72,7 @@ static void file_set_changes(json_t *record, const struct state_entry *e)
                                          : "has counters: see docs/operate/recovery.md";
     json_object_set_new(record, "error", json_string(error));
     uint64_t changed = state_describe_changes(state_entry_row(e), &hash);
-    file_set_member(record, "fields", file_hash, buf_bytes(&hash));
+    file_set_value(record, "fields", VALUE_HASH, buf_bytes(&hash));
     json_t *fields = json_object_get(record, "fields");
     for (uint32_t i = map->n_keys; fields != NULL && i < map->n_fields; i++) {
         if ((changed & map->fields[i].bit) != 0 &&
@@ -113,7 +82,7 @@ static void file_set_changes(json_t *record, const struct state_entry *e)
     }
     state_describe_sums(e, &hash);
     if (hash.len > 0) {
-        file_set_member(record, "sums", file_hash, buf_bytes(&hash));
+        file_set_value(record, "sums", VALUE_HASH, buf_bytes(&hash));
     }
     buf_deinit(&hash);
     struct bytes stream;
@@ -126,18 +95,18 @@ static void file_set_changes(json_t *record, const struct state_entry *e)
 static void file_add_key(FILE *out, const struct state_entry *e, const char *reason)
 {
     json_t *record = json_object();
-    file_set_member(record, "key", file_string, state_entry_key(e));
+    file_set_value(record, "key", VALUE_STRING, state_entry_key(e));
     if (!e->has_value) {
         json_object_set_new(record, "error", json_string("the key was deleted, or has expired"));
     } else if (entry_needs_a_person(e)) {
         file_set_changes(record, e);
     } else if (value_type_has_members(e->type)) {
         json_object_set_new(record, "type", json_string(value_type_name(e->type)));
-        file_set_member(record, "fields", file_members, value_bytes(state_entry_value(e)));
+        file_set_value(record, "fields", e->type, value_bytes(state_entry_value(e)));
     } else if (e->type == VALUE_HASH) {
-        file_set_member(record, "fields", file_hash, value_bytes(state_entry_value(e)));
+        file_set_value(record, "fields", VALUE_HASH, value_bytes(state_entry_value(e)));
     } else {
-        file_set_member(record, "value", file_string, value_bytes(state_entry_value(e)));
+        file_set_value(record, "value", VALUE_STRING, value_bytes(state_entry_value(e)));
     }
     if (state_entry_row(e) != NULL && state_row_follows_delete(state_entry_row(e)) &&
         state_entry_row(e)->past.remake.expired_by_ms == 0 && !entry_needs_a_person(e)) {
@@ -151,7 +120,7 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
         const struct state_quarantine *q = state_entry_quarantine(e);
         reason = q != NULL ? q->message : "the rescue was not complete";
     }
-    file_set_member(record, "reason", file_string, bytes_from_text(reason));
+    file_set_value(record, "reason", VALUE_STRING, bytes_from_text(reason));
     (void)json_dumpf(record, out, JSON_COMPACT);
     putc('\n', out);
     json_decref(record);

@@ -7,6 +7,7 @@
 #include "proto/base/buf.h"
 #include "proto/fields.h"
 #include "proto/scores.h"
+#include "proto/value_json.h"
 #include "tools/wbclient/transfer/record.h"
 #include "tools/wbclient/words.h"
 
@@ -31,7 +32,7 @@ void output_set_fields(json_t *object, uint8_t type, struct bytes fields)
     if (type != VALUE_HASH) {
         json_object_set_new(object, "type", json_string(value_type_name(type)));
     }
-    json_object_set_new(object, hex ? "fields_hex" : "fields", record_fields_json(type, fields, hex));
+    json_object_set_new(object, hex ? "fields_hex" : "fields", value_json(type, fields, hex));
 }
 
 void output_fields(uint8_t type, struct bytes fields)

@@ -8,6 +8,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
+#include "proto/value_json.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/maps.h"
@@ -94,8 +95,8 @@ json_t *quarantine_json(const struct wbcache_quarantined *row, struct bytes sums
         output_set_bytes(o, "value", bytes_of(row->value, row->value_len));
     }
     if (sums.len > 0) {
-        json_object_set_new(o, "sums",
-            record_fields_json(VALUE_HASH, sums, record_fields_need_hex(VALUE_HASH, sums, RECORD_JSON)));
+        json_object_set_new(
+            o, "sums", value_json(VALUE_HASH, sums, record_fields_need_hex(VALUE_HASH, sums, RECORD_JSON)));
     }
     return o;
 }

@@ -49,10 +49,6 @@ void record_write_csv(FILE *out, const struct record *record);
 /* Whether the @fields of a value of @type have a name or a value that cannot be written as text in
  * @format. */
 bool record_fields_need_hex(uint8_t type, struct bytes fields, enum record_format format);
-/* The @fields of a hash as a new object; those of other types as an array of members, or of pairs of member
- * and score. Older versions refuse an array, where they would take an object for a hash. With @hex, all but
- * the scores is hexadecimal. */
-json_t *record_fields_json(uint8_t type, struct bytes fields, bool hex);
 /* The type of the fields that the library has returned with the type @name, which is NULL after HGETALL. */
 uint8_t record_fields_type(const char *name);
 

@@ -5,6 +5,7 @@
 
 #include "proto/base/check.h"
 #include "proto/fields.h"
+#include "proto/value_json.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/transfer/record.h"
 #include "tools/wbclient/words.h"
@@ -52,7 +53,7 @@ static bool cell_write_text(FILE *out, struct bytes cell)
 static void cells_write_fields(FILE *out, const struct record *record)
 {
     bool hex = record_fields_need_hex(record->type, record->value, RECORD_CSV);
-    json_t *object = record_fields_json(record->type, record->value, hex);
+    json_t *object = value_json(record->type, record->value, hex);
     char *text = json_dumps(object, JSON_COMPACT);
     CHECK(text != NULL);
     if (hex) {

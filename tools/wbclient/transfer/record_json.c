@@ -5,10 +5,10 @@
 
 #include <jansson.h>
 
-#include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/fields.h"
 #include "proto/scores.h"
+#include "proto/value_json.h"
 #include "tools/wbclient/transfer/record.h"
 #include "tools/wbclient/words.h"
 
@@ -42,51 +42,6 @@ bool record_fields_need_hex(uint8_t type, struct bytes fields, enum record_forma
     return false;
 }
 
-static json_t *hash_part_json(struct bytes b, bool hex)
-{
-    if (!hex) {
-        return json_stringn((const char *)b.data, b.len);
-    }
-    char *digits = xmalloc(2 * b.len + 1);
-    bytes_to_hex(b, digits);
-    json_t *text = json_stringn(digits, 2 * b.len);
-    free(digits);
-    return text;
-}
-
-static json_t *hash_json(struct bytes hash, bool hex)
-{
-    json_t *object = json_object();
-    struct field f;
-    for (size_t at = 0; fields_next(hash, &at, &f);) {
-        json_t *name = hash_part_json(f.name, hex);
-        CHECK(json_object_set_new(object, json_string_value(name), hash_part_json(f.value, hex)) == 0);
-        json_decref(name);
-    }
-    return object;
-}
-
-static json_t *members_json(struct bytes members, bool hex)
-{
-    json_t *array = json_array();
-    struct field f;
-    char room[SCORE_TEXT_BYTES];
-    for (size_t at = 0; fields_next(members, &at, &f);) {
-        json_t *member = hash_part_json(f.name, hex);
-        if (f.value.len == SCORE_BYTES) {
-            member =
-                json_pack("[oo]", member, hash_part_json(score_print(score_load(f.value.data), room), false));
-        }
-        CHECK(json_array_append_new(array, member) == 0);
-    }
-    return array;
-}
-
-json_t *record_fields_json(uint8_t type, struct bytes fields, bool hex)
-{
-    return type == VALUE_HASH ? hash_json(fields, hex) : members_json(fields, hex);
-}
-
 void record_write_json(FILE *out, const struct record *record)
 {
     putc('{', out);
@@ -96,7 +51,7 @@ void record_write_json(FILE *out, const struct record *record)
         write_member(out, "error", bytes_from_text(record->error));
     } else if (record->type != VALUE_STRING) {
         bool hex = record_fields_need_hex(record->type, record->value, RECORD_JSON);
-        json_t *object = record_fields_json(record->type, record->value, hex);
+        json_t *object = value_json(record->type, record->value, hex);
         if (record->type != VALUE_HASH) {
             fprintf(out, "\"type\":\"%s\",", value_type_name(record->type));
         }
