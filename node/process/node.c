@@ -213,11 +213,11 @@ static enum status node_start_client_port(struct node *n, char *errmsg, size_t l
 static void node_log_listeners(const struct node *n)
 {
     listen_log(n->config, CONFIG_PEER, raft_host_listener(n->raft), n->logger);
-    listen_log(n->config, CONFIG_CLIENT, rpc_server_listener(n->server), n->logger);
+    listen_log(n->config, CONFIG_CLIENT, rpc_server_info(n->server).listener, n->logger);
     for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
         if (n->redis.servers[i] != NULL) {
-            listen_log(
-                n->config, node_redis_config_port(i), resp_server_listener(n->redis.servers[i]), n->logger);
+            listen_log(n->config, node_redis_config_port(i), resp_server_info(n->redis.servers[i]).listener,
+                n->logger);
         }
     }
     if (n->http != NULL) {

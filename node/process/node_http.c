@@ -204,7 +204,7 @@ static struct metric_extras node_metric_extras(struct node *n, const Wbrpc__Stat
             extras.mappings_broken++;
         }
     }
-    extras.redis_connections = (unsigned)node_redis_totals(n).connections;
+    extras.redis_connections = node_redis_totals(n).connections;
     extras.redis_requests = node_redis_totals(n).requests;
     return extras;
 }

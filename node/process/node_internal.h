@@ -346,11 +346,7 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len);
 /* Close the listeners. @cb is called once for each; their number is returned. */
 unsigned node_close_redis(struct node *n, unsigned grace_ms, void (*cb)(void *node));
 /* The sums over both listeners. */
-struct node_redis_totals {
-    struct resp_traffic traffic;
-    uint64_t connections, connections_total, requests, client_bytes;
-};
-struct node_redis_totals node_redis_totals(const struct node *n);
+struct server_counts node_redis_totals(const struct node *n);
 enum config_port node_redis_config_port(enum redis_listener listener);
 /* Call it when node.members has changed. */
 void node_redis_follow_nodes(struct node *n);

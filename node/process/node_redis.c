@@ -234,29 +234,29 @@ static uint64_t wall_us(void)
     return (uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_nsec / 1000;
 }
 
-struct node_redis_totals node_redis_totals(const struct node *n)
+struct server_counts node_redis_totals(const struct node *n)
 {
-    struct node_redis_totals sum = {0};
+    struct server_counts sum = {0};
     for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
         const struct resp_server *server = n->redis.servers[i];
         if (server == NULL) {
             continue;
         }
-        struct resp_traffic traffic = resp_server_traffic(server);
-        sum.traffic.input_bytes += traffic.input_bytes;
-        sum.traffic.output_bytes += traffic.output_bytes;
-        sum.traffic.connections_refused += traffic.connections_refused;
-        sum.connections += resp_server_connections(server);
-        sum.connections_total += resp_server_connections_total(server);
-        sum.requests += resp_server_requests(server);
-        sum.client_bytes += resp_server_client_bytes(server);
+        struct server_counts counts = resp_server_info(server).counts;
+        sum.connections += counts.connections;
+        sum.client_bytes += counts.client_bytes;
+        sum.connections_total += counts.connections_total;
+        sum.connections_refused += counts.connections_refused;
+        sum.requests += counts.requests;
+        sum.input_bytes += counts.input_bytes;
+        sum.output_bytes += counts.output_bytes;
     }
     return sum;
 }
 
 static unsigned redis_listener_port(const struct node_redis *r, enum redis_listener listener)
 {
-    return r->servers[listener] != NULL ? resp_server_port(r->servers[listener]) : 0;
+    return r->servers[listener] != NULL ? resp_server_info(r->servers[listener]).port : 0;
 }
 
 static void node_fill_redis_view(void *data, struct redis_node_view *out)
@@ -271,7 +271,7 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         r->resident_ms = now_ms;
     }
     uint64_t peak_bytes = (uint64_t)usage.ru_maxrss * 1024;
-    struct node_redis_totals totals = node_redis_totals(n);
+    struct server_counts totals = node_redis_totals(n);
     update_nodes_behind(n);
     *out = (struct redis_node_view){
         .nodes = r->nodes,
@@ -293,9 +293,9 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         .connections_total = totals.connections_total,
         .connections_max = n->config->limits.connections,
         .commands_total = totals.requests,
-        .connections_rejected = totals.traffic.connections_refused,
-        .input_bytes_total = totals.traffic.input_bytes,
-        .output_bytes_total = totals.traffic.output_bytes,
+        .connections_rejected = totals.connections_refused,
+        .input_bytes_total = totals.input_bytes,
+        .output_bytes_total = totals.output_bytes,
         .memory_bytes = r->resident_bytes,
         .memory_peak_bytes = peak_bytes > r->resident_bytes ? peak_bytes : r->resident_bytes,
         .memory_max_bytes = n->config->limits.memory_max,

@@ -30,11 +30,12 @@ static bool asks_for_passwords(const struct config *config)
 static bool listens_beyond_loopback(const struct node *n)
 {
     for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
-        if (n->redis.servers[i] != NULL && !listen_is_loopback(resp_server_listener(n->redis.servers[i]))) {
+        if (n->redis.servers[i] != NULL &&
+            !listen_is_loopback(resp_server_info(n->redis.servers[i]).listener)) {
             return true;
         }
     }
-    return !listen_is_loopback(rpc_server_listener(n->server)) ||
+    return !listen_is_loopback(rpc_server_info(n->server).listener) ||
            (n->http != NULL && !listen_is_loopback(node_http_listener(n)));
 }
 

@@ -247,14 +247,14 @@ static void fill_peers_status(const struct node *n, struct arena *arena, Wbrpc__
 struct outcomes node_client_outcomes(const struct node *n)
 {
     struct outcomes outcomes = n->client_port.outcomes;
-    outcomes_add_errors(&outcomes, STATUS_OVERLOADED, rpc_server_connections_refused(n->server));
+    outcomes_add_errors(&outcomes, STATUS_OVERLOADED, rpc_server_info(n->server).counts.connections_refused);
     return outcomes;
 }
 
 struct outcomes node_redis_outcomes(const struct node *n)
 {
     struct outcomes outcomes = *redis_port_outcomes(n->redis.port);
-    outcomes_add_errors(&outcomes, STATUS_OVERLOADED, node_redis_totals(n).traffic.connections_refused);
+    outcomes_add_errors(&outcomes, STATUS_OVERLOADED, node_redis_totals(n).connections_refused);
     return outcomes;
 }
 
@@ -335,9 +335,9 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     if (n->reload_error[0] != '\0') {
         out->reload_error = (char *)(uintptr_t)n->reload_error;
     }
-    out->connections = rpc_server_connections(n->server);
+    out->connections = rpc_server_info(n->server).counts.connections;
     out->memory_bytes = node_resident_bytes();
-    out->requests = rpc_server_requests(n->server);
+    out->requests = rpc_server_info(n->server).counts.requests;
     out->group_count = n->slot_map.groups;
     out->has_cache_bytes = 1;
     out->cache_bytes = node_memory(n);

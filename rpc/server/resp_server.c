@@ -501,41 +501,9 @@ void resp_server_recheck_logins(struct resp_server *server)
     server_recheck_logins(&server->base);
 }
 
-int resp_server_listener(const struct resp_server *server)
+struct server_info resp_server_info(const struct resp_server *server)
 {
-    return server->base.listen_fd;
-}
-
-struct resp_traffic resp_server_traffic(const struct resp_server *server)
-{
-    return (struct resp_traffic){.input_bytes = server->base.input_bytes_total,
-        .output_bytes = server->base.output_bytes_total,
-        .connections_refused = server->base.refused_total};
-}
-
-unsigned resp_server_port(const struct resp_server *server)
-{
-    return server->base.port;
-}
-
-unsigned resp_server_connections(const struct resp_server *server)
-{
-    return server->base.n_conns;
-}
-
-uint64_t resp_server_connections_total(const struct resp_server *server)
-{
-    return server->base.next_conn_id;
-}
-
-uint64_t resp_server_requests(const struct resp_server *server)
-{
-    return server->base.requests_total;
-}
-
-size_t resp_server_client_bytes(const struct resp_server *server)
-{
-    return server->base.held;
+    return server_get_info(&server->base);
 }
 
 void resp_server_close(struct resp_server *server, unsigned grace_ms, void (*cb)(void *data), void *data)

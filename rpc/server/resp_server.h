@@ -12,6 +12,7 @@
 #include "proto/base/log.h"
 #include "proto/base/status.h"
 #include "rpc/server/conn_gate.h"
+#include "rpc/server/server_info.h"
 
 enum { RESP_REPLY_BYTES_MAX = 512 * 1024 * 1024 };
 
@@ -105,18 +106,7 @@ void resp_server_each(const struct resp_server *server,
 /* As rpc_server_recheck_logins. */
 void resp_server_recheck_logins(struct resp_server *server);
 
-/* Totals since the start. */
-struct resp_traffic {
-    uint64_t input_bytes, output_bytes, connections_refused;
-};
-struct resp_traffic resp_server_traffic(const struct resp_server *server);
-
-unsigned resp_server_port(const struct resp_server *server);
-int resp_server_listener(const struct resp_server *server); /* the socket, borrowed */
-unsigned resp_server_connections(const struct resp_server *server);
-uint64_t resp_server_connections_total(const struct resp_server *server); /* ever accepted */
-uint64_t resp_server_requests(const struct resp_server *server);
-size_t resp_server_client_bytes(const struct resp_server *server);
+struct server_info resp_server_info(const struct resp_server *server);
 
 /* Stop listening and accepting commands. Each connection is closed when its pending replies are sent, at
  * the latest after @grace_ms (0: at once). @cb is called once, when every handle is closed; the server is

@@ -260,34 +260,9 @@ void rpc_server_recheck_logins(struct rpc_server *server)
     server_recheck_logins(&server->base);
 }
 
-int rpc_server_listener(const struct rpc_server *server)
+struct server_info rpc_server_info(const struct rpc_server *server)
 {
-    return server->base.listen_fd;
-}
-
-unsigned rpc_server_port(const struct rpc_server *server)
-{
-    return server->base.port;
-}
-
-unsigned rpc_server_connections(const struct rpc_server *server)
-{
-    return server->base.n_conns;
-}
-
-uint64_t rpc_server_connections_refused(const struct rpc_server *server)
-{
-    return server->base.refused_total;
-}
-
-uint64_t rpc_server_requests(const struct rpc_server *server)
-{
-    return server->base.requests_total;
-}
-
-size_t rpc_server_client_bytes(const struct rpc_server *server)
-{
-    return server->base.held;
+    return server_get_info(&server->base);
 }
 
 void rpc_server_close(struct rpc_server *server, unsigned grace_ms, void (*cb)(void *data), void *data)

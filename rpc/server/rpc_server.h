@@ -10,6 +10,7 @@
 #include "proto/base/status.h"
 #include "proto/client.pb-c.h"
 #include "rpc/server/conn_gate.h"
+#include "rpc/server/server_info.h"
 
 struct port_tls;
 struct rpc_server;
@@ -81,15 +82,7 @@ void rpc_reply(struct rpc_request *request, Wbrpc__Response *response);
  * and are closed. */
 void rpc_server_recheck_logins(struct rpc_server *server);
 
-/* The port that is listened on. */
-unsigned rpc_server_port(const struct rpc_server *server);
-int rpc_server_listener(const struct rpc_server *server); /* the socket, borrowed */
-/* Connections open now, requests accepted since the start, and the memory that client_bytes_max limits. */
-unsigned rpc_server_connections(const struct rpc_server *server);
-uint64_t rpc_server_requests(const struct rpc_server *server);
-size_t rpc_server_client_bytes(const struct rpc_server *server);
-/* Connections that were turned away at the limit, since the start. */
-uint64_t rpc_server_connections_refused(const struct rpc_server *server);
+struct server_info rpc_server_info(const struct rpc_server *server);
 
 /* Stop listening and accepting requests. Each connection gets its pending answers and a goodbye
  * (docs/reference/protocol.md), and is closed when its client closes, at the latest after @grace_ms (0: all

@@ -234,3 +234,17 @@ enum status server_start(struct server *server, uv_loop_t *loop, const struct se
     server_log(server, LOG_INFO, "client-port-open", "address=%s port=%u", address, server->port);
     return STATUS_OK;
 }
+
+struct server_info server_get_info(const struct server *server)
+{
+    struct server_counts counts = {
+        .connections = server->n_conns,
+        .client_bytes = server->held,
+        .connections_total = server->next_conn_id,
+        .connections_refused = server->refused_total,
+        .requests = server->requests_total,
+        .input_bytes = server->input_bytes_total,
+        .output_bytes = server->output_bytes_total,
+    };
+    return (struct server_info){.listener = server->listen_fd, .port = server->port, .counts = counts};
+}

@@ -25,6 +25,7 @@
 #include "rpc/codec/conn_input.h"
 #include "rpc/server/conn_gate.h"
 #include "rpc/server/port_tls.h"
+#include "rpc/server/server_info.h"
 
 enum {
     SERVER_LINGER_MS = 1000, /* time that a refused client has to read why */
@@ -250,6 +251,7 @@ struct server_request {
 
 /* ---- server_loop.c ---- */
 
+struct server_info server_get_info(const struct server *server);
 /* Listen on @address. @server must be zeroed heap memory. It is freed here on failure, and otherwise at the
  * end of server_close. */
 enum status server_start(struct server *server, uv_loop_t *loop, const struct server_codec *codec,

@@ -337,7 +337,7 @@ TEST(connections_are_listed_with_addresses_and_memory)
     close(first);
     close(last);
     resp_fixture_await_closed(r, 4);
-    assert_true(resp_server_connections_total(r->server) == 4);
+    assert_true(resp_server_info(r->server).counts.connections_total == 4);
     resp_fixture_stop(r);
 }
 

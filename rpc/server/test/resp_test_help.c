@@ -119,12 +119,12 @@ static void close_server(void *server, unsigned grace_ms, void (*cb)(void *data)
 
 static size_t server_bytes(const void *server)
 {
-    return resp_server_client_bytes(server);
+    return resp_server_info(server).counts.client_bytes;
 }
 
 static unsigned server_connections(const void *server)
 {
-    return resp_server_connections(server);
+    return resp_server_info(server).counts.connections;
 }
 
 struct resp_fixture *resp_fixture_start(bool hold, bool watch_log, const struct resp_server_config *limits)
@@ -152,7 +152,7 @@ struct resp_fixture *resp_fixture_start(bool hold, bool watch_log, const struct 
     config.on_close = on_close;
     config.data = r;
     assert_int_equal(resp_server_start(&r->f->loop, &config, &r->server, errmsg, sizeof errmsg), STATUS_OK);
-    fixture_run(r->f, &ops, r->server, resp_server_port(r->server));
+    fixture_run(r->f, &ops, r->server, resp_server_info(r->server).port);
     return r;
 }
 

@@ -33,12 +33,12 @@ static void close_server(void *server, unsigned grace_ms, void (*cb)(void *data)
 
 static size_t server_bytes(const void *server)
 {
-    return rpc_server_client_bytes(server);
+    return rpc_server_info(server).counts.client_bytes;
 }
 
 static unsigned server_connections(const void *server)
 {
-    return rpc_server_connections(server);
+    return rpc_server_info(server).counts.connections;
 }
 
 void fixture_start(struct fixture *f, const struct rpc_server_config *limits)
@@ -56,7 +56,7 @@ void fixture_start(struct fixture *f, const struct rpc_server_config *limits)
     config.on_request = on_request;
     config.data = f;
     assert_int_equal(rpc_server_start(&f->loop, &config, &server, errmsg, sizeof errmsg), STATUS_OK);
-    fixture_run(f, &ops, server, rpc_server_port(server));
+    fixture_run(f, &ops, server, rpc_server_info(server).port);
 }
 
 /* ---- The client's side ---- */

@@ -1,0 +1,25 @@
+/* What the server of the client port, or of a Redis port, says about itself. */
+#ifndef WB_RPC_SERVER_INFO_H
+#define WB_RPC_SERVER_INFO_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct server_counts {
+    /* Now: */
+    unsigned connections;
+    size_t client_bytes; /* the memory that client_bytes_max limits */
+    /* Since the start: */
+    uint64_t connections_total;   /* accepted */
+    uint64_t connections_refused; /* turned away at the limit */
+    uint64_t requests;            /* accepted */
+    uint64_t input_bytes, output_bytes;
+};
+
+struct server_info {
+    int listener; /* the socket, borrowed */
+    unsigned port;
+    struct server_counts counts;
+};
+
+#endif
