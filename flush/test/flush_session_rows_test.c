@@ -6,6 +6,7 @@
 
 #include "flush/test/flush_session_test_help.h"
 #include "proto/level.h"
+#include "proto/test/maps_create.h"
 #include "proto/test/test.h"
 
 /* ---- Bad rows ---- */

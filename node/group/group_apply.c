@@ -177,8 +177,7 @@ static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
         note_changed_members(g, batch, pb_bytes(flushed->exact));
     }
     g->state.database_clock_us = flushed->clock_us;
-    if (state_apply_flushed_exact(
-            &g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact))) {
+    if (state_apply_flushed(&g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact))) {
         flush_driver_on_flushed(&group->flush, rows);
     }
 }

@@ -103,11 +103,6 @@ bool sessions_claim(struct sessions *s, uint64_t id, uint64_t sequence, bool tag
     return session->claim == 1 + tag;
 }
 
-bool sessions_known(const struct sessions *s, uint64_t id)
-{
-    return sessions_find(s, id) != NULL;
-}
-
 /* ---- Adding and forgetting ---- */
 
 static uint64_t result_bytes(uint64_t len)

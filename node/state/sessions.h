@@ -74,7 +74,6 @@ enum session_verdict { SESSION_NEW, SESSION_DONE, SESSION_EXPIRED };
  * are 1 to UINT64_MAX - 1; the others are EXPIRED. */
 enum session_verdict sessions_look(
     const struct sessions *s, uint64_t id, uint64_t sequence, const struct session_result **out);
-bool sessions_known(const struct sessions *s, uint64_t id);
 
 /* May the user who sent @sequence use session @id? Session ids can be guessed, so a session belongs to the
  * first user who uses it. On a node with users (@tagged), the upper half of each sequence is a tag that

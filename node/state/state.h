@@ -296,8 +296,10 @@ struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes 
 /* Record that @batch is in the database, and set last_batch to it. Its keys leave the quarantine, are
  * retained, and become clean unless they were written again. Then forget what exceeds the retention limits.
  * Returns false, and changes nothing, unless @batch is the oldest in flight and @predecessor is
- * last_batch. */
-bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor);
+ * last_batch.
+ * @exact has a bit for each mapped row that the database stored exactly as it was sent (see log.proto). The
+ * leader will load the other rows. Until then their copies are not used, unless the key was written since. */
+bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact);
 /* Return the rows of @from_batch and of all later batches to the queue's head, in order and with their old
  * first_dirty. A key that is also queued keeps one place, the older one. False: no batch in flight has an id
  * >= @from_batch. */

@@ -255,11 +255,6 @@ struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes 
     return b;
 }
 
-bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor)
-{
-    return state_apply_flushed_exact(s, batch, predecessor, bytes_of(NULL, 0));
-}
-
 void state_batch_store(struct state *s, struct retained_batch *f, struct state_entry *e, bool exact)
 {
     if (state_entry_row(e) != NULL) {
@@ -278,7 +273,7 @@ void state_batch_store(struct state *s, struct retained_batch *f, struct state_e
     state_retain(s, f, e);
 }
 
-bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact)
+bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact)
 {
     struct state_batch *b = first_batch(s);
     if (b == NULL || b->id != batch || predecessor != s->last_batch) {

@@ -196,11 +196,6 @@ void state_table_remove(struct state_table *t, struct state_entry *e)
     }
 }
 
-size_t state_table_count(const struct state_table *t)
-{
-    return t->main.used + t->old.used;
-}
-
 size_t state_table_bytes(const struct state_table *t)
 {
     return sizeof *t + (t->main.count + t->old.count) * sizeof(struct state_entry *);

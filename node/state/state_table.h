@@ -52,8 +52,6 @@ bool state_table_has(const struct state_table *t, const struct state_entry *e);
 /* Link @copy, which has the hash and next_in_bucket of @e, in the place of @e. */
 void state_table_replace(struct state_table *t, const struct state_entry *e, struct state_entry *copy);
 
-/* Entries in the table. */
-size_t state_table_count(const struct state_table *t);
 /* Memory of the table, without its entries. */
 size_t state_table_bytes(const struct state_table *t);
 /* Visit every entry, in no particular order. @visit may free the entry if the table is destroyed next. */

@@ -145,16 +145,6 @@ struct maps *maps_decode(struct bytes encoded)
     return maps;
 }
 
-struct maps *maps_create(const Wbmap__Maps *message)
-{
-    struct buf encoded = {0};
-    pb_pack(&message->base, &encoded);
-    CHECK(!encoded.failed);
-    struct maps *maps = maps_decode(buf_bytes(&encoded));
-    buf_deinit(&encoded);
-    return maps;
-}
-
 struct maps *maps_ref(struct maps *maps)
 {
     if (maps != NULL) {

@@ -89,9 +89,8 @@ struct maps {
     struct arena arena;
 };
 
-/* Create mappings from a copy of the argument. Returns NULL if the mappings are invalid or exceed a limit. */
+/* Create mappings from a copy of @encoded. Returns NULL if the mappings are invalid or exceed a limit. */
 struct maps *maps_decode(struct bytes encoded);
-struct maps *maps_create(const Wbmap__Maps *message);
 
 /* In these functions, NULL stands for generation 0, which has no mappings. */
 struct maps *maps_ref(struct maps *maps);

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "proto/maps/maps.h"
+#include "proto/test/maps_create.h"
 
 struct draft {
     Wbmap__Maps message;

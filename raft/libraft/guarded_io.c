@@ -495,9 +495,3 @@ void guarded_io_wrap(struct guarded_io *g, const struct guarded_io_config *confi
     g->io.snapshot_get = guarded_snapshot_get;
     g->io.close = guarded_close;
 }
-
-uint64_t guarded_io_heard_ms(const struct guarded_io *g, uint64_t peer_id)
-{
-    int position = peer_position(g, peer_id);
-    return position >= 0 ? g->peers[position].heard_ms : 0;
-}

@@ -84,7 +84,7 @@ struct guarded_io {
     struct guarded_peer {
         uint64_t id;
         struct guarded_sent sent;
-        uint64_t heard_ms;
+        uint64_t heard_ms; /* when its last message arrived; 0: never */
     } peers[LIMIT_NODES];
     unsigned n_peers;
 };
@@ -101,8 +101,5 @@ bool guarded_io_announce_commit(struct guarded_io *g, uint64_t now_ms);
 
 /* A snapshot without content, for libraft to free. */
 struct raft_snapshot *guarded_io_empty_snapshot(void);
-
-/* When the last message from @peer_id arrived; 0: never. */
-uint64_t guarded_io_heard_ms(const struct guarded_io *g, uint64_t peer_id);
 
 #endif

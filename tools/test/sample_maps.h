@@ -5,6 +5,7 @@
 
 #include "proto/maps/map_types.h"
 #include "proto/maps/maps.h"
+#include "proto/test/maps_create.h"
 
 /* Messages of protobuf-c have no constant texts. */
 static inline char *sample_text(const char *text)

@@ -9,6 +9,7 @@
 #include "proto/maps/map_types.h"
 #include "proto/pb.h"
 #include "proto/maps/sums.h"
+#include "proto/test/maps_create.h"
 
 enum { FIELD_OWNER, FIELD_MEMBER, FIELD_VALUE, MEMBER_FIELDS };
 

@@ -12,6 +12,7 @@
 #include "proto/pb.h"
 #include "proto/slot.h"
 #include "proto/maps/sums.h"
+#include "proto/test/maps_create.h"
 
 enum { MAP_PAGES, MAP_VIEWS, COUNTER_MAPS };
 enum { PAGE_ID, PAGE_MARK, PAGE_VISITS, PAGE_FIELDS }; /* an event has the first two */

@@ -7,6 +7,7 @@
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/fields.h"
+#include "proto/test/maps_create.h"
 
 enum shop_table { FOLDERS, DOCS, ORDERS, TABLES };
 enum shop_field { FIELD_ID, FIELD_LIFE, FIELD_VALUE, FIELDS };

@@ -9,6 +9,7 @@
 #include "proto/base/check.h"
 #include "proto/fields.h"
 #include "proto/pb.h"
+#include "proto/test/maps_create.h"
 
 enum { FIRST_ATTNUM = 2 }; /* behind the id */
 

@@ -130,7 +130,7 @@ static void flushed(struct story *s, uint64_t batch)
     Wblog__Flushed what = WBLOG__FLUSHED__INIT;
     what.batch = batch;
     what.predecessor = s->state.last_batch;
-    assert_true(state_apply_flushed(&s->state, batch, what.predecessor));
+    assert_true(state_apply_flushed(&s->state, batch, what.predecessor, bytes_of(NULL, 0)));
     Wblog__Entry entry = WBLOG__ENTRY__INIT;
     entry.command_case = WBLOG__ENTRY__COMMAND_FLUSHED;
     entry.flushed = &what;

@@ -185,7 +185,7 @@ TEST(a_false_flushed_index_is_caught)
     state_apply_begin(&s.state, 3, 3);
     assert_non_null(state_apply_flush_begin(&s.state, 10, 1000));
     state_apply_begin(&s.state, 4, 4);
-    assert_true(state_apply_flushed(&s.state, 3, 0)); /* though the database is empty */
+    assert_true(state_apply_flushed(&s.state, 3, 0, bytes_of(NULL, 0))); /* though the database is empty */
     apply(&s, 5, "key1", sim_history_serial(&s.history));
     assert_fails_with(&s, "is flushed");
 }

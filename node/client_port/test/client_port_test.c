@@ -1,5 +1,6 @@
 /* The client port with a real group: the result of each request of proto/client.proto. */
 #include "node/client_port/test/client_port_test_help.h"
+#include "node/state/test/state_check.h"
 
 #include <string.h>
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/group/test/group_fixture.h"
+#include "node/state/test/state_check.h"
 #include "proto/test/test.h"
 
 static const struct operation *incr(void)

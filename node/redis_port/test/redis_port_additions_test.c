@@ -5,6 +5,7 @@
 #include "proto/fields.h"
 #include "proto/maps/map_types.h"
 #include "proto/pb.h"
+#include "proto/test/maps_create.h"
 
 #define TEXT(literal)     ((char *)(uintptr_t)(literal))
 #define ASK(words, reply) assert_begins(redis_bench_ask(b, b->conn, words), reply)

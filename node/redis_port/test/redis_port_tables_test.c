@@ -5,6 +5,7 @@
 #include "node/state/rows/state_rows.h"
 #include "proto/fields.h"
 #include "proto/pb.h"
+#include "proto/test/maps_create.h"
 
 struct table_bench {
     struct redis_bench b;

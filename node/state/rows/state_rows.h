@@ -88,11 +88,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
 /* Call this before applying a delete of @key that has no mask. Such a delete reports that another program has
  * deleted the row, so our unflushed and retained changes to the row are given up. */
 void state_apply_row_gone(struct state *s, struct bytes key);
-/* Like state_apply_flushed, for a batch with mapped rows. @exact has a bit for each row that the database
- * stored exactly as it was sent (see log.proto). The leader will load the other rows. Until then their copies
- * are not used, unless the key was written since. */
-bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact);
-/* The bit of @exact for the row at @place in its batch. */
+/* The bit of @exact (see state_apply_flushed) for the row at @place in its batch. */
 static inline bool state_row_is_exact(struct bytes exact, size_t place)
 {
     return place / 8 < exact.len && (exact.data[place / 8] >> place % 8 & 1) != 0;

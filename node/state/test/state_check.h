@@ -10,4 +10,14 @@
  * entries. Costs a pass over the whole table. Pure; changes nothing. */
 void state_check_invariants(const struct state *s);
 
+static inline bool sessions_known(const struct sessions *s, uint64_t id)
+{
+    list_for_each (link, next, &s->by_use) {
+        if (list_entry(link, struct session, by_use)->id == id) {
+            return true;
+        }
+    }
+    return false;
+}
+
 #endif

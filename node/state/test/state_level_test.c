@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/state/state.h"
+#include "node/state/test/state_check.h"
 #include "proto/test/test.h"
 
 static void init_cluster(struct state *s, uint8_t id_byte, uint32_t level)

@@ -1,6 +1,7 @@
 /* Tests what is sent for a key that was deleted and made anew, after the database went back in time. */
 #include "node/state/test/state_test_help.h"
 #include "proto/fields.h"
+#include "proto/test/maps_create.h"
 
 #define KEY     "order:1"
 #define UPDATE  (CHANGED_FIRST_FIELD | CHANGED_MADE)
@@ -53,7 +54,7 @@ static uint64_t flush_as(struct state *s, uint64_t expected)
     uint64_t batch = begin(s, s->applied_index + 1)->id;
     assert_int_equal(state_row_to_send(find(s, KEY)), expected);
     at(s, s->applied_index + 1);
-    assert_true(state_apply_flushed_exact(s, batch, s->last_batch, bytes_from_text("\1")));
+    assert_true(state_apply_flushed(s, batch, s->last_batch, bytes_from_text("\1")));
     state_check_invariants(s);
     return batch;
 }

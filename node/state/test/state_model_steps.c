@@ -140,7 +140,7 @@ static void step_flushed(struct run *r)
     step_entry(r);
     bool want = model_flushed(&r->m, batch, predecessor);
     for (int i = 0; i < 2; i++) {
-        assert_true(state_apply_flushed(&r->replicas[i], batch, predecessor) == want);
+        assert_true(state_apply_flushed(&r->replicas[i], batch, predecessor, bytes_of(NULL, 0)) == want);
     }
 }
 

@@ -29,7 +29,7 @@ static void flush_oldest(struct run *r)
     step_entry(r);
     assert_true(model_flushed(&r->m, batch, predecessor));
     for (int i = 0; i < 2; i++) {
-        assert_true(state_apply_flushed(&r->replicas[i], batch, predecessor));
+        assert_true(state_apply_flushed(&r->replicas[i], batch, predecessor, bytes_of(NULL, 0)));
     }
 }
 

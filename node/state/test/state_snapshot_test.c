@@ -273,7 +273,7 @@ TEST(only_replicated_data_changes_the_hash)
     seen[n++] = state_hash(&s);
     state_apply_flush_abort(&s, 6);
     seen[n++] = state_hash(&s);
-    state_apply_flushed(&s, 4, 0);
+    state_apply_flushed(&s, 4, 0, bytes_of(NULL, 0));
     seen[n++] = state_hash(&s);
     s.stamp_ms++;
     seen[n++] = state_hash(&s);

@@ -125,11 +125,11 @@ TEST(resizes_end_before_the_next_is_due)
     for (uint32_t round = 0; round < 12; round++) {
         while (high - low < 9000) {
             put_number(&s, high++);
-            assert_true(state_table_count(t) <= t->main.count);
+            assert_true(t->main.used + t->old.used <= t->main.count);
         }
         while (high - low > 50) {
             state_forget(&s, find_number(&s, low++));
-            assert_true(state_table_count(t) <= t->main.count);
+            assert_true(t->main.used + t->old.used <= t->main.count);
             assert_true(t->old.heads != NULL || t->main.count == STATE_TABLE_BUCKETS_MIN ||
                         t->main.used >= t->main.count / 8);
         }

@@ -56,7 +56,7 @@ struct state_batch *begin(struct state *s, uint64_t index)
 bool flushed(struct state *s, uint64_t index, uint64_t batch, uint64_t predecessor)
 {
     at(s, index);
-    return state_apply_flushed(s, batch, predecessor);
+    return state_apply_flushed(s, batch, predecessor, bytes_of(NULL, 0));
 }
 
 bool flush_abort(struct state *s, uint64_t index, uint64_t from_batch)

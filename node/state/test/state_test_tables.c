@@ -8,6 +8,7 @@
 #include "proto/level.h"
 #include "proto/maps/map_types.h"
 #include "proto/pb.h"
+#include "proto/test/maps_create.h"
 
 enum { TEST_TABLES_MAX = 8, TEST_FIELDS_MAX = 8 };
 

@@ -305,16 +305,26 @@ TEST_WITH(a_send_that_fails_at_once_is_a_lost_message, reset, NULL)
     assert_int_equal(last_status, RAFT_NOMEM);
 }
 
+static uint64_t last_heard_ms(const struct guarded_io *g, uint64_t peer_id)
+{
+    for (unsigned i = 0; i < g->n_peers; i++) {
+        if (g->peers[i].id == peer_id) {
+            return g->peers[i].heard_ms;
+        }
+    }
+    return 0;
+}
+
 TEST_WITH(a_peer_counts_as_heard_when_its_message_comes, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
     struct raft_message heartbeat = {.type = RAFT_APPEND_ENTRIES, .server_id = 2};
-    assert_true(guarded_io_heard_ms(&f.g, 2) == 0);
+    assert_true(last_heard_ms(&f.g, 2) == 0);
     f.now_ms = 99;
     f.recv(&f.g.io, &heartbeat);
-    assert_true(guarded_io_heard_ms(&f.g, 2) == 99);
-    assert_true(guarded_io_heard_ms(&f.g, 1) == 0);
+    assert_true(last_heard_ms(&f.g, 2) == 99);
+    assert_true(last_heard_ms(&f.g, 1) == 0);
     assert_int_equal(f.received, 1);
 }
 

@@ -6,6 +6,7 @@
 #include "flush/pg/load/test/table_load_probe.h"
 #include "flush/schema.h"
 #include "proto/base/clock.h"
+#include "proto/test/maps_create.h"
 #include "proto/test/test.h"
 
 #define LOADER_BACKEND                                                                                       \
