@@ -571,14 +571,6 @@ bool group_finish_requests(struct group *group, bool give_up)
     return request_queue_finish_begun(&group->queue, give_up || !group->context.leader_ready);
 }
 
-void group_preload_collection(struct group *group, struct bytes key)
-{
-    group_wake(&group->context);
-    if (!group->context.leader_ready && group->context.state.claimed) {
-        collection_loads_begin(&group->collection_loads, key);
-    }
-}
-
 /* ---- Queries ---- */
 
 /* How far back the retention reaches at @stamp_ms. This is measured, not projected from the bytes: keys that

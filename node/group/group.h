@@ -173,8 +173,6 @@ uint64_t group_prepared_index(const struct group *group);
  * that waits could be refused after a later write of its connection has run, and could not be repeated.
  * Call this until it returns true, which it does at once if @give_up, or until leadership ends. */
 bool group_finish_requests(struct group *group, bool give_up);
-/* As follower, load the mapped collection @key and keep it current, in case this node becomes leader soon. */
-void group_preload_collection(struct group *group, struct bytes key);
 
 /* Invalidate this replica's clean copies of @key, or of all keys: another program may have changed the rows.
  * Do not call these inside a turn. */

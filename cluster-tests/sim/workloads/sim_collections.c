@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "node/group/group_private.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -150,6 +151,15 @@ bool sim_collections_log_is_full(struct sim *sim)
     return true;
 }
 
+/* Make a follower load the collection @key, as a log entry Preload does before a hand-over. */
+static void preload_collection_now(struct group *group, struct bytes key)
+{
+    group_wake(&group->context);
+    if (!group->context.leader_ready && group->context.state.claimed) {
+        collection_loads_begin(&group->collection_loads, key);
+    }
+}
+
 static void preload_on_follower(struct sim_collections *c)
 {
     struct sim *sim = c->sim;
@@ -159,7 +169,7 @@ static void preload_on_follower(struct sim_collections *c)
     if (sim_replica_has_group(s) && !n->process.paused && s->ready_term == 0) {
         struct fake_text key = collection_key(id);
         sim_trace(sim, "%s: node %u preloads it", key.chars, n->index);
-        group_preload_collection(s->group, bytes_from_text(key.chars));
+        preload_collection_now(s->group, bytes_from_text(key.chars));
         sim_node_schedule_turn(n);
         sim->result->preloads++;
     }

@@ -13,9 +13,6 @@ enum {
     SMALL_QUERIES_MAX = 16,
     LARGE_QUERIES_MAX = 2,
     PATCH_ROWS_IN_TURN = 4096,
-    /* As in read_through.c: how long a load waits for the log to have the database's mappings. */
-    ATTEMPT_AFTER_MS = 20,
-    ATTEMPTS_MAX = 150,
     TOO_LARGE_MS = 60000,
 };
 
@@ -342,9 +339,9 @@ static void end_page_query(struct collection_loads *l, struct page_query *q, con
         if (message == NULL) {
             c->ahead_batch = c->ahead_batch == UINT64_MAX ? result->last_batch : c->ahead_batch;
             take_page(l, c, q->queue, &result->pages[i]);
-        } else if (postponed && c->load->attempts++ < ATTEMPTS_MAX) {
+        } else if (postponed && c->load->attempts++ < LOAD_POSTPONED_MAX) {
             list_push_back(&l->postponed, &c->link);
-            l->resume_at_ms = l->context->now_ms + ATTEMPT_AFTER_MS;
+            l->resume_at_ms = l->context->now_ms + LOAD_POSTPONE_MS;
         } else {
             fail_collection(l, c, message);
         }

@@ -11,6 +11,10 @@
 #define LISTING_TOKEN    (UINT64_C(1) << 46)
 #define VERIFY_TOKEN     (UINT64_C(1) << 47)
 
+/* A load of a key or a collection that finds other mappings in the database is repeated until the log has
+ * them: after this time, and at most this often. */
+enum { LOAD_POSTPONE_MS = 20, LOAD_POSTPONED_MAX = 150 };
+
 /* Ask the loader for @keys, which are rows of @map, or of wb.entry if @map is NULL. */
 void database_load_keys(
     struct group_context *g, uint64_t token, const struct map *map, const struct bytes *keys, uint32_t n);

@@ -8,10 +8,6 @@
 enum {
     LOAD_KEYS_MAX = 1000, /* in one SELECT */
     GATHER_MS = 2,        /* see loads_may_gather */
-    /* A load that finds other mappings in the database is repeated until the log has them, at most 150 times,
-     * 20 ms apart. */
-    POSTPONE_MS = 20,
-    POSTPONED_MAX = 150,
     /* After a failed load, further loads from the table are expected to fail this long. */
     TABLE_AWAY_MS = 1000,
 };
@@ -87,11 +83,11 @@ static void load_batch_postpone(struct read_through *t, struct load_batch *batch
 {
     struct group_context *g = t->context;
     if (list_empty(&g->loads.postponed) && batch->maps_changes == g->maps_changes) {
-        t->resume_at_ms = g->now_ms + POSTPONE_MS;
+        t->resume_at_ms = g->now_ms + LOAD_POSTPONE_MS;
     }
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);
-        if (load->postponed < POSTPONED_MAX) {
+        if (load->postponed < LOAD_POSTPONED_MAX) {
             loads_postpone(&g->loads, load);
         }
     }
