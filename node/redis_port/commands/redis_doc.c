@@ -1,4 +1,5 @@
-/* Prints the lists of commands in docs/reference/commands.md, made from the table of commands.
+/* Prints the lists of commands in docs/reference/commands.md, made from the table of commands: the names of
+ * each family, the notes on how they differ from Redis, and the refused commands.
  *
  *   redis_doc                 print them to standard output
  *   redis_doc --check FILE    fail unless FILE has them between its two marker lines
@@ -31,8 +32,8 @@ static const struct {
     {"scripting", "Scripts"},
     {"connection", "Connections"},
     {"server", "Server"},
-    {"cluster", "Cluster"},
     {"wbcache", "Our own"},
+    {"cluster", "Only on the cluster port"},
 };
 
 static void append(struct buf *out, const char *text)
@@ -48,8 +49,8 @@ static void append_name_in_capitals(struct buf *out, const char *name)
     }
 }
 
-/* Append the list item @item, wrapped into lines of at most LINE_CHARS_MAX characters, and free @item. */
-static void append_item(struct buf *out, struct buf *item)
+/* Append @item in lines of at most LINE_CHARS_MAX characters, the later ones after @indent. Frees @item. */
+static void append_wrapped(struct buf *out, struct buf *item, const char *indent)
 {
     const char *at = (const char *)item->data, *end = at + item->len;
     size_t room = LINE_CHARS_MAX;
@@ -59,67 +60,86 @@ static void append_item(struct buf *out, struct buf *item)
             len--;
         }
         buf_append(out, at, len);
-        append(out, "\n  ");
+        buf_printf(out, "\n%s", indent);
         at += len + 1;
-        room = LINE_CHARS_MAX - 2;
+        room = LINE_CHARS_MAX - strlen(indent);
     }
     buf_append(out, at, (size_t)(end - at));
     append(out, "\n");
     buf_deinit(item);
 }
 
+/* Return whether @row is a supported command of @group or, if @group is NULL, a refused subcommand. */
+static bool is_listed_in(const struct redis_command *row, const char *group)
+{
+    if (group == NULL) {
+        return redis_command_is_refused(row);
+    }
+    bool only_container = redis_command_is_container(row) && row->local == NULL;
+    return strcmp(row->group, group) == 0 && !redis_command_is_refused(row) && !only_container;
+}
+
+static bool has_note(const struct redis_command *row, const char *group, const char *note)
+{
+    return is_listed_in(row, group) && row->note != NULL && strcmp(row->note, note) == 0;
+}
+
+/* Append a list item with the names of the rows in @group that have the note of @first, unless an
+ * earlier row has that note. */
+static void append_note(struct buf *out, const char *group, const struct redis_command *first)
+{
+    uint32_t n;
+    const struct redis_command *rows = redis_commands(&n);
+    for (const struct redis_command *row = rows; row < first; row++) {
+        if (has_note(row, group, first->note)) {
+            return;
+        }
+    }
+    struct buf item;
+    buf_init(&item);
+    for (const struct redis_command *row = first; row < rows + n; row++) {
+        if (has_note(row, group, first->note)) {
+            append(&item, row == first ? "- " : ", ");
+            append_name_in_capitals(&item, row->name);
+        }
+    }
+    buf_printf(&item, ": %s", first->note);
+    append_wrapped(out, &item, "  ");
+}
+
+static void append_notes(struct buf *out, const char *group)
+{
+    uint32_t n;
+    const struct redis_command *rows = redis_commands(&n);
+    for (uint32_t i = 0; i < n; i++) {
+        if (is_listed_in(&rows[i], group) && rows[i].note != NULL) {
+            append_note(out, group, &rows[i]);
+        }
+    }
+}
+
 static void append_group(struct buf *out, const char *group, const char *title)
 {
     uint32_t n;
     const struct redis_command *rows = redis_commands(&n);
-    buf_printf(out, "\n### %s\n\n", title);
+    struct buf names;
+    buf_init(&names);
+    buf_printf(&names, "**%s:**", title);
+    const char *separator = " ";
+    bool noted = false;
     for (uint32_t i = 0; i < n; i++) {
-        const struct redis_command *row = &rows[i];
-        bool only_container = redis_command_is_container(row) && row->local == NULL;
-        if (strcmp(row->group, group) != 0 || redis_command_is_refused(row) || only_container) {
-            continue;
+        if (is_listed_in(&rows[i], group)) {
+            append(&names, separator);
+            append_name_in_capitals(&names, rows[i].name);
+            separator = ", ";
+            noted = noted || rows[i].note != NULL;
         }
-        struct buf item;
-        buf_init(&item);
-        append(&item, "- `");
-        append_name_in_capitals(&item, row->name);
-        buf_printf(&item, "%s%s`: %s", row->syntax != NULL ? " " : "", row->syntax != NULL ? row->syntax : "",
-            row->summary);
-        if (row->note != NULL) {
-            buf_printf(&item, ". **Here:** %s", row->note);
-        }
-        append_item(out, &item);
     }
-}
-
-/* Append one list item for each reason, with all subcommands that are refused for that reason. */
-static void append_refused_subcommands(struct buf *out)
-{
-    uint32_t n;
-    const struct redis_command *rows = redis_commands(&n);
-    for (uint32_t i = 0; i < n; i++) {
-        if (!redis_command_is_refused(&rows[i])) {
-            continue;
-        }
-        bool listed = false;
-        for (uint32_t k = 0; k < i; k++) {
-            listed =
-                listed || (redis_command_is_refused(&rows[k]) && strcmp(rows[k].note, rows[i].note) == 0);
-        }
-        if (listed) {
-            continue;
-        }
-        struct buf item;
-        buf_init(&item);
-        append(&item, "- ");
-        for (uint32_t k = i; k < n; k++) {
-            if (redis_command_is_refused(&rows[k]) && strcmp(rows[k].note, rows[i].note) == 0) {
-                append(&item, k == i ? "" : ", ");
-                append_name_in_capitals(&item, rows[k].name);
-            }
-        }
-        buf_printf(&item, ": %s", rows[i].note);
-        append_item(out, &item);
+    append(out, "\n");
+    append_wrapped(out, &names, "");
+    if (noted) {
+        append(out, "\n");
+        append_notes(out, group);
     }
 }
 
@@ -143,9 +163,9 @@ static void append_lists(struct buf *out)
             }
         }
         buf_printf(&item, ": %s", why);
-        append_item(out, &item);
+        append_wrapped(out, &item, "  ");
     }
-    append_refused_subcommands(out);
+    append_notes(out, NULL);
     append(out, "\n");
 }
 

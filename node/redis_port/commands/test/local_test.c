@@ -377,7 +377,7 @@ TEST_WITH(unsupported_subcommands_get_the_reason, set_up, tear_down)
         {"config set a b",
             "-ERR CONFIG SET is not supported: the configuration is a file: see docs/operate/operations.md|"},
         {"cluster set-config-epoch 1", "-ERR CLUSTER SET-CONFIG-EPOCH is not supported: nodes and slots are "
-                                       "set in the configuration file|"});
+                                       "managed with wbclient: see docs/operate/scaling.md|"});
 }
 
 TEST_WITH(config_get_finds_names_and_patterns, set_up, tear_down)
