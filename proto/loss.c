@@ -10,7 +10,7 @@ static const struct {
         "Flushed rows could not be written again, because their copies were dropped after a change "
         "by another program, a cascade, a new mapping or an operator."},
     {LOSS_ORDER, "Deletes and inserts could not be repeated in their order, which may have done no harm: see "
-                 "docs/guides/tables.md."},
+                 "docs/concepts/promises.md."},
     {LOSS_RETURNED,
         "A database came back that the cluster had given up, and it is not known which increments, "
         "events, inserts and deletes it has: see docs/operate/backup.md."},

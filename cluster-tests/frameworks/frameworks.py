@@ -133,7 +133,8 @@ def play(cluster, arguments, servers):
     balanced = [Traffic(a) for a in applications if a.folder.name == "balanced"]
     direct = [Traffic(a) for a in applications if a.folder.name == "direct"]
     sql(cluster, (folder / "balanced" / "schema.sql").read_text())
-    await_true("the nodes know the mapping", lambda: sql(cluster, "SELECT acquired FROM wb.maps") == [["t"]])
+    await_true("the nodes know the mappings",
+               lambda: sql(cluster, "SELECT bool_and(acquired) FROM wb.maps") == [["t"]])
     await_true("the applications listen", lambda: all(a.listens() for a in applications))
 
     check_calls(applications)
