@@ -11,6 +11,9 @@ add_subdirectory(wbclient)
 add_subdirectory(wbdev)
 
 if(BUILD_TESTING)
+  add_test(NAME manual COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-manual ${CMAKE_BINARY_DIR})
+  set_tests_properties(manual PROPERTIES LABELS unit)
+  add_dependencies(unit_tests wbclient)
   add_test(NAME cluster_script
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/cluster_test ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(cluster_script PROPERTIES LABELS unit)
