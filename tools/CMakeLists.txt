@@ -41,6 +41,6 @@ if(BUILD_TESTING)
   set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps wbbench_cluster readme_test
                        compare_sql_test compare_board_test compare_scale_test
                        PROPERTIES LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
-  wb_long(wbbench_cluster)
+  wb_long(wbbench_cluster WITH tools/bench/wbbench)
   wb_long(compare_sql_test compare_board_test compare_scale_test)
 endif()

@@ -264,6 +264,12 @@ static void make_writer(struct load *l, unsigned number)
     }
 }
 
+unsigned load_rate(unsigned full)
+{
+    enum { USUAL_RATE = 400 };
+    return full < USUAL_RATE || getenv("WBCACHE_TEST_FULL_LOAD") != NULL ? full : USUAL_RATE;
+}
+
 struct load *load_start(const struct load_config *config)
 {
     struct load *l = xcalloc(1, sizeof *l);

@@ -35,6 +35,10 @@ struct load_numbers {
 
 struct load;
 
+/* For writes_per_second, where the load only accompanies the faults: @full if WBCACHE_TEST_FULL_LOAD is set,
+ * as in tools/check --long; else at most 400, which costs far less processor time. */
+unsigned load_rate(unsigned full);
+
 /* Start writing. Heap object; never NULL. */
 struct load *load_start(const struct load_config *config);
 /* Wait for the outcome of each write in progress, join the threads and free @l. NULL is allowed. */

@@ -19,7 +19,7 @@ void members_start_load(struct scenario *s)
         .groups = s->cluster.groups,
         .threads = 16,
         .deadline_ms = 30000,
-        .writes_per_second = 800});
+        .writes_per_second = load_rate(800)});
     assert_true(load_await(s->load, -1, WRITES, AWAIT_MS));
     load_watch_gaps(s->load);
 }

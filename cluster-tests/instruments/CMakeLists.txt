@@ -2,3 +2,4 @@ add_test(NAME slow_and_top_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOUR
          ${CMAKE_BINARY_DIR} $<TARGET_FILE:wbnode_slow_disk>)
 set_tests_properties(slow_and_top_test PROPERTIES LABELS cluster
                      ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/cluster-tests/redis-clients)
+wb_long(slow_and_top_test WITH cluster-tests/instruments node/latency tools/wbclient/top)

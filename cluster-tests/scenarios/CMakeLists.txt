@@ -6,6 +6,22 @@ function(wb_scenario FOLDER NAME)
   add_dependencies(${NAME}_test wbnode wbclient)
 endfunction()
 
+# wb_variant(NAME SCENARIO [ONLY pattern] [ARGS ...]): the test NAME_test runs the program of SCENARIO with
+# other options, or only those of its tests whose names match.
+function(wb_variant NAME SCENARIO)
+  cmake_parse_arguments(V "" ONLY ARGS ${ARGN})
+  add_test(NAME ${NAME}_test COMMAND ${SCENARIO}_test ${V_ARGS})
+  list(TRANSFORM V_ONLY PREPEND WBCACHE_TEST_ONLY=)
+  set_tests_properties(${NAME}_test PROPERTIES LABELS cluster SKIP_RETURN_CODE 77)
+  set_property(TEST ${NAME}_test PROPERTY ENVIRONMENT WBCACHE_BUILD=${CMAKE_BINARY_DIR} ${V_ONLY})
+endfunction()
+
+# wb_longer(SCENARIO options...): tools/check --long also runs SCENARIO with these options.
+function(wb_longer SCENARIO)
+  wb_variant(${SCENARIO}_long ${SCENARIO} ARGS ${ARGN})
+  wb_long(${SCENARIO}_long_test)
+endfunction()
+
 wb_scenario(consensus all_killed)
 wb_scenario(consensus differing cluster_operator)
 target_compile_definitions(differing_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>"
@@ -45,13 +61,12 @@ foreach(name scale scale_faults scale_twelve)
 endforeach()
 wb_scenario(scale scale_database cluster_tables)
 target_compile_definitions(scale_database_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
-wb_long(scale_database_test scale_faults_test scale_twelve_test)
+wb_variant(split_all_killed scale_faults ONLY splits_end_although_all_nodes_die ARGS --rounds 3)
+wb_long(scale_faults_test scale_twelve_test)
 wb_scenario(scale recover cluster_scaling cluster_old_leader)
 target_compile_definitions(recover_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
 set_property(TEST recover_test APPEND PROPERTY ENVIRONMENT WBCACHE_TEST_ONLY=usual_*)
-add_test(NAME recover_long_test COMMAND recover_test)
-set_tests_properties(recover_long_test PROPERTIES
-                     LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR};WBCACHE_TEST_ONLY=long_*")
+wb_variant(recover_long recover ONLY long_*)
 wb_long(recover_long_test)
 
 wb_scenario(upgrade tls_switch raft_core test_certificates)
@@ -88,7 +103,6 @@ wb_scenario(database time_travel_loss cluster_operator)
 wb_scenario(database value_types cluster_tables)
 target_compile_definitions(value_types_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>"
                            WBCLIENT="$<TARGET_FILE:wbclient>")
-wb_long(value_types_test)
 wb_scenario(database watch)
 
 wb_scenario(clients bounded cluster_filler cluster_callers)
@@ -99,9 +113,6 @@ wb_scenario(clients hostile cluster_attackers)
 wb_scenario(clients memory)
 wb_scenario(clients misses cluster_filler cluster_old_leader)
 wb_scenario(clients promises cluster_callers)
-add_test(NAME promises_long_test COMMAND promises_test --seed 16 --rounds 45) # the rounds after the usual 15
-set_tests_properties(promises_long_test PROPERTIES
-                     LABELS "cluster;long" ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
 wb_scenario(clients retries cluster_callers)
 
 wb_scenario(redis redis_database cluster_redis_callers cluster_operator)
@@ -113,6 +124,7 @@ foreach(name columns constraints first_start large_members members options resto
              unwatched)
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
+wb_long(table_first_start_test)
 
 foreach(name additions_database additions_once additions_time_travel additions_upgrade events_memory)
   wb_scenario(additions ${name} cluster_tables)
@@ -123,24 +135,31 @@ target_compile_definitions(additions_upgrade_test PRIVATE WBNODE="$<TARGET_FILE:
                            BUILD_RELEASE="${CMAKE_SOURCE_DIR}/cluster-tests/released/build"
                            WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
 set_tests_properties(additions_upgrade_test PROPERTIES SKIP_RETURN_CODE 77)
-add_test(NAME additions_once_long_test COMMAND additions_once_test --rounds 50)
-add_test(NAME additions_database_long_test COMMAND additions_database_test --rounds 100000 --seconds 30)
-add_test(NAME additions_time_travel_long_test COMMAND additions_time_travel_test --rounds 4500)
-set(long_additions additions_once_long_test additions_database_long_test additions_time_travel_long_test)
-set_tests_properties(${long_additions} PROPERTIES
-                     LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
 set_tests_properties(additions_database_test additions_once_test additions_time_travel_test
-                     additions_upgrade_test PROPERTIES COST 30)
-wb_long(${long_additions} events_memory_test)
+                     PROPERTIES COST 30)
+wb_long(events_memory_test)
+
+wb_longer(additions_database --rounds 100000 --seconds 30)
+wb_longer(additions_once --rounds 50)
+wb_longer(additions_time_travel --rounds 4500)
+wb_longer(cut_leader --rounds 4)
+wb_longer(failover --rounds 5)
+wb_longer(locks --seconds 15)
+wb_longer(promises --seed 9 --rounds 52) # the rounds after the usual 8
+wb_longer(retries --rounds 4)
+wb_longer(stale_leader --rounds 6)
+wb_longer(watch --rounds 8)
 
 # These judge latencies, so they run alone.
 set_tests_properties(greedy_test hostile_test hot_keys_test redis_hostile_test PROPERTIES RUN_SERIAL TRUE)
 # These judge only latency, memory or processor time.
-wb_long(few_files_test greedy_test hostile_test hot_keys_test idle_test memory_test redis_hostile_test)
+wb_long(few_files_test greedy_test hostile_test hot_keys_test idle_test memory_test reads_test
+        redis_hostile_test)
 
 # COST is about the seconds of a test. ctest starts the longest first, so that none runs alone at the end.
-set_tests_properties(emptied_test promises_test rescue_test upgrade_test PROPERTIES COST 80)
-set_tests_properties(cut_commit_test databases_test freshness_test locks_test retries_test stale_leader_test
-                     time_travel_test watch_test PROPERTIES COST 50)
+set_tests_properties(additions_upgrade_test emptied_test rescue_test scale_database_test time_travel_test
+                     upgrade_test PROPERTIES COST 80)
+set_tests_properties(cut_commit_test databases_test freshness_test locks_test promises_test recover_test
+                     retries_test stale_leader_test watch_test PROPERTIES COST 50)
 set_tests_properties(bounded_test control_test misses_test redis_promises_test replace_test
-                     scale_test time_travel_loss_test PROPERTIES COST 40)
+                     scale_test split_all_killed_test time_travel_loss_test PROPERTIES COST 40)

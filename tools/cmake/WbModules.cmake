@@ -79,6 +79,11 @@ function(wb_test NAME)
   # Optimising a test takes longer than it saves. Unoptimised, gcc can only guess the lengths of
   # strings, and would warn of truncations that cannot happen.
   target_compile_options(${NAME} PRIVATE -O0 $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation>)
+  # A test's own sources compile a third faster without UBSan, and with AddressSanitizer's checks as calls.
+  if(WB_SANITIZE MATCHES address AND CMAKE_C_COMPILER_ID STREQUAL GNU)
+    target_compile_options(${NAME} PRIVATE
+                           -fno-sanitize=undefined --param=asan-instrumentation-with-call-threshold=0)
+  endif()
   add_test(NAME ${NAME} COMMAND ${NAME} ${T_ARGS})
   if(NOT T_LABELS)
     set(T_LABELS unit)

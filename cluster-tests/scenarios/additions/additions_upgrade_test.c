@@ -87,7 +87,7 @@ static void start_release(struct app *a)
         .ledger = s->ledger,
         .groups = a->cluster->groups,
         .deadline_ms = VISITORS_WAIT_MS,
-        .writes_per_second = 600});
+        .writes_per_second = load_rate(600)});
 }
 
 #define MAP_COUNTERS "SELECT wb.map('page:{<id>}', 'page', adds => '{visits, audited}', replaces => true)"

@@ -158,7 +158,7 @@ static void run_rounds(struct promises *p)
     expect_enough_happened(p, s->options.rounds);
 }
 
-SCENARIO_DEFAULTS(.rounds = 15);
+SCENARIO_DEFAULTS(.rounds = 8);
 
 SCENARIO(every_key_is_linearizable_under_faults)
 {

@@ -176,7 +176,7 @@ static void expect_next_is_executed(struct writes *w)
 
 /* ---- At the next leader ---- */
 
-SCENARIO_DEFAULTS(.rounds = 4);
+SCENARIO_DEFAULTS(.rounds = 2);
 
 SCENARIO(a_retry_at_the_next_leader_gives_the_first_answer)
 {

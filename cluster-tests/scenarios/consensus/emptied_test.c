@@ -137,7 +137,7 @@ SCENARIO(an_emptied_node_catches_up_under_load)
         .groups = c->groups,
         .value_bytes = VALUE_BYTES,
         .deadline_ms = AWAIT_MS,
-        .writes_per_second = 900});
+        .writes_per_second = load_rate(900)});
     assert_true(load_await(s->load, -1, 2 * (uint64_t)WRITES, AWAIT_MS));
     for (unsigned round = 0; round < s->options.rounds; round++) {
         unsigned node = cluster_leader(c, 0);

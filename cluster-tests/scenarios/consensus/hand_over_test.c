@@ -44,8 +44,10 @@ SCENARIO(a_rolling_restart_leaves_no_write_unknown)
     struct cluster *c = &s->cluster;
     cluster_start(c, &(struct cluster_options){.settings = {"raft.spread_stable_ms=1000"}});
     s->ledger = ledger_create("hand", KEYS);
-    s->load = load_start(&(struct load_config){
-        .cluster = c->addresses, .ledger = s->ledger, .groups = c->groups, .writes_per_second = 3000});
+    s->load = load_start(&(struct load_config){.cluster = c->addresses,
+        .ledger = s->ledger,
+        .groups = c->groups,
+        .writes_per_second = load_rate(3000)});
     for (unsigned round = 0; round < s->options.rounds; round++) {
         unsigned tries = 0;
         while (restart_node(s, 1 + round % c->nodes) >= GAP_MAX_MS) {

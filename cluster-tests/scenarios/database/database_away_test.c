@@ -17,7 +17,7 @@ static void start(struct scenario *s, const char *prefix)
     s->load = load_start(&(struct load_config){.cluster = s->cluster.addresses,
         .ledger = s->ledger,
         .groups = s->cluster.groups,
-        .writes_per_second = 3000});
+        .writes_per_second = load_rate(3000)});
     assert_true(load_await(s->load, -1, WRITES_BEFORE, AWAIT_MS));
 }
 

@@ -37,7 +37,7 @@ static void start_load(struct scenario *s, const char *prefix)
     s->load = load_start(&(struct load_config){.cluster = s->cluster.addresses,
         .ledger = s->ledger,
         .groups = s->cluster.groups,
-        .writes_per_second = WRITES_PER_SECOND});
+        .writes_per_second = load_rate(WRITES_PER_SECOND)});
     assert_true(load_await(s->load, -1, 100, AWAIT_MS));
 }
 

@@ -150,7 +150,7 @@ static void start(struct scenario *s, const char *prefix)
     s->load = load_start(&(struct load_config){.cluster = s->cluster.addresses,
         .ledger = s->ledger,
         .groups = s->cluster.groups,
-        .writes_per_second = WRITES_PER_SECOND});
+        .writes_per_second = load_rate(WRITES_PER_SECOND)});
     assert_true(load_await(s->load, -1, 100, AWAIT_MS));
 }
 
@@ -184,7 +184,7 @@ static int stop_and_tear_down(void **state)
     return scenario_teardown(state);
 }
 
-SCENARIO_DEFAULTS(.seconds = 15);
+SCENARIO_DEFAULTS(.seconds = 8);
 
 TEST_WITH(locks_of_others_halt_and_lose_nothing, scenario_setup, stop_and_tear_down)
 {

@@ -40,7 +40,7 @@ static void start(struct traveller *t, struct scenario *s, const char *prefix, c
     s->load = load_start(&(struct load_config){.cluster = s->cluster.addresses,
         .ledger = s->ledger,
         .groups = s->cluster.groups,
-        .writes_per_second = 3000});
+        .writes_per_second = load_rate(3000)});
     assert_true(load_await(s->load, -1, WRITES, AWAIT_MS));
     unsigned copies = s->options.rounds < ROUNDS_MAX ? s->options.rounds : ROUNDS_MAX;
     *t = (struct traveller){.scenario = s, .once = ledger_create("once", (copies + 2) * ONCE)};

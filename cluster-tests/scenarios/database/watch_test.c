@@ -128,7 +128,7 @@ static int64_t rows_with(struct two_writers *b, const char *value)
 
 /* ---- Changes ---- */
 
-SCENARIO_DEFAULTS(.rounds = 8, .seconds = 5);
+SCENARIO_DEFAULTS(.rounds = 4, .seconds = 5);
 
 SCENARIO(changes_by_others_are_seen)
 {

@@ -52,12 +52,11 @@ SCENARIO(moves_end_although_their_leaders_die)
     s->passed = true;
 }
 
-static void kill_in_a_split(struct scenario *s, struct witnesses *w, unsigned round)
+static void kill_in_a_split(struct scenario *s, struct witnesses *w, unsigned round, bool all)
 {
     static const char *const steps[] = {"split-wanted", "split-applied", "split-seeded"};
     enum { STEPS = sizeof steps / sizeof *steps };
     struct cluster *c = &s->cluster;
-    bool all = round / STEPS % 2 == 1;
     say("round %u: %s at '%s'", round + 1, all ? "all nodes die" : "the leader dies", steps[round % STEPS]);
     scaling_doom_leader(c, steps[round % STEPS], all);
     struct wbcache *cache = cluster_open_cache(c, SCALE_MS);
@@ -78,9 +77,8 @@ static void kill_in_a_split(struct scenario *s, struct witnesses *w, unsigned ro
     witnesses_judge(w);
 }
 
-SCENARIO(splits_end_although_the_leader_or_all_nodes_die)
+static void kill_in_splits(struct scenario *s, bool all)
 {
-    struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     for (unsigned round = 0; round < s->options.rounds;) {
         cluster_end(c, false);
@@ -88,10 +86,23 @@ SCENARIO(splits_end_although_the_leader_or_all_nodes_die)
         cluster_scale(c, 1);
         struct witnesses *w = witnesses_start(s, SPLITS_OF_A_CLUSTER);
         do {
-            kill_in_a_split(s, w, round++);
+            kill_in_a_split(s, w, round++, all);
         } while (round < s->options.rounds && round % SPLITS_OF_A_CLUSTER != 0);
         witnesses_end(w);
     }
+}
+
+SCENARIO(splits_end_although_the_leader_dies)
+{
+    struct scenario *s = *state;
+    kill_in_splits(s, false);
+    s->passed = true;
+}
+
+SCENARIO(splits_end_although_all_nodes_die)
+{
+    struct scenario *s = *state;
+    kill_in_splits(s, true);
     s->passed = true;
 }
 

@@ -38,7 +38,7 @@ static void start_writing(struct scenario *s)
         .ledger = s->ledger,
         .groups = s->cluster.groups,
         .deadline_ms = AWAIT_MS,
-        .writes_per_second = 600});
+        .writes_per_second = load_rate(600)});
     assert_true(load_await(s->load, -1, WRITES, AWAIT_MS));
 }
 

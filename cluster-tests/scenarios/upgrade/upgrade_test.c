@@ -303,7 +303,7 @@ SCENARIO(a_rolling_upgrade_loses_and_refuses_nothing)
         .groups = c->groups,
         .value_bytes = VALUE_BYTES,
         .deadline_ms = AWAIT_MS,
-        .writes_per_second = 900});
+        .writes_per_second = load_rate(900)});
     assert_true(load_await(s->load, -1, WRITES_AWAY, AWAIT_MS));
     for (unsigned round = 0; round < s->options.rounds; round++) {
         go_half_way_and_back(&u);
