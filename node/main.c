@@ -20,6 +20,7 @@
 #include "node/process/own_name.h"
 #include "node/process/service_manager.h"
 #include "proto/base/alloc.h"
+#include "proto/cluster/mode.h"
 #include "rpc/server/http_server.h"
 #include "wb_version.h"
 
@@ -294,7 +295,7 @@ enum {
 
 static rlim_t files_of_groups_and_peers(const struct config *config, const struct cluster_nodes *list)
 {
-    if (!cluster_nodes_are_placed(list)) {
+    if (cluster_rules(list)->each_node_holds_all) {
         return (rlim_t)config->groups * (FILES_OF_A_GROUP + FILES_OF_A_PEER * config->n_nodes);
     }
     rlim_t held = 1; /* one more may arrive before another leaves */

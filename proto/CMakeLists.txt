@@ -4,7 +4,8 @@ wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c
   maps/map_key.c maps/maps.c scores.c slot.c maps/sums.c pb.c cluster/cluster_nodes.c
-  cluster/cluster_nodes_change.c cluster/placement.c cluster/placement_forecast.c loss.c progress.c
+  cluster/cluster_nodes_change.c
+  cluster/mode.c cluster/placement.c cluster/placement_forecast.c loss.c progress.c
   cluster/recovery.c cluster/report.c servers.c traffic.c problems/problems.c problems/survey.c
   problems/node_rules.c problems/group_rules.c problems/odd_node.c problems/placement_rules.c
   problems/causes.c ${PB_SOURCES})
@@ -34,6 +35,7 @@ wb_fuzz(test/scores_fuzz.c CORES proto_core)
 wb_fuzz(test/sums_fuzz.c CORES proto_core)
 wb_fuzz(test/progress_fuzz.c CORES proto_core)
 wb_test(members_test SOURCES test/members_test.c LIBS proto_core)
+wb_test(mode_test SOURCES test/mode_test.c LIBS proto_core)
 wb_test(placement_test SOURCES test/placement_test.c LIBS proto_core)
 wb_test(recovery_test SOURCES test/recovery_test.c LIBS proto_core)
 wb_fuzz(test/members_fuzz.c CORES proto_core)

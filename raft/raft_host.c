@@ -1,5 +1,6 @@
 /* Creates, starts and closes a host, and connects its parts with each other by callbacks. The work after each
  * turn of the loop is in raft_host_poll.c, and single replicas are in raft_host_groups.c. */
+#include "proto/cluster/mode.h"
 #include "raft/raft_host_private.h"
 
 #include <stdlib.h>
@@ -314,7 +315,8 @@ static enum status host_open_folder(struct raft_host *host, char *errmsg, size_t
     struct stored_nodes *copy = &host->dir.copy;
     if (c->copy != NULL && !copy->removed &&
         (c->copy->removed || c->copy->members.version > copy->members.version)) {
-        if (cluster_nodes_are_placed(&c->copy->members) && !cluster_nodes_are_placed(&copy->members) &&
+        if (!cluster_rules(&c->copy->members)->each_node_holds_all &&
+            cluster_rules(&copy->members)->each_node_holds_all &&
             host->dir.identity.standing == STANDING_VOTER) {
             for (uint32_t g = 0; g < c->group_count; g++) {
                 identity_set_log(&host->dir.identity, g, true); /* as roster_set_nodes would have */
@@ -386,7 +388,7 @@ static enum status host_open(struct raft_host *host, char *errmsg, size_t len)
         if (!roster_starts_with(list, &host->dir.identity, c->node_id, c->group_count, g)) {
             continue;
         }
-        bool is_new = cluster_nodes_are_placed(list) && !identity_has_log(&host->dir.identity, g);
+        bool is_new = !cluster_rules(list)->each_node_holds_all && !identity_has_log(&host->dir.identity, g);
         if (!is_new || !raft_host_awaits_room(host, g)) {
             status = raft_host_init_group(host, g, errmsg, len);
         }

@@ -4,6 +4,7 @@
 
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
+#include "proto/cluster/mode.h"
 #include "raft/libraft/background_free.h"
 #include "raft/libraft/internals.h"
 #include "raft/libraft/segment_fill.h"
@@ -99,10 +100,10 @@ static enum status init_io(struct host_group *g, char *errmsg, size_t len)
     g->folder.before_loss = give_up_vote;
     g->folder.data = host;
     bool votes = host->dir.identity.standing == STANDING_VOTER;
-    bool placed = host->started || cluster_nodes_are_placed(&host->dir.copy.members);
-    bool had_log = !host->started && (!placed || identity_has_log(&host->dir.identity, g->group));
-    g->folder.may_be_empty = !votes || placed || host->dir.copy.members.version > 0;
-    enum status status = placed ? data_dir_make_group(&host->dir, g->group, errmsg, len) : STATUS_OK;
+    bool by_set = host->started || !cluster_rules(&host->dir.copy.members)->each_node_holds_all;
+    bool had_log = !host->started && (!by_set || identity_has_log(&host->dir.identity, g->group));
+    g->folder.may_be_empty = !votes || by_set || host->dir.copy.members.version > 0;
+    enum status status = by_set ? data_dir_make_group(&host->dir, g->group, errmsg, len) : STATUS_OK;
     if (status == STATUS_OK) {
         status = log_folder_recover(&g->folder, host->config.logger, errmsg, len);
     }
@@ -154,7 +155,7 @@ enum status raft_host_init_group(struct raft_host *host, uint32_t group, char *e
     /* In a new cluster the other nodes delay their first election, so that the group's home wins it.
      * Otherwise leader balancing would move the group seconds later, under the first clients. */
     bool defers = c->spread_stable_ms != 0 && !host->started &&
-                  !cluster_nodes_are_placed(&host->dir.copy.members) &&
+                  !cluster_rules(&host->dir.copy.members)->homes_from_set &&
                   host->peers[g->group % host->n_homes].id != c->node_id;
     unsigned seed;
     random_bytes(&seed, sizeof seed);

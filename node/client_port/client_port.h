@@ -53,7 +53,7 @@ struct client_port {
     struct access *access; /* NULL: no users */
     uint64_t node_id;
     const struct slot_map *slot_map;   /* the node's */
-    const struct placement *placement; /* of the node's list */
+    const struct cluster_nodes *list;  /* the node's list of nodes */
     struct recent_clients old_clients; /* that have sent a request without groups_known */
     uint16_t scan_tag;                 /* random; marks the cursors of this process's scans */
     struct cursors cursors;            /* the positions of scan_all; the owner calls cursors_deinit */

@@ -2,11 +2,12 @@
  * never split, so their flushes and scans would leave groups out. Under a placement they are refused. The
  * status names the recent ones, so that an operator can upgrade them first. */
 #include "node/client_port/client_port_internal.h"
+#include "proto/cluster/mode.h"
 
 bool client_port_is_too_old(const struct client_port *port, const struct rpc_request *rpc)
 {
     return !rpc->msg->has_groups_known &&
-           (port->placement->replicas != 0 || port->slot_map->groups > port->slot_map->born);
+           (!cluster_rules(port->list)->serves_old_clients || port->slot_map->groups > port->slot_map->born);
 }
 
 bool client_port_check_old_client(struct client_port *port, struct rpc_request *rpc)

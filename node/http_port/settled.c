@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/cluster/mode.h"
 #include "proto/problems/problems.h"
 
 enum { VOTERS_MIN = 3 }; /* with fewer voters, restarting one loses the quorum */
@@ -62,7 +63,7 @@ static bool leader_follows_row(const Wbrpc__GroupStatus *leader, const struct pl
 
 static bool leader_follows_list(const Wbrpc__GroupStatus *leader, const struct cluster_nodes *list)
 {
-    if (cluster_nodes_are_placed(list)) {
+    if (cluster_rules(list)->voters_from_set) {
         return leader_follows_row(leader, &list->placement);
     }
     size_t voters = 0;
@@ -139,7 +140,7 @@ static bool check_node(
 
 static bool votes_anywhere(const struct settled_view *view, const struct cluster_node *member)
 {
-    if (!cluster_nodes_are_placed(view->list)) {
+    if (!cluster_rules(view->list)->voters_from_set) {
         return member->voter;
     }
     for (uint32_t group = 0; group < view->group_count; group++) {

@@ -17,6 +17,7 @@
 #include "node/rescue/rescue_log.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "proto/cluster/mode.h"
 
 enum {
     HAND_OVER_MS = 2000,
@@ -180,7 +181,7 @@ static enum status node_start_raft(struct node *n, struct node_flags flags, char
     if (status == STATUS_OK && flags.adopts_one) {
         group_allow_takeover(n->groups[0].group, flags.adopt_id, UINT64_MAX);
     }
-    if (flags.accept_loss && cluster_nodes_are_placed(&n->members)) {
+    if (flags.accept_loss && !cluster_rules(&n->members)->honours_accept_loss) {
         log_warn(n->logger, "flag-ignored",
             "flag=--accept-loss detail=\"it has no effect in a scaled cluster: use wbclient recover\"");
     }
@@ -251,7 +252,7 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
         .node_id = config->node_id,
         .data = n,
         .slot_map = &n->slot_map,
-        .placement = &n->members.placement};
+        .list = &n->members};
     random_bytes(&n->client_port.scan_tag, sizeof n->client_port.scan_tag);
     random_bytes(&n->client_port.cursor_serial, sizeof n->client_port.cursor_serial);
     n->slow_log = (struct slow_log){.logger = logger, .map = n->slot_map};

@@ -7,6 +7,7 @@
 
 #include "node/process/node_internal.h"
 #include "proto/base/check.h"
+#include "proto/cluster/mode.h"
 #include "proto/pb.h"
 #include "raft/roster/nodes_survey.h"
 
@@ -118,7 +119,7 @@ void node_advance_nodes(struct node *n, uint64_t now_ms)
         n->resting_version = applied->version;
     }
     bool uncounted =
-        cluster_nodes_are_placed(applied) && n->slot_map.groups > applied->placement.n_replica_sets;
+        cluster_rules(applied)->runs_planner && n->slot_map.groups > applied->placement.n_replica_sets;
     if (n->resting_version == applied->version && !uncounted) {
         return;
     }

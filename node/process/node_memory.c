@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "node/process/node_internal.h"
+#include "proto/cluster/mode.h"
 
 /* One turn evicts at most this much, which takes several milliseconds. */
 enum { EVICT_BYTES_MAX = 1024 * 1024, FOLLOWED_WEIGHT = 4 };
@@ -102,7 +103,7 @@ static void keep_large_heap(struct node_quiet *q)
 static void return_memory_of_greetings(struct node *n, uint64_t now_ms)
 {
     struct node_quiet *q = &n->quiet;
-    if (cluster_nodes_are_placed(&n->members) && q->list_version != n->members.version) {
+    if (cluster_rules(&n->members)->relies_on_reports && q->list_version != n->members.version) {
         q->list_version = n->members.version;
         q->list_trim_ms = now_ms + LIST_SETTLES_MS;
     } else if (q->list_trim_ms != 0 && now_ms >= q->list_trim_ms && q->seconds > 0) {

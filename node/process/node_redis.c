@@ -11,6 +11,7 @@
 #include "proto/address.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
+#include "proto/cluster/mode.h"
 
 /* The process's memory is read from the kernel at most this often, not for each command. */
 enum { RESIDENT_MS = 100 };
@@ -54,7 +55,7 @@ static const struct replica_set *redis_replica_set_of(const struct node *n, uint
 static void describe_group(struct node *n, uint32_t group)
 {
     struct node_redis *r = &n->redis;
-    if (!cluster_nodes_are_placed(&n->members)) {
+    if (!cluster_rules(&n->members)->homes_from_set) {
         r->leader[group] = group % r->n_homes;
         return;
     }
@@ -83,7 +84,7 @@ static void follow_splits(struct node *n)
 void node_redis_note_leaders(struct node *n, uint64_t now_ms)
 {
     follow_splits(n);
-    if (cluster_nodes_are_placed(&n->members)) {
+    if (cluster_rules(&n->members)->homes_from_set) {
         return;
     }
     for (unsigned i = 0; i < n->redis.n_nodes && i < n->slot_map.groups; i++) {
@@ -153,7 +154,7 @@ static uint64_t update_known_leaders(struct node *n)
             leads = true;
         }
     }
-    if (cluster_nodes_are_placed(&n->members)) {
+    if (cluster_rules(&n->members)->relies_on_reports) {
         note_reporting_nodes(n);
         return terms;
     }
@@ -180,7 +181,7 @@ static void update_nodes_behind(struct node *n)
             replica_info(replica, &info);
         }
         for (unsigned i = 0; info.leader && i < n->redis.n_nodes; i++) {
-            if (cluster_nodes_are_placed(&n->members) && !group_set_has(&r->nodes[i].holds, g)) {
+            if (!cluster_rules(&n->members)->each_node_holds_all && !group_set_has(&r->nodes[i].holds, g)) {
                 continue;
             }
             uint64_t match = replica_match_index(replica, r->ids[i]);
@@ -195,7 +196,7 @@ static void update_nodes_behind(struct node *n)
  * members, which the groups carry out one by one. */
 static unsigned least_voters(const struct node *n)
 {
-    if (cluster_nodes_are_placed(&n->members)) {
+    if (cluster_rules(&n->members)->voters_from_set) {
         unsigned least = n->members.placement.replicas;
         for (uint32_t g = 0; g < n->members.placement.n_replica_sets; g++) {
             unsigned voters = n->members.placement.replica_sets[g].n_voters;
@@ -278,7 +279,7 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         .n_nodes = n->redis.n_nodes,
         .self = r->self,
         .map = {n->slot_map.born, r->n_groups},
-        .placed = cluster_nodes_are_placed(&n->members),
+        .placed = !cluster_rules(&n->members)->each_node_holds_all,
         .leader = r->leader,
         .leader_known = r->leader_known,
         .epoch = update_known_leaders(n),
@@ -367,7 +368,7 @@ static void describe_nodes(struct node *n)
     struct node_redis *r = &n->redis;
     r->n_nodes = n->members.n_nodes;
     r->n_homes = raft_host_node_order(n->raft, r->ids);
-    CHECK(r->n_homes > 0 || cluster_nodes_are_placed(&n->members));
+    CHECK(r->n_homes > 0 || cluster_rules(&n->members)->homes_from_set);
     r->n_groups = n->slot_map.groups;
     r->self = redis_node_index(n, n->config->node_id);
     for (unsigned i = 0; i < r->n_nodes; i++) {

@@ -6,6 +6,7 @@
 
 #include "node/process/node_internal.h"
 #include "proto/base/clock.h"
+#include "proto/cluster/mode.h"
 #include "proto/group_counters.h"
 #include "proto/maps/map_types.h"
 #include "proto/pb.h"
@@ -112,7 +113,7 @@ static void fill_scaling_status(const struct node_group *g, Wbrpc__GroupStatus *
         out->has_moving_ms = 1;
         out->moving_ms = clock_boot_ms() - g->move_began_ms;
     }
-    if (cluster_nodes_are_placed(&g->node->members) && group_leads(g->group)) {
+    if (cluster_rules(&g->node->members)->runs_planner && group_leads(g->group)) {
         struct group_report report = {0};
         group_report(g->group, &report);
         out->split_waits_for = (char *)(uintptr_t)split_obstacle_text(report.split_obstacle);

@@ -110,6 +110,8 @@ uint64_t cluster_nodes_next_id(const struct cluster_nodes *m);
  * the list on there are 3 or 5, but fewer while fewer than 3 nodes are UP, as during the replacement of one
  * node of three. */
 unsigned cluster_nodes_target_voters(const struct cluster_nodes *m, uint64_t out[LIMIT_NODES]);
+/* Has @m a placement? This and the next function are for code that reads or writes the placement itself. For
+ * what a cluster does differently then, ask cluster_rules (mode.h). */
 static inline bool cluster_nodes_are_placed(const struct cluster_nodes *m)
 {
     return m->placement.replicas != 0;

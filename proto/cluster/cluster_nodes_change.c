@@ -6,9 +6,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include "proto/cluster/mode.h"
 #include "proto/cluster/placement.h"
 
-enum { VOTERS_FEW = 3, VOTERS_MANY = 5, PORTS = 3 };
+enum { PORTS = 3 };
 
 /* The arguments of cluster_nodes_change, for its helpers. */
 struct decision {
@@ -51,25 +52,9 @@ static struct cluster_node *edit_node(struct cluster_nodes *m, uint64_t id)
     return &m->nodes[cluster_nodes_find(m, id) - m->nodes];
 }
 
-static unsigned count_up(const struct cluster_nodes *m)
-{
-    unsigned n = 0;
-    for (unsigned i = 0; i < m->n_nodes; i++) {
-        if (m->nodes[i].state == NODE_UP) {
-            n++;
-        }
-    }
-    return n;
-}
-
-unsigned cluster_nodes_voters_wanted(const struct cluster_nodes *m)
-{
-    return count_up(m) >= VOTERS_MANY ? VOTERS_MANY : VOTERS_FEW;
-}
-
 void cluster_nodes_choose_voters(struct cluster_nodes *m, const struct node_ids *able)
 {
-    unsigned wanted = cluster_nodes_are_placed(m) ? count_up(m) : cluster_nodes_voters_wanted(m);
+    unsigned wanted = cluster_rules(m)->voters_from_set ? cluster_count_up(m) : cluster_voters_wanted(m);
     int ranks[LIMIT_NODES] = {0};
     for (unsigned i = 0; i < m->n_nodes; i++) {
         ranks[i] = 2 * node_ids_has(able, m->nodes[i].id) + m->nodes[i].voter;
@@ -177,13 +162,14 @@ static enum cluster_nodes_verdict admit_node(
         return refuse(d, "node %" PRIu64 " was removed, and an id is never used again: take %" PRIu64, id,
             cluster_nodes_next_id(d->before));
     }
-    if (d->next->n_nodes == LIMIT_REPLICAS && !cluster_nodes_are_placed(d->next)) {
+    const struct cluster_rules *rules = cluster_rules(d->next);
+    if (d->next->n_nodes == rules->nodes_max && rules->each_node_holds_all) {
         return refuse(d,
             "a cluster in which each node holds every group has at most %d nodes: run `wbclient scale` "
             "first, or remove or replace a node",
             LIMIT_REPLICAS);
     }
-    if (d->next->n_nodes == LIMIT_NODES) {
+    if (d->next->n_nodes == rules->nodes_max) {
         return refuse(
             d, "a cluster has at most %d nodes: remove one first, or replace a dead one", LIMIT_NODES);
     }
@@ -199,15 +185,15 @@ static enum cluster_nodes_verdict admit_node(
 static enum cluster_nodes_verdict check_remaining_voters(
     const struct decision *d, const struct cluster_node *node)
 {
-    unsigned left = count_up(d->next);
-    unsigned needed = cluster_nodes_are_placed(d->next) ? d->next->placement.replicas : VOTERS_FEW;
+    unsigned left = cluster_count_up(d->next);
+    unsigned needed = cluster_up_nodes_min(d->next);
     if (left < needed) {
         return refuse(d,
             "%u replicas need %u nodes, %u would be left: add a node first, or use `wbclient node replace` "
             "if node %" PRIu64 " is dead",
             needed, needed, left, node->id);
     }
-    if (cluster_nodes_are_placed(d->next)) {
+    if (cluster_rules(d->next)->runs_planner) {
         return NODES_CHANGED; /* the node keeps each vote until the planner finds a working node for it */
     }
     cluster_nodes_choose_voters(d->next, &d->view->able);
@@ -379,11 +365,11 @@ static enum cluster_nodes_verdict scale_cluster(const struct decision *d)
         (c->groups == 0 || c->groups == before->groups_wanted)) {
         return NODES_UNCHANGED;
     }
-    if (replicas > before->replicas && count_up(d->before) < replicas) {
+    if (replicas > before->replicas && cluster_count_up(d->before) < replicas) {
         return refuse(d, "%u replicas need %u nodes, and %u are up: add nodes first", replicas, replicas,
-            count_up(d->before));
+            cluster_count_up(d->before));
     }
-    if (cluster_nodes_are_recovering(d->before)) {
+    if (!cluster_rules(d->before)->may_scale) {
         refuse(d, "a recovery is under way: wait until all groups serve");
         return NODES_NOT_NOW;
     }
@@ -400,7 +386,7 @@ static enum cluster_nodes_verdict scale_cluster(const struct decision *d)
 
 static enum cluster_nodes_verdict pause_scaling(const struct decision *d, bool paused)
 {
-    if (!cluster_nodes_are_placed(d->before)) {
+    if (!cluster_rules(d->before)->runs_planner) {
         return refuse(d, "this cluster has not begun to scale: see `wbclient scale`");
     }
     d->next->placement.paused = paused;
@@ -423,7 +409,7 @@ static enum cluster_nodes_verdict decide_change(const struct decision *d)
 {
     const struct cluster_nodes_change *c = d->change;
     const struct cluster_node *node = cluster_nodes_find(d->before, c->id);
-    if (d->before->version == 0 && !file_fits_cluster(d->before, d->view)) {
+    if (!cluster_rules(d->before)->nodes_from_list && !file_fits_cluster(d->before, d->view)) {
         return refuse(d,
             "the file of the leader of group 0 names other nodes than the cluster has: restore its "
             "node sections, and restart it");

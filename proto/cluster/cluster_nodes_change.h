@@ -76,11 +76,9 @@ enum cluster_nodes_verdict cluster_nodes_change(const struct cluster_nodes *m,
     const struct cluster_nodes_change *change, const struct cluster_nodes_view *view,
     struct cluster_nodes *next, char why[LIMIT_REFUSAL_BYTES]);
 
-/* How many voters the groups of a list without a placement should have: 3 or 5. */
-unsigned cluster_nodes_voters_wanted(const struct cluster_nodes *m);
-/* Choose that many of the UP nodes as voters. Prefer the nodes that are @able to vote now, then the present
- * voters, then low ids. Under a placement all UP nodes are chosen, and the replica sets say where they
- * vote. */
+/* Choose cluster_voters_wanted (mode.h) of the UP nodes as voters. Prefer the nodes that are @able to vote
+ * now, then the present voters, then low ids. Under a placement every UP node votes, in the groups that it
+ * holds. */
 void cluster_nodes_choose_voters(struct cluster_nodes *m, const struct node_ids *able);
 
 /* Is a node JOINING or LEAVING, or is cluster_nodes_are_recovering true? Else cluster_nodes_advance has

@@ -14,6 +14,7 @@
 
 #include <string.h>
 
+#include "proto/cluster/mode.h"
 #include "proto/slot.h"
 
 /* The least time between two splits, and between two changes of homes. A new leader has no clean keys, so
@@ -649,7 +650,7 @@ bool placement_advance(const struct cluster_nodes *m, const struct cluster_nodes
     struct placement_pace *pace, uint64_t now_ms, struct cluster_nodes *next)
 {
     const struct placement *placement = &m->placement;
-    if (!cluster_nodes_are_placed(m)) {
+    if (!cluster_rules(m)->runs_planner) {
         return cluster_nodes_advance(m, view, next);
     }
     if (view->group_count != placement->n_replica_sets) {
@@ -685,7 +686,7 @@ bool placement_in_transition(const struct cluster_nodes *m)
     if (cluster_nodes_in_transition(m) || placement->splitting || wants_more_groups(placement)) {
         return true;
     }
-    if (!cluster_nodes_are_placed(m)) {
+    if (!cluster_rules(m)->runs_planner) {
         return false;
     }
     for (uint32_t g = 0; g < placement->n_replica_sets; g++) {

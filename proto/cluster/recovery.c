@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/cluster/mode.h"
 #include "proto/level.h"
 #include "proto/cluster/placement.h"
 #include "proto/progress.h"
@@ -220,7 +221,7 @@ static void make_new_set(struct cluster_nodes *m, const struct recovery_view *vi
         .moving = true, .version = m->version, .floor = floor, .keeps_log = group->keeps_log};
     uint64_t id = group->survivor_id != 0 ? group->survivor_id : choose_new_voter(m, view, group->group);
     set->seeder = (uint32_t)id;
-    unsigned voters = cluster_nodes_are_placed(m) ? m->placement.replicas : cluster_nodes_voters_wanted(m);
+    unsigned voters = cluster_voters_wanted(m);
     while (id != 0 && set->n_nodes < voters) {
         set->nodes[set->n_nodes++] = (uint32_t)id;
         id = choose_new_voter(m, view, group->group);
@@ -269,7 +270,7 @@ static enum cluster_nodes_verdict check_unplaced_cluster(
             "the cluster was scaled, and no node that answers knows of that: start one that does, or %s",
             other_way);
     }
-    uint64_t unlisted_id = m->version == 0 ? find_unlisted_voter(m, view) : 0;
+    uint64_t unlisted_id = cluster_rules(m)->nodes_from_list ? 0 : find_unlisted_voter(m, view);
     if (unlisted_id != 0) {
         return deny_recovery(out, NODES_REFUSED,
             "the file of node %" PRIu64 " lacks the section of node %" PRIu64

@@ -18,6 +18,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "proto/cluster/mode.h"
 #include "raft/libraft/log_folder.h"
 
 #define IDENTITY_MAGIC "wbcache-data "
@@ -445,7 +446,7 @@ static enum status load_identity(struct data_dir *d, const struct data_dir_owner
     }
     status = parse_identity_file(d, owner, text, e);
     if (status == STATUS_OK && d->identity.standing == STANDING_VOTER &&
-        !cluster_nodes_are_placed(&d->copy.members) &&
+        cluster_rules(&d->copy.members)->each_node_holds_all &&
         count_group_logs(d, owner->group_count) < owner->group_count) {
         d->identity.standing = STANDING_CATCHING_UP; /* the log of some group is gone */
         return data_dir_save(d, &d->identity, e.text, e.len);
@@ -543,7 +544,7 @@ enum status data_dir_open(
     if (status == STATUS_OK) {
         status = load_identity(d, owner, e);
     }
-    if (status == STATUS_OK && !cluster_nodes_are_placed(&d->copy.members)) {
+    if (status == STATUS_OK && cluster_rules(&d->copy.members)->each_node_holds_all) {
         status = make_group_folders(d, 0, owner->group_count, e);
     }
     if (status != STATUS_OK) {

@@ -1,5 +1,6 @@
 #include "raft/roster/nodes_survey.h"
 
+#include "proto/cluster/mode.h"
 #include "raft/roster/move_end.h"
 
 static void survey_group(struct replica *replica, struct cluster_nodes_group *out)
@@ -104,7 +105,7 @@ bool nodes_survey_take(const struct roster *roster, struct nodes_survey *out)
     const struct roster_config *config = &roster->config;
     out->view = (struct cluster_nodes_view){
         .groups = out->groups, .group_count = config->group_count, .groups_known = roster->groups_known};
-    if (cluster_nodes_are_placed(&roster->copy.members)) {
+    if (cluster_rules(&roster->copy.members)->relies_on_reports) {
         return survey_placed_cluster(roster, out);
     }
     struct configuration_view first;

@@ -150,7 +150,7 @@ static void note_hearsay(struct roster *r, uint64_t peer_id, const struct greeti
 
 uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t now_ms)
 {
-    if (roster_is_placed(r)) {
+    if (roster_rules(r)->relies_on_reports) {
         uint64_t leader_id = r->groups[group].leader_id;
         return roster_find_peer(r, leader_id) != NULL ? leader_id : 0;
     }
@@ -179,7 +179,7 @@ void roster_note_probe(struct roster *r, enum roster_probe result, uint64_t bega
 {
     struct roster_database *d = &r->database;
     bool is_news = (result == ROSTER_PROBE_FAILED) != (d->lost_ms != 0);
-    for (unsigned i = 0; is_news && roster_is_placed(r) && i < r->n_peers; i++) {
+    for (unsigned i = 0; is_news && roster_rules(r)->relies_on_reports && i < r->n_peers; i++) {
         r->peers[i].greet_ms = 0;
     }
     d->reached_ms = result == ROSTER_PROBE_REACHED ? began_ms : 0;
@@ -350,7 +350,8 @@ void roster_greet_soon(struct roster *r, uint64_t node_id)
 /* Is it certain that the cluster has no newer list than this node? */
 static bool confirm_list(const struct roster *r)
 {
-    return roster_is_placed(r) && r->config.replicas[0] != NULL && replica_lease_valid(r->config.replicas[0]);
+    return roster_rules(r)->vote_needs_confirmed_list && r->config.replicas[0] != NULL &&
+           replica_lease_valid(r->config.replicas[0]);
 }
 
 /* As the leader of group 0, keep a lease while a peer waits for confirm_list. A lease that is got on the
@@ -464,7 +465,7 @@ static bool shares_a_group(const struct roster *r, const struct roster_peer *pee
             return true;
         }
     }
-    return !roster_is_placed(r);
+    return roster_rules(r)->each_node_holds_all;
 }
 
 /* Each greeting is a connection, so a node of a large cluster greets most peers less often. The nodes of a
@@ -491,7 +492,7 @@ static void spread_servers(struct roster *r)
 static void greet_due_peers(struct roster *r, uint64_t now_ms)
 {
     bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low ||
-                     (r->lacks_leader && !roster_is_placed(r));
+                     (r->lacks_leader && !roster_rules(r)->relies_on_reports);
     uint64_t interval_ms = roster_votes(r) ? GREET_MS : GREET_WITHOUT_VOTE_MS;
     /* A handshake takes 300 KB, so a node with a placement begins only one of the routine ones in a poll. */
     bool may_greet_for_clock = true;
@@ -504,8 +505,8 @@ static void greet_due_peers(struct roster *r, uint64_t now_ms)
                       seeks_database;
         bool due = wanted ? now_ms >= peer->greet_ms + interval_ms
                           : may_greet_for_clock && routine_greeting_is_due(r, peer, now_ms);
-        if (!peer->greeting && (due || (peer->greet_ms == 0 && roster_is_placed(r)))) {
-            if (!wanted && roster_is_placed(r)) {
+        if (!peer->greeting && (due || (peer->greet_ms == 0 && roster_rules(r)->relies_on_reports))) {
+            if (!wanted && roster_rules(r)->relies_on_reports) {
                 may_greet_for_clock = false;
             }
             peer->greeting = true;
@@ -517,7 +518,7 @@ static void greet_due_peers(struct roster *r, uint64_t now_ms)
 
 void roster_poll(struct roster *r, uint64_t now_ms)
 {
-    if (roster_is_placed(r)) {
+    if (roster_rules(r)->relies_on_reports) {
         if (!r->poll_due && now_ms < r->polled_ms + PLACED_POLL_MS) {
             return;
         }

@@ -19,11 +19,6 @@
 /* The term of every seed of a split. The child's first leader has a higher one. */
 enum { SEED_TERM = 1 };
 
-bool roster_is_placed(const struct roster *r)
-{
-    return cluster_nodes_are_placed(&r->copy.members);
-}
-
 const struct replica_set *roster_replica_set(const struct roster *r, uint32_t group)
 {
     const struct placement *p = &r->copy.members.placement;
@@ -46,7 +41,7 @@ void roster_note_groups(struct roster *r, uint32_t groups)
 bool roster_starts_with(const struct cluster_nodes *list, const struct identity *identity, uint64_t node_id,
     uint32_t group_count, uint32_t group)
 {
-    if (!cluster_nodes_are_placed(list)) {
+    if (cluster_rules(list)->each_node_holds_all) {
         return group < group_count;
     }
     return identity_has_log(identity, group) || cluster_node_holds(list, node_id, group);

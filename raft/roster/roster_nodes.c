@@ -9,7 +9,7 @@ const char roster_removed_text[] =
 
 bool roster_has_list(const struct roster *r)
 {
-    return r->copy.members.version > 0;
+    return roster_rules(r)->nodes_from_list;
 }
 
 void roster_copy_list(struct cluster_nodes *to, const struct cluster_nodes *from)
@@ -59,7 +59,7 @@ static void add_target_node(
     const struct roster *r, const struct cluster_node *node, struct configuration_target *target)
 {
     target->nodes[target->n_nodes++] = (struct configuration_target_node){.id = node->id,
-        .voter = node->voter || roster_is_placed(r),
+        .voter = node->voter || roster_rules(r)->voters_from_set,
         .no_vote = !roster_may_lead(r, node->id)};
 }
 
@@ -87,7 +87,7 @@ static struct configuration_target target_of(const struct roster *r, uint32_t gr
 {
     const struct cluster_nodes *list = &r->copy.members;
     const struct replica_set *set = roster_replica_set(r, group);
-    if (roster_is_placed(r) && set == NULL) {
+    if (roster_rules(r)->voters_from_set && set == NULL) {
         return (struct configuration_target){0};
     }
     struct configuration_target target = {.version = list->version};
@@ -166,7 +166,7 @@ void roster_take_peers_from_list(struct roster *r)
         const struct roster_peer *known = roster_find_peer(r, node->id);
         if (known != NULL) {
             peers[n] = *known;
-            if (!roster_is_placed(r)) {
+            if (!roster_rules(r)->relies_on_reports) {
                 peers[n].greet_ms = 0; /* the peer may lack the new list, and gets no reports */
             }
             n++;
@@ -202,7 +202,7 @@ void roster_set_nodes(struct roster *r, const struct cluster_nodes *list, uint64
         }
         return; /* this node was removed, or the list is from before it joined */
     }
-    if (cluster_nodes_are_placed(list)) {
+    if (!cluster_rules(list)->each_node_holds_all) {
         roster_note_logs(r); /* first, because a start under a placement relies on it */
     }
     roster_copy_list(&r->copy.members, list);

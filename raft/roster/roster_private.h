@@ -2,6 +2,7 @@
 #ifndef WB_RAFT_ROSTER_PRIVATE_H
 #define WB_RAFT_ROSTER_PRIVATE_H
 
+#include "proto/cluster/mode.h"
 #include "raft/roster/roster.h"
 
 /* ---- roster.c: greetings, and what they tell about the peers ---- */
@@ -13,6 +14,11 @@ void roster_note_peer_probe(const struct roster *r, struct roster_peer *peer, co
     uint64_t asked_ms, uint64_t now_ms);
 
 /* ---- roster_nodes.c: the list of members ---- */
+
+static inline const struct cluster_rules *roster_rules(const struct roster *r)
+{
+    return cluster_rules(&r->copy.members);
+}
 
 /* False until the first change of members. Until then the configuration file names the nodes. */
 bool roster_has_list(const struct roster *r);
@@ -34,7 +40,6 @@ void roster_leave_cluster(struct roster *r);
 
 /* ---- roster_groups.c: the replicas of this node ---- */
 
-bool roster_is_placed(const struct roster *r);
 /* The replica set of @group; NULL: there is no placement, or it has not counted the group. */
 const struct replica_set *roster_replica_set(const struct roster *r, uint32_t group);
 /* Record in the identity which logs have entries. */

@@ -132,7 +132,7 @@ static void keep_report(
         .held = xrealloc(kept->held, (report->n_held + 1) * sizeof *kept->held),
         .n_held = report->n_held};
     memcpy(kept->held, report->held, report->n_held * sizeof *kept->held);
-    if (!roster_is_placed(r)) {
+    if (!roster_rules(r)->relies_on_reports) {
         return;
     }
     peer->cross_slot = report->cross_slot;
@@ -226,7 +226,7 @@ void roster_send_reports(struct roster *r, uint64_t now_ms)
             replica_report(r->config.replicas[g], &held[out.report.n_held++]);
         }
     }
-    if (roster_is_placed(r)) {
+    if (roster_rules(r)->relies_on_reports) {
         note_flushes(r, r->config.node_id, &out.report);
         out.report.settled_in = r->settled_in;
     }
@@ -234,7 +234,7 @@ void roster_send_reports(struct roster *r, uint64_t now_ms)
     bool has_news = hash != r->news_hash;
     r->news_hash = hash;
     for (struct roster_peer *peer = r->peers; peer < r->peers + r->n_peers; peer++) {
-        if (!roster_is_placed(r) && peer->level_max < LEVEL_UNPLACED_RECOVERY) {
+        if (!roster_rules(r)->relies_on_reports && peer->level_max < LEVEL_UNPLACED_RECOVERY) {
             continue;
         }
         if (has_news || peer->told_ms == 0 || now_ms >= peer->told_ms + REPORT_EVERY_MS) {

@@ -86,7 +86,7 @@ static uint32_t groups_caught_up(const struct roster *r, uint32_t *held)
         }
         (*held)++;
         /* Entries that wait may include a split, whose child must catch up too. */
-        if (replica_caught_up(replica) && !(roster_is_placed(r) && replica_replaying(replica))) {
+        if (replica_caught_up(replica) && !(roster_rules(r)->runs_planner && replica_replaying(replica))) {
             n++;
         }
     }
@@ -98,7 +98,7 @@ static uint32_t groups_caught_up(const struct roster *r, uint32_t *held)
 static bool has_caught_up(const struct roster *r)
 {
     uint32_t held, caught_up = groups_caught_up(r, &held);
-    return caught_up == held && (!roster_is_placed(r) || roster_knows_its_groups(r));
+    return caught_up == held && (!roster_rules(r)->vote_needs_confirmed_list || roster_knows_its_groups(r));
 }
 
 /* Write the first configuration of each group, from the nodes of the configuration file. Call this only after
@@ -174,7 +174,7 @@ static void try_to_get_vote(struct roster *r, uint64_t now_ms)
     } else if (has_caught_up(r)) {
         become_voter(r, "caught-up", now_ms);
     } else if (r->config.accept_loss && r->majority_emptied && knows_terms_of_all_voters(r) &&
-               !r->votes_for_others && !roster_is_placed(r)) {
+               !r->votes_for_others && roster_rules(r)->honours_accept_loss) {
         r->votes_for_others = true;
         set_replica_votes(r);
         log_warn(r->config.logger, "loss-accepted",
@@ -229,7 +229,7 @@ static bool majority_is_emptied(const struct roster *r, uint64_t now_ms)
             }
         }
     }
-    return voters - emptied <= voters / 2 && !roster_is_placed(r);
+    return voters - emptied <= voters / 2 && roster_rules(r)->honours_accept_loss;
 }
 
 /* ---- Catching up from a leader that was elected without this node ---- */
@@ -352,7 +352,7 @@ void roster_explain(const struct roster *r, char out[ROSTER_TEXT_BYTES])
             "its data folder is empty: it votes when all other nodes have confirmed that the cluster is "
             "new%s%s",
             no_answer, silent);
-    } else if (!roster_votes(r) && roster_is_placed(r) && !r->list_confirmed) {
+    } else if (!roster_votes(r) && roster_rules(r)->vote_needs_confirmed_list && !r->list_confirmed) {
         snprintf(out, ROSTER_TEXT_BYTES,
             "its data folder was emptied or is an older copy: it waits for the leader of group 0 to confirm "
             "which groups it holds%s%s",

@@ -115,10 +115,10 @@ static void forget_answer(void)
 static int set_up(void **state)
 {
     static const struct slot_map map = {GROUPS, GROUPS};
-    static const struct placement none;
+    static const struct cluster_nodes none;
     bench = calloc(1, sizeof *bench);
-    bench->port = (struct client_port){
-        .ops = &ops, .data = bench, .slot_map = &map, .placement = &none, .scan_tag = TAG};
+    bench->port =
+        (struct client_port){.ops = &ops, .data = bench, .slot_map = &map, .list = &none, .scan_tag = TAG};
     return 0;
 }
 

@@ -91,7 +91,7 @@ CLIENT_PORT_TEST(old_client_is_refused_under_a_placement_and_its_retry_stays_in_
     struct bench b;
     struct words w;
     bench_init(&b, 1);
-    b.placement.replicas = 3;
+    b.list.placement.replicas = 3;
     b.map.groups = 2;
     const Wbrpc__Response *answer = ASK(&b, SET, lower, "v");
     assert_int_equal(answer->status, STATUS_INVALID);

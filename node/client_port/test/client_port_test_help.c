@@ -70,7 +70,7 @@ void bench_init(struct bench *b, uint32_t group_count)
         .data = b,
         .node_id = 2,
         .slot_map = &b->map,
-        .placement = &b->placement,
+        .list = &b->list,
         .scan_tag = SCAN_TAG};
 }
 

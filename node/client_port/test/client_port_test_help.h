@@ -18,7 +18,7 @@ struct bench {
     struct fixture f;
     struct client_port port;
     struct slot_map map;
-    struct placement placement;
+    struct cluster_nodes list;
     struct conn_gate gate;
     const char *leader;   /* the address that the port gets for the leader */
     uint32_t asked_group; /* the last group whose leader it asked for */

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "proto/cluster/cluster_nodes.h"
+#include "proto/cluster/mode.h"
 #include "tools/wbclient/admin/advice.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
@@ -348,7 +349,7 @@ static int check_retirements(
                 s, WBCACHE_INVALID, "there is no node %" PRIu64 ": see `wbclient node list`", ids->ids[i]);
         }
     }
-    unsigned replicas = cluster_nodes_are_placed(list) ? list->placement.replicas : 3, left = 0;
+    unsigned replicas = cluster_up_nodes_min(list), left = 0;
     for (unsigned i = 0; i < list->n_nodes; i++) {
         if (list->nodes[i].state == NODE_UP && !node_ids_has(ids, list->nodes[i].id)) {
             left++;
@@ -403,7 +404,7 @@ static int prepare_changes(
     } else if (r->wait.ids.n > 1) {
         result = check_retirements(s, r, list);
     }
-    if (result == EXIT_DONE && list->n_nodes > LIMIT_REPLICAS && !cluster_nodes_are_placed(list)) {
+    if (result == EXIT_DONE && list->n_nodes > LIMIT_REPLICAS && cluster_rules(list)->each_node_holds_all) {
         result = begin_placement(s, status, r, list->n_nodes - before);
     }
     free(list);

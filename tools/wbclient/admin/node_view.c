@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/base/alloc.h"
+#include "proto/cluster/mode.h"
 #include "proto/cluster/placement.h"
 #include "proto/problems/problems.h"
 #include "proto/slot.h"
@@ -232,7 +233,7 @@ bool node_view_scaled(const struct wbcache_status *status, char why[NODE_VIEW_TE
 {
     struct cluster_nodes *list = node_view_list(status);
     char progress[LIMIT_REFUSAL_BYTES], obstacle[NODE_VIEW_TEXT_BYTES];
-    bool busy = list != NULL && cluster_nodes_are_placed(list) && placement_describe(list, progress);
+    bool busy = list != NULL && cluster_rules(list)->runs_planner && placement_describe(list, progress);
     free(list);
     if (!busy) {
         return node_view_settled(status, why);
