@@ -5,7 +5,7 @@ wb_core(proto_core
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c
   maps/map_key.c maps/maps.c scores.c slot.c maps/sums.c pb.c cluster/cluster_nodes.c
   cluster/cluster_nodes_change.c
-  cluster/mode.c cluster/placement.c cluster/placement_forecast.c loss.c progress.c
+  cluster/list_check.c cluster/mode.c cluster/placement.c cluster/placement_forecast.c loss.c progress.c
   cluster/recovery.c cluster/report.c servers.c traffic.c problems/problems.c problems/survey.c
   problems/node_rules.c problems/group_rules.c problems/odd_node.c problems/placement_rules.c
   problems/causes.c ${PB_SOURCES})
@@ -35,6 +35,7 @@ wb_fuzz(test/scores_fuzz.c CORES proto_core)
 wb_fuzz(test/sums_fuzz.c CORES proto_core)
 wb_fuzz(test/progress_fuzz.c CORES proto_core)
 wb_test(members_test SOURCES test/members_test.c LIBS proto_core)
+wb_test(list_check_test SOURCES test/list_check_test.c LIBS proto_core)
 wb_test(mode_test SOURCES test/mode_test.c LIBS proto_core)
 wb_test(placement_test SOURCES test/placement_test.c LIBS proto_core)
 wb_test(recovery_test SOURCES test/recovery_test.c LIBS proto_core)

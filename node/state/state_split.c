@@ -34,8 +34,16 @@ bool state_may_split(const struct state *s, uint32_t group, uint32_t child)
            child == state_next_child(s, group) && state_is_flushed(s);
 }
 
+/* What both sides of a split rest on. A batch in flight would be answered to the parent alone. */
+static void assert_splittable(const struct state *s, uint32_t group, uint32_t child)
+{
+    CHECK(s->claimed && s->batch_count == 0);
+    CHECK(child < LIMIT_GROUPS && child == state_next_child(s, group));
+}
+
 void state_snapshot_child(const struct state *s, uint32_t child, struct buf *out)
 {
+    assert_splittable(s, slot_parent(s->group_count, child), child);
     struct state scalars = *s;
     scalars.slots = state_slots_of(s, child, child + 1, s->applied_index);
     scalars.members = NULL;
@@ -66,7 +74,12 @@ static void hand_over_entry(struct state *s, struct state_entry *e)
 
 void state_apply_split(struct state *s, uint32_t group, uint32_t child)
 {
+    assert_splittable(s, group, child);
+    struct slot_range whole = state_slots_of(s, group, child, 0).range;
+    struct slot_range given = state_slots_of(s, child, child + 1, 0).range;
     s->slots = state_slots_of(s, group, child + 1, s->applied_index);
+    CHECK(s->slots.range.first == whole.first && s->slots.range.end == given.first &&
+          given.end == whole.end && "each slot stays with exactly one side");
     s->has_foreign = true;
     list_for_each (link, tmp, &s->quarantine) {
         struct state_entry *e = list_entry(link, struct state_quarantine, link)->entry;

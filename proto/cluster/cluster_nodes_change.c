@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "proto/cluster/list_check.h"
 #include "proto/cluster/mode.h"
 #include "proto/cluster/placement.h"
 
@@ -456,6 +457,7 @@ enum cluster_nodes_verdict cluster_nodes_change(const struct cluster_nodes *m,
     if (verdict == NODES_CHANGED) {
         cluster_nodes_choose_voters(next, &view->able);
         next->version++;
+        list_check_step(m, next, LIST_STEP_ORDINARY);
     }
     return verdict;
 }

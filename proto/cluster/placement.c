@@ -14,6 +14,7 @@
 
 #include <string.h>
 
+#include "proto/cluster/list_check.h"
 #include "proto/cluster/mode.h"
 #include "proto/slot.h"
 
@@ -646,13 +647,10 @@ static bool balance_or_split(const struct plan *p, bool may_split, struct placem
     return pace_allows(&pace->home_ms, HOME_PACE_MS, now_ms);
 }
 
-bool placement_advance(const struct cluster_nodes *m, const struct cluster_nodes_view *view,
+static bool plan_next_list(const struct cluster_nodes *m, const struct cluster_nodes_view *view,
     struct placement_pace *pace, uint64_t now_ms, struct cluster_nodes *next)
 {
     const struct placement *placement = &m->placement;
-    if (!cluster_rules(m)->runs_planner) {
-        return cluster_nodes_advance(m, view, next);
-    }
     if (view->group_count != placement->n_replica_sets) {
         return false; /* the view was made for another list */
     }
@@ -678,6 +676,17 @@ bool placement_advance(const struct cluster_nodes *m, const struct cluster_nodes
         return true;
     }
     return !placement->paused && !p.flush_fails && balance_or_split(&p, may_split, pace, now_ms, next);
+}
+
+bool placement_advance(const struct cluster_nodes *m, const struct cluster_nodes_view *view,
+    struct placement_pace *pace, uint64_t now_ms, struct cluster_nodes *next)
+{
+    bool due = cluster_rules(m)->runs_planner ? plan_next_list(m, view, pace, now_ms, next)
+                                              : cluster_nodes_advance(m, view, next);
+    if (due) {
+        list_check_step(m, next, LIST_STEP_ORDINARY);
+    }
+    return due;
 }
 
 bool placement_in_transition(const struct cluster_nodes *m)

@@ -5,9 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/check.h"
+#include "proto/cluster/list_check.h"
 #include "proto/cluster/mode.h"
-#include "proto/level.h"
 #include "proto/cluster/placement.h"
+#include "proto/level.h"
 #include "proto/progress.h"
 #include "proto/slot.h"
 
@@ -115,6 +117,12 @@ static void raise_floor(struct log_floor *floor, uint64_t term, uint64_t index)
     floor->index = index > floor->index ? index : floor->index;
 }
 
+/* Only a damaged report is so high that the sum would overflow. */
+static uint64_t add_gap(uint64_t known, uint64_t gap)
+{
+    return known <= UINT64_MAX - gap ? known + gap : UINT64_MAX;
+}
+
 /* One floor serves all groups: a child of which nothing is known has gone on from its parent's index. */
 static struct log_floor choose_floor(const struct placement *p, const struct recovery_view *view)
 {
@@ -128,7 +136,8 @@ static struct log_floor choose_floor(const struct placement *p, const struct rec
             raise_floor(&floor, node->held[i].term, node->held[i].last.index);
         }
     }
-    return (struct log_floor){floor.term + RECOVERY_FLOOR_TERM_GAP, floor.index + RECOVERY_FLOOR_INDEX_GAP};
+    return (struct log_floor){
+        add_gap(floor.term, RECOVERY_FLOOR_TERM_GAP), add_gap(floor.index, RECOVERY_FLOOR_INDEX_GAP)};
 }
 
 /* ---- A new replica set ---- */
@@ -419,6 +428,29 @@ static enum cluster_nodes_verdict check_recovery(
     return verdict;
 }
 
+/* What the new start of @group rests on. */
+static void assert_new_start(
+    const struct cluster_nodes *next, const struct recovery_view *view, const struct recovered_group *group)
+{
+    const struct replica_set *set = &next->placement.replica_sets[group->group];
+    const struct recovery_fence *fence = &view->fences[group->group];
+    CHECK(fence->use == RECOVERY_FENCE_SILENT && reported_leader(view, group->group) == 0);
+    CHECK(set->floor.term >= fence->term && set->floor.index >= fence->last_batch);
+    CHECK(set->n_voters >= SEED_VOTERS_MIN && set->seeder == set->nodes[0]);
+    for (unsigned i = 0; i < set->n_nodes; i++) {
+        CHECK(answering_node(view, set->nodes[i]) != NULL);
+    }
+    const struct group_report *seeder = voting_replica(answering_node(view, set->seeder), group->group);
+    CHECK(!set->keeps_log || seeder != NULL);
+    for (const struct recovery_node *node = view->nodes; node < view->nodes + view->n_nodes; node++) {
+        const struct group_report *r = voting_replica(node, group->group);
+        if (r != NULL && r->last.index != 0) {
+            CHECK(seeder != NULL && !log_floor_is_below(seeder->last, r->last) && "the best log seeds");
+            CHECK(set->floor.term >= r->term && set->floor.index >= r->last.index);
+        }
+    }
+}
+
 enum cluster_nodes_verdict recovery_plan(const struct cluster_nodes *m, const struct node_ids *lost,
     const struct recovery_view *view, struct recovery *out)
 {
@@ -464,9 +496,11 @@ enum cluster_nodes_verdict recovery_plan(const struct cluster_nodes *m, const st
     struct log_floor floor = choose_floor(p, view);
     for (uint32_t i = 0; i < out->n_groups; i++) {
         make_new_set(&out->next, view, &out->groups[i], floor);
+        assert_new_start(&out->next, view, &out->groups[i]);
     }
     p->splitting = false;
     memcpy(p->cluster_id, view->cluster_id, CLUSTER_ID_BYTES);
     p->version_base = view->version_base;
+    list_check_step(m, &out->next, LIST_STEP_RECOVERY);
     return NODES_CHANGED;
 }

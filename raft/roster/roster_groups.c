@@ -14,6 +14,7 @@
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 #include "raft/roster/roster_private.h"
 
 /* The term of every seed of a split. The child's first leader has a higher one. */
@@ -227,6 +228,7 @@ static void open_group_replica(struct roster *r, uint32_t g)
 
 static void drop_group_replica(struct roster *r, uint32_t g)
 {
+    CHECK(roster_replica_set(r, g) != NULL && !cluster_node_holds(&r->copy.members, r->config.node_id, g));
     r->identity.dropped_entries += raft_last_index(&r->config.replicas[g]->raft);
     identity_set_log(&r->identity, g, false);
     r->config.ops->save(r->config.data, &r->identity);

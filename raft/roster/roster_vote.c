@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/base/check.h"
 #include "proto/level.h"
 #include "raft/roster/roster_private.h"
 
@@ -49,8 +50,15 @@ void roster_init_vote(struct roster *r, uint64_t now_ms)
 
 /* ---- Standing ---- */
 
+/* The arrows of the drawing in roster.h. An older copy of the folder can be found in any standing. */
+static bool standing_may_move(enum standing from, enum standing to)
+{
+    return to == STANDING_CATCHING_UP || (to == STANDING_VOTER && from != STANDING_VOTER);
+}
+
 static void change_standing(struct roster *r, enum standing standing, uint64_t now_ms)
 {
+    CHECK(standing_may_move(r->identity.standing, standing));
     r->identity.standing = standing;
     r->config.ops->save(r->config.data, &r->identity);
     r->standing_ms = r->report_ms = now_ms;
@@ -71,6 +79,7 @@ static void give_up_own_vote(struct roster *r, uint64_t now_ms)
         r->peers[i].terms_known = false;
         r->peers[i].new_recovery_term = 0;
     }
+    CHECK(roster_replica_vote(r) == REPLICA_VOTE_NONE);
     set_replica_votes(r);
 }
 
@@ -106,6 +115,7 @@ static bool has_caught_up(const struct roster *r)
  * configurations are durable. */
 static bool found_groups(struct roster *r)
 {
+    CHECK(r->identity.standing == STANDING_NEW && !roster_has_list(r));
     const struct cluster_nodes *file = &r->copy.members;
     struct replica_peer nodes[LIMIT_NODES];
     for (unsigned i = 0; i < file->n_nodes; i++) {
@@ -148,6 +158,8 @@ static bool knows_terms_of_all_voters(const struct roster *r)
 
 static void become_voter(struct roster *r, const char *reason, uint64_t now_ms)
 {
+    /* A node that may have forgotten a vote or an entry must have caught up. */
+    CHECK((r->identity.standing == STANDING_NEW && has_first_folder(r)) || has_caught_up(r));
     change_standing(r, STANDING_VOTER, now_ms);
     set_replica_votes(r);
     log_info(r->config.logger, "voter", "folder=%016" PRIx64 " reason=%s", r->identity.folder_id, reason);
@@ -156,6 +168,7 @@ static void become_voter(struct roster *r, const char *reason, uint64_t now_ms)
 /* A replica that has caught up may vote in its own group, whatever the node's other replicas lack. */
 static void let_caught_up_replicas_vote(struct roster *r)
 {
+    CHECK(!roster_votes(r)); /* or its replicas would lose the right to be elected */
     for (uint32_t g = 0; g < r->groups_known; g++) {
         if (r->config.replicas[g] != NULL && replica_caught_up(r->config.replicas[g])) {
             replica_set_vote(r->config.replicas[g], REPLICA_VOTE_FOR_OTHERS);

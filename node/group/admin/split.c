@@ -1,5 +1,7 @@
 #include "node/group/admin/split.h"
 
+#include "proto/base/check.h"
+
 enum {
     ROUNDS_MAX = 3,
     SHORT_ROUND_MS = 100, /* after such a round, little is left to flush */
@@ -15,6 +17,8 @@ void splitter_want(struct splitter *s, const struct group_split *split)
     s->wanted = split != NULL && group_serves(g) && g->state.level >= LEVEL_SPLITS &&
                 split->child == state_next_child(&g->state, g->config.group) && split->child < LIMIT_GROUPS;
     if (s->wanted) {
+        CHECK(
+            split->n_voters > 0 && split->n_voters <= LIMIT_REPLICAS); /* or all replicas ignore the Split */
         s->split = *split;
     }
     if (s->wanted != was_wanted) {
@@ -63,6 +67,7 @@ static void give_up(struct splitter *s)
 static void flush_in_rounds(struct splitter *s)
 {
     struct group_context *g = s->context;
+    CHECK(s->phase != SPLITTER_DRAINING && s->rounds <= ROUNDS_MAX);
     /* A Split cannot apply while a snapshot is being taken, so requests would be held for that long. */
     if (state_flushed_index(&g->state) < s->urgent_index || g->state.writer != NULL) {
         if (s->phase == SPLITTER_FLUSHING && g->now_ms >= s->since_ms + ROUND_MAX_MS) {
@@ -90,6 +95,8 @@ static bool log_is_at_rest(const struct splitter *s)
 static void drain_and_propose(struct splitter *s)
 {
     struct group_context *g = s->context;
+    CHECK(g->drains &&
+          !group_is_in_flight(g, g->split)); /* no write may come between the flush and the Split */
     Wblog__Split split = WBLOG__SPLIT__INIT;
     split.child = s->split.child;
     split.n_voters = s->split.n_voters;
@@ -126,6 +133,7 @@ static void work_towards_split(struct splitter *s)
 void splitter_turn(struct splitter *s)
 {
     struct group_context *g = s->context;
+    CHECK(g->drains == (s->phase == SPLITTER_DRAINING));
     if (!g->leader_ready) {
         return;
     }
@@ -136,6 +144,7 @@ void splitter_turn(struct splitter *s)
         work_towards_split(s);
     }
     if (group_is_in_flight(g, g->split)) {
+        CHECK(s->phase == SPLITTER_IDLE);
         flush_session_stop(&g->flush);
     } else if (g->flush.state == FLUSH_OFF) {
         flush_driver_on_leader_ready(s->flush);

@@ -53,8 +53,25 @@ struct redis_lane {
 
 /* ---- Parts ---- */
 
+/* The arrows of the drawing in lane.h. An answer can return a part from any state, also late or twice. */
+static bool part_may_move(const struct redis_part *p, enum redis_part_state to)
+{
+    switch (to) {
+    case REDIS_PART_UNSENT:
+        return true;
+    case REDIS_PART_SENT:
+        return p->state == REDIS_PART_UNSENT && !p->overtaken;
+    case REDIS_PART_DOUBTFUL:
+        return p->state != REDIS_PART_UNSENT && p->kind == REDIS_PART_WRITE;
+    case REDIS_PART_ASKED:
+        return p->state == REDIS_PART_DOUBTFUL && p->session != 0;
+    }
+    return false;
+}
+
 static void part_move(struct redis_lane *lane, struct redis_part *p, enum redis_part_state to)
 {
+    CHECK(part_may_move(p, to) && lane->in_state[p->state] > 0);
     lane->all->window_bytes -= p->window_bytes;
     lane->window_bytes -= p->window_bytes;
     p->window_bytes = 0;
@@ -193,6 +210,11 @@ static void return_part(struct redis_lane *lane, struct redis_part *p)
 
 /* ---- Sending ---- */
 
+static bool lane_has_doubts(const struct redis_lane *lane)
+{
+    return lane->in_state[REDIS_PART_DOUBTFUL] + lane->in_state[REDIS_PART_ASKED] > 0;
+}
+
 /* Return a request of @kind about @p. */
 static struct relay_message part_request(
     const struct redis_lanes *all, const struct redis_part *p, enum relay_kind kind, uint64_t now_ms)
@@ -208,6 +230,7 @@ static struct relay_message part_request(
 
 static void number_part(struct redis_lane *lane, struct redis_part *p, struct relay_message *m)
 {
+    CHECK(lane->session != 0 && lane->last_sequence < FRONT_SEQUENCE_LAST && list_empty(&p->numbered));
     list_push_back(&lane->numbered, &p->numbered);
     m->session = p->session = lane->session;
     m->sequence = p->sequence = ++lane->last_sequence;
@@ -217,6 +240,8 @@ static void number_part(struct redis_lane *lane, struct redis_part *p, struct re
 static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t now_ms)
 {
     struct redis_lanes *all = lane->all;
+    CHECK(lane->route == RELAY_OPEN &&
+          !lane_has_doubts(lane)); /* or @p could pass a write that must be repeated */
     forget_try(lane, p);
     p->id = ++all->last_id;
     p->was_sent = true;
@@ -378,11 +403,6 @@ static bool lane_is_congested(const struct redis_lane *lane)
            config->ops->relay_unsent_bytes(config->data, lane->node_id, RELAY_FRONT) > LIMIT_FRAME_BYTES;
 }
 
-static bool lane_has_doubts(const struct redis_lane *lane)
-{
-    return lane->in_state[REDIS_PART_DOUBTFUL] + lane->in_state[REDIS_PART_ASKED] > 0;
-}
-
 /* Has the group of @lane split, and is that the next split for the lanes to follow? */
 static bool lane_must_split(const struct redis_lane *lane)
 {
@@ -405,6 +425,7 @@ static void ask_about_doubtful(struct redis_lane *lane)
  * them. */
 static void settle_lane(struct redis_lane *lane)
 {
+    CHECK(!lane_has_doubts(lane));
     lane->doubted = false;
     list_for_each (it, next, &lane->parts) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
@@ -482,6 +503,8 @@ static bool drain_lane(struct redis_lane *lane)
 
 static void reroute_parts(struct redis_lane *lane)
 {
+    /* A write that may have run must never go to another group, which could not know of it. */
+    CHECK(lane->in_state[REDIS_PART_SENT] == 0 && !lane_has_doubts(lane));
     struct list parts;
     list_init(&parts);
     list_for_each (it, next, &lane->parts) {
@@ -530,6 +553,7 @@ static struct list *parts_of_client(const struct redis_part *p, uint32_t group_c
 
 static void link_part(struct redis_lane *lane, struct redis_part *p)
 {
+    CHECK(p->group == lane->group && p->group < lane->all->map.groups);
     p->state = REDIS_PART_UNSENT;
     p->window_bytes = 0;
     p->key_bits = part_key_bits(p);

@@ -9,9 +9,10 @@
  *     |                                                                       v
  *     +------------------ not run ---------------- ASKED  <--- a question --- DOUBTFUL
  *
- * A part ends in any state when its reply arrives, or at its deadline. The lane sends nothing while any
- * write is DOUBTFUL or ASKED, so that the parts that have not run are sent again in their order. A write that
- * is sent again has a new sequence number.
+ * An ASKED write is DOUBTFUL again if its question gets no clear answer. "Not run" returns a part from any
+ * state. A part ends in any state when its reply arrives, or at its deadline. The lane sends nothing while
+ * any write is DOUBTFUL or ASKED, so that the parts that have not run are sent again in their order. A write
+ * that is sent again has a new sequence number.
  *
  * A part is not sent again if it was *overtaken*: a later part of its client with a common key has run.
  * With SET k 1, GET k, SET k 2, a repeated GET would read 2. A write that has changed nothing is not in the

@@ -19,6 +19,13 @@ static struct state_addition *newest_addition(const struct state_row *row)
     return addition_at(row, row->additions.prev);
 }
 
+/* May @a be stored in @batch? The stored additions of a row come first, in the order of their batches. */
+static bool addition_is_next_to_store(const struct state_addition *a, uint64_t batch)
+{
+    const struct state_addition *before = addition_at(a->row, a->link.prev);
+    return before == NULL || (before->stored_in != 0 && before->stored_in <= batch);
+}
+
 /* ---- Memory ---- */
 
 uint64_t state_addition_bytes(const struct state_addition *a)
@@ -202,6 +209,7 @@ void state_additions_close(struct state *s, struct state_row *row)
     }
     for (; due > STATE_UNSTORED_MAX; due--) {
         struct state_addition *second = addition_at(row, last_stored->next->next);
+        CHECK(second->first_sent != 0 && second->stored_in == 0);
         addition_at(row, last_stored->next)->undone_in = 0;
         addition_add(s, addition_at(row, last_stored->next), state_addition_sums(second));
         addition_free(s, second);
@@ -226,9 +234,14 @@ void state_additions_note_set(struct state *s, struct state_row *row, uint64_t c
 void state_additions_store(struct state *s, struct state_row *row)
 {
     uint64_t batch = row->entry->pin->batch->id;
+    CHECK(batch > s->last_batch && "a batch is stored once");
     for (struct list *link = first_due_link(row); link != &row->additions; link = link->next) {
-        if (addition_at(row, link)->first_sent != 0) {
-            addition_set_stored(s, addition_at(row, link), batch);
+        struct state_addition *a = addition_at(row, link);
+        if (a->first_sent != 0) {
+            CHECK(addition_is_next_to_store(a, batch));
+            addition_set_stored(s, a, batch);
+        } else {
+            CHECK(a == newest_addition(row) && "only the newest addition is open");
         }
     }
     state_additions_note_set(s, row, row->batched & row->map->counter_bits, batch);
@@ -239,9 +252,8 @@ void state_additions_store(struct state *s, struct state_row *row)
 /* Store @a again if the database, whose last batch is @batch, has the undone batch that once stored it. */
 static bool addition_return(struct state *s, struct state_addition *a, uint64_t batch)
 {
-    const struct state_addition *before = addition_at(a->row, a->link.prev);
     if (a->undone_in == 0 || !timeline_surely_has(&s->timeline, batch, a->undone_in) ||
-        (before != NULL && (before->stored_in == 0 || before->stored_in > a->undone_in))) {
+        !addition_is_next_to_store(a, a->undone_in)) {
         return false;
     }
     addition_set_stored(s, a, a->undone_in);
@@ -281,6 +293,7 @@ uint64_t state_additions_trim_batch(struct state *s)
     uint64_t batch = state_additions_oldest_batch(s), n = 0;
     for (; !list_empty(&s->additions) && state_additions_oldest_batch(s) == batch; n++) {
         struct state_addition *a = list_entry(s->additions.next, struct state_addition, stored);
+        CHECK(a->stored_in != 0 && a->stored_in <= s->last_batch && "the database has what is trimmed");
         state_before_change(s, a->row->entry);
         addition_free(s, a);
     }
