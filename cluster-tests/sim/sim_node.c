@@ -598,6 +598,7 @@ static void node_group_init_replica(struct sim_replica *s)
     sim_io_init(&s->io, &sim->clock, &sim->net, &s->disk, &n->process, s->index, n->index);
     s->io.time_offset_ms = n->boot_offset_ms;
     s->held = true;
+    s->kept_unopened = false;
     s->closed = false;
     s->change_index = 0;
     s->ready_term = 0;
@@ -652,6 +653,7 @@ void sim_node_boot(struct sim_node *n)
             sim_scale_seed_replaces_log(s)) {
             delete_folder(s); /* like the product, keep the vote of a child that is not counted yet */
         }
+        s->kept_unopened = !starts && s->disk.term != 0;
         if (starts) {
             create_known_groups(n, g);
             node_group_create(s);
