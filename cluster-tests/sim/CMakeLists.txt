@@ -10,25 +10,27 @@ add_library(fake_db STATIC
 target_link_libraries(fake_db PUBLIC sim_io flush_core PRIVATE PkgConfig::JANSSON)
 
 add_library(sim_cluster STATIC
-            sim.c sim_answer.c checks/sim_check_database.c checks/sim_check_results.c
-            checks/sim_check_transaction.c sim_client.c sim_defects.c sim_end.c checks/sim_fault_free.c
-            sim_faults.c checks/sim_history.c sim_level.c sim_node.c sim_op.c sim_operator.c sim_outcome.c
-            sim_request.c sim_roster.c sim_rows.c sim_scan.c checks/sim_check_table.c workloads/sim_table.c
-            workloads/sim_table_client.c sim_transaction.c sim_travel.c checks/sim_check_members.c
-            workloads/sim_members.c workloads/sim_script.c checks/sim_check_shop.c workloads/sim_shop.c
-            checks/sim_check_counters.c workloads/sim_counters.c workloads/sim_counters_client.c
-            workloads/sim_filter.c checks/sim_check_relay.c workloads/sim_relay.c workloads/sim_relay_client.c
-            workloads/sim_relay_defects.c workloads/sim_relay_links.c checks/sim_check_collections.c
-            workloads/sim_collections.c workloads/sim_collections_client.c workloads/sim_recover.c
-            checks/sim_recover_check.c workloads/sim_recover_defects.c checks/sim_check_scale.c sim_links.c
-            workloads/sim_scale.c)
+            sim.c sim_answer.c sim_cases.c sim_client.c sim_defects.c sim_end.c sim_faults.c sim_level.c
+            sim_links.c sim_node.c sim_op.c sim_operator.c sim_outcome.c sim_request.c sim_roster.c sim_rows.c
+            sim_scan.c sim_transaction.c sim_travel.c
+            checks/sim_check_collections.c checks/sim_check_counters.c checks/sim_check_database.c
+            checks/sim_check_members.c checks/sim_check_relay.c checks/sim_check_results.c
+            checks/sim_check_scale.c checks/sim_check_shop.c checks/sim_check_table.c
+            checks/sim_check_transaction.c checks/sim_fault_free.c checks/sim_history.c
+            checks/sim_recover_check.c
+            workloads/sim_collections.c workloads/sim_collections_client.c workloads/sim_counters.c
+            workloads/sim_counters_client.c workloads/sim_filter.c workloads/sim_members.c
+            workloads/sim_recover.c workloads/sim_recover_defects.c workloads/sim_relay.c
+            workloads/sim_relay_client.c workloads/sim_relay_defects.c workloads/sim_relay_links.c
+            workloads/sim_scale.c workloads/sim_script.c workloads/sim_shop.c workloads/sim_table.c
+            workloads/sim_table_client.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber redis_port
                       state_check)
 # The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.
-foreach(source sim_defects.c workloads/sim_script.c workloads/sim_table_client.c checks/sim_check_relay.c
-  workloads/sim_relay.c
-        workloads/sim_relay_defects.c workloads/sim_recover_defects.c)
+foreach(source sim_cases.c sim_defects.c checks/sim_check_relay.c workloads/sim_recover_defects.c
+        workloads/sim_relay.c workloads/sim_relay_defects.c workloads/sim_script.c
+        workloads/sim_table_client.c)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} text)
   string(REGEX MATCHALL "__wrap_[a-z_]+\\(" wrappers "${text}")
@@ -47,34 +49,32 @@ wb_test(sim_check_database_test SOURCES test/sim_check_database_test.c LIBS sim_
 wb_test(sim_history_test SOURCES test/sim_history_test.c LIBS sim_cluster)
 wb_test(sim_check_results_test SOURCES test/sim_check_results_test.c LIBS sim_cluster)
 wb_test(sim_check_transaction_test SOURCES test/sim_check_transaction_test.c LIBS sim_cluster)
-foreach(name sim sim_table sim_shop sim_counters sim_collections sim_filter sim_members sim_scale sim_script)
-  wb_test(${name}_test SOURCES test/${name}_test.c test/seeds.c LIBS sim_cluster LABELS simulator)
-endforeach()
-wb_test(sim_relay_test SOURCES test/sim_relay_test.c test/seeds.c LIBS sim_cluster LABELS simulator defects)
-wb_test(sim_recover_test SOURCES test/sim_recover_test.c test/seeds.c LIBS sim_cluster
-        LABELS simulator defects)
+
+# The label `defects` keeps a test in the release build. Only the short runs below have sanitizers.
+wb_test(sim_test SOURCES test/sim_test.c LIBS sim_cluster LABELS simulator defects)
 if(BUILD_TESTING)
-  # These search many seeds for planted defects: tools/check runs them in the release build, and the short
-  # runs below with sanitizers.
-  set_property(TEST sim_test sim_table_test sim_shop_test sim_script_test sim_counters_test sim_filter_test
-               sim_collections_test sim_scale_test APPEND PROPERTY LABELS defects)
-  set_tests_properties(sim_test PROPERTIES COST 40)
-  add_test(NAME wbsim_shop_seeds COMMAND wbsim --shop --forks --seeds 12..13)
-  add_test(NAME wbsim_counter_seeds COMMAND wbsim --counters --seeds 1..3)
-  add_test(NAME wbsim_collection_seeds COMMAND wbsim --collections --seeds 1..2)
-  add_test(NAME wbsim_filter_seeds COMMAND wbsim --filter --seeds 1..2)
-  add_test(NAME wbsim_member_seeds COMMAND wbsim --members --seeds 1..3)
-  add_test(NAME wbsim_scale_seeds COMMAND wbsim --scale --lean --seed 2)
-  add_test(NAME wbsim_seeds COMMAND wbsim --seeds 101..112)
-  add_test(NAME wbsim_table_seeds COMMAND wbsim --tables --seeds 101..104)
-  add_test(NAME wbsim_script_seeds COMMAND wbsim --scripts --seeds 83..86)
-  set_tests_properties(wbsim_seeds wbsim_table_seeds wbsim_script_seeds wbsim_member_seeds
-                       wbsim_shop_seeds wbsim_counter_seeds wbsim_filter_seeds wbsim_collection_seeds
-                       wbsim_scale_seeds PROPERTIES LABELS simulator)
-  add_test(NAME wbsim_relay_seeds COMMAND wbsim --relay --lean --seeds 1..3)
-  set_tests_properties(wbsim_relay_seeds PROPERTIES LABELS simulator)
-  add_test(NAME wbsim_recover_seeds COMMAND wbsim --recover --seed 1)
-  set_tests_properties(wbsim_recover_seeds PROPERTIES LABELS simulator)
+  set(seeds ${CMAKE_CURRENT_SOURCE_DIR}/test/seeds)
+  add_test(NAME sim_defects_test COMMAND ${seeds} check $<TARGET_FILE:wbsim>)
+  add_test(NAME sim_defects_long_test COMMAND ${seeds} sound $<TARGET_FILE:wbsim>)
   add_test(NAME wbsim_minutes_of_outages COMMAND wbsim --seed 1 --outages 10)
+  set_tests_properties(sim_defects_test sim_defects_long_test PROPERTIES LABELS "simulator;defects")
   set_tests_properties(wbsim_minutes_of_outages PROPERTIES LABELS cluster)
+  set_tests_properties(sim_test sim_defects_test sim_defects_long_test PROPERTIES COST 60)
+  wb_long(sim_defects_long_test wbsim_minutes_of_outages)
+
+  function(wb_sim_seeds NAME)
+    add_test(NAME ${NAME} COMMAND wbsim ${ARGN})
+    set_tests_properties(${NAME} PROPERTIES LABELS simulator)
+  endfunction()
+  wb_sim_seeds(wbsim_seeds --seeds 101..112)
+  wb_sim_seeds(wbsim_collection_seeds --collections --seeds 1..2)
+  wb_sim_seeds(wbsim_counter_seeds --counters --seeds 1..3)
+  wb_sim_seeds(wbsim_filter_seeds --filter --seeds 1..2)
+  wb_sim_seeds(wbsim_member_seeds --members --seeds 1..3)
+  wb_sim_seeds(wbsim_recover_seeds --recover --seed 1)
+  wb_sim_seeds(wbsim_relay_seeds --relay --lean --seeds 1..3)
+  wb_sim_seeds(wbsim_scale_seeds --scale --lean --seed 2)
+  wb_sim_seeds(wbsim_script_seeds --scripts --seeds 83..86)
+  wb_sim_seeds(wbsim_shop_seeds --shop --forks --seeds 12..13)
+  wb_sim_seeds(wbsim_table_seeds --tables --seeds 101..104)
 endif()

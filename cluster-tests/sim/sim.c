@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/sim/sim_cases.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -223,18 +224,7 @@ void sim_result_add(struct sim_result *sum, const struct sim_result *r)
 {
     sum->majorities_lost += r->majorities_lost;
 #define X(name, text) sum->name += r->name;
-    SIM_COUNTS(X)
-    SIM_TABLE_COUNTS(X)
-    SIM_SHOP_COUNTS(X)
-    SIM_SERVER_COUNTS(X)
-    SIM_COUNTER_COUNTS(X)
-    SIM_COLLECTION_COUNTS(X)
-    SIM_MEMBER_COUNTS(X)
-    SIM_SCALE_COUNTS(X)
-    SIM_RECOVER_COUNTS(X)
-    SIM_SCRIPT_COUNTS(X)
-    SIM_RELAY_COUNTS(X)
-    SIM_FILTER_COUNTS(X)
+    SIM_ALL_COUNTS(X)
 #undef X
 }
 
@@ -342,6 +332,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     sim_relay_start(sim);
     sim_recover_start(sim);
     sim_defect_set(config->node_defect);
+    sim_cases_count_in(result);
     sim_trace(sim, "seed %" PRIu64 ": %u nodes, %u groups, %u keys, %u clients", config->seed, sim->n_nodes,
         sim->n_groups, sim->n_keys, sim->n_clients);
     for (unsigned i = 0; i < sim->n_nodes; i++) {
@@ -377,8 +368,8 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
         sim_scale_trace_replicas(sim);
     }
     fill_result(sim);
-    result->filter_answers = sim_defect_filter_answers();
     sim_tear_down(sim);
+    sim_cases_count_in(NULL);
     if (config->history != NULL) {
         /* The caller checks the stream for errors. */
         (void)history_write(&sim->client_history, config->history);

@@ -236,6 +236,34 @@ struct sim_config {
     X(filter_answers, "keys that the filter knew to be absent")                                              \
     X(filtered_rows, "rows looked up in a filter")
 
+/* Cases in which the product once had a bug, and that few runs reach. sim_cases.c counts them, and
+ * test/seeds.txt has a seed for each. */
+#define SIM_RARE_COUNTS(X)                                                                                   \
+    X(blind_sets_rewound, "rewinds that undid an expiry under a blind SET")                                  \
+    X(expired_in_first_batch, "values from before their mapping that expired during their batch")            \
+    X(deeper_rewinds, "rows that still waited for one rewind when another reached further back")             \
+    X(upserts_deleted_again, "deletes of upserted keys, repeated in a database without our row")             \
+    X(unsent_rows_spared, "rows that sent nothing in a batch that failed at COMMIT")                         \
+    X(reloads_outlived_writes, "outdated Reloads in flight when the log refused a write of their row")       \
+    X(ready_at_stop, "stale reads whose script was ready to go on when their node stopped")                  \
+    X(resignations, "leaders that resigned to be elected by emptied nodes")                                  \
+    X(elected_by_emptied, "leaders that needed the vote of an emptied node that still lagged elsewhere")
+
+#define SIM_ALL_COUNTS(X)                                                                                    \
+    SIM_COUNTS(X)                                                                                            \
+    SIM_TABLE_COUNTS(X)                                                                                      \
+    SIM_SHOP_COUNTS(X)                                                                                       \
+    SIM_SERVER_COUNTS(X)                                                                                     \
+    SIM_COUNTER_COUNTS(X)                                                                                    \
+    SIM_COLLECTION_COUNTS(X)                                                                                 \
+    SIM_MEMBER_COUNTS(X)                                                                                     \
+    SIM_SCALE_COUNTS(X)                                                                                      \
+    SIM_RECOVER_COUNTS(X)                                                                                    \
+    SIM_SCRIPT_COUNTS(X)                                                                                     \
+    SIM_RELAY_COUNTS(X)                                                                                      \
+    SIM_FILTER_COUNTS(X)                                                                                     \
+    SIM_RARE_COUNTS(X)
+
 struct sim_result {
     bool failed;
     char failure[4096];
@@ -244,18 +272,7 @@ struct sim_result {
     uint64_t trace_hash;                          /* of all lines: equal for equal runs */
     uint64_t majorities_lost;                     /* runs without the checks of the end: see sim_members.h */
 #define X(name, text) uint64_t name;
-    SIM_COUNTS(X)
-    SIM_TABLE_COUNTS(X)
-    SIM_SHOP_COUNTS(X)
-    SIM_SERVER_COUNTS(X)
-    SIM_COUNTER_COUNTS(X)
-    SIM_COLLECTION_COUNTS(X)
-    SIM_MEMBER_COUNTS(X)
-    SIM_SCALE_COUNTS(X)
-    SIM_RECOVER_COUNTS(X)
-    SIM_SCRIPT_COUNTS(X)
-    SIM_RELAY_COUNTS(X)
-    SIM_FILTER_COUNTS(X)
+    SIM_ALL_COUNTS(X)
 #undef X
 };
 

@@ -28,9 +28,8 @@ static struct evaluation {
     unsigned writes; /* that it has added to the open entry */
 } evaluation;
 static bool base_was_missing;
-static bool applying;  /* a log entry */
-static bool rewinding; /* ... which is a Rewind */
-static uint64_t filter_answers;
+static bool applying;          /* a log entry */
+static bool rewinding;         /* ... which is a Rewind */
 static bool choosing_replicas; /* a roster decides which to open */
 
 const char *sim_defect_name(enum sim_defect defect)
@@ -123,7 +122,6 @@ void sim_defect_set(enum sim_defect defect)
 {
     active = defect;
     base_was_missing = false;
-    filter_answers = 0;
 }
 
 bool sim_defect_is_on(enum sim_defect defect)
@@ -544,19 +542,6 @@ void __wrap_group_invalidate_table(struct group *group, uint64_t map_id)
 }
 
 /* ---- The key filter ---- */
-
-uint64_t sim_defect_filter_answers(void)
-{
-    return filter_answers;
-}
-
-__typeof__(group_filter_lacks) __real_group_filter_lacks, __wrap_group_filter_lacks;
-bool __wrap_group_filter_lacks(const struct group_context *g, struct bytes key)
-{
-    bool lacks = __real_group_filter_lacks(g, key);
-    filter_answers += lacks;
-    return lacks;
-}
 
 __typeof__(state_evict) __real_state_evict, __wrap_state_evict;
 uint64_t __wrap_state_evict(struct state *s, uint64_t bytes)

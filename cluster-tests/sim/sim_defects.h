@@ -6,7 +6,6 @@
 #define WB_SIM_DEFECTS_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 enum sim_defect {
     SIM_SOUND,
@@ -110,8 +109,5 @@ void sim_defect_set(enum sim_defect defect);
 bool sim_defect_is_on(enum sim_defect defect);
 /* Has a change lacked its base since then? The product would have aborted. */
 bool sim_defect_base_was_missing(void);
-
-/* How many keys a key filter has called absent since then. */
-uint64_t sim_defect_filter_answers(void);
 
 #endif

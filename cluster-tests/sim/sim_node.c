@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/sim/sim_cases.h"
 #include "cluster-tests/sim/workloads/sim_collections.h"
 #include "cluster-tests/sim/workloads/sim_counters.h"
 #include "cluster-tests/sim/workloads/sim_filter.h"
@@ -364,6 +365,7 @@ static void on_leader_ready(void *data, uint64_t term)
         sim, "node %u group %u: leadership of term %llu", s->node->index, s->index, (unsigned long long)term);
     group_advance_clock(s->group, sim_node_now_ms(s->node), node_wall_ms(s->node));
     group_on_leader_ready(s->group, term, sim_node_now_ms(s->node));
+    sim_cases_leader_ready(s);
     sim_table_leader_ready(s);
     sim_shop_leader_ready(s);
     sim_counters_leader_ready(s);

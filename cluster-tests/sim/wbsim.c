@@ -13,7 +13,7 @@ static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
     "             [--tables | --shop | --counters | --collections] [--members] [--scripts] [--forks]\n"
     "             [--scale] [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
-    "             [--relay] [--recover]\n"
+    "             [--relay] [--recover] [--slow-connects]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
     "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters or --collections)\n"
@@ -30,6 +30,7 @@ static const char usage[] =
     "  --relay        with pipelines on the plain port; not with mapped tables or --outages\n"
     "  --filter       with the key filter of sole_writer\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
+    "  --slow-connects  a new leader takes the fence late, as its connection opens slowly\n"
     "  --verbose      print the whole trace\n"
     "  --counts       print what the seeds reached together\n"
     "  --history F    write what the clients of the last seed saw to the file F, for wbcheck\n"
@@ -134,6 +135,7 @@ static const struct option options[] = {
     {"recover", no_argument, NULL, 'V'},
     {"filter", no_argument, NULL, 'F'},
     {"lean", no_argument, NULL, 'l'},
+    {"slow-connects", no_argument, NULL, 'k'},
     {"verbose", no_argument, NULL, 'v'},
     {"defect", required_argument, NULL, 'd'},
     {"counts", no_argument, NULL, 'c'},
@@ -212,6 +214,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'l':
             a->config.lean = true;
             break;
+        case 'k':
+            a->config.slow_connects = true;
+            break;
         case 'v':
             a->verbose = true;
             break;
@@ -271,6 +276,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     if (a->config.filter) {
         printf(" --filter");
     }
+    if (a->config.slow_connects) {
+        printf(" --slow-connects");
+    }
     if (a->config.steps != 0) {
         printf(" --steps %u", a->config.steps);
     }
@@ -319,19 +327,8 @@ static uint64_t run_seeds(struct arguments *a, FILE *history, struct sim_result 
 
 static void print_counts(const struct sim_result *sum)
 {
-#define X(name, text) printf("%12" PRIu64 "  %s\n", sum->name, text);
-    SIM_COUNTS(X)
-    SIM_TABLE_COUNTS(X)
-    SIM_SHOP_COUNTS(X)
-    SIM_SERVER_COUNTS(X)
-    SIM_COUNTER_COUNTS(X)
-    SIM_COLLECTION_COUNTS(X)
-    SIM_MEMBER_COUNTS(X)
-    SIM_SCALE_COUNTS(X)
-    SIM_RECOVER_COUNTS(X)
-    SIM_SCRIPT_COUNTS(X)
-    SIM_RELAY_COUNTS(X)
-    SIM_FILTER_COUNTS(X)
+#define X(name, text) printf("%12" PRIu64 "  %-24s %s\n", sum->name, #name, text);
+    SIM_ALL_COUNTS(X)
 #undef X
 }
 

@@ -1,181 +1,151 @@
-/* The simulator itself: the same seed gives the same run, the runs reach every kind of fault, and all
- * planted defects are found. (The test wbsim_seeds runs seeds without defects.) */
+/* The simulator in each of its modes: some seeds pass, together they reach all that the mode counts, and the
+ * same seed gives the same run. A simulator whose faults do not happen proves nothing. seeds.txt has the
+ * planted defects and the rare cases. */
+#include <inttypes.h>
 #include <string.h>
 
-#include "cluster-tests/sim/test/seeds.h"
+#include "cluster-tests/sim/sim.h"
+#include "proto/test/test.h"
 
-enum { REACH_SEEDS = 30 };
+/* For a list of counts in sim.h, where `sum` is a sim_result. */
+#define ASSERT_REACHED(name, text) assert_reached(#name, sum.name);
 
-TEST(the_same_seed_gives_the_same_run)
+static void assert_reached(const char *name, uint64_t count)
 {
-    for (uint64_t seed = 1; seed <= 5; seed++) {
-        assert_seed_repeats((struct sim_config){0}, seed);
-    }
-}
-
-TEST(different_seeds_give_different_runs)
-{
-    struct sim_result one, two;
-    sim_run(&(struct sim_config){.seed = 1}, &one);
-    sim_run(&(struct sim_config){.seed = 2}, &two);
-    assert_int_not_equal(one.trace_hash, two.trace_hash);
-}
-
-static void assert_reached(const char *what, uint64_t count)
-{
-    bool may_be_none = strcmp(what, "too_hard") == 0 || strcmp(what, "terminated") == 0;
+    bool may_be_none = strcmp(name, "too_hard") == 0 || strcmp(name, "terminated") == 0;
     if (count == 0 && !may_be_none) {
-        fail_msg("no seed up to %d reached this: %s", REACH_SEEDS, what);
+        fail_msg("no seed has reached the count %s", name);
     }
 }
 
-/* Check that the faults happen: a simulator without them proves nothing. */
-TEST(the_seeds_reach_every_kind_of_fault)
+/* Check that @seed passes in a run like @mode, and add its counts to @sum. Returns the hash of its trace. */
+static uint64_t run_seed(struct sim_config mode, uint64_t seed, struct sim_result *sum)
 {
-    struct sim_result sum;
-    assert_seeds_pass((struct sim_config){0}, 1, REACH_SEEDS, &sum);
-#define X(name, text) assert_reached(#name, sum.name);
-    SIM_COUNTS(X)
-#undef X
+    struct sim_result r;
+    mode.seed = seed;
+    sim_run(&mode, &r);
+    if (r.failed) {
+        fail_msg("seed %" PRIu64 " fails: %s", seed, r.failure);
+    }
+    sim_result_add(sum, &r);
+    return r.trace_hash;
+}
+
+/* The same for the seeds from @first to @last. Also check that they differ, and that @first repeats. */
+static void run_seeds(struct sim_config mode, uint64_t first, uint64_t last, struct sim_result *sum)
+{
+    uint64_t hash = run_seed(mode, first, sum);
+    for (uint64_t seed = first + 1; seed <= last; seed++) {
+        assert_int_not_equal(run_seed(mode, seed, sum), hash);
+    }
+    assert_int_equal(run_seed(mode, first, &(struct sim_result){0}), hash);
+}
+
+TEST(plain_runs_reach_every_kind_of_fault)
+{
+    enum { SEEDS = 30 };
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){0}, 1, SEEDS, &sum);
+    SIM_COUNTS(ASSERT_REACHED)
     assert_true(sum.acknowledged > 1000);
     assert_true(sum.reads > 1000);
-    assert_true(sum.leaderships > 2 * REACH_SEEDS);
-    assert_true(sum.crashes > REACH_SEEDS);
+    assert_true(sum.leaderships > 2 * SEEDS);
+    assert_true(sum.crashes > SEEDS);
     assert_true(sum.checked > 5 * sum.too_hard); /* about one key in ten is too hard */
 }
 
-static void assert_caught_from(uint64_t seed, struct sim_config config)
+TEST(minutes_with_frequent_outages_of_the_database_pass)
 {
-    assert_defect_caught(config, seed, "");
+    struct sim_result sum = {0};
+    run_seed((struct sim_config){.outage_minutes = 3}, 2, &sum);
+    assert_true(sum.virtual_ms >= 3 * 60 * 1000);
+    assert_true(sum.fault_free_periods > 0);
 }
 
-static void assert_caught(struct sim_config config)
+TEST(runs_with_a_mapped_table_reach_every_count)
 {
-    assert_caught_from(1, config);
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.tables = true}, 1, 12, &sum);
+    SIM_TABLE_COUNTS(ASSERT_REACHED)
 }
 
-TEST(a_database_without_a_fence_is_caught)
+TEST(runs_with_a_shop_reach_every_count)
 {
-    assert_caught_from(6, (struct sim_config){.defect = FAKE_DB_NO_FENCE});
+    struct sim_result sum = {0};
+    for (uint64_t seed = 14; seed <= 17; seed++) {
+        run_seed((struct sim_config){.shop = true, .forks = seed % 2 == 0}, seed, &sum);
+    }
+    SIM_SHOP_COUNTS(ASSERT_REACHED)
 }
 
-TEST(a_database_that_loses_commits_is_caught)
+TEST(runs_with_counters_reach_every_count)
 {
-    assert_caught((struct sim_config){.defect = FAKE_DB_LOSES_COMMITS});
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.counters = true}, 1, 16, &sum);
+    SIM_COUNTER_COUNTS(ASSERT_REACHED)
 }
 
-TEST(acquiring_the_fence_before_a_pending_commit_is_caught)
+TEST(runs_with_collections_reach_every_count)
 {
-    assert_caught_from(42, (struct sim_config){.defect = FAKE_DB_ACQUIRE_SKIPS_LOCK});
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.collections = true}, 1, 10, &sum);
+    SIM_COLLECTION_COUNTS(ASSERT_REACHED)
+    assert_true(sum.rewinds > 0 && sum.mappings > 0 && sum.snapshots_installed > 0 && sum.lost_answers > 0);
 }
 
-TEST(a_database_that_skips_bad_rows_is_caught)
+TEST(runs_with_a_key_filter_reach_every_count)
 {
-    assert_caught((struct sim_config){.defect = FAKE_DB_SKIPS_BAD_ROWS});
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.filter = true}, 1, 8, &sum);
+    SIM_FILTER_COUNTS(ASSERT_REACHED)
 }
 
-TEST(a_commit_before_its_bad_rows_are_in_the_log_is_caught)
+TEST(runs_with_scripts_reach_every_count)
 {
-    assert_caught((struct sim_config){.defect = FAKE_DB_COMMITS_ISOLATED});
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.scripts = true}, 1, 4, &sum);
+    SIM_SCRIPT_COUNTS(ASSERT_REACHED)
 }
 
-TEST(unreported_bad_rows_are_caught)
+TEST(runs_with_member_changes_reach_every_count)
 {
-    assert_caught((struct sim_config){.defect = FAKE_DB_HIDES_FAULTS});
+    enum { SEEDS = 120 };
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.members = true, .lean = true}, 1, SEEDS, &sum);
+    SIM_MEMBER_COUNTS(ASSERT_REACHED)
+    assert_true(sum.caught_up > 0 && sum.snapshots_installed > 0 && sum.acknowledged > SEEDS);
 }
 
-TEST(a_rewind_that_forgets_what_is_in_flight_is_caught)
+TEST(runs_with_moves_and_splits_reach_every_count)
 {
-    assert_caught((struct sim_config){.node_defect = SIM_REWIND_FORGETS});
+    enum { SEEDS = 20 };
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.scale = true, .lean = true}, 1, SEEDS, &sum);
+    run_seed((struct sim_config){.scale = true}, 1, &sum);
+    run_seed((struct sim_config){.scale = true}, 2, &sum);
+    SIM_SCALE_COUNTS(ASSERT_REACHED)
+    assert_true(sum.caught_up > 0 && sum.snapshots_installed > 0 && sum.acknowledged > SEEDS);
 }
 
-TEST(a_retention_that_runs_during_an_outage_is_caught)
+TEST(runs_with_the_plain_port_reach_every_count)
 {
-    assert_caught_from(16, (struct sim_config){.node_defect = SIM_TRIMS_AWAY});
+    enum { SCALED_SEEDS_MAX = 40 };
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.relay = true, .lean = true}, 1, 10, &sum);
+    run_seed((struct sim_config){.relay = true, .members = true, .steps = 25}, 1, &sum);
+    run_seed((struct sim_config){.relay = true, .members = true, .steps = 25}, 2, &sum);
+    for (uint64_t seed = 1; seed <= SCALED_SEEDS_MAX && sum.split_stalls == 0; seed++) {
+        run_seed((struct sim_config){.relay = true, .lean = true, .scale = true}, seed, &sum);
+    }
+    SIM_RELAY_COUNTS(ASSERT_REACHED)
+    assert_true(sum.moves > 0 && sum.plain_doubted < sum.plain_done / 4);
 }
 
-TEST(an_unproved_fresh_as_of_is_caught)
+TEST(runs_with_a_recovery_reach_every_count)
 {
-    /* The defect shows only while a new leader acknowledges writes and the old leader still has the fence. */
-    assert_caught_from(
-        77, (struct sim_config){.lean = true, .slow_connects = true, .node_defect = SIM_FRESH_UNPROVED});
-}
-
-/* Run some minutes of virtual time with frequent outages of the database. */
-TEST(minutes_of_outages_pass)
-{
-    struct sim_result r;
-    assert_seeds_pass((struct sim_config){.outage_minutes = 3}, 2, 2, &r);
-    assert_true(r.virtual_ms >= 3 * 60 * 1000);
-    assert_true(r.fault_free_periods > 0);
-}
-
-TEST(reads_without_a_lease_are_caught)
-{
-    assert_caught_from(40, (struct sim_config){.node_defect = SIM_NO_LEASE});
-}
-
-TEST(retries_that_execute_again_are_caught)
-{
-    assert_caught((struct sim_config){.node_defect = SIM_SESSIONS_IGNORED});
-}
-
-TEST(a_first_attempt_executed_after_its_retry_was_refused_is_caught)
-{
-    assert_caught_from(79, (struct sim_config){.node_defect = SIM_REFUSALS_FORGOTTEN});
-}
-
-TEST(expiry_by_the_clock_of_one_node_is_caught)
-{
-    assert_caught_from(45, (struct sim_config){.node_defect = SIM_LOCAL_EXPIRY});
-}
-
-TEST(an_unproved_answer_that_saw_a_write_in_flight_is_caught)
-{
-    assert_caught_from(828, (struct sim_config){.node_defect = SIM_CAPTURES_UNPROVED});
-}
-
-TEST(a_load_that_outlives_a_write_is_caught)
-{
-    assert_caught_from(776, (struct sim_config){.node_defect = SIM_LOADS_LIVE});
-}
-
-TEST(a_transaction_in_two_entries_is_caught)
-{
-    assert_caught((struct sim_config){.node_defect = SIM_TRANSACTIONS_SPLIT});
-}
-
-TEST(a_change_whose_base_is_removed_is_caught)
-{
-    assert_caught_from(12, (struct sim_config){.node_defect = SIM_BASE_UNGUARDED});
-}
-
-TEST(a_transaction_split_by_the_flush_is_caught)
-{
-    assert_caught((struct sim_config){.node_defect = SIM_UNTIED});
-}
-
-TEST(a_request_that_overtakes_another_of_its_connection_is_caught)
-{
-    assert_caught((struct sim_config){.node_defect = SIM_OVERTAKING});
-}
-
-TEST(a_write_replaced_after_its_version_was_returned_is_caught)
-{
-    assert_caught_from(3, (struct sim_config){.node_defect = SIM_TOLD_REPLACED});
-}
-
-TEST(a_wiped_node_that_votes_at_once_is_caught)
-{
-    assert_caught((struct sim_config){.node_defect = SIM_WIPED_VOTES});
-}
-
-TEST(a_wiped_node_that_follows_any_leader_is_caught)
-{
-    assert_caught_from(79, (struct sim_config){.node_defect = SIM_WIPED_FOLLOWS_ANY});
-}
-
-TEST(a_level_that_rises_without_all_nodes_is_caught)
-{
-    assert_caught_from(8, (struct sim_config){.node_defect = SIM_LEVEL_WITHOUT_ALL});
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.recover = true, .scale = true, .lean = true}, 1, 20, &sum);
+    SIM_RECOVER_COUNTS(ASSERT_REACHED)
+    assert_true(
+        sum.recoveries > sum.recoveries_unscaled && sum.recoveries_unscaled > sum.recoveries_from_file);
 }

@@ -1,0 +1,135 @@
+/* The linker puts these functions in the place of the product's, as in sim_defects.c. They only count. */
+#include "cluster-tests/sim/sim_cases.h"
+
+#include "node/group/requests/request_queue.h"
+#include "node/state/rows/state_remake.h"
+#include "node/state/state_internal.h"
+#include "raft/replica/replica_private.h"
+
+static struct sim_result uncounted;
+static struct sim_result *counts = &uncounted;
+
+void sim_cases_count_in(struct sim_result *result)
+{
+    counts = result != NULL ? result : &uncounted;
+}
+
+/* ---- Mapped rows ---- */
+
+/* Only a rewind calls this from another file. */
+__typeof__(state_remake_put_back) __real_state_remake_put_back, __wrap_state_remake_put_back;
+void __wrap_state_remake_put_back(struct state_row *row, uint64_t older)
+{
+    if (row->past.remake.deleted != 0 && row->past.remake.expired_by_ms != 0 &&
+        (older & CHANGED_EXPIRY) != 0) {
+        counts->blind_sets_rewound++;
+    }
+    __real_state_remake_put_back(row, older);
+}
+
+/* The expiry of an unchecked value gets this far only while a batch is storing that value. */
+__typeof__(state_remake_written) __real_state_remake_written, __wrap_state_remake_written;
+void __wrap_state_remake_written(const struct state *s, struct state_row *row, uint64_t changed_columns)
+{
+    if ((changed_columns & CHANGED_EXPIRED) != 0 &&
+        ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
+        counts->expired_in_first_batch++;
+    }
+    __real_state_remake_written(s, row, changed_columns);
+}
+
+__typeof__(state_order_rewound) __real_state_order_rewound, __wrap_state_order_rewound;
+void __wrap_state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone)
+{
+    const struct row_past *past = &row->past;
+    bool was_awaited = (past->flags & PAST_AWAITED) != 0;
+    uint64_t since_us = past->since_us;
+    __real_state_order_rewound(s, row, batch, undone);
+    if ((past->flags & PAST_DELETE_AGAIN) != 0) {
+        return;
+    }
+    if (!undone && was_awaited && past->since_us < since_us) {
+        counts->deeper_rewinds++;
+    }
+    if (!row->entry->has_value && (past->flags & PAST_EXCLUSIVE) == 0 && past->lives.n > 0 &&
+        row_lives_at(&past->lives, &s->timeline, batch) == LIFE_NONE) {
+        counts->upserts_deleted_again++;
+    }
+}
+
+__typeof__(state_entry_sends_nothing) __real_state_entry_sends_nothing, __wrap_state_entry_sends_nothing;
+bool __wrap_state_entry_sends_nothing(const struct state *s, const struct state_entry *e)
+{
+    bool nothing = __real_state_entry_sends_nothing(s, e);
+    if (nothing) {
+        counts->unsent_rows_spared++;
+    }
+    return nothing;
+}
+
+/* A write of the load's key was refused if it is neither pending nor applied. */
+__typeof__(loads_finish) __real_loads_finish, __wrap_loads_finish;
+void __wrap_loads_finish(struct loads *l, struct load *load, struct list *ready)
+{
+    struct group_context *g = list_entry(l, struct group_context, loads);
+    if (load->reloads && load->invalidated && load->written && overlay_find(&g->overlay, load->key) == NULL) {
+        const struct state_entry *e = state_find(&g->state, load->key);
+        if (e == NULL || !state_entry_dirty(e)) {
+            counts->reloads_outlived_writes++;
+        }
+    }
+    __real_loads_finish(l, load, ready);
+}
+
+/* ---- Requests ---- */
+
+__typeof__(request_queue_deinit) __real_request_queue_deinit, __wrap_request_queue_deinit;
+void __wrap_request_queue_deinit(struct request_queue *q)
+{
+    list_for_each (it, next, &q->live) {
+        if (list_entry(it, struct group_request, live)->progress.state == REQUEST_READY) {
+            counts->ready_at_stop++;
+        }
+    }
+    __real_request_queue_deinit(q);
+}
+
+__typeof__(group_filter_lacks) __real_group_filter_lacks, __wrap_group_filter_lacks;
+bool __wrap_group_filter_lacks(const struct group_context *g, struct bytes key)
+{
+    bool lacks = __real_group_filter_lacks(g, key);
+    if (lacks) {
+        counts->filter_answers++;
+    }
+    return lacks;
+}
+
+/* ---- Votes ---- */
+
+/* Only roster_hand_over_for_catch_up calls this from another file. */
+__typeof__(replica_resign) __real_replica_resign, __wrap_replica_resign;
+void __wrap_replica_resign(struct replica *r)
+{
+    if (r->raft.state == RAFT_LEADER) {
+        counts->resignations++;
+    }
+    __real_replica_resign(r);
+}
+
+void sim_cases_leader_ready(const struct sim_replica *leader)
+{
+    uint64_t ids[LIMIT_REPLICAS];
+    unsigned n = replica_voters(&leader->replica, ids), full = 0, early = 0;
+    for (unsigned i = 0; i < n; i++) {
+        const struct sim_node *node = &leader->node->sim->nodes[ids[i] - 1];
+        const struct sim_replica *s = &node->replicas[leader->index];
+        if (node->identity.standing == STANDING_VOTER) {
+            full++;
+        } else if (sim_node_runs(node) && s->held && replica_caught_up(&s->replica)) {
+            early++;
+        }
+    }
+    if (full <= n / 2 && full + early > n / 2) {
+        counts->elected_by_emptied++;
+    }
+}
