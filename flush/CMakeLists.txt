@@ -16,9 +16,6 @@ foreach(name flush_session_test flush_session_rows_test flush_session_heartbeat_
              flush_session_server_test)
   wb_test(${name} SOURCES test/${name}.c test/flush_session_test_help.c LIBS flush_core)
 endforeach()
-wb_fuzz(test/fields_json_fuzz.c CORES flush_core proto_core)
-if(WB_FUZZ)
-  target_link_libraries(fields_json_fuzz PRIVATE PkgConfig::JANSSON)
-endif()
+wb_fuzz(test/fields_json_fuzz.c CORES flush_core proto_core LIBS PkgConfig::JANSSON)
 
 add_subdirectory(pg)

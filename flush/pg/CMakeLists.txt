@@ -10,11 +10,7 @@ target_link_libraries(flush_shell PUBLIC flush_core proto_shell PkgConfig::UV Pk
 
 wb_test(pg_connect_error_test SOURCES test/pg_connect_error_test.c LIBS flush_shell)
 wb_test(pg_dsn_test SOURCES test/pg_dsn_test.c LIBS flush_shell)
-wb_fuzz(test/pg_dsn_fuzz.c CORES proto_core)
-if(WB_FUZZ)
-  target_sources(pg_dsn_fuzz PRIVATE pg_dsn.c)
-  target_link_libraries(pg_dsn_fuzz PRIVATE PkgConfig::PQ)
-endif()
+wb_fuzz(test/pg_dsn_fuzz.c CORES proto_core SOURCES pg_dsn.c LIBS PkgConfig::PQ)
 
 if(NOT BUILD_TESTING)
   return()

@@ -12,13 +12,13 @@ wb_test(config_mistakes_test SOURCES test/config_mistakes_test.c LIBS config_she
 wb_test(config_environment_test SOURCES test/config_environment_test.c LIBS config_shell)
 wb_test(config_instance_test SOURCES test/config_instance_test.c LIBS config_shell)
 # From the sources, because config_shell would add all of raft and flush to the fuzzer's build.
+get_target_property(sources config_shell SOURCES)
 wb_fuzz(test/config_environment_fuzz.c CORES config_core access_core raft_peer_setup raft_core proto_tls
-  LIBS proto_shell PkgConfig::CONFUSE PkgConfig::CRYPT PkgConfig::PQ PkgConfig::SSL)
-if(WB_FUZZ)
-  get_target_property(sources config_shell SOURCES)
-  target_sources(config_environment_fuzz PRIVATE ${sources} ../access/password.c ../../flush/pg/pg_dsn.c)
-endif()
+  LIBS proto_shell PkgConfig::CONFUSE PkgConfig::CRYPT PkgConfig::PQ PkgConfig::SSL
+  SOURCES ${sources} ../access/password.c ../../flush/pg/pg_dsn.c)
 if(BUILD_TESTING)
   target_compile_definitions(config_environment_test PRIVATE WB_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
   target_compile_definitions(config_test PRIVATE WB_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+  set_tests_properties(config_environment_test config_test PROPERTIES
+                       REQUIRED_FILES ${CMAKE_SOURCE_DIR}/node/wbnode.conf.example)
 endif()

@@ -31,8 +31,5 @@ wb_test(snapshot_slices_test LIBS group_core state_check
 wb_test(value_change_test SOURCES test/value_change_test.c LIBS state_core)
 wb_test(value_set_test SOURCES test/value_set_test.c LIBS state_core)
 wb_fuzz(test/value_change_fuzz.c CORES state_core proto_core)
-wb_fuzz(test/state_fuzz.c CORES state_check state_core proto_core)
-if(WB_FUZZ)
-  target_sources(state_fuzz PRIVATE test/state_fuzz_commands.c test/state_fuzz_leader.c)
-  target_link_libraries(state_fuzz PRIVATE group_core) # it applies entries through a group
-endif()
+wb_fuzz(test/state_fuzz.c CORES state_check state_core proto_core LIBS group_core
+        SOURCES test/state_fuzz_commands.c test/state_fuzz_leader.c)

@@ -125,9 +125,10 @@ function(wb_protobuf OUT)
   set(${OUT} ${sources} PARENT_SCOPE)
 endfunction()
 
-# wb_fuzz(test/NAME.c CORES ... [LIBS ...]): the libFuzzer program NAME, in the build folder's fuzz/. Build it
-# with the preset fuzz, which compiles all libraries with the fuzzer's instrumentation.
-option(WB_FUZZ "Define the fuzz targets (clang only)" OFF)
+# wb_fuzz(test/NAME.c CORES ... [SOURCES ...] [LIBS ...]): with the preset fuzz, which compiles all libraries
+# with the fuzzer's instrumentation, the libFuzzer program NAME, in the build folder's fuzz/. With the other
+# presets, a unit test that replays the inputs in test/NAME.tar.xz, which tools/fuzz --store makes.
+option(WB_FUZZ "Link the fuzz targets with libFuzzer (clang only)" OFF)
 if(WB_FUZZ AND NOT CMAKE_C_COMPILER_ID MATCHES "Clang")
   message(FATAL_ERROR "WB_FUZZ needs clang: use the preset fuzz")
 endif()
@@ -136,13 +137,23 @@ if(WB_FUZZ)
 endif()
 function(wb_fuzz SOURCE)
   get_filename_component(NAME ${SOURCE} NAME_WE)
-  cmake_parse_arguments(F "" "" "CORES;LIBS" ${ARGN})
-  if(NOT WB_FUZZ)
-    return()
+  cmake_parse_arguments(F "" "" "CORES;SOURCES;LIBS" ${ARGN})
+  if(WB_FUZZ)
+    add_executable(${NAME} ${SOURCE} ${F_SOURCES})
+    target_link_libraries(${NAME} PRIVATE ${F_CORES} ${F_LIBS})
+    target_link_options(${NAME} PRIVATE -fsanitize=fuzzer)
+    set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/fuzz)
+    add_dependencies(fuzz_targets ${NAME})
+  elseif(BUILD_TESTING)
+    string(REGEX REPLACE "[.]c$" .tar.xz archive ${CMAKE_CURRENT_SOURCE_DIR}/${SOURCE})
+    add_custom_command(
+      OUTPUT ${NAME}.unpacked
+      COMMAND ${CMAKE_COMMAND} -E rm -rf ${NAME}.inputs
+      COMMAND ${CMAKE_COMMAND} -E tar xf ${archive}
+      COMMAND ${CMAKE_COMMAND} -E touch ${NAME}.unpacked
+      DEPENDS ${archive} VERBATIM)
+    wb_test(${NAME} SOURCES ${SOURCE} ${F_SOURCES} ${NAME}.unpacked LIBS fuzz_replay ${F_CORES} ${F_LIBS}
+            ARGS ${NAME}.inputs)
+    set_tests_properties(${NAME} PROPERTIES REQUIRED_FILES ${archive})
   endif()
-  add_executable(${NAME} ${SOURCE})
-  target_link_libraries(${NAME} PRIVATE ${F_CORES} ${F_LIBS})
-  target_link_options(${NAME} PRIVATE -fsanitize=fuzzer)
-  set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/fuzz)
-  add_dependencies(fuzz_targets ${NAME})
 endfunction()

@@ -29,7 +29,4 @@ foreach(part brief quarantine upgrade)
   endif()
 endforeach()
 
-wb_fuzz(transfer/test/record_fuzz.c CORES wbclient_core proto_core)
-if(WB_FUZZ)
-  target_link_libraries(record_fuzz PRIVATE PkgConfig::JANSSON ${CSV_LIBRARY})
-endif()
+wb_fuzz(transfer/test/record_fuzz.c CORES wbclient_core proto_core LIBS PkgConfig::JANSSON ${CSV_LIBRARY})
