@@ -1,4 +1,5 @@
 /* Leader balancing: decides which node should lead which group, and plans the next single transfer. Pure.
+ * proto/cluster/README.md has the other reasons for which leadership moves.
  *
  * Each group has a home: with n voters, the home of group g is voter g % n. A group should be led by its
  * home. While the home is away, any voter may lead the group, as long as the numbers of groups that the

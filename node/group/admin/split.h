@@ -1,4 +1,5 @@
-/* The leader's way to a split (node/state/state_split.h). Pure.
+/* The leader's way to a split (node/state/state_split.h). Pure. proto/cluster/README.md has all
+ * conditions of a split, from the planner's request on.
  *
  *   IDLE       no split is wanted, or something is in its way
  *   FLUSHING   all that is dirty is flushed without delay, while requests go on; up to three rounds
