@@ -1,9 +1,12 @@
 #include "cluster-tests/harness/scaling.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "proto/slot.h"
 
 enum { AWAIT_MS = 180000 };
 
@@ -116,35 +119,45 @@ void scaling_await_rest(struct cluster *c)
     cluster_wait(c, "replicas and folders follow the rows", AWAIT_MS, replicas_follow_rows, NULL);
 }
 
+/* The slots of @group, in units of the smallest group's. Ranges of one size may differ by a slot. */
+static unsigned weight_of(const struct wbcache_placement *placement, unsigned group)
+{
+    struct slot_map map = {placement->groups_at_birth, placement->groups};
+    struct slot_range own = slot_map_range(map, group), last = slot_map_range(map, map.groups - 1);
+    unsigned unit = last.end - last.first;
+    return (own.end - own.first + unit / 2) / unit;
+}
+
 static bool shares_are(struct cluster *c, void *data)
 {
-    const unsigned *holds_and_leads = data;
+    const unsigned *holds = data;
     struct wbcache_status *status = cluster_status(c);
-    unsigned leads[CLUSTER_NODES_MAX + 1] = {0};
-    bool all = status != NULL;
+    const struct wbcache_placement *placement = status != NULL ? wbcache_placement(status) : NULL;
+    unsigned leads[CLUSTER_NODES_MAX + 1] = {0}, least = UINT_MAX, most = 0;
+    bool all = placement != NULL && placement->groups == c->groups;
     for (unsigned group = 0, node = 0; all && group < c->groups; group++) {
         all = cluster_leader_of(status, group, &node) != NULL;
-        leads[node]++;
+        leads[node] += weight_of(placement, group);
     }
     const struct wbcache_member *m;
     for (size_t i = 0; all && (m = wbcache_member(status, i)) != NULL; i++) {
+        if (strcmp(m->state, "up") != 0) {
+            continue;
+        }
         const struct wbcache_node_status *n = cluster_node(status, (unsigned)m->id);
-        all = strcmp(m->state, "up") != 0 ||
-              (n != NULL &&
-                  wbcache_node_details(status, (size_t)(n - status->nodes))->groups_held ==
-                      holds_and_leads[0] &&
-                  (holds_and_leads[1] == SCALING_LEADS_SOME ? leads[m->id] > 0
-                                                            : leads[m->id] == holds_and_leads[1]));
+        all = n != NULL && wbcache_node_details(status, (size_t)(n - status->nodes))->groups_held == *holds;
+        least = leads[m->id] < least ? leads[m->id] : least;
+        most = leads[m->id] > most ? leads[m->id] : most;
     }
     wbcache_status_free(status);
-    return all;
+    return all && least > 0 && most - least <= 1;
 }
 
-void scaling_await_shares(struct cluster *c, unsigned holds, unsigned leads)
+void scaling_await_shares(struct cluster *c, unsigned holds)
 {
     char what[96];
-    snprintf(what, sizeof what, "each node holds %u groups and leads its share", holds);
-    cluster_wait(c, what, AWAIT_MS, shares_are, (unsigned[]){holds, leads});
+    snprintf(what, sizeof what, "each node holds %u groups and leads its share of the slots", holds);
+    cluster_wait(c, what, AWAIT_MS, shares_are, &holds);
     say("  %s", what);
 }
 

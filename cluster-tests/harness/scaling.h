@@ -14,9 +14,9 @@ unsigned scaling_await_death(struct cluster *c);
 /* Wait until no split or move is left, each replica has exactly the voters of its row, and no node that runs
  * has the folder of a group that it does not hold. */
 void scaling_await_rest(struct cluster *c);
-/* Wait until each node that is up holds @holds groups and leads @leads. */
-void scaling_await_shares(struct cluster *c, unsigned holds, unsigned leads);
-enum { SCALING_LEADS_SOME = 0 }; /* for @leads: at least one */
+/* Wait until each node that is up holds @holds groups, and the slots that two such nodes lead differ by no
+ * more than the smallest group has. */
+void scaling_await_shares(struct cluster *c, unsigned holds);
 uint64_t scaling_list_version(struct cluster *c);
 
 #endif

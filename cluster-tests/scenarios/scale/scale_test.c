@@ -73,7 +73,7 @@ static void grow_to_six_groups(struct cluster *c, struct witnesses *w)
     cluster_restart(c, dead);
     c->groups = 6;
     scaling_await_rest(c);
-    scaling_await_shares(c, 3, 1);
+    scaling_await_shares(c, 3);
     witnesses_await(w);
     members_expect(c, 0, "*zone *holds*\n6 *up *voter *yes *127.0.0.3 *3 *3 *", "node list");
     members_expect(c, 0, "*node 1 is a voter*node 6 is a voter*", "ready 1-6");
@@ -93,8 +93,7 @@ static void shrink_to_three_nodes(struct cluster *c, struct witnesses *w)
         cluster_log_wait(c, node, 0, WORDS(" refused reason=GONE"));
     }
     scaling_await_rest(c);
-    /* The planner balances slots, and two groups have twice as many: a node may lead one group, or three. */
-    scaling_await_shares(c, 6, SCALING_LEADS_SOME);
+    scaling_await_shares(c, 6);
     witnesses_await(w);
     cluster_wait_compared(c);
 }

@@ -103,7 +103,7 @@ static void kill_a_zone(struct cluster *c, struct witnesses *w, unsigned zone)
     }
     witnesses_await(w);
     cluster_start_again(c, NULL);
-    scaling_await_shares(c, 3, 1);
+    scaling_await_shares(c, 3);
     witnesses_judge(w);
 }
 
@@ -145,7 +145,7 @@ SCENARIO(three_nodes_become_twelve_survive_a_zone_and_become_three)
     uint64_t began_ms = clock_boot_ms();
     cluster_grow(c, NODES);
     cluster_scale(c, NODES);
-    scaling_await_shares(c, 3, 1);
+    scaling_await_shares(c, 3);
     say("twelve nodes and groups after %" PRIu64 " ms", clock_boot_ms() - began_ms);
     witnesses_await(w);
     assert_int_equal(witnesses_plain_failures(w), 0);
@@ -171,7 +171,7 @@ SCENARIO(three_nodes_become_twelve_survive_a_zone_and_become_three)
     began_ms = clock_boot_ms();
     members_expect(c, 0, "*node 12 is gone*", "node remove 4-12");
     scaling_await_rest(c);
-    scaling_await_shares(c, 12, 4);
+    scaling_await_shares(c, 12);
     say("three nodes after %" PRIu64 " ms", clock_boot_ms() - began_ms);
     witnesses_await(w);
     cluster_wait_compared(c);
