@@ -75,6 +75,7 @@ target_compile_definitions(upgrade_test PRIVATE WBNODE_NEXT="$<TARGET_FILE:wbnod
                            LAST_WBNODE="${CMAKE_SOURCE_DIR}/cluster-tests/released/last-wbnode"
                            WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
 add_dependencies(upgrade_test wbnode_next)
+set_tests_properties(upgrade_test PROPERTIES SKIP_RETURN_CODE 77)
 
 wb_scenario(database bad_rows cluster_operator cluster_filler)
 wb_scenario(database bad_rows_kill cluster_operator)

@@ -1,6 +1,6 @@
 /* The last release is upgraded under load, node by node, to a build with one more feature level than today's
  * (harness/next_level.c). No write is lost, refused or unknown, and the replicas never differ. A table that
- * the old release has mapped stays in use. */
+ * the old release has mapped stays in use. Skipped if the clone lacks the commit of such a release. */
 #include "cluster-tests/harness/scenario.h"
 
 #include <inttypes.h>
@@ -23,7 +23,10 @@ enum {
     RISE_MS = 2500,    /* in which the level would rise if nothing prevented it */
     SILENCE_MS = 3100, /* after which a stopped node no longer counts as answering */
     OUTPUT_BYTES = 16384,
+    SKIPPED = 77,
 };
+
+static char last_wbnode[PATH_MAX];
 
 struct release {
     const char *name;
@@ -149,13 +152,7 @@ static void switch_release(struct upgrade *u, unsigned node, const struct releas
 
 static void start_old_release(struct upgrade *u)
 {
-    char output[OUTPUT_BYTES];
-    if (program_run(WORDS(LAST_WBNODE, WB_BUILD_DIR), output, sizeof output) != 0) {
-        fail_msg("the last release cannot be built: %s", output);
-    }
-    for (char *rest = output, *line; (line = strsep(&rest, "\n")) != NULL && rest != NULL;) {
-        snprintf(u->old.wbnode, sizeof u->old.wbnode, "%s", line); /* the last line, after any warnings */
-    }
+    snprintf(u->old.wbnode, sizeof u->old.wbnode, "%s", last_wbnode);
     say("the old release is %s", u->old.wbnode);
     cluster_start(u->cluster,
         &(struct cluster_options){.wbnode = u->old.wbnode,
@@ -326,4 +323,18 @@ SCENARIO(a_rolling_upgrade_loses_and_refuses_nothing)
         assert_true(cluster_log_find(c, node, 0, WORDS(" replicas-differ ")) < 0);
     }
     s->passed = true;
+}
+
+int main(int argc, char **argv)
+{
+    char output[OUTPUT_BYTES];
+    int code = program_run(WORDS(LAST_WBNODE, WB_BUILD_DIR), output, sizeof output);
+    if (code != 0) {
+        fputs(output, stdout);
+        return code == SKIPPED ? SKIPPED : 1;
+    }
+    for (char *rest = output, *line; (line = strsep(&rest, "\n")) != NULL && rest != NULL;) {
+        snprintf(last_wbnode, sizeof last_wbnode, "%s", line); /* the last line, after any warnings */
+    }
+    return scenario_main(argc, argv);
 }
