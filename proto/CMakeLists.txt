@@ -3,9 +3,9 @@ wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.prot
 wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c
-  maps/map_key.c maps/maps.c scores.c slot.c maps/sums.c pb.c cluster/cluster_nodes.c
-  cluster/cluster_nodes_change.c
-  cluster/list_check.c cluster/mode.c cluster/placement.c cluster/placement_forecast.c loss.c progress.c
+  maps/map_key.c maps/map_kind.c maps/maps.c maps/sums.c scores.c slot.c pb.c loss.c progress.c
+  cluster/cluster_nodes.c cluster/cluster_nodes_change.c cluster/list_check.c cluster/mode.c
+  cluster/placement.c cluster/placement_forecast.c
   cluster/recovery.c cluster/report.c servers.c traffic.c problems/problems.c problems/survey.c
   problems/node_rules.c problems/group_rules.c problems/odd_node.c problems/placement_rules.c
   problems/causes.c ${PB_SOURCES})
@@ -28,6 +28,7 @@ wb_test(fields_test SOURCES test/fields_test.c LIBS proto_core)
 wb_fuzz(test/fields_fuzz.c CORES proto_core)
 wb_test(maps_test SOURCES test/maps_test.c LIBS proto_core)
 wb_fuzz(test/maps_fuzz.c CORES proto_core)
+wb_test(map_kind_test SOURCES test/map_kind_test.c LIBS proto_core)
 wb_test(map_events_test SOURCES test/map_events_test.c LIBS proto_core)
 wb_test(scores_test SOURCES test/scores_test.c LIBS proto_core)
 wb_test(sums_test SOURCES test/sums_test.c LIBS proto_core)

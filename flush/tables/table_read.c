@@ -82,7 +82,7 @@ static void sql_add_exists(struct buf *sql, const struct map *map, bool null_row
     if (map->def->sql_deleted != NULL) {
         buf_printf(sql, " AND t.%s IS NULL", map->def->sql_deleted);
     }
-    if (map->def->is_string && !null_rows) {
+    if (map->kind->row_type == VALUE_STRING && !null_rows) {
         buf_printf(sql, " AND t.%s IS NOT NULL", column_name(map, map->n_keys));
     }
 }
@@ -141,7 +141,7 @@ static void sql_add_has_key(struct buf *sql, const struct map *map)
  * text, such a column counts with its stored size, as in SCHEMA_FIND_EXPIRED. */
 static void sql_add_value_fits(struct buf *sql, const struct map *map)
 {
-    bool hash = !map->def->is_string;
+    bool hash = map->kind->row_type == VALUE_HASH;
     buf_printf(sql, "%d::pg_catalog.int8", hash ? 4 : 0);
     for (uint32_t i = hash ? 0 : map->n_keys; i < map->n_fields; i++) {
         uint32_t type = map->fields[i].def->type_oid;
@@ -368,9 +368,9 @@ static void sql_add_member_text(struct buf *sql, const struct map *map)
     buf_printf(sql, "CASE WHEN ");
     sql_add_exists(sql, map, false);
     buf_printf(sql, " THEN ");
-    if (map->def->collection == VALUE_SET) {
+    if (map->kind->columns == MAP_COLUMNS_NONE) {
         buf_printf(sql, "''::pg_catalog.text");
-    } else if (map->def->collection == VALUE_ZSET &&
+    } else if (map->kind->columns == MAP_COLUMNS_SCORE &&
                map->fields[map->n_keys].def->type_oid == MAP_TYPE_NUMERIC) {
         buf_printf(sql, "pg_catalog.left(");
         sql_add_text(sql, map, map->n_keys);
@@ -406,12 +406,12 @@ static void sql_add_page_fits(struct buf *sql, const struct map *map, bool after
 char *table_read_members_sql(const struct map *map, const char *fence, bool after)
 {
     struct buf sql = {0};
-    bool texts = map->def->collection != VALUE_SET || map->def->sql_deleted != NULL;
-    CHECK(map->collections != NULL);
+    bool texts = map->kind->columns != MAP_COLUMNS_NONE || map->def->sql_deleted != NULL;
+    CHECK(map_allows(map, MAP_USE_MEMBERS));
     buf_printf(&sql, "SELECT f.*, k.n, s.fits, r.*");
     sql_add_fence_and_keys(&sql, fence, 6, table_read_members_arrays(map));
     buf_printf(&sql, " CROSS JOIN LATERAL (SELECT ");
-    if (map->def->collection == VALUE_HASH) {
+    if (!map->kind->grows_to_tree) {
         sql_add_page_fits(&sql, map, after);
     } else {
         buf_printf(&sql, "true");

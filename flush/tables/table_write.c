@@ -101,7 +101,7 @@ struct step {
 
 uint32_t table_part_first_key(const struct table_part *part)
 {
-    return part->map != NULL && !map_appends(part->map) ? PARAM_FIELDS : 0;
+    return part->map != NULL && !part->map->kind->appended ? PARAM_FIELDS : 0;
 }
 
 static bool part_has_version(const struct table_part *part)
@@ -112,7 +112,7 @@ static bool part_has_version(const struct table_part *part)
 static void part_set_types(struct table_part *part)
 {
     const struct map *map = part->map;
-    if (map_appends(map)) {
+    if (map->kind->appended) {
         for (uint32_t i = 0; i < map->n_fields; i++) {
             part->types[part->n_params++] = table_write_field_type(&map->fields[i]);
         }
@@ -301,26 +301,25 @@ static void write_add_table(struct table_write *w, const struct flush_batch *b, 
     struct table_part *part = write_add_part(w, map, steps[0].deletes);
     uint32_t first = w->n_rows;
     part_set_types(part);
-    /* A new row may replace one that is marked as deleted, or whose string is NULL. Isolation needs the
-     * general statement, because that tells why an existing row is refused. */
-    part->all_new = map->def->creates && map->def->sql_deleted == NULL && !map->def->is_string && !b->isolate;
+    /* Isolation needs the general statement, because that tells why an existing row is refused. */
+    part->all_new = !b->isolate;
     for (uint32_t i = 0; i < n; i++) {
         const struct flush_table_row *row = steps[i].row;
-        if (map_appends(map)) {
+        if (map->kind->appended) {
             write_add_event(w, part, row, b->isolate);
         } else {
             write_add_table_row(w, part, row, b->isolate);
         }
         w->rows[w->n_rows - 1].awaits_parent = row->awaits_parent && !part->deletes;
-        if (map->def->creates && (row->changed_columns & (CHANGED_MADE | CHANGED_NEW)) != 0) {
+        if (map_flush_may_insert(map, row->changed_columns)) {
             part->creates = true;
         }
-        if ((~row->changed_columns & (CHANGED_MADE | CHANGED_NEW)) != 0) {
+        if (!map_flush_only_inserts(map, row->changed_columns)) {
             part->all_new = false;
         }
     }
     qsort(&w->rows[first], w->n_rows - first, sizeof *w->rows,
-        map_appends(map) ? write_compare_events : write_compare_rows);
+        map->kind->appended ? write_compare_events : write_compare_rows);
 }
 
 /* ---- The batch ---- */
@@ -420,7 +419,7 @@ static void write_link_inserts(struct table_write *w)
         w->inserts[i] = 0;
         if (row->part->map != NULL && row->part->deletes) {
             w->inserts[i] = written[row->place];
-        } else if (row->part->map != NULL && !map_appends(row->part->map)) {
+        } else if (row->part->map != NULL && !row->part->map->kind->appended) {
             written[row->place] = i;
         }
     }

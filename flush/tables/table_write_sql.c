@@ -199,14 +199,15 @@ static bool is_column(const Wbmap__Field *field, const char *column)
 }
 
 /* Return the SQL expression that is stored if @field is sent as NULL, or NULL if the field has no default. */
-static const char *field_default(const Wbmap__Map *def, const Wbmap__Field *field)
+static const char *field_default(const struct map *map, const Wbmap__Field *field)
 {
+    const Wbmap__Map *def = map->def;
     if (is_among(field->sql_column, def->sql_clocks, def->n_sql_clocks) ||
         is_column(field, def->sql_created)) {
         return "now()";
     }
     if (is_among(field->sql_column, def->sql_zeroed, def->n_sql_zeroed) ||
-        (field->adds && def->collection != 0) || /* a new member counts from 0, as in Redis */
+        (field->adds && map->kind->counts_from_zero) ||
         (field->adds && field->not_null && field->sql_default == NULL)) {
         return "0";
     }
@@ -250,7 +251,7 @@ static void put_value(
     struct buf *out, const struct map *map, const char *schema, uint32_t i, const char *text, bool or_default)
 {
     const Wbmap__Field *def = map->fields[i].def;
-    const char *otherwise = or_default ? field_default(map->def, def) : NULL;
+    const char *otherwise = or_default ? field_default(map, def) : NULL;
     buf_printf(out, "%s", otherwise != NULL ? "coalesce(" : "");
     if (needs_utc(map->def, def)) {
         buf_printf(out, "%s.map_from_utc_text(%s, NULL::%s)", schema, text, def->sql_type);
@@ -290,7 +291,7 @@ static void put_new_value(struct buf *out, const struct map *map, const char *sc
     if (i < map->n_keys) {
         table_sql_key_value(out, def, sent_field(i).text);
     } else if (is_counter(map, i)) {
-        const char *initial = field_default(map->def, def) != NULL ? field_default(map->def, def) : "NULL";
+        const char *initial = field_default(map, def) != NULL ? field_default(map, def) : "NULL";
         buf_printf(out, "CASE WHEN r.s%u IS NOT NULL THEN ", i);
         put_plus_sum(out, map, i, "", initial);
         buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0 THEN ", map->fields[i].bit);
@@ -346,7 +347,7 @@ static void put_exact(struct buf *out, const struct map *map, const char *schema
         snprintf(name, sizeof name, "c%u", i);
         const char *column = renamed ? name : map->fields[i].def->sql_column;
         buf_printf(out, " AND coalesce(");
-        if (map->def->collection == VALUE_ZSET && i == map->n_keys) {
+        if (map->kind->columns == MAP_COLUMNS_SCORE && i == map->n_keys) {
             table_sql_same_score(out, map->fields[i].def, column, sent_field(i).text);
             buf_printf(out, ", false)");
             continue;
@@ -561,7 +562,7 @@ static void put_refuse_taken(struct buf *out, const struct map *map, const char 
         " = 0 OR NOT n = ANY (SELECT n FROM done) THEN false WHEN EXISTS (SELECT FROM %s AS t WHERE ",
         CHANGED_NEW, map->def->sql_table);
     put_live_row_matches(out, map);
-    if (map->def->is_string) {
+    if (map->kind->row_type == VALUE_STRING) {
         buf_printf(out, " AND coalesce(t.%s IS NOT NULL, false)", map->fields[map->n_keys].def->sql_column);
     }
     buf_printf(out,

@@ -84,7 +84,7 @@ static void lookup_collection(
         out->state = c->value != NULL ? KEY_PRESENT : KEY_ABSENT;
         out->copy = c;
         out->now.value = c->value;
-        out->now.type = (uint8_t)c->map->def->collection;
+        out->now.type = c->map->kind->key_type;
         /* A client can WATCH under one leader, and EXEC under the next, or in a child, whose terms begin
          * again. */
         uint64_t leader = (g->term << TERM_SHIFT) + ((uint64_t)g->state.slots.group << GROUP_SHIFT);
@@ -96,7 +96,7 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
     struct key_lookup *out)
 {
     const struct maps *maps = g->state.maps;
-    if (maps != NULL && maps->any_appends && map_appends(maps_find(maps, key))) {
+    if (maps != NULL && maps->any_appends && map_allows(maps_find(maps, key), MAP_USE_EVENT)) {
         *out = (struct key_lookup){.state = KEY_ABSENT, .now.version_known = true, .entry = g->absence};
         return;
     }

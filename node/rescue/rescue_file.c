@@ -59,7 +59,7 @@ static bool entry_needs_a_person(const struct state_entry *e)
     }
     struct sums sums;
     state_row_sums(row, &sums); /* they may be of a column that has left `adds` */
-    return map_appends(row->map) || row->blind ||
+    return row->map->kind->appended || row->blind ||
            (row->map->counter_bits & ~(row->changed | row->batched)) != 0 || sums.counters != 0;
 }
 
@@ -68,8 +68,8 @@ static void file_set_changes(json_t *record, const struct state_entry *e)
 {
     const struct map *map = state_entry_row(e)->map;
     struct buf hash = {0};
-    const char *error = map_appends(map) ? "an event: see docs/operate/recovery.md"
-                                         : "has counters: see docs/operate/recovery.md";
+    const char *error = map->kind->appended ? "an event: see docs/operate/recovery.md"
+                                            : "has counters: see docs/operate/recovery.md";
     json_object_set_new(record, "error", json_string(error));
     uint64_t changed = state_describe_changes(state_entry_row(e), &hash);
     file_set_value(record, "fields", VALUE_HASH, buf_bytes(&hash));
@@ -87,7 +87,7 @@ static void file_set_changes(json_t *record, const struct state_entry *e)
     buf_deinit(&hash);
     struct bytes stream;
     uint64_t stamp_ms;
-    if (map_appends(map) && map_split_event_key(map, state_entry_key(e), &stream, &stamp_ms)) {
+    if (map->kind->appended && map_split_event_key(map, state_entry_key(e), &stream, &stamp_ms)) {
         json_object_set_new(record, "stamp_ms", json_integer((json_int_t)stamp_ms));
     }
 }

@@ -240,7 +240,7 @@ static bool rescue_restore(void *data, struct bytes snapshot)
 static bool maps_have_additions(const struct maps *maps)
 {
     for (uint32_t i = 0; i < maps_count(maps); i++) {
-        if (maps->all[i].counter_bits != 0 || map_appends(&maps->all[i])) {
+        if (map_has_additions(&maps->all[i])) {
             return true;
         }
     }

@@ -175,8 +175,8 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         state_entry_fetch_ahead(e);
         bool dirty = state_entry_dirty(e);
         /* The copy may differ from the row; or no command reads it, as with events and members. */
-        bool useless = e->maybe_changed || state_entry_needs_reload(e) || state_entry_is_event(e) ||
-                       (state_entry_row(e) != NULL && state_entry_row(e)->map->collections != NULL);
+        bool useless = e->maybe_changed || state_entry_needs_reload(e) ||
+                       (state_entry_row(e) != NULL && !map_allows(state_entry_row(e)->map, MAP_USE_VALUE));
         bool refused = state_entry_quarantine(e) != NULL;
         state_unretain(s, e);
         /* Count the row as one that a rewind would lose, unless the key is dirty and will be written whole
@@ -469,7 +469,7 @@ static bool batch_was_aborted(const struct state *s, uint64_t batch)
 static bool entry_has_changed_life(const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);
-    return row != NULL && !map_appends(row->map) &&
+    return row != NULL && !row->map->kind->appended &&
            (row->past.lives.n > 0 || (row->changed & (CHANGED_NEW | CHANGED_DELETED | CHANGED_EXPIRED)) != 0);
 }
 

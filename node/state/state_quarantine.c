@@ -156,7 +156,7 @@ bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t ver
 static const struct map_field *find_changed_field(const struct state_entry *e, struct bytes name)
 {
     const struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
-    if (row == NULL || row->map->def->is_string || (row->changed & CHANGED_UNCHECKED) != 0) {
+    if (row == NULL || row->map->kind->row_type == VALUE_STRING || (row->changed & CHANGED_UNCHECKED) != 0) {
         return NULL;
     }
     const struct map_field *field = map_find_field(row->map, name);
@@ -180,7 +180,7 @@ bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64
     map_split_value(row->map, key, value_bytes(state_entry_value(e)), texts);
     texts[field - row->map->fields] = field->initial;
     map_join_value(row->map, texts, &value);
-    if (value.len > map_value_bytes_max(row->map)) {
+    if (value.len > row->map->kind->row_bytes_max) {
         buf_deinit(&value);
         return false;
     }

@@ -411,7 +411,7 @@ static struct bytes key_cut_digits(struct bytes *key, char separator)
 
 static bool key_split_event(const struct map *map, struct bytes *key, uint64_t *stamp_ms, struct bytes *parts)
 {
-    if (!map_appends(map) || key_cut_digits(key, '-').len == 0 ||
+    if (!map_allows(map, MAP_USE_EVENT) || key_cut_digits(key, '-').len == 0 ||
         !integer_parse_digits(key_cut_digits(key, ':'), EVENT_STAMP_MAX_MS, stamp_ms)) {
         return false;
     }
@@ -526,7 +526,8 @@ const struct map *maps_find(const struct maps *maps, struct bytes key)
     struct bytes parts[MAP_KEY_FIELDS_MAX];
     for (uint32_t i = 0; i < maps_count(maps) && key.len > 0; i++) {
         const struct map *map = &maps->all[i];
-        bool possible = key.data[0] == map->prefix.data[0] || (key.data[0] == '{' && map_appends(map)) ||
+        bool possible = key.data[0] == map->prefix.data[0] ||
+                        (key.data[0] == '{' && map_allows(map, MAP_USE_EVENT)) ||
                         (map->collections != NULL && key.data[0] == map->collections->prefix.data[0]);
         if (possible && map_split_key(map, key, parts)) {
             return map;
@@ -540,5 +541,5 @@ const struct map *maps_find_stream(const struct maps *maps, struct bytes key)
     const struct map *map = maps_find(maps, key);
     struct bytes stream;
     uint64_t stamp_ms;
-    return map_appends(map) && !map_split_event_key(map, key, &stream, &stamp_ms) ? map : NULL;
+    return map_allows(map, MAP_USE_EVENT) && !map_split_event_key(map, key, &stream, &stamp_ms) ? map : NULL;
 }

@@ -49,11 +49,12 @@ static bool map_read_fields(struct map *map, struct arena *arena)
         }
         map->n_fields++;
     }
-    if (map_appends(map)) {
-        return map->n_keys <= MAP_KEY_FIELDS_MAX && !map->def->is_string && map->counter_bits == 0;
+    if (map->kind->appended ? map->counter_bits != 0 : map->n_keys == 0) {
+        return false;
     }
-    return map->n_keys >= 1 && map->n_keys <= MAP_KEY_FIELDS_MAX &&
-           (!map->def->is_string || map->n_fields == map->n_keys + 1);
+    uint32_t values = map->kind->columns == MAP_COLUMNS_NONE ? 0 : 1;
+    return map->n_keys <= MAP_KEY_FIELDS_MAX &&
+           (map->kind->columns == MAP_COLUMNS_FIELDS || map->n_fields == map->n_keys + values);
 }
 
 /* Derive the pattern of the collections of @map from that of its rows. Returns false if the definition is
@@ -61,9 +62,7 @@ static bool map_read_fields(struct map *map, struct arena *arena)
 static bool map_read_collections(struct map *map, struct arena *arena)
 {
     const Wbmap__Map *def = map->def;
-    if (def->collection > VALUE_ZSET || def->appends || def->is_string ||
-        map->n_fields != map->n_keys + (def->collection == VALUE_SET ? 0 : 1) ||
-        map->fields[map->n_keys - 1].suffix.len > 0) {
+    if (map->fields[map->n_keys - 1].suffix.len > 0) {
         return false;
     }
     struct map *outer = arena_alloc(arena, sizeof *outer);
@@ -110,10 +109,11 @@ static bool maps_read(struct maps *maps)
         const Wbmap__Map *def = message->maps[i];
         all[i] = (struct map){.owner = maps,
             .def = def,
+            .kind = map_kind_of(def),
             .index = i,
             .prefix = bytes_from_text(def->prefix),
             .hash = map_hash_definition(def)};
-        if (all[i].prefix.len == 0 || def->n_fields > MAP_FIELDS_MAX ||
+        if (all[i].kind == NULL || all[i].prefix.len == 0 || def->n_fields > MAP_FIELDS_MAX ||
             !map_read_fields(&all[i], &maps->arena) ||
             (def->collection != 0 && !map_read_collections(&all[i], &maps->arena))) {
             return false;
@@ -190,8 +190,8 @@ const struct map_field *map_find_field(const struct map *map, struct bytes name)
 
 const struct map_field *map_find_column(const struct map *map, struct bytes name)
 {
-    bool one_column = map->def->is_string || map->collections != NULL;
-    return one_column ? &map->fields[map->n_fields - 1] : map_find_field(map, name);
+    return map->kind->columns != MAP_COLUMNS_FIELDS ? &map->fields[map->n_fields - 1]
+                                                    : map_find_field(map, name);
 }
 
 bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text)

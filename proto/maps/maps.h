@@ -19,7 +19,7 @@
 #include "proto/base/arena.h"
 #include "proto/base/buf.h"
 #include "proto/limits.h"
-#include "proto/maps.pb-c.h"
+#include "proto/maps/map_kind.h"
 #include "proto/value_type.h"
 
 enum {
@@ -34,27 +34,6 @@ enum {
     MAP_TYPMOD_OFFSET = 4,      /* what the typmod of char, varchar and numeric adds to the declared size */
 };
 
-/* The changed columns of a row are a mask of these flags, and of one bit for each written field
- * (map_field.bit). */
-#define CHANGED_EXPIRY      UINT64_C(1)
-#define CHANGED_MADE        UINT64_C(2)  /* insert the row if it does not exist */
-#define CHANGED_DELETED     UINT64_C(4)  /* deleted by a command */
-#define CHANGED_EXPIRED     UINT64_C(8)  /* deleted by its expiry */
-#define CHANGED_UNCHECKED   UINT64_C(16) /* written before the mapping existed; may not fit the table */
-#define CHANGED_REFUSED     UINT64_C(32) /* with UNCHECKED: the write must not reach this table */
-#define CHANGED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
-#define CHANGED_FIRST_FIELD UINT64_C(128)
-#define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
-#define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
-
-/* Combine the masks of two writes of one key that are flushed as one row. CHANGED_NEW is kept only from the
- * first write: a row that was deleted and then created again must replace the row that is still in the
- * table. */
-static inline uint64_t changed_columns_join(uint64_t older, uint64_t newer)
-{
-    return older == 0 ? newer : older | (newer & ~CHANGED_NEW);
-}
-
 struct map_field {
     const Wbmap__Field *def;
     struct bytes name;
@@ -66,6 +45,7 @@ struct map_field {
 struct map {
     struct maps *owner;
     const Wbmap__Map *def;
+    const struct map_kind *kind;
     uint32_t index; /* in owner->all */
     struct bytes prefix;
     const struct map_field *fields;
@@ -106,10 +86,20 @@ static inline uint32_t maps_count(const struct maps *maps)
 }
 /* The mapping of @key, or NULL. */
 const struct map *maps_find(const struct maps *maps, struct bytes key);
-/* Does @map (may be NULL) have streams and events? */
-static inline bool map_appends(const struct map *map)
+/* Does the kind of @map allow @use? False if @map is NULL. */
+static inline bool map_allows(const struct map *map, enum map_use use)
 {
-    return map != NULL && map->def->appends;
+    return map != NULL && (map->kind->uses & use) != 0;
+}
+/* Can a flush of @map go wrong if it is repeated? */
+static inline bool map_has_additions(const struct map *map)
+{
+    return map->kind->appended || map->counter_bits != 0;
+}
+/* What describes the keys that clients use: @map itself, or the pattern of its collections. */
+static inline const struct map *map_pattern(const struct map *map)
+{
+    return map->collections != NULL ? map->collections : map;
 }
 /* Does a delete remove the row? A soft delete (sql_deleted) only sets a column, and cascades to nothing. */
 static inline bool map_deletes_rows(const struct map *map)
@@ -163,15 +153,6 @@ bool map_spell_inet(struct bytes text, char out[MAP_INET_BYTES]);
 /* @month is from 1 to 12. */
 int map_days_of_month(int year, int month);
 
-/* The type of the rows of @map. */
-static inline uint8_t map_value_type(const struct map *map)
-{
-    return map->def->is_string ? VALUE_STRING : VALUE_HASH;
-}
-static inline size_t map_value_bytes_max(const struct map *map)
-{
-    return map_appends(map) ? LIMIT_EVENT_BYTES : LIMIT_VALUE_BYTES;
-}
 /* The scale of a numeric column that has a typmod; negative from PostgreSQL 15 on. */
 static inline int map_numeric_scale(const Wbmap__Field *field)
 {

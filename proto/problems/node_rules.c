@@ -249,7 +249,7 @@ static bool is_unprotected(const struct survey *s, const struct problems_node *n
 bool problem_maps_need_watch(const struct maps *maps)
 {
     for (uint32_t i = 0; i < maps_count(maps); i++) {
-        if (!map_appends(&maps->all[i])) {
+        if (maps->all[i].kind->read_back) {
             return true;
         }
     }

@@ -61,7 +61,7 @@ static void check_encoded(struct bytes encoded, struct bytes key)
 {
     struct maps *maps = maps_decode(encoded);
     const struct map *map = maps_find(maps, key);
-    if (map_appends(map)) {
+    if (map_allows(map, MAP_USE_EVENT)) {
         check_events(map, key);
     } else if (map != NULL) {
         check_key(map, key);

@@ -37,6 +37,7 @@ static const char *manual_path;
 static void begin(unsigned n)
 {
     w = (struct world){.n = n, .voters = {1, 2, 3, 4, 5}, .maps = {.all = &w.map}, .map = {.def = &w.def}};
+    w.map.kind = map_kind_of(&w.def);
     for (unsigned id = 1; id <= n; id++) {
         struct world_node *node = &w.nodes[id];
         cluster_nodes_insert(&w.list, id, "peer:1", "client:1", NULL);
@@ -555,6 +556,7 @@ TEST(a_table_of_events_needs_no_watch)
 {
     begin(3);
     w.def = (Wbmap__Map){.appends = true};
+    w.map.kind = map_kind_of(&w.def);
     w.maps.n = 1;
     first->watch = w.nodes[2].status.has_watch = 1;
     expect_everywhere("", NULL);
@@ -566,7 +568,7 @@ TEST(increments_that_any_replica_has_seen_are_advised_until_the_field_is_in_adds
     static Wbmap__Field defs[] = {{.name = TEXT("likes")}, {.name = TEXT("size")}, {.name = TEXT("visits")}};
     static struct map_field fields[] = {{.def = &defs[0]}, {.def = &defs[1]}, {.def = &defs[2]}};
     w.def = (Wbmap__Map){.id = 7, .pattern = TEXT("page:<id>"), .sql_table = TEXT("page")};
-    w.map = (struct map){.def = &w.def, .fields = fields, .n_fields = 3};
+    w.map = (struct map){.def = &w.def, .kind = map_kind_of(&w.def), .fields = fields, .n_fields = 3};
     w.maps.n = 1;
     static Wbrpc__IncrementedField seen[] = {{.map = 7, .field = TEXT("visits")},
         {.map = 7, .field = TEXT("likes")}, {.map = 8, .field = TEXT("size")}};

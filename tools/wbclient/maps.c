@@ -28,12 +28,13 @@ static const char *field_role_word(const Wbmap__Field *field)
 }
 
 /* The names of the fields in `appends` or in `adds`; NULL if the mapping has neither. */
-static json_t *map_names_json(const Wbmap__Map *def)
+static json_t *map_names_json(const struct map *map)
 {
-    json_t *names = def->appends ? json_array() : NULL;
+    const Wbmap__Map *def = map->def;
+    json_t *names = map->kind->appended ? json_array() : NULL;
     for (size_t i = 0; i < def->n_fields; i++) {
         const Wbmap__Field *f = def->fields[i];
-        if (f->adds || (def->appends && f->role == WBMAP__FIELD__ROLE__WRITTEN)) {
+        if (f->adds || (map->kind->appended && f->role == WBMAP__FIELD__ROLE__WRITTEN)) {
             names = names != NULL ? names : json_array();
             json_array_append_new(names, json_string(f->name));
         }
@@ -41,40 +42,25 @@ static json_t *map_names_json(const Wbmap__Map *def)
     return names;
 }
 
-static const char *map_type_word(const Wbmap__Map *def, bool plural)
-{
-    if (def->appends) {
-        return plural ? "streams" : "stream";
-    }
-    if (def->collection == VALUE_SET) {
-        return plural ? "sets" : "set";
-    }
-    if (def->collection == VALUE_ZSET) {
-        return plural ? "sorted sets" : "zset";
-    }
-    if (def->is_string) {
-        return plural ? "strings" : "string";
-    }
-    return plural ? "hashes" : "hash";
-}
-
 /* The argument of wb.map that names field @i of a collection: members, score or value. NULL for a
  * placeholder, and in other mappings. */
-static const char *member_role_word(const Wbmap__Map *def, size_t i)
+static const char *member_role_word(const struct map *map, size_t i)
 {
-    if (def->collection == 0 ||
+    const Wbmap__Map *def = map->def;
+    if (!map_allows(map, MAP_USE_MEMBERS) ||
         (i + 1 < def->n_fields && def->fields[i + 1]->role == WBMAP__FIELD__ROLE__KEY)) {
         return NULL;
     }
     if (def->fields[i]->role == WBMAP__FIELD__ROLE__KEY) {
         return "members";
     }
-    return def->collection == VALUE_ZSET ? "score" : "value";
+    return map->kind->columns == MAP_COLUMNS_SCORE ? "score" : "value";
 }
 
 /* The mapping's options as JSON, named like the arguments of the SQL function wb.map. */
-static json_t *map_options_json(const Wbmap__Map *def)
+static json_t *map_options_json(const struct map *map)
 {
+    const Wbmap__Map *def = map->def;
     json_t *bumps = def->n_sql_counters + def->n_sql_clocks > 0 ? json_array() : NULL;
     for (size_t i = 0; i < def->n_sql_counters; i++) {
         json_array_append_new(bumps, json_string(def->sql_counters[i]));
@@ -86,22 +72,23 @@ static json_t *map_options_json(const Wbmap__Map *def)
     return json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:o*, s:s*, s:s*, s:o*, s:s*}", "writes", def->writes,
         "creates", def->creates, "deletes", deletes, "listed", def->listed, "expires", def->sql_expires,
         "version", def->sql_version, "bumps", bumps, "created", def->sql_created, "time_zone", def->time_zone,
-        def->appends ? "appends" : "adds", map_names_json(def), "stamps", def->sql_stamps);
+        map->kind->appended ? "appends" : "adds", map_names_json(map), "stamps", def->sql_stamps);
 }
 
-static json_t *map_json(const Wbmap__Map *def)
+static json_t *map_json(const struct map *map)
 {
-    json_t *fields = json_array(), *options = map_options_json(def);
+    const Wbmap__Map *def = map->def;
+    json_t *fields = json_array(), *options = map_options_json(map);
     for (size_t i = 0; i < def->n_fields; i++) {
         const Wbmap__Field *f = def->fields[i];
         json_array_append_new(fields, json_pack("{s:s, s:s, s:s?, s:s?}", "name", f->name, "role",
                                           field_role_word(f), "column", f->sql_column, "type", f->sql_type));
-        if (member_role_word(def, i) != NULL) {
-            json_object_set_new(options, member_role_word(def, i), json_string(f->name));
+        if (member_role_word(map, i) != NULL) {
+            json_object_set_new(options, member_role_word(map, i), json_string(f->name));
         }
     }
     return json_pack("{s:s, s:s, s:s, s:o, s:o, s:s?, s:s?, s:s?}", "pattern", def->pattern, "table",
-        def->sql_table, "type", map_type_word(def, false), "fields", fields, "options", options, "broken",
+        def->sql_table, "type", map->kind->json_name, "fields", fields, "options", options, "broken",
         def->broken, "sqlstate", def->broken_sqlstate, "sql", def->sql_call);
 }
 
@@ -112,20 +99,21 @@ static void map_print_column(const char *label, const char *column)
     }
 }
 
-static void map_print(const Wbmap__Map *def)
+static void map_print(const struct map *map)
 {
+    const Wbmap__Map *def = map->def;
     output_labeled("", def->pattern);
-    printf(": %s", map_type_word(def, true));
+    printf(": %s", map->kind->plural);
     output_labeled(" in ", def->sql_table);
     map_print_column("\n  BROKEN   ", def->broken);
     for (size_t i = 0; i < def->n_fields; i++) {
         const Wbmap__Field *f = def->fields[i];
         const char *role = field_role_word(f);
-        if (member_role_word(def, i) != NULL) {
-            role = member_role_word(def, i);
+        if (member_role_word(map, i) != NULL) {
+            role = member_role_word(map, i);
         } else if (f->adds) {
             role = "adds";
-        } else if (def->appends && f->role == WBMAP__FIELD__ROLE__WRITTEN) {
+        } else if (map->kind->appended && f->role == WBMAP__FIELD__ROLE__WRITTEN) {
             role = "appends";
         }
         printf("\n  %-8s", role);
@@ -134,11 +122,11 @@ static void map_print(const Wbmap__Map *def)
             output_labeled(" = ", f->sql_column);
         }
         map_print_column(": ", f->sql_type);
-        if (f->adds && def->collection != 0) {
+        if (f->adds && map_allows(map, MAP_USE_MEMBERS)) {
             output_labeled("\n  adds     ", f->name);
         }
     }
-    if (!def->appends) {
+    if (!map->kind->appended) {
         printf("\n  options  %swrites, %screates, %sdeletes, %slisted", def->writes ? "" : "no ",
             def->creates ? "" : "no ", def->deletes ? "" : "no ", def->listed ? "" : "not ");
     }
@@ -164,7 +152,7 @@ static void maps_print_all(const struct session *s, const struct maps *maps)
     if (s->json) {
         json_t *all = json_array();
         for (uint32_t i = 0; i < maps_count(maps); i++) {
-            json_array_append_new(all, map_json(maps->all[i].def));
+            json_array_append_new(all, map_json(&maps->all[i]));
         }
         session_print_json(
             json_pack("{s:I, s:o}", "generation", (json_int_t)maps_generation(maps), "maps", all));
@@ -174,7 +162,7 @@ static void maps_print_all(const struct session *s, const struct maps *maps)
         if (i > 0) {
             putchar('\n');
         }
-        map_print(maps->all[i].def);
+        map_print(&maps->all[i]);
     }
     if (maps_count(maps) == 0) {
         puts("no table is mapped; see docs/guides/tables.md");
@@ -199,7 +187,7 @@ static void maps_print_sql(struct session *s, const struct maps *maps, const cha
         const Wbmap__Map *def = maps->all[i].def;
         int open_len = (int)(strrchr(def->sql_call, ')') - def->sql_call);
         printf("%.*s%s);\n", open_len, def->sql_call,
-            moves && def->writes && !def->appends && def->collection == 0 ? ", moves => true" : "");
+            moves && def->writes && map_allows(&maps->all[i], MAP_USE_IMPORT) ? ", moves => true" : "");
         if (def->broken != NULL) {
             session_say(s, "note: the call for %s may need a correction: %s", def->pattern, def->broken);
         }
@@ -298,9 +286,9 @@ json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
     }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
         const struct map *map = &maps->all[i];
-        struct bytes mapped = map->collections != NULL ? map->collections->prefix : map->prefix;
+        struct bytes mapped = map_pattern(map)->prefix;
         size_t common = prefix.len < mapped.len ? prefix.len : mapped.len;
-        if (map->def->listed || map_appends(map) ||
+        if (map->def->listed || !map->kind->read_back ||
             (common > 0 && memcmp(prefix.data, mapped.data, common) != 0)) {
             continue;
         }
@@ -311,7 +299,8 @@ json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
             json_array_append_new(tables, json_string(map->def->sql_table));
         } else {
             session_say(s, "note: the keys %s are left out: %s is mapped %s", map->def->pattern,
-                map->def->sql_table, map->collections != NULL ? "with members" : "without listed => true");
+                map->def->sql_table,
+                map_allows(map, MAP_USE_MEMBERS) ? "with members" : "without listed => true");
         }
     }
     maps_unref(maps);

@@ -137,7 +137,7 @@ struct counter_write counter_write_of(const struct flush_table_row *row)
     CHECK(id >= 0 && changed != 0 && sums_add_encoded(&sums, row->sums));
     CHECK((changed & ~(CHANGED_MARK | CHANGED_VISITS | CHANGED_MADE | CHANGED_BARE | CHANGED_DELETED)) == 0);
     CHECK((sums.counters & ~(changed & CHANGED_VISITS)) == 0);
-    CHECK(!map_appends(row->map) || changed == CHANGED_MADE);
+    CHECK(!map_allows(row->map, MAP_USE_EVENT) || changed == CHANGED_MADE);
     CHECK(!row->row.deleted || changed == CHANGED_DELETED);
     struct counter_write w = {.id = (unsigned)id,
         .sets_visits = (changed & ~sums.counters & CHANGED_VISITS) != 0,

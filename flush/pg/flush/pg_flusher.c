@@ -507,7 +507,7 @@ static struct sent *flusher_add_sent(struct pg_flusher *f, enum sent_kind kind, 
 static void flusher_send_commit(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
 {
     for (uint32_t i = 0; i < batch->n_table_rows; i++) {
-        if (!map_appends(batch->table_rows[i].map)) {
+        if (!batch->table_rows[i].map->kind->appended) {
             sent->locked_rows++;
         }
     }

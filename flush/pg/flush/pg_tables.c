@@ -238,7 +238,7 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
     if (part->deletes) {
         return table_write_delete_sql(part->map);
     }
-    if (map_appends(part->map)) {
+    if (part->map->kind->appended) {
         return table_write_append_sql(part->map, t->fence->schema);
     }
     if (part->all_new) {
@@ -357,7 +357,7 @@ static void batch_send_probe(struct pg_table_batch *b, const uint32_t *rows, uin
     struct step step = {.kind = STEP_PROBE, .part = part};
     tables_send_lock_of(b->tables, &part->map, 1);
     batch_expect(b, step);
-    if (map_appends(part->map)) { /* events have no rows yet */
+    if (part->map != NULL && part->map->kind->appended) { /* events have no rows yet */
         batch_end_try(b);
         return;
     }

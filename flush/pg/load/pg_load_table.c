@@ -116,7 +116,7 @@ static bool table_answer_row(const struct map *map, const PGresult *result, int 
 {
     int64_t number;
     bool usable;
-    row->type = map->def->is_string ? VALUE_STRING : VALUE_HASH;
+    row->type = map->kind->row_type;
     if (pg_result_int8(result, i, TABLE_READ_VERSION, &number) && number > 0) {
         row->version = (uint64_t)number;
     }
@@ -136,7 +136,7 @@ static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_lo
     struct load_row row = {.key = key};
     struct buf *value = &a->built[a->n_built++];
     bool sent = table_answer_row(map, result, i, &row);
-    if (sent && map->def->is_string && pg_result_is_null(result, i, TABLE_READ_TEXTS)) {
+    if (sent && map->kind->row_type == VALUE_STRING && pg_result_is_null(result, i, TABLE_READ_TEXTS)) {
         a->null_rows[a->result.null_rows_n++] = row;
         return;
     }

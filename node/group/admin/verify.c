@@ -288,7 +288,7 @@ static bool row_has_same_score(const struct state *s, const struct state_entry *
     const struct map *map = e->mapped ? maps_find(s->maps, state_entry_key(e)) : NULL;
     struct bytes text;
     double ours, theirs;
-    return map != NULL && map->def->collection == VALUE_ZSET &&
+    return map != NULL && map->kind->columns == MAP_COLUMNS_SCORE &&
            score_parse(member_text_of_row(map, state_entry_value(e), e->type), &ours) &&
            fields_find(row->value, map->fields[map->n_keys].name, &text) && score_parse(text, &theirs) &&
            ours == theirs;

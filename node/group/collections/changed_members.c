@@ -14,7 +14,7 @@ enum {
 
 static uint32_t collection_count_members(const struct collection *c)
 {
-    if (c->map->def->collection != VALUE_HASH || c->value == NULL) {
+    if (c->map->kind->key_type != VALUE_HASH || c->value == NULL) {
         return set_count(c->value);
     }
     return fields_count(value_bytes(c->value));

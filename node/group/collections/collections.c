@@ -200,18 +200,17 @@ uint64_t collections_evict_one(struct collections *cs, uint64_t used_ms)
 
 struct value *collections_shape(const struct collections *cs, const struct map *map, struct value *value)
 {
-    if (map->def->collection == VALUE_HASH || value == NULL || value_is_tree(value) ||
-        value->len <= cs->flat_bytes) {
+    if (!map->kind->grows_to_tree || value == NULL || value_is_tree(value) || value->len <= cs->flat_bytes) {
         return value;
     }
-    struct value *tree = set_to_tree(value, (uint8_t)map->def->collection);
+    struct value *tree = set_to_tree(value, map->kind->key_type);
     value_unref(value);
     return tree;
 }
 
 bool collections_fit(const struct collections *cs, const struct map *map, const struct value *value)
 {
-    if (map->def->collection == VALUE_HASH) {
+    if (!map->kind->grows_to_tree) {
         return value == NULL || value->len <= LIMIT_VALUE_BYTES;
     }
     /* Allow more than commands can make: the same members take more memory if they come in another order. */
@@ -221,7 +220,7 @@ bool collections_fit(const struct collections *cs, const struct map *map, const 
 bool collections_has_room(
     const struct collections *cs, const struct map *map, const struct value *old, const struct value *value)
 {
-    if (map->def->collection == VALUE_HASH) {
+    if (!map->kind->grows_to_tree) {
         return collections_fit(cs, map, value);
     }
     return set_count(value) <= set_count(old) || value_memory(value) <= cs->bytes_max;
@@ -229,7 +228,7 @@ bool collections_has_room(
 
 const char *collections_limit_text(const struct map *map)
 {
-    return map->def->collection == VALUE_HASH
+    return !map->kind->grows_to_tree
                ? "a mapped hash can have at most 1 MiB: map its rows as keys of their own"
                : "a mapped collection can take at most an eighth of limits.memory_max";
 }

@@ -31,7 +31,8 @@ struct value *member_make_row(const struct map *map, struct bytes key, struct by
 static double member_score(const struct map *map, struct bytes text)
 {
     double score = 0;
-    bool is_member = text.data != NULL && (map->def->collection == VALUE_SET || score_parse(text, &score));
+    bool is_member =
+        text.data != NULL && (map->kind->columns == MAP_COLUMNS_NONE || score_parse(text, &score));
     return is_member ? score : SET_ABSENT;
 }
 
@@ -43,7 +44,7 @@ static struct value *members_put_in_set(
         changes[i] =
             (struct set_member){.name = members[i].name, .score = member_score(map, members[i].value)};
     }
-    set = set_change_owned(set, (uint8_t)map->def->collection, changes, n);
+    set = set_change_owned(set, map->kind->key_type, changes, n);
     free(changes);
     return set;
 }
@@ -81,13 +82,13 @@ struct value *members_put(
     if (n == 0) {
         return collection;
     }
-    return map->def->collection == VALUE_HASH ? members_put_in_hash(collection, members, n)
-                                              : members_put_in_set(map, collection, members, n);
+    return map->kind->key_type == VALUE_HASH ? members_put_in_hash(collection, members, n)
+                                             : members_put_in_set(map, collection, members, n);
 }
 
 bool member_is_current(const struct map *map, struct value *collection, struct field member)
 {
-    if (map->def->collection != VALUE_HASH) {
+    if (map->kind->key_type != VALUE_HASH) {
         double has = set_find(collection, member.name), wanted = member_score(map, member.value);
         return has == wanted || (isnan(has) && isnan(wanted));
     }

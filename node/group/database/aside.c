@@ -358,7 +358,7 @@ void aside_turn(struct aside *a, const struct flush_view *view)
     struct resumed_keys r = {.resume = WBLOG__RESUME__INIT};
     for (uint32_t i = 0; i < STATE_TABLES; i++) {
         r.due[i] = count_due_keys(a, i);
-        if (i < maps_count(g->state.maps) && map_appends(&g->state.maps->all[i])) {
+        if (i < maps_count(g->state.maps) && g->state.maps->all[i].kind->appended) {
             r.events += r.due[i];
         } else {
             r.rows += r.due[i];

@@ -192,7 +192,7 @@ static bool quarantine_is_orphan(const struct state_quarantine *q)
 static void retry_find_parents(struct quarantine_retries *rs, struct retry *r)
 {
     const struct state_entry *e = r->q->entry;
-    if (!quarantine_is_orphan(r->q) || !e->has_value || e->type != map_value_type(state_entry_row(e)->map)) {
+    if (!quarantine_is_orphan(r->q) || !e->has_value || e->type != state_entry_row(e)->map->kind->row_type) {
         return;
     }
     const struct map *map = state_entry_row(e)->map;

@@ -106,7 +106,8 @@ static void load_batch_send(struct read_through *t, struct load_batch *batch)
     batch->last_batch = g->state.last_batch;
     batch->rewinds = g->state.rewinds;
     batch->maps_changes = g->maps_changes;
-    if (map_appends(batch->map)) { /* the loads began under other mappings; nothing reads this table */
+    if (batch->map != NULL &&
+        !batch->map->kind->read_back) { /* the loads began under other mappings; nothing reads this table */
         load_batch_finish(t, batch);
         return;
     }

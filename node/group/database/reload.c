@@ -119,7 +119,7 @@ static void merge_row(
         }
         value_unref(now->value);
         now->value = value_create(buf_bytes(&merged));
-        now->type = map_value_type(map);
+        now->type = map->kind->row_type;
     }
     buf_deinit(&merged);
 }

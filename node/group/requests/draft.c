@@ -72,7 +72,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         struct value *value = from->value != NULL ? value_ref(from->value) : NULL;
         struct bytes key = from->key;
         const struct map *map = transaction_map(t, key);
-        if (map != NULL && (map_appends(map) || map->collections != NULL)) {
+        if (map != NULL && !map_allows(map, MAP_USE_VALUE)) {
             key = write_set_copy_key(&t->writes, key); /* it is not one of the request's keys */
         }
         struct transaction_write *to = write_set_put(&t->writes, key, value, from->type, from->expires_at_ms);

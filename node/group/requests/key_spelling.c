@@ -339,7 +339,7 @@ bool key_is_misleading(
         struct bytes collection, member;
         if (map_split_member_key(map, key, &collection, &member)) { /* a member may contain anything */
             key = collection;
-            map = map->collections;
+            map = map_pattern(map);
         }
         bool ambiguous = map->n_keys > 1 && map_count_splits(map, key, map_is_key_text, parts) > 1;
         if (ambiguous && refusal != NULL) {
@@ -351,7 +351,7 @@ bool key_is_misleading(
         return ambiguous;
     }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
-        map = maps->all[i].collections != NULL ? maps->all[i].collections : &maps->all[i];
+        map = map_pattern(&maps->all[i]);
         if (bytes_begin_with(key, map->prefix) && map_count_splits(map, key, key_part_is_meant, parts) > 0) {
             if (refusal != NULL) {
                 key_explain_spelling(map, parts, refusal);

@@ -85,7 +85,7 @@ static bool write_set_member(struct member_write *w, struct bytes name, double b
     }
     char room[SCORE_TEXT_BYTES];
     struct bytes text = isnan(score) ? bytes_of(NULL, 0) : bytes_from_text("");
-    if (!isnan(score) && w->map->def->collection == VALUE_ZSET) {
+    if (!isnan(score) && w->map->kind->columns == MAP_COLUMNS_SCORE) {
         const Wbmap__Field *column = w->map->fields[w->map->n_keys].def;
         bool is_integer = column->type_oid == MAP_TYPE_INT2 || column->type_oid == MAP_TYPE_INT4 ||
                           column->type_oid == MAP_TYPE_INT8;
@@ -136,7 +136,7 @@ static void gather_names(
         for (uint32_t i = 0; i < n; i++) {
             names[i] = change->fields[i * change->step];
         }
-    } else if (w->map->def->collection == VALUE_HASH) {
+    } else if (w->map->kind->key_type == VALUE_HASH) {
         struct field field;
         for (size_t at = 0; fields_next(value_bytes(w->old), &at, &field);) {
             *names++ = field.name;
@@ -159,7 +159,7 @@ static bool refuse_as_too_big(struct transaction *t, const char *message)
 
 static bool write_members(struct member_write *w, const struct transaction_change *change)
 {
-    bool is_hash = w->map->def->collection == VALUE_HASH;
+    bool is_hash = w->map->kind->key_type == VALUE_HASH;
     size_t n = 0;
     if (change != NULL) {
         n = change->n_fields;
@@ -196,7 +196,7 @@ static const char *collection_refusal(
     if (to->expires_at_ms != 0) {
         return "it cannot expire";
     }
-    if (to->value != NULL && to->type != def->collection) {
+    if (to->value != NULL && to->type != w->map->kind->key_type) {
         return "it cannot get another type";
     }
     return to->value != NULL && change == NULL ? "it cannot be replaced, only changed member by member"
@@ -207,8 +207,7 @@ static bool check_collection_change(
     struct member_write *w, const struct transaction_value *to, const struct transaction_change *change)
 {
     const Wbmap__Map *def = w->map->def;
-    const char *type =
-        def->collection == VALUE_ZSET ? "sorted set" : value_type_name((uint8_t)def->collection);
+    const char *type = w->map->kind->name;
     const char *refusal = collection_refusal(w, to, change);
     struct bytes collection, member;
     if (map_split_member_key(w->map, w->key, &collection, &member)) {
@@ -244,6 +243,6 @@ bool transaction_update_collection(struct transaction *t, const struct map *map,
         value_unref(w.new);
         return refuse_as_too_big(t, collections_limit_text(map));
     }
-    write_set_put(&t->collections, key, w.new, (uint8_t)map->def->collection, 0);
+    write_set_put(&t->collections, key, w.new, map->kind->key_type, 0);
     return true;
 }

@@ -92,14 +92,14 @@ void request_order_postpone(
  * addition are stricter. */
 static bool request_only_adds(const struct group_request *r, uint32_t i, const struct map *map)
 {
-    if (map == NULL || map->counter_bits == 0 || map->collections != NULL) {
+    if (!map_allows(map, MAP_USE_ADD) || map->counter_bits == 0) {
         return false;
     }
     if (r->op == GROUP_UPDATE) {
         return r->update.operations[i].kind == OPERATION_ADD;
     }
     return r->op == GROUP_TRANSACTION && r->transaction.blind != NULL && r->transaction.blind[i] &&
-           (!map->def->is_string || map->def->sql_expires != NULL);
+           (map->kind->row_type == VALUE_HASH || map->def->sql_expires != NULL);
 }
 
 /* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if no row

@@ -40,7 +40,7 @@ static bool row_refuse_unknown(struct row_write *w, struct bytes name)
 static bool row_check_rights(struct row_write *w)
 {
     const Wbmap__Map *def = w->map->def;
-    if (def->appends) {
+    if (map_allows(w->map, MAP_USE_EVENT)) {
         return row_refuse(w, "the key is a stream of rows for %s, and takes only XADD", def->sql_table);
     }
     if (!def->writes) {
@@ -58,9 +58,9 @@ static bool row_check_rights(struct row_write *w)
             "the key is a row of %s, which is mapped with deletes => false; WB.FORGET drops the copy",
             def->sql_table);
     }
-    if (w->type != map_value_type(w->map)) {
+    if (w->type != w->map->kind->row_type) {
         return row_refuse(w, "the key is a row of %s, and must be a %s", def->sql_table,
-            def->is_string ? "string" : "hash");
+            value_type_name(w->map->kind->row_type));
     }
     if (w->old == NULL && !w->null_row && !def->creates) {
         return row_refuse(w, "%s has no such row, and is mapped with creates => false", def->sql_table);
@@ -96,7 +96,7 @@ static bool row_mark_changed_columns(struct row_write *w)
     const struct transaction_change *change = w->change;
     w->changed_columns = change->string ? w->map->field_bits : 0;
     unsigned checked_keys = 0;
-    for (size_t i = 0; i < change->n_fields && !w->map->def->is_string; i++) {
+    for (size_t i = 0; i < change->n_fields && w->map->kind->row_type == VALUE_HASH; i++) {
         const struct map_field *field = map_find_field(w->map, change->fields[i * change->step]);
         if (field == NULL) {
             continue; /* row_complete_hash refuses an unknown field, unless it was only deleted */
@@ -247,17 +247,16 @@ bool row_write_check(struct row_write *w)
         w->changed_columns |= CHANGED_EXPIRY;
     }
     if (w->value == NULL) {
-        w->changed_columns = CHANGED_DELETED;
+        w->changed_columns = map_marks(w->map, MAP_WRITE_DELETE);
         return true;
     }
-    /* A partial change of an existing copy is only an UPDATE: it must not bring back a row that another
-     * program has deleted. */
-    if (w->map->def->creates && (w->old == NULL || !is_partial)) {
-        w->changed_columns |= CHANGED_MADE;
+    enum map_write write = MAP_WRITE_PUT;
+    if (w->absent) {
+        write = MAP_WRITE_CREATE;
+    } else if (w->old != NULL && is_partial) {
+        write = MAP_WRITE_CHANGE;
     }
-    if (w->absent && w->map->def->creates && w->map->def->key_has_sequence) {
-        w->changed_columns |= CHANGED_NEW;
-    }
+    w->changed_columns |= map_marks(w->map, write);
     if (w->type == VALUE_HASH) {
         return row_complete_hash(w);
     }
@@ -312,7 +311,7 @@ bool row_write_add(struct row_write *w, const struct bytes *pairs, size_t n)
     const struct map *map = w->map;
     struct bytes texts[MAP_FIELDS_MAX];
     struct bytes old = w->old != NULL ? value_bytes(w->old) : bytes_of(NULL, 0);
-    if (!map->def->writes || w->type != map_value_type(map) ||
+    if (!map->def->writes || w->type != map->kind->row_type ||
         map_split_value(map, w->key, old, texts).data != NULL) {
         return row_refuse(w, "the key is a row of %s, which %s", map->def->sql_table,
             map->def->writes ? "its earlier value does not fit: see `wbclient quarantine list`"
@@ -331,9 +330,7 @@ bool row_write_add(struct row_write *w, const struct bytes *pairs, size_t n)
             texts[i] = sum_add_to_text(map->fields[i].def, texts[i], *sum, rooms[used++]);
         }
     }
-    if (map->def->creates) {
-        w->changed_columns |= CHANGED_BARE;
-    }
+    w->changed_columns |= map_marks(map, MAP_WRITE_ADD);
     row_make_value(w, texts);
     return row_check_size(w) && row_check_texts(w, texts);
 }
@@ -358,6 +355,6 @@ bool row_write_event(struct row_write *w, const struct bytes *pairs, size_t n)
             "an event can have at most %d bytes of values, and %d with its names and its key",
             LIMIT_VALUE_BYTES, LIMIT_EVENT_BYTES);
     }
-    w->changed_columns |= CHANGED_MADE;
+    w->changed_columns |= map_marks(map, MAP_WRITE_PUT);
     return row_check_texts(w, texts);
 }

@@ -246,7 +246,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
 {
     CHECK(!request_is_read_only(t->request));
     const struct map *map = transaction_map(t, key);
-    if (map != NULL && map->collections != NULL) {
+    if (map_allows(map, MAP_USE_MEMBERS)) {
         const struct transaction_value to = {.value = value, .type = type, .expires_at_ms = expires_at_ms};
         struct transaction_value old;
         transaction_get(t, key, &old);
@@ -391,7 +391,7 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
         k.now = (struct transaction_value){.value = state_entry_value(k.entry), .type = k.entry->type};
     }
     row->old = k.now.value;
-    row->type = k.now.value != NULL ? k.now.type : map_value_type(row->map);
+    row->type = k.now.value != NULL ? k.now.type : row->map->kind->row_type;
     row->null_row = own == NULL && k.state == KEY_ABSENT && k.pending == NULL && k.entry->null_row;
     *expires_at_ms = k.now.expires_at_ms;
     if (!known || row->old != NULL || row->null_row || row->map->def->creates) {
@@ -407,12 +407,12 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     struct sums sums;
     sums.counters = 0;
     struct row_write row = {.map = transaction_map(t, key), .key = key, .sums = &sums};
-    if (row.map != NULL && row.map->collections != NULL) {
+    if (map_allows(row.map, MAP_USE_MEMBERS)) {
         transaction_refuse(
             t, "the key belongs to a collection in %s: use ZINCRBY or HINCRBY", row.map->def->sql_table);
         return false;
     }
-    if (row.map == NULL || row.map->counter_bits == 0) {
+    if (!map_allows(row.map, MAP_USE_ADD) || row.map->counter_bits == 0) {
         transaction_refuse_unmapped(
             t, key, "the key is not a row with counters: wb.map needs adds => '{column}'");
         return false;
@@ -453,7 +453,7 @@ bool transaction_append_row(
 {
     CHECK(!request_is_read_only(t->request));
     struct row_write row = {.map = transaction_map(t, key), .key = key};
-    if (!map_appends(row.map)) {
+    if (!map_allows(row.map, MAP_USE_EVENT)) {
         transaction_refuse_unmapped(
             t, key, "the key is not a stream of a table: wb.map needs appends => '{column}'");
         return false;

@@ -257,7 +257,7 @@ void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batc
             texts[map_find_field(map, step.words[i]) - map->fields] = step.words[i + 1];
         }
         map_join_value(map, texts, &value);
-        row.type = map_value_type(map);
+        row.type = map->kind->row_type;
         row.value = buf_bytes(&value);
     }
     deliver_rows(

@@ -276,7 +276,7 @@ void state_additions_rewind(struct state *s, struct state_row *row, uint64_t bat
         row->changed |= a->set; /* a set may be repeated */
         a->set = 0;
         addition_set_stored(s, a, 0);
-        if (a->len == 0 && !map_appends(row->map)) {
+        if (a->len == 0 && !row->map->kind->appended) {
             addition_free(s, a);
         } else if (a->first_sent != 0 && a->first_sent <= batch && !is_ancestor &&
                    !addition_return(s, a, batch)) {

@@ -44,21 +44,21 @@ void state_classify(struct state *s, struct state_entry *e)
 static bool maps_share_rows(const struct map *from, const struct map *to)
 {
     const Wbmap__Map *a = from->def, *b = to->def;
-    bool same = from->n_keys == to->n_keys && map_appends(from) == map_appends(to) &&
+    bool same = from->n_keys == to->n_keys && from->kind->appended == to->kind->appended &&
                 (strcmp(a->sql_table, b->sql_table) == 0 ||
                     (a->id == b->id && (a->table_oid == 0 || a->table_oid == b->table_oid)));
     for (uint32_t i = 0; same && i < to->n_keys; i++) {
         same = bytes_equal(from->fields[i].name, to->fields[i].name) ||
                a->fields[i]->number == b->fields[i]->number;
     }
-    return same && bytes_equal(from->prefix, to->prefix) && a->is_string == b->is_string;
+    return same && bytes_equal(from->prefix, to->prefix) && from->kind->row_type == to->kind->row_type;
 }
 
 /* The field of @from that has become field @i of @to: the one with the same name, or else the one of the same
  * column. NULL: the field is new. */
 static const struct map_field *field_before(const struct map *from, const struct map *to, uint32_t i)
 {
-    if (to->def->is_string) {
+    if (to->kind->row_type == VALUE_STRING) {
         return &from->fields[from->n_keys];
     }
     const struct map_field *found = map_find_field(from, to->fields[i].name);
@@ -80,7 +80,7 @@ static void row_set_texts(struct state *s, struct state_row *row, const struct b
     const struct map *map = row->map;
     struct buf value = {0};
     map_join_value(map, texts, &value);
-    if (value.len <= map_value_bytes_max(map)) {
+    if (value.len <= map->kind->row_bytes_max) {
         row->entry = state_assign(s, e, e->type, value_create(buf_bytes(&value)), e->version,
             map->def->sql_expires != NULL ? state_entry_expires_at_ms(e) : 0);
     } else {
@@ -179,7 +179,7 @@ static struct state_entry *row_spell_out_additions(struct state *s, struct state
 {
     const struct state_row *row = e->pin->row;
     const struct map *map = row->map;
-    if (map_appends(map) && !state_row_has_due_addition(row) && (row->changed & CHANGED_UNCHECKED) == 0) {
+    if (map->kind->appended && !state_row_has_due_addition(row) && (row->changed & CHANGED_UNCHECKED) == 0) {
         return state_assign(
             s, e, VALUE_STRING, NULL, e->version, 0); /* the event must not be inserted again */
     }
@@ -234,7 +234,7 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
     if (maps_find_collection(s->maps, state_entry_key(e)) != NULL) {
         refused = true; /* only its members can be rows */
     }
-    if (e->has_value && map_appends(row->map)) {
+    if (e->has_value && row->map->kind->appended) {
         struct bytes stream;
         uint64_t stamp_ms;
         if (!map_split_event_key(row->map, state_entry_key(e), &stream, &stamp_ms)) {
@@ -255,7 +255,7 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
             row->changed |= CHANGED_UNCHECKED | CHANGED_REFUSED;
         }
     }
-    if (e->has_value && e->type == map_value_type(row->map)) {
+    if (e->has_value && e->type == row->map->kind->row_type) {
         map_split_value(row->map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
         for (uint32_t i = row->map->n_keys; i < row->map->n_fields; i++) {
             uint64_t bit = row->map->fields[i].bit;
@@ -269,7 +269,7 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
             row_set_texts(s, row, texts);
         }
     }
-    if (row->entry->pin->created && row->changed != 0 && !map_appends(row->map)) {
+    if (row->entry->pin->created && row->changed != 0 && !row->map->kind->appended) {
         row->changed |= CHANGED_NEW | CHANGED_UNCHECKED;
     }
     state_row_request_reload(s, row, true);

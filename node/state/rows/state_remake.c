@@ -163,7 +163,7 @@ void state_remake_assign_rounds(const struct state *s, struct state_batch *b)
             r->write_round = row->entry->has_value ? children_round + 1 : 0;
         } else if (row->map->def->n_references > 0) {
             follow_parents(s, row, &key);
-            if (map_appends(row->map)) { /* events keep their order */
+            if (row->map->kind->appended) { /* events keep their order */
                 raise_round(&r->write_round, events_round[row->map->index]);
                 events_round[row->map->index] = r->write_round;
             }

@@ -49,7 +49,7 @@ static void row_want_reload(struct state *s, struct state_row *row)
 
 void state_row_request_reload(struct state *s, struct state_row *row, bool incomplete)
 {
-    if (!map_appends(row->map)) {
+    if (row->map->kind->read_back) {
         row->needs_reload = true;
         row->incomplete = incomplete;
         row_want_reload(s, row);
@@ -97,7 +97,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
         changed_columns |= row->map->counter_bits; /* if the key is written again, its counters are set */
     }
-    if (map_appends(row->map)) {
+    if (row->map->kind->appended) {
         state_addition_append(s, row, bytes_of(NULL, 0), 0, 0);
     }
     state_remake_written(s, row, changed_columns);
@@ -154,7 +154,7 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
 uint64_t state_row_to_send(const struct state_entry *e)
 {
     const struct map *map = e->pin->row->map;
-    if (map_appends(map)) {
+    if (map->kind->appended) {
         return state_row_has_due_addition(e->pin->row) ? CHANGED_MADE : 0;
     }
     uint64_t changed_columns = e->pin->row->batched;
@@ -190,7 +190,7 @@ const char *state_row_misfit(const struct state_entry *e)
     if (!e->has_value) {
         return NULL;
     }
-    if (e->type != map_value_type(map)) {
+    if (e->type != map->kind->row_type) {
         return "the value has another type";
     }
     if (state_entry_expires_at_ms(e) != 0 && map->def->sql_expires == NULL) {
@@ -278,7 +278,7 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
                                         CHANGED_BARE | row->map->counter_bits);
     }
     row->batched = row->past.remake.batched = row->past.remake.expired_by_ms = 0;
-    if (!exact && (!row->blind || keeps_others) && !map_appends(row->map)) {
+    if (!exact && (!row->blind || keeps_others) && row->map->kind->read_back) {
         /* Block the copy until the reload. A key that was written again is exempt, or a busy key would never
          * be usable; the leader merges the loaded row into its copy. */
         if (!state_entry_queued(row->entry)) {
@@ -323,7 +323,7 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
         state_additions_give_up(s, e->pin->row);
         state_order_forget(e->pin->row);
     }
-    uint8_t type = value != NULL ? map_value_type(e->pin->row->map) : e->type;
+    uint8_t type = value != NULL ? e->pin->row->map->kind->row_type : e->type;
     e = state_assign(s, e, type, value, version, expires_at_ms);
     e->loaded = true;
     list_remove(&e->pin->row->reload);

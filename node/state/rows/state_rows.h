@@ -77,7 +77,7 @@ static inline bool state_entry_blind(const struct state_entry *e)
 /* Is @e an event, which no client can read and which is never loaded? */
 static inline bool state_entry_is_event(const struct state_entry *e)
 {
-    return state_entry_row(e) != NULL && map_appends(state_entry_row(e)->map);
+    return state_entry_row(e) != NULL && state_entry_row(e)->map->kind->appended;
 }
 
 /* Replace the mappings, and convert dirty and retained entries. The reference to @maps passes to the state.

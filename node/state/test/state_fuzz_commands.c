@@ -199,7 +199,7 @@ static void make_row_write(struct maker *m, Wblog__Write *w, enum write_kind kin
     }
     w->has_value = w->has_type = true;
     w->value = choose_row(m, map, pb_bytes(w->key));
-    w->type = map_value_type(map);
+    w->type = map->kind->row_type;
     w->changed_columns = map->field_bits & ~(options % 4 * CHANGED_FIRST_FIELD);
     if (map->def->creates && !has_bit(options, 2)) {
         w->changed_columns |= has_bit(options, 3) ? CHANGED_MADE | CHANGED_NEW : CHANGED_MADE;

@@ -46,10 +46,10 @@ static bool event_is_valid(const Wblog__Write *w, const struct map *map, const s
 static bool row_write_is_valid(const Wblog__Write *w, const struct map *map, const struct state *s)
 {
     const struct state_entry *e = state_find(s, pb_bytes(w->key));
-    if (w->has_change || (map_appends(map) && !event_is_valid(w, map, s))) {
+    if (w->has_change || (map_allows(map, MAP_USE_EVENT) && !event_is_valid(w, map, s))) {
         return false;
     }
-    if (w->has_value && (w->type != map_value_type(map) ||
+    if (w->has_value && (w->type != map->kind->row_type ||
                             !is_row_of(map, pb_bytes(w->key), pb_bytes(w->value), w->expires_at_ms))) {
         return false;
     }
@@ -104,7 +104,7 @@ static bool builds_on_earlier_write(const Wblog__Writes *writes, size_t i, const
     for (size_t k = 0; k < i; k++) {
         if (bytes_equal(pb_bytes(writes->writes[k]->key), pb_bytes(w->key))) {
             return w->has_change || (w->changed_columns & CHANGED_NEW) != 0 ||
-                   map_appends(maps_find(s->maps, pb_bytes(w->key)));
+                   map_allows(maps_find(s->maps, pb_bytes(w->key)), MAP_USE_EVENT);
         }
     }
     return false;
@@ -151,7 +151,7 @@ static bool maps_are_valid(struct bytes encoded, uint32_t level)
     struct maps *maps = maps_decode(encoded);
     bool valid = maps != NULL || encoded.len == 0;
     for (uint32_t i = 0; i < maps_count(maps) && level < LEVEL_ADDITIONS; i++) {
-        valid = valid && maps->all[i].counter_bits == 0 && !map_appends(&maps->all[i]);
+        valid = valid && !map_has_additions(&maps->all[i]);
     }
     maps_unref(maps);
     return valid;
@@ -162,7 +162,7 @@ static bool reload_is_valid(const Wblog__Reload *reload, const struct state *s)
     for (size_t i = 0; i < reload->n_rows; i++) {
         const Wblog__ReloadedRow *row = reload->rows[i];
         const struct map *map = maps_find(s->maps, pb_bytes(row->key));
-        if (map == NULL || map_appends(map) || row->version == 0 ||
+        if (map == NULL || map_allows(map, MAP_USE_EVENT) || row->version == 0 ||
             (row->has_value &&
                 !is_row_of(map, pb_bytes(row->key), pb_bytes(row->value), row->expires_at_ms))) {
             return false;

@@ -95,7 +95,7 @@ static bool map_has_all_fields(const struct map *map, const struct record *recor
             return false;
         }
     }
-    return record->type == VALUE_HASH && !map->def->is_string;
+    return record->type == VALUE_HASH && map->kind->row_type == VALUE_HASH;
 }
 
 /* Whether every part is either valid for @map or ends in ".0". */
@@ -119,8 +119,8 @@ static bool row_fit_similar_key(struct table_row *t, struct record *record)
     struct bytes key = record->key, parts[MAP_KEY_FIELDS_MAX];
     for (uint32_t i = 0; i < maps_count(t->maps); i++) {
         const struct map *map = &t->maps->all[i];
-        if (map->collections != NULL && record->is_row &&
-            map_count_splits(map->collections, key, key_part_has_shape, parts) > 0) {
+        if (map_allows(map, MAP_USE_MEMBERS) && record->is_row &&
+            map_count_splits(map_pattern(map), key, key_part_has_shape, parts) > 0) {
             t->map = map; /* the record is refused like the keys that are spelled correctly */
             return true;
         }
@@ -288,7 +288,7 @@ static bool row_fit_hash(struct table_row *t, struct record *record)
     if (!row_fit_fields(t, record)) {
         return false;
     }
-    if (map->def->is_string) {
+    if (map->kind->row_type == VALUE_STRING) {
         const struct map_field *field = &map->fields[map->n_keys];
         record->type = VALUE_STRING;
         record->nulls = bytes_of(NULL, 0);
@@ -316,10 +316,10 @@ static bool row_fit_value(struct table_row *t, struct record *record)
         }
         return true;
     }
-    if (record->is_row || (record->type == VALUE_HASH && !t->map->def->is_string)) {
+    if (record->is_row || (record->type == VALUE_HASH && t->map->kind->row_type == VALUE_HASH)) {
         return row_fit_hash(t, record);
     }
-    if (record->type == VALUE_STRING && t->map->def->is_string) {
+    if (record->type == VALUE_STRING && t->map->kind->row_type == VALUE_STRING) {
         if (!row_convert_cell(t, &t->map->fields[t->map->n_keys], record->value)) {
             return false;
         }
@@ -339,15 +339,15 @@ enum record_result table_row_fit(struct table_row *t, struct record *record)
     if (!row_fit_key(t, record)) {
         return RECORD_REFUSED;
     }
-    if (map_appends(t->map)) { /* an import may be repeated, which would insert each event twice */
-        row_refuse(t, "%s takes events, which import does not write: use \\copy in psql, or XADD",
-            t->map->def->sql_table);
-        return record->is_row ? RECORD_FATAL : RECORD_REFUSED;
-    }
-    if (t->map != NULL && t->map->collections != NULL) {
-        row_refuse(t,
-            "the rows of %s are members of collections, which import does not write: use \\copy in psql",
-            t->map->def->sql_table);
+    if (t->map != NULL && !map_allows(t->map, MAP_USE_IMPORT)) {
+        const char *table = t->map->def->sql_table;
+        if (map_allows(t->map, MAP_USE_EVENT)) {
+            row_refuse(t, "%s takes events, which import does not write: use \\copy in psql, or XADD", table);
+        } else {
+            row_refuse(t,
+                "the rows of %s are members of collections, which import does not write: use \\copy in psql",
+                table);
+        }
         return record->is_row ? RECORD_FATAL : RECORD_REFUSED;
     }
     if (t->map != NULL && record->is_row && !row_check_columns(t, record)) {

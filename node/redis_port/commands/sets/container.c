@@ -110,7 +110,7 @@ bool container_store_nothing(struct redis_call *c, struct bytes key, uint8_t typ
         return true;
     }
     const struct map *map = transaction_map(c->t, key);
-    if (map != NULL && !(type == VALUE_STRING && map->def->is_string)) {
+    if (map != NULL && !(type == VALUE_STRING && map->kind->row_type == VALUE_STRING)) {
         resp_error(
             c->out, "ERR the destination is mapped to a table, and cannot be replaced by this command");
         return false;

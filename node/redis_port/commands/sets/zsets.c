@@ -142,7 +142,7 @@ static bool zadd_allows(const struct zadd *z, double old, double score)
 static double add_to_score(const struct map *map, double old, double by, struct bytes increment)
 {
     double score = old + by;
-    if (map == NULL || map->def->collection != VALUE_ZSET || map->counter_bits == 0) {
+    if (map == NULL || map->kind->columns != MAP_COLUMNS_SCORE || map->counter_bits == 0) {
         return score;
     }
     const Wbmap__Field *column = map->fields[map->n_keys].def;

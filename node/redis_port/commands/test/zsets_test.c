@@ -96,7 +96,7 @@ TEST_WITH(a_counter_gets_the_sum_that_its_column_gets, begin, end)
     Wbmap__Field column = {.type_oid = MAP_TYPE_NUMERIC, .adds = true};
     Wbmap__Map def = {.collection = VALUE_ZSET};
     struct map_field fields[] = {{0}, {.def = &column}};
-    struct map map = {.def = &def, .fields = fields, .n_keys = 1};
+    struct map map = {.def = &def, .kind = map_kind_of(&def), .fields = fields, .n_keys = 1};
     t->map = &map;
     assert_says(t, "ZADD z 0.1 a 0.1 b 16777216 c", ":3");
     assert_says(t, "ZINCRBY z 0.2 a", "$19 0.30000000000000004");
@@ -112,13 +112,14 @@ TEST_WITH(an_empty_result_deletes_no_rows, begin, end)
     struct transaction *t = *state;
     Wbmap__Map def = {.collection = VALUE_ZSET};
     assert_says(t, "ZADD z 1 a", ":1");
-    t->map = &(struct map){.def = &def};
+    t->map = &(struct map){.def = &def, .kind = map_kind_of(&def)};
     const char *refusal = "-ERR the destination is mapped to a table, and cannot be replaced by this command";
     assert_says(t, "ZUNIONSTORE z 1 none", refusal);
     assert_says(t, "ZRANGESTORE z z 1 0", refusal);
     assert_says(t, "SINTERSTORE z none", refusal);
     assert_says(t, "BITOP OR z none", refusal);
     def = (Wbmap__Map){.is_string = true}; /* BITOP may replace such a key, so also by nothing */
+    t->map = &(struct map){.def = &def, .kind = map_kind_of(&def)};
     assert_says(t, "SINTERSTORE z none", refusal);
     assert_says(t, "BITOP OR z none", ":0");
     assert_says(t, "EXISTS z", ":0");
