@@ -524,7 +524,8 @@ void group_count_memory(struct group *group)
 
 /* Evict collections that were not used for @idle_ms, until they take at most @keep_bytes or @bytes are free.
  * Returns what is left of @bytes. */
-static uint64_t evict_idle_copies(struct group *group, uint64_t bytes, uint64_t idle_ms, uint64_t keep_bytes)
+static uint64_t evict_idle_collections(
+    struct group *group, uint64_t bytes, uint64_t idle_ms, uint64_t keep_bytes)
 {
     struct group_context *g = &group->context;
     uint64_t freed;
@@ -541,8 +542,8 @@ void group_evict(struct group *group, uint64_t bytes)
 {
     enum { UNUSED_MS = 60000, IDLE_MS = 1000 };
     struct state *s = &group->context.state;
-    bytes = evict_idle_copies(group, bytes, UNUSED_MS, 0);
-    bytes = evict_idle_copies(group, bytes, IDLE_MS, s->clean_bytes);
+    bytes = evict_idle_collections(group, bytes, UNUSED_MS, 0);
+    bytes = evict_idle_collections(group, bytes, IDLE_MS, s->clean_bytes);
     group->evicted += state_evict(s, bytes);
     group_count_memory(group);
 }
@@ -550,7 +551,7 @@ void group_evict(struct group *group, uint64_t bytes)
 void group_evict_collections(struct group *group, uint64_t bytes)
 {
     /* Spare a collection that has just been loaded, until its requests have had their turn. */
-    evict_idle_copies(group, bytes, ready_queue_is_empty(&group->queue.ready) ? 0 : 1, 0);
+    evict_idle_collections(group, bytes, ready_queue_is_empty(&group->queue.ready) ? 0 : 1, 0);
     group_count_memory(group);
 }
 

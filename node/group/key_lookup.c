@@ -82,7 +82,7 @@ static void lookup_collection(
     *out = (struct key_lookup){.state = KEY_NOT_LOADED, .now.version_known = true, .entry = g->absence};
     if (c != NULL && c->state == COLLECTION_READY) {
         out->state = c->value != NULL ? KEY_PRESENT : KEY_ABSENT;
-        out->copy = c;
+        out->collection = c;
         out->now.value = c->value;
         out->now.type = c->map->kind->key_type;
         /* A client can WATCH under one leader, and EXEC under the next, or in a child, whose terms begin
@@ -104,7 +104,7 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
         lookup_collection(g, key, view, out);
         return;
     }
-    out->copy = NULL;
+    out->collection = NULL;
     out->entry = state_find(&g->state, key);
     out->pending = view == VIEW_NEWEST ? overlay_find(&g->overlay, key) : NULL;
     /* A key that is being loaded stays unknown: else a request could overtake one that waits for the load. */

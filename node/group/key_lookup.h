@@ -29,7 +29,7 @@ struct key_lookup {
     struct transaction_value now;  /* `value` is set only for KEY_PRESENT */
     struct pending_write *pending; /* the newest pending write; NULL: `now` is from `entry` */
     struct state_entry *entry;     /* the applied entry, or NULL; set in every state */
-    struct collection *copy;       /* for a mapped collection that is loaded; else NULL */
+    struct collection *collection; /* for a mapped collection that is loaded; else NULL */
 };
 
 /* Look up @key at the time @stamp_ms. The pointers in *@out are borrowed until the state or the overlay

@@ -549,8 +549,8 @@ static void count_use(struct evaluator *e, struct transaction *t)
     const struct group_request *r = t->request;
     for (uint32_t i = 0; i < r->n && !r->progress.loaded; i++) {
         const struct key_lookup *k = transaction_lookup(t, request_key(r, i));
-        if (k->copy != NULL) {
-            collection_touch(&e->context->collections, k->copy, e->context->now_ms);
+        if (k->collection != NULL) {
+            collection_touch(&e->context->collections, k->collection, e->context->now_ms);
         } else if (state_entry_present(k->entry)) {
             state_touch(k->entry);
         }

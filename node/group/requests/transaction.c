@@ -99,12 +99,12 @@ bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
 static void read_from_group(struct transaction *t, struct bytes key, struct transaction_value *out)
 {
     const struct key_lookup *k = transaction_lookup(t, key);
-    if (k->copy != NULL && t->request->op != GROUP_TRANSACTION && value_type_is_set(k->now.type)) {
+    if (k->collection != NULL && t->request->op != GROUP_TRANSACTION && value_type_is_set(k->now.type)) {
         transaction_refuse(t, "the key is a %s whose members are rows of %s: use Redis commands, or SQL",
-            value_type_name(k->now.type), k->copy->map->def->sql_table);
+            value_type_name(k->now.type), k->collection->map->def->sql_table);
         *out = (struct transaction_value){.version_known = true};
-    } else if (k->copy != NULL) {
-        note_seen_proposal(t, overlay_newest_upto(&t->context->overlay, k->copy->seq));
+    } else if (k->collection != NULL) {
+        note_seen_proposal(t, overlay_newest_upto(&t->context->overlay, k->collection->seq));
         *out = k->now;
     } else if (k->state == KEY_NOT_LOADED && k->entry != NULL) {
         /* Either the key is only written, or a script has just found it and will run again after the load.
