@@ -6,8 +6,8 @@
 
 enum {
     CHANGED_BYTES_MAX = 32 << 20,
-    /* A row that is loaded by key costs as much as this many in a page. So if more than this part of a
-     * collection has changed, and more than a few rows, the collection is loaded again. */
+    /* A row that is loaded by key costs as much as this many in a page. So a collection is loaded again if
+     * more members have changed than CHANGED_MEMBERS_FEW plus this part of all. */
     ROW_COST = 10,
     CHANGED_MEMBERS_FEW = 1000,
 };
