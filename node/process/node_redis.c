@@ -476,7 +476,7 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
         .slow_log = &n->slow_log,
         .logger = n->logger,
         .script_ms = config->redis.script_ms,
-        .multi_bytes_max = config->limits.client_bytes,
+        .client_bytes = config->limits.client_bytes,
         .allow_flushdb = config->allow_flushdb,
     };
     random_bytes(&port.random_seed, sizeof port.random_seed);

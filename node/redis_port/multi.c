@@ -78,7 +78,7 @@ static bool check_keys_led_here(struct redis_dispatch *d)
  * false. */
 static bool multi_memory_fits(struct redis_dispatch *d, size_t bytes)
 {
-    if (d->conn->all->multi_bytes + bytes > d->context->config.multi_bytes_max) {
+    if (d->conn->all->multi_bytes + bytes > d->context->config.client_bytes) {
         redis_reject_command(
             d, "OOM command not allowed: the transactions of all connections take too much memory");
         return false;

@@ -177,7 +177,7 @@ enum status redis_pending_count_reply(struct redis_pending *p, enum status statu
     p->reply_bytes = 0;
     p->no_reply_memory = false;
     if (status == STATUS_OK && reply->len > SMALL_BYTES &&
-        all->reply_bytes > all->context->config.multi_bytes_max) {
+        all->reply_bytes > all->context->config.client_bytes) {
         buf_deinit(reply);
         p->no_reply_memory = true;
         return STATUS_OVERLOADED;

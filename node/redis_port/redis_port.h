@@ -54,10 +54,10 @@ struct redis_port_config {
     struct slow_log *slow_log;   /* the node's log of slow requests, with its own threshold; borrowed */
     const struct logger *logger; /* for redis.log; may be NULL */
     unsigned script_ms;          /* the processor time after which a script is ended */
-    /* The limit for each of these sums over all connections: queued commands and watched keys; replies that
-     * wait for their group, or for other groups; the keys that unfinished SCAN and KEYS commands have found;
-     * the commands that other nodes have relayed; the unsent bytes of each relay connection. */
-    size_t multi_bytes_max;
+    /* limits.client_bytes, for each of these sums over all connections: queued commands and watched keys;
+     * replies that wait for their group, or for other groups; the keys that unfinished SCAN and KEYS commands
+     * have found; the commands that other nodes have relayed; the unsent bytes of each relay connection. */
+    size_t client_bytes;
     uint64_t random_seed;
     bool allow_flushdb;
 };

@@ -173,7 +173,7 @@ static const char *search_collect(struct key_search *s)
     if (w->found.n > REDIS_ALL_KEYS_MAX || w->found.keys.len > REDIS_REPLY_BYTES_MAX) {
         return "ERR the reply would be too long: use SCAN";
     }
-    if (w->found.keys.failed || others_bytes > w->d.context->config.multi_bytes_max) {
+    if (w->found.keys.failed || others_bytes > w->d.context->config.client_bytes) {
         return "OOM command not allowed: unfinished lists of keys take too much memory; try again";
     }
     return NULL;

@@ -123,7 +123,7 @@ static void create_port(struct sim_node *n)
         .slowlog_ms = UINT32_MAX,
         .slow_log = &r->slow_log,
         .script_ms = 1000,
-        .multi_bytes_max = sim->relay->client_bytes,
+        .client_bytes = sim->relay->client_bytes,
         .random_seed = sim_random(&sim->clock, UINT64_MAX)});
 }
 

@@ -205,7 +205,7 @@ static void run_back_command(struct redis_back *back, struct back_request *b, co
     const struct redis_port_config *config = &back_context(back)->config;
     struct resp_request *request = &b->envelope.request;
     const char *error = NULL;
-    if (b->node_id != config->node_id && back->bytes > config->multi_bytes_max) {
+    if (b->node_id != config->node_id && back->bytes > config->client_bytes) {
         error = "OOM the leader's memory for clients is used up; nothing was done; try again later";
     } else if (!access_adopt_login(config->access, m->user, &b->envelope.login) ||
                (m->user_is_limited != 0 &&
@@ -322,7 +322,7 @@ static void limit_back_reply(struct redis_back *back, struct back_request *b)
         return;
     }
     if (request->reply.len > RELAY_BACK_FRAME_BYTES_MAX - ANSWER_HEAD_BYTES_MAX ||
-        config->ops->relay_unsent_bytes(config->data, b->node_id, RELAY_BACK) > config->multi_bytes_max) {
+        config->ops->relay_unsent_bytes(config->data, b->node_id, RELAY_BACK) > config->client_bytes) {
         b->envelope.decided = false;
         b->envelope.status = STATUS_OK;
         set_back_error(

@@ -266,7 +266,7 @@ static void keep_piece_reply(struct piece_part *p, struct bytes reply)
     struct redis_front *front = s->relay.front;
     if (reply.len > SMALL_BYTES && s->bytes + reply.len > REDIS_REPLY_BYTES_MAX) {
         reply = bytes_from_text("-ERR the reply would be too long: ask for fewer keys at once\r\n");
-    } else if (reply.len > SMALL_BYTES && front->piece_bytes > s->relay.d.context->config.multi_bytes_max) {
+    } else if (reply.len > SMALL_BYTES && front->piece_bytes > s->relay.d.context->config.client_bytes) {
         reply = bytes_from_text("-OOM command not allowed: the replies that wait take too much memory\r\n");
     }
     buf_append(&p->piece->reply, reply.data, reply.len);

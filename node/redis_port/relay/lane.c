@@ -390,13 +390,13 @@ static void follow_leader(struct redis_lane *lane)
 static bool lane_is_congested(const struct redis_lane *lane)
 {
     const struct redis_port_config *config = &lane->all->context->config;
-    if (lane->all->window_bytes > config->multi_bytes_max / WINDOW_SHARE) {
+    if (lane->all->window_bytes > config->client_bytes / WINDOW_SHARE) {
         return true;
     }
     /* A leader must have room for the lanes of all nodes, in each of the groups that it leads. */
     unsigned nodes = lane->all->context->n_nodes, groups = lane->all->map.groups;
     if (nodes > WINDOW_SHARE + 1 &&
-        lane->window_bytes > config->multi_bytes_max / nodes / ((groups + nodes - 1) / nodes)) {
+        lane->window_bytes > config->client_bytes / nodes / ((groups + nodes - 1) / nodes)) {
         return true;
     }
     return lane->node_id != config->node_id &&

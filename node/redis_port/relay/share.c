@@ -15,7 +15,7 @@ static void send_to_peers(struct redis_share *share, const struct relay_message 
 {
     enum { BUDGETS_MAX = 8 };
     const struct redis_port_config *config = &share->context->config;
-    size_t unsent_max = config->multi_bytes_max;
+    size_t unsent_max = config->client_bytes;
     if (share->n_peers > BUDGETS_MAX) {
         unsent_max = unsent_max / share->n_peers * BUDGETS_MAX;
     }

@@ -11,7 +11,7 @@
 #define OK     "+OK\r\n"
 #define QUEUED "+QUEUED\r\n"
 
-enum { BUDGET_BYTES = 16 * 1024 }; /* multi_bytes_max of redis_bench */
+enum { BUDGET_BYTES = 16 * 1024 }; /* client_bytes of redis_bench */
 
 /* A client may send a read right after WATCH. If the read returned an older value than the watched version, a
  * transaction based on it would overwrite a value that the client never saw. */
@@ -61,7 +61,7 @@ TEST(pipelined_watches_respect_the_limit)
     enum { EACH = 100 };
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->context.config.multi_bytes_max = 1 << 20;
+    b.port->context.config.client_bytes = 1 << 20;
     struct redis_call_of_test *last = NULL;
     for (unsigned i = 0; i <= REDIS_WATCHED_MAX / EACH; i++) {
         last = watch_many(&b, b.conn, i * EACH, EACH);
@@ -144,7 +144,7 @@ TEST(commands_over_all_keys_are_spread_over_turns)
     struct redis_bench b;
     struct redis_call_of_test *walks[WALKS];
     redis_bench_init(&b, 1);
-    b.port->context.config.multi_bytes_max = 1 << 20;
+    b.port->context.config.client_bytes = 1 << 20;
     b.f.group->context.config.dirty_entries_max = 2 * KEYS;
     for (int i = 0; i < KEYS; i += 1000) {
         args[0] = bytes_from_text("MSET");
@@ -210,7 +210,7 @@ TEST(transaction_fails_if_it_reads_large_hashes_too_often)
         bytes_from_text("HSET"), bytes_from_text("h"), bytes_from_text("f"), bytes_of(value, BIG)};
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->context.config.multi_bytes_max = 1 << 20;
+    b.port->context.config.client_bytes = 1 << 20;
     b.f.group->context.config.dirty_bytes_max = 64 << 20;
     redis_bench_send_args(&b, b.conn, set, 4);
     redis_bench_settle(&b);
@@ -231,7 +231,7 @@ TEST(transaction_without_keys_fails_if_its_reply_is_too_large)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->context.config.multi_bytes_max = 1 << 20;
+    b.port->context.config.client_bytes = 1 << 20;
     assert_asked(&b, "MULTI", OK);
     for (int i = 0; i < 450; i++) {
         assert_reply(redis_bench_send(&b, b.conn, "COMMAND DOCS"), QUEUED);
@@ -246,7 +246,7 @@ TEST(transaction_can_use_a_key_many_times)
     enum { INCRS = 4200 };
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->context.config.multi_bytes_max = 8 << 20;
+    b.port->context.config.client_bytes = 8 << 20;
     struct redis_conn *c = b.conn;
     assert_asked(&b, "MULTI", OK);
     for (int i = 0; i < INCRS; i += 400) {

@@ -141,7 +141,7 @@ void redis_bench_init_node(struct redis_bench *b, uint32_t group_count, unsigned
         .slowlog_ms = SLOWLOG_MS,
         .slow_log = &b->slow_log,
         .script_ms = SCRIPT_MS,
-        .multi_bytes_max = 16 * 1024,
+        .client_bytes = 16 * 1024,
         .random_seed = 42};
     b->port = redis_port_create(&config);
     b->conn = redis_bench_connect(b, 7);

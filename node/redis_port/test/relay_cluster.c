@@ -21,7 +21,7 @@ void relay_cluster_init_prepared(struct relay_cluster *c, void (*prepare)(struct
         struct redis_bench *b = &c->nodes[i];
         redis_bench_init_node(b, 1, i);
         b->port->context.config.allow_flushdb = true;
-        b->port->context.config.multi_bytes_max = 4 * 1024 * 1024;
+        b->port->context.config.client_bytes = 4 * 1024 * 1024;
         if (prepare != NULL) {
             prepare(b);
         }

@@ -641,7 +641,7 @@ RELAY_TEST(commands_wait_at_the_front_while_its_connection_is_full)
 RELAY_TEST(a_flood_waits_at_the_front_instead_of_being_refused)
 {
     const struct redis_call_of_test *last = NULL;
-    c->nodes[0].port->context.config.multi_bytes_max = c->nodes[1].port->context.config.multi_bytes_max =
+    c->nodes[0].port->context.config.client_bytes = c->nodes[1].port->context.config.client_bytes =
         256 * 1024;
     for (unsigned i = 0; i < 200; i++) {
         last = send_at_1(c, "INCR n");
@@ -665,7 +665,7 @@ RELAY_TEST(a_wait_for_the_flush_keeps_its_timeout_over_a_failover)
 
 RELAY_TEST(the_leader_refuses_commands_beyond_its_memory_for_clients)
 {
-    c->nodes[0].port->context.config.multi_bytes_max = 100;
+    c->nodes[0].port->context.config.client_bytes = 100;
     const struct redis_call_of_test *first = send_at_1(c, "INCR n"), *second = send_at_1(c, "INCR n");
     relay_cluster_settle(c);
     assert_reply(first, ":1\r\n");
