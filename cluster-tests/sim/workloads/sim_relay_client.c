@@ -92,13 +92,13 @@ static void call_send(struct plain_call *call, const struct plain_step *steps, u
 
 static const struct {
     const char *command, *option;
-} act_words[] = {[PLAIN_GET] = {"GET"},
-    [PLAIN_SET] = {"SET"},
+} act_words[] = {[PLAIN_GET] = {"GET", NULL},
+    [PLAIN_SET] = {"SET", NULL},
     [PLAIN_SET_NX] = {"SET", "NX"},
     [PLAIN_SET_XX] = {"SET", "XX"},
-    [PLAIN_APPEND] = {"APPEND"},
-    [PLAIN_DEL] = {"DEL"},
-    [PLAIN_INCR] = {"INCR"}};
+    [PLAIN_APPEND] = {"APPEND", NULL},
+    [PLAIN_DEL] = {"DEL", NULL},
+    [PLAIN_INCR] = {"INCR", NULL}};
 
 static struct plain_step make_step(struct plain_client *c, enum plain_act act, unsigned key)
 {
