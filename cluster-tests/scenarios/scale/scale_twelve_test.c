@@ -47,7 +47,8 @@ static bool living_nodes_lead(struct cluster *c, void *data)
 static bool slots_name_leaders(const struct failover *f, struct wire *wire)
 {
     struct reply ranges;
-    assert_true(wire_send(wire, bytes_from_text("CLUSTER SLOTS\r\n")) && wire_receive(wire, &ranges));
+    assert_true(wire_send(wire, bytes_from_text("CLUSTER SLOTS\r\n")));
+    assert_true(wire_receive(wire, &ranges));
     int64_t slots = 0;
     for (uint32_t i = 0; i < ranges.children; i++) {
         struct reply range = reply_next(&ranges.inside);
