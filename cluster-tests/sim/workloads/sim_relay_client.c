@@ -289,9 +289,11 @@ static void use_connection(struct plain_client *c)
     struct sim *sim = c->relay->sim;
     bool idle = c->n_calls == 0, ends = sim->faults_over && !sim_relay_is_scaling(sim);
     bool leaves = c->conn_id == c->doubtful_conn_id; /* so that the checks can tell its late writes */
+    /* A removed node with an empty folder refuses for ever if all nodes of its file are removed, too. */
+    bool stranded = ends && c->refused && !sim_node_is_member(c->node);
     if (idle && c->reads_all && !c->refused) {
         c->finished = true;
-    } else if (idle && (leaves || sim_chance(&sim->clock, c->refused ? 300 : MOVE_PERMILLE))) {
+    } else if (idle && (leaves || sim_chance(&sim->clock, c->refused ? 300 : MOVE_PERMILLE) || stranded)) {
         plain_client_disconnect(c);
     } else if (ends && idle) {
         c->refused = false;
