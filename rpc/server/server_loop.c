@@ -46,22 +46,33 @@ static void server_on_turn_end(uv_prepare_t *prepare)
     server_budget_turn(server);
 }
 
-static void server_on_sweep(uv_timer_t *timer)
+static void server_log_silent_refusals(struct server *server, uint64_t now_ms)
 {
-    struct server *server = timer->data;
-    uint64_t now = uv_now(server->loop);
-    server->ends_swept = 0;
-    list_for_each (it, tmp, &server->conns) {
-        server_conn_sweep(list_entry(it, struct server_conn, link), now);
-    }
-    server_budget_sweep(server, now);
-    server_listen_sweep(server);
     if (server->refusals_silent > 0) {
         server_log(server, LOG_WARN, "clients-refused",
             "more=%u detail=\"only the first ones are logged one by one\"", server->refusals_silent);
     }
     server->refusals_logged = 0;
     server->refusals_silent = 0;
+    server->refusals_since_ms = now_ms;
+}
+
+static void server_on_sweep(uv_timer_t *timer)
+{
+    struct server *server = timer->data;
+    uint64_t now = uv_now(server->loop), period_ms = uv_timer_get_repeat(timer);
+    server->ends_swept = 0;
+    list_for_each (it, tmp, &server->conns) {
+        server_conn_sweep(list_entry(it, struct server_conn, link), now);
+    }
+    server_budget_sweep(server, now);
+    server_listen_sweep(server);
+    if (now - server->refusals_since_ms >= period_ms) {
+        server_log_silent_refusals(server, now);
+    }
+    if (server->ends_swept == SERVER_CLOSES_PER_SWEEP_MAX) {
+        uv_timer_start(timer, server_on_sweep, SERVER_SWEEP_AGAIN_MS, period_ms);
+    }
 }
 
 void server_conn_schedule(struct server_conn *conn)

@@ -35,10 +35,11 @@ enum {
     SERVER_ARENA_KEEP_BYTES = 16 * 1024,
     SERVER_OUTPUT_KEEP_BYTES = 64 * 1024,
     SERVER_REQUEST_BYTES_MAX = 8 * 1024 * 1024, /* of unanswered requests' frames, per connection */
-    SERVER_SHORT_ANSWER_BYTES = 4096,  /* answers up to this size are queued whatever the memory limits */
-    SERVER_ACCEPTS_PER_TURN_MAX = 16,  /* further clients wait, so that connected ones are served */
-    SERVER_REFUSALS_LOGGED = 8,        /* most refusals logged per sweep; the rest are only counted */
-    SERVER_CLOSES_PER_SWEEP_MAX = 200, /* closing thousands in one sweep would stall the loop */
+    SERVER_SHORT_ANSWER_BYTES = 4096, /* answers up to this size are queued whatever the memory limits */
+    SERVER_ACCEPTS_PER_TURN_MAX = 16, /* further clients wait, so that connected ones are served */
+    SERVER_REFUSALS_LOGGED = 8, /* most refusals logged per SERVER_SWEEP_MS; the rest are only counted */
+    SERVER_CLOSES_PER_SWEEP_MAX = 20, /* each close stalls the loop for some 50 us */
+    SERVER_SWEEP_AGAIN_MS = 25,       /* until the next sweep, if a sweep has closed that many */
     /* Running out of file descriptors is logged again only after this long without such a failure. */
     SERVER_NO_FILES_MS = 10 * 1000,
     SERVER_SHARE_MIN_BYTES = 32 * 1024, /* the least share of client_bytes_max that a connection gets */
@@ -159,8 +160,9 @@ struct server {
     uint64_t refused; /* connections refused since at_capacity was set */
     bool over_budget;
     unsigned ends_swept;      /* connections ended in this sweep */
-    unsigned refusals_logged; /* since the last sweep */
+    unsigned refusals_logged; /* since refusals_since_ms */
     unsigned refusals_silent;
+    uint64_t refusals_since_ms;
     bool closing;
     bool dismantled; /* the last handles are being closed */
     void (*close_cb)(void *data);
