@@ -102,7 +102,7 @@ TEST_WITH(clients_are_sent_on_while_the_group_has_a_leader, scenario_setup, leav
     cluster_log_wait(c, 1, place, WORDS("role group=1", "leader=0"));
     cluster_wait(c, "node 1 answers MOVED", WAIT_MS, names_node_2, &a);
     struct reply nodes = ask_node_1(&a, "CLUSTER NODES\r\n");
-    assert_null(memmem(nodes.text.data, nodes.text.len, "fail", strlen("fail")));
+    assert_true(nodes.text.len > 0 && !memmem(nodes.text.data, nodes.text.len, "fail", strlen("fail")));
     expect_native_redirect(c);
 
     say("node 3 is killed, so no group has a leader");
