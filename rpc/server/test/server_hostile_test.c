@@ -32,6 +32,37 @@ TEST(an_unfinished_message_ends_its_connection_with_an_error)
     fixture_stop(f);
 }
 
+TEST(many_timed_out_connections_are_closed_in_small_portions_that_follow_quickly)
+{
+    enum { N = 200, PORTION = 20, LOGGED_PER_PERIOD = 8 };
+    struct fixture *f = fixture_create(false, 5);
+    fixture_watch_log(f);
+    fixture_start(f, &(struct rpc_server_config){.connections_max = N, .frame_timeout_ms = 1000});
+    int half[N];
+    for (int i = 0; i < N; i++) {
+        half[i] = client_dial(f);
+    }
+    fixture_await_connections(f, N);
+    fixture_pause(f); /* so that all time out in the same sweep */
+    for (int i = 0; i < N; i++) {
+        client_send_part(half[i], 100, 40);
+    }
+    fixture_resume(f);
+    fixture_await_connections(f, 0);
+    assert_in_range(fixture_closes_per_turn_max(f), 1, PORTION);
+
+    /* If each portion had waited for the next period, each would have logged its first refusals. */
+    int last = client_dial(f);
+    client_send_part(last, UINT32_MAX, 0);
+    unsigned logged = fixture_await_log(f, "status=TOO_BIG", "status=TIMEOUT");
+    assert_in_range(logged, LOGGED_PER_PERIOD, N / PORTION * LOGGED_PER_PERIOD - 1);
+    close(last);
+    for (int i = 0; i < N; i++) {
+        close(half[i]);
+    }
+    fixture_stop(f);
+}
+
 TEST(the_time_for_a_message_does_not_restart_with_each_byte)
 {
     struct fixture *f = fixture_create(false, 5);

@@ -46,7 +46,11 @@ static void on_turn(uv_prepare_t *prepare)
     f->turns++;
     if (!f->closed) {
         f->bytes = f->ops->bytes(f->server);
-        f->connections = f->ops->connections(f->server);
+        unsigned connections = f->ops->connections(f->server);
+        if (f->connections > connections + f->closes_per_turn_max) {
+            f->closes_per_turn_max = f->connections - connections;
+        }
+        f->connections = connections;
         f->bytes_max = f->bytes > f->bytes_max ? f->bytes : f->bytes_max;
     }
     pthread_cond_broadcast(&f->changed);
@@ -255,6 +259,14 @@ size_t fixture_bytes_max(struct fixture *f)
     size_t n = f->bytes_max;
     pthread_mutex_unlock(&f->lock);
     return n;
+}
+
+unsigned fixture_closes_per_turn_max(struct fixture *f)
+{
+    pthread_mutex_lock(&f->lock);
+    unsigned most = f->closes_per_turn_max;
+    pthread_mutex_unlock(&f->lock);
+    return most;
 }
 
 unsigned fixture_turns(struct fixture *f)

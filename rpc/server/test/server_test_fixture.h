@@ -52,9 +52,10 @@ struct fixture {
     void *held[HELD_MAX];
     unsigned n_held, handled;
     bool closing, closed, paused;
-    unsigned turns;                  /* of the loop */
-    size_t bytes, bytes_max;         /* the memory for clients at the end of a turn, now and at most */
-    unsigned connections;            /* at the end of a turn */
+    unsigned turns;          /* of the loop */
+    size_t bytes, bytes_max; /* the memory for clients at the end of a turn, now and at most */
+    unsigned connections;    /* at the end of a turn */
+    unsigned closes_per_turn_max;
     unsigned connections_at_request; /* when the last request was handled */
 };
 
@@ -90,6 +91,7 @@ size_t fixture_bytes_max(struct fixture *f);
 /* Wait until the server has @n connections. */
 void fixture_await_connections(struct fixture *f, unsigned n);
 unsigned fixture_turns(struct fixture *f);
+unsigned fixture_closes_per_turn_max(struct fixture *f);
 /* Wait for the end of the next turn of the loop. Returns how many connections the server has then. */
 unsigned fixture_await_turn(struct fixture *f);
 /* Read the log up to a line with @text. Returns how many lines with @other (may be NULL) came before it. */
