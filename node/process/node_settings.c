@@ -61,7 +61,7 @@ void node_set_users(struct node *n, const struct config *config)
     n->unprotected = !asks_for_passwords(config) && listens_beyond_loopback(n);
     if (n->unprotected) {
         log_warn(n->logger, "unprotected",
-            "detail=\"this node listens beyond loopback and %s: whoever reaches it gets in without a "
+            "detail=\"this node listens beyond loopback and %s: any client can connect without a "
             "password (docs/operate/access.md)\"",
             config->n_users == 0 ? "has no users" : "has a user with nopass");
     }
@@ -77,7 +77,7 @@ void node_set_peers(struct node *n, const struct config *config)
     if (config->n_users > 0 && !config->peers.requires_proof &&
         !listen_is_loopback(raft_host_listener(n->raft))) {
         log_warn(n->logger, "peer-port-unprotected",
-            "detail=\"the peer port listens beyond loopback and asks for no proof: whoever reaches it can "
+            "detail=\"the peer port listens beyond loopback and asks for no proof: any host can "
             "read and change all keys without a password (docs/operate/peers.md)\"");
     }
 }
