@@ -2,6 +2,7 @@
 #ifndef WB_FLUSH_LOADER_H
 #define WB_FLUSH_LOADER_H
 
+#include "flush/changes.h"
 #include "flush/flush.h"
 #include "proto/fields.h"
 
@@ -49,9 +50,10 @@ struct load_result {
     /* Only for list_keys. */
     const uint64_t *last_batches; /* of each fence row, if fence_found */
     uint32_t n_last_batches;      /* at least the number of groups at birth */
-    bool maps_unlocked;           /* no wb.map is under way, and the next one will wait for leases */
     /* Only for load_members: one for each key, in their order. */
     const struct load_page *pages;
+    /* Only for read_changes, which sets nothing else. */
+    const struct changes_answer *changes;
 };
 
 /* The first @rows_max keys from @first to @last, both included, in the order of bytes_compare. */
@@ -76,6 +78,8 @@ struct loader_events {
     void (*load_failed)(void *data, uint64_t token, const struct flush_error *error);
     /* The result of find_expired: @n borrowed keys, of any group. @n is also 0 if the search failed. */
     void (*expired_found)(void *data, uint64_t token, const struct bytes *keys, uint32_t n);
+    /* A notification has come, which the next read_changes will report. May be NULL. */
+    void (*changes_notified)(void *data);
 };
 
 struct loader_ops {
@@ -94,6 +98,8 @@ struct loader_ops {
      * The fence rows of all groups are read. */
     void (*list_keys)(
         void *loader, uint64_t token, const struct flush_identity *id, struct bytes first, uint32_t rows_max);
+    /* Ask what others have changed. @question is borrowed until return. Only one may be pending. */
+    void (*read_changes)(void *loader, uint64_t token, const struct changes_question *question);
 
     /* The next three calls are load, find_expired and list for the table of @map, which must not be broken.
      * The loader takes a reference to map->owner. Rows that are marked as deleted, or that have no key

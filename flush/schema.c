@@ -64,13 +64,29 @@ static char *text_from_buf(struct buf *b)
     return (char *)b->data; /* the caller takes over the memory of the buf */
 }
 
+static void append_renamed(
+    struct buf *out, const char *sql, const char *end, const char *schema, const char *channel);
+
+static void append_renamed_literal(
+    struct buf *out, const char *sql, const char *end, const char *schema, const char *channel)
+{
+    struct buf renamed;
+    buf_init(&renamed);
+    append_renamed(&renamed, sql, end, schema, channel);
+    CHECK(!renamed.failed);
+    append_literal(out, buf_bytes(&renamed));
+    buf_deinit(&renamed);
+}
+
 /* Append the SQL from @sql to @end, replacing wb by @schema and wbcache_wb by @channel. A body in $$ becomes
- * a string constant, so that a schema name that contains $$ cannot end the body. */
+ * a string constant, so that a schema name that contains $$ cannot end the body. Likewise, a constant such as
+ * 'wb.entry' is quoted anew. */
 static void append_renamed(
     struct buf *out, const char *sql, const char *end, const char *schema, const char *channel)
 {
     static const char word_characters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
-    static const char channel_constant[] = "'" FILE_CHANNEL "'", body_quote[] = "$$";
+    static const char channel_constant[] = "'" FILE_CHANNEL "'", name_constant[] = "'" FILE_SCHEMA ".",
+                      body_quote[] = "$$";
     while (sql < end) {
         size_t n = strspn(sql, word_characters);
         if (n == strlen(FILE_SCHEMA) && memcmp(sql, FILE_SCHEMA, n) == 0) {
@@ -82,15 +98,13 @@ static void append_renamed(
         } else if (strncmp(sql, channel_constant, strlen(channel_constant)) == 0) {
             n = strlen(channel_constant);
             append_literal(out, bytes_from_text(channel));
+        } else if (strncmp(sql, name_constant, strlen(name_constant)) == 0) {
+            n = strcspn(sql + 1, "'") + 2;
+            append_renamed_literal(out, sql + 1, sql + n - 1, schema, channel);
         } else if (strncmp(sql, body_quote, strlen(body_quote)) == 0) {
             const char *body = sql + strlen("$$\n"), *body_end = strstr(body, body_quote);
             CHECK(body_end != NULL);
-            struct buf renamed;
-            buf_init(&renamed);
-            append_renamed(&renamed, body, body_end, schema, channel);
-            CHECK(!renamed.failed);
-            append_literal(out, buf_bytes(&renamed));
-            buf_deinit(&renamed);
+            append_renamed_literal(out, body, body_end, schema, channel);
             n = (size_t)(body_end - sql) + strlen(body_quote);
         } else {
             n = 1;

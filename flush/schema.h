@@ -81,6 +81,9 @@ enum schema_sql {
     SCHEMA_LISTEN,
     SCHEMA_WATCHED,
     SCHEMA_WATCHED_MAPS,
+    SCHEMA_KEEP_CHANGES,
+    SCHEMA_READ_CHANGES,
+    SCHEMA_ASK_LEASE,
     SCHEMA_IN_RECOVERY,
     /* statements/server.sql */
     SCHEMA_CROWDED_OUT,

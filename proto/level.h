@@ -83,6 +83,8 @@ enum {
     /* A node without a vote votes in the groups in which it has caught up. It only must be able to run this
      * level. */
     LEVEL_GROUP_VOTES = 6,
+    /* All nodes read the record of changes by others, so triggers need not notify (change_watch.h). */
+    LEVEL_CHANGE_RECORD = 6,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -33,14 +33,17 @@ if(BUILD_TESTING)
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/compare_sql_test ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME compare_board_test
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/compare-board --members 1000 --seconds 1 --rounds 1)
+  add_test(NAME compare_mapped_test
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/compare-mapped --rows 1000 --seconds 1 --rounds 1
+           --open-seconds 1)
   add_test(NAME compare_scale_test
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/compare-scale --nodes 3 6 --keys 100000 --seconds 1
            --rounds 1)
   add_test(NAME readme_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/readme_test)
   set_tests_properties(readme_test PROPERTIES SKIP_RETURN_CODE 77)
   set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps wbbench_cluster readme_test
-                       compare_sql_test compare_board_test compare_scale_test
+                       compare_sql_test compare_board_test compare_mapped_test compare_scale_test
                        PROPERTIES LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
   wb_long(wbbench_cluster WITH tools/bench/wbbench)
-  wb_long(compare_sql_test compare_board_test compare_scale_test)
+  wb_long(compare_sql_test compare_board_test compare_mapped_test compare_scale_test)
 endif()

@@ -76,6 +76,7 @@ target_compile_definitions(upgrade_test PRIVATE WBNODE_NEXT="$<TARGET_FILE:wbnod
                            WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
 add_dependencies(upgrade_test wbnode_next)
 set_tests_properties(upgrade_test PROPERTIES SKIP_RETURN_CODE 77)
+wb_scenario(upgrade watch_upgrade cluster_tables)
 
 wb_scenario(database bad_rows cluster_operator cluster_filler)
 wb_scenario(database bad_rows_kill cluster_operator)
@@ -121,8 +122,8 @@ wb_scenario(redis redis_hostile cluster_redis_callers cluster_attackers)
 wb_scenario(redis redis_promises cluster_redis_callers)
 wb_scenario(redis redis_transactions cluster_redis_callers)
 
-foreach(name columns constraints first_start large_members members options restore shared under_fire
-             unwatched)
+foreach(name columns constraints first_start large_members members options restore shared staleness
+             under_fire unwatched watch)
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
 wb_long(table_first_start_test)
@@ -132,10 +133,12 @@ foreach(name additions_database additions_once additions_time_travel additions_u
 endforeach()
 target_compile_definitions(additions_once_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
 target_compile_definitions(additions_time_travel_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
-target_compile_definitions(additions_upgrade_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>"
-                           BUILD_RELEASE="${CMAKE_SOURCE_DIR}/cluster-tests/released/build"
-                           WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
-set_tests_properties(additions_upgrade_test PROPERTIES SKIP_RETURN_CODE 77)
+foreach(name additions_upgrade watch_upgrade)
+  target_compile_definitions(${name}_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>"
+                             BUILD_RELEASE="${CMAKE_SOURCE_DIR}/cluster-tests/released/build"
+                             WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
+  set_tests_properties(${name}_test PROPERTIES SKIP_RETURN_CODE 77)
+endforeach()
 set_tests_properties(additions_database_test additions_once_test additions_time_travel_test
                      PROPERTIES COST 30)
 wb_long(events_memory_test)
@@ -149,6 +152,7 @@ wb_longer(locks --seconds 15)
 wb_longer(promises --seed 9 --rounds 52) # the rounds after the usual 8
 wb_longer(retries --rounds 4)
 wb_longer(stale_leader --rounds 6)
+wb_longer(table_staleness --rounds 18)
 wb_longer(watch --rounds 8)
 
 # These judge latencies, so they run alone.
@@ -163,4 +167,5 @@ set_tests_properties(additions_upgrade_test emptied_test rescue_test scale_datab
 set_tests_properties(cut_commit_test databases_test freshness_test locks_test promises_test recover_test
                      retries_test stale_leader_test watch_test PROPERTIES COST 50)
 set_tests_properties(bounded_test control_test misses_test redis_promises_test replace_test
-                     scale_test split_all_killed_test time_travel_loss_test PROPERTIES COST 40)
+                     scale_test split_all_killed_test table_staleness_test time_travel_loss_test
+                     watch_upgrade_test PROPERTIES COST 40)

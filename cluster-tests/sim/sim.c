@@ -5,7 +5,7 @@
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
 #include "cluster-tests/sim/workloads/sim_shop.h"
-#include "cluster-tests/sim/workloads/sim_table.h"
+#include "cluster-tests/sim/workloads/sim_watch.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -55,6 +55,7 @@ static void on_commit(void *data, const struct fake_commit *commit)
         commit->batch, commit->n, commit->n_refused);
     sim_travel_check_commit(sim, commit->group);
     sim_table_check_commit(sim, commit);
+    sim_watch_committed(sim, commit);
     sim_shop_committed(sim, commit);
     sim_counters_check_commit(sim, commit);
     sim_history_check_commit(&sim->history, commit);
@@ -204,6 +205,7 @@ static void sim_tear_down(struct sim *sim)
     sim_recover_deinit(sim);
     free(sim->members);
     sim_table_deinit(sim);
+    sim_watch_deinit(sim);
     sim_shop_deinit(sim);
     sim_counters_deinit(sim);
     sim_collections_deinit(sim);
@@ -323,6 +325,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     memset(result, 0, sizeof *result);
     struct sim *sim = sim_create(config, result);
     sim_table_start(sim);
+    sim_watch_start(sim);
     sim_shop_start(sim);
     sim_counters_start(sim);
     sim_collections_start(sim);

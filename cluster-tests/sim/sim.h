@@ -23,6 +23,7 @@ struct sim_config {
     unsigned steps;             /* number of faults; 0: 60, or 25 with lean, shop, counters or collections */
     unsigned outage_minutes;    /* if not 0: run for this virtual time instead, mostly with database faults */
     bool tables;                /* with a mapped table: see sim_table.h */
+    bool watch;                 /* with tables: nodes read the record of changes, see sim_watch.h */
     bool shop;                  /* instead, with tables that the application uses, too: see sim_shop.h */
     bool forks;                 /* servers have ids, and an old primary may answer beside its successor */
     bool counters;              /* instead, with counters and events: see sim_counters.h */
@@ -128,6 +129,20 @@ struct sim_config {
     X(rows_tied, "mapped rows committed with another of their transaction")                                  \
     X(rows_replaced, "mapped rows deleted and inserted by one batch")                                        \
     X(rows_rewound, "mapped rows written after a rewind")
+
+/* The same for the watch. */
+#define SIM_WATCH_COUNTS(X)                                                                                  \
+    X(commits_overtaken, "answers with a commit below an id that the node had seen")                         \
+    X(answers_full, "full answers that were taken in part")                                                  \
+    X(answers_unrecorded, "answers without an epoch")                                                        \
+    X(whole_tables, "changes that stood for a whole table")                                                  \
+    X(unleased_commits, "transactions without a lease that committed in an epoch")                           \
+    X(failures_borne, "failed questions after which the copies stayed")                                      \
+    X(drops_for_epoch, "drops of all copies for a new epoch")                                                \
+    X(drops_for_gap, "drops of all copies for a gap in the record")                                          \
+    X(drops_for_size, "drops of all copies for too many changes")                                            \
+    X(copies_at_rest, "copies of a leader whose watch rested")                                               \
+    X(copies_within_lag, "outdated copies that the lag covered")
 
 /* The same for tables that the application uses, too. */
 #define SIM_SHOP_COUNTS(X)                                                                                   \
@@ -246,12 +261,15 @@ struct sim_config {
     X(unsent_rows_spared, "rows that sent nothing in a batch that failed at COMMIT")                         \
     X(reloads_outlived_writes, "outdated Reloads in flight when the log refused a write of their row")       \
     X(ready_at_stop, "stale reads whose script was ready to go on when their node stopped")                  \
+    X(copies_deferred, "copies that stayed outdated after their batch, until the flush had passed it")       \
+    X(keys_beside_sweep, "changed keys in a batch while a sweep of one table waited for that batch")         \
     X(resignations, "leaders that resigned to be elected by emptied nodes")                                  \
     X(elected_by_emptied, "leaders that needed the vote of an emptied node that still lagged elsewhere")
 
 #define SIM_ALL_COUNTS(X)                                                                                    \
     SIM_COUNTS(X)                                                                                            \
     SIM_TABLE_COUNTS(X)                                                                                      \
+    SIM_WATCH_COUNTS(X)                                                                                      \
     SIM_SHOP_COUNTS(X)                                                                                       \
     SIM_SERVER_COUNTS(X)                                                                                     \
     SIM_COUNTER_COUNTS(X)                                                                                    \

@@ -1,6 +1,7 @@
 /* The linker puts these functions in the place of the product's, as in sim_defects.c. They only count. */
 #include "cluster-tests/sim/sim_cases.h"
 
+#include "node/group/database/invalidation.h"
 #include "node/group/requests/request_queue.h"
 #include "node/state/rows/state_remake.h"
 #include "node/state/state_internal.h"
@@ -15,6 +16,17 @@ void sim_cases_count_in(struct sim_result *result)
 }
 
 /* ---- Mapped rows ---- */
+
+__typeof__(invalidation_add_key) __real_invalidation_add_key, __wrap_invalidation_add_key;
+void __wrap_invalidation_add_key(struct invalidation *inv, struct bytes key)
+{
+    const struct state *s = &inv->context->state;
+    if (inv->sweep_later && inv->one_table && inv->later_index == s->applied_index) {
+        const struct state_entry *e = state_find(s, key);
+        counts->keys_beside_sweep += e != NULL && state_entry_batch(e) != NULL;
+    }
+    __real_invalidation_add_key(inv, key);
+}
 
 /* Only a rewind calls this from another file. */
 __typeof__(state_remake_put_back) __real_state_remake_put_back, __wrap_state_remake_put_back;

@@ -37,6 +37,10 @@ enum sim_defect {
     SIM_GONE_STAYS_NAMED,  /* columns stay named when others have deleted their row */
     SIM_DELETE_FORGOTTEN,  /* a write cancels the unflushed delete of its row */
     SIM_CASCADE_UNAWAITED, /* a parent is written before its delete's flush, unseen by other groups */
+    /* only in runs with the watch: see sim_check_watch.c */
+    SIM_ABOVE_LAST_ID, /* a node asks for the changes above the last id, and forgets running transactions */
+    SIM_GAP_IGNORED,   /* it ignores complete_from */
+    SIM_EPOCH_IGNORED, /* it keeps its copies in a new epoch */
     /* only in runs with member changes: libraft without one of raft/libraft/replica_configuration.c's
      * answers */
     SIM_PLAIN_RECV,          /* it gets a configuration amid other entries */

@@ -262,6 +262,7 @@ struct sim {
     struct sim_node nodes[SIM_NODES_MAX];
     struct sim_client clients[SIM_CLIENTS_MAX];
     struct sim_table *table;             /* NULL: the run has none */
+    struct sim_watch *watch;             /* likewise */
     struct sim_shop *shop;               /* likewise */
     struct sim_counters *counters;       /* likewise */
     struct sim_collections *collections; /* likewise */
@@ -334,8 +335,6 @@ void sim_node_deinit(struct sim_node *n);
 /* roster_ops.open_replica and drop_replica; @node is a sim_node. */
 struct replica *sim_node_open_replica(void *node, uint32_t group);
 void sim_node_drop_replica(void *node, uint32_t group);
-/* The watcher of @n reports that the row of @key has changed. */
-void sim_node_notify(struct sim_node *n, struct bytes key);
 /* Does the process of @s know its group? Else there is no `group` to give a request to. */
 bool sim_replica_has_group(const struct sim_replica *s);
 uint64_t sim_node_now_ms(const struct sim_node *n);

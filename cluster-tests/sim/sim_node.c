@@ -11,7 +11,7 @@
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
 #include "cluster-tests/sim/workloads/sim_shop.h"
-#include "cluster-tests/sim/workloads/sim_table.h"
+#include "cluster-tests/sim/workloads/sim_watch.h"
 #include "node/state/snapshots/snapshot_format.h"
 #include "node/state/test/state_check.h"
 #include "proto/base/arena.h"
@@ -365,6 +365,7 @@ static void on_leader_ready(void *data, uint64_t term)
         sim, "node %u group %u: leadership of term %llu", s->node->index, s->index, (unsigned long long)term);
     group_advance_clock(s->group, sim_node_now_ms(s->node), node_wall_ms(s->node));
     group_on_leader_ready(s->group, term, sim_node_now_ms(s->node));
+    change_watch_on_leader_ready(&s->node->host.watch, s->index);
     sim_cases_leader_ready(s);
     sim_table_leader_ready(s);
     sim_shop_leader_ready(s);
@@ -499,6 +500,7 @@ static void on_turn(struct sim_event *event)
     sim_relay_begin_turn(n, now_ms);
     uint64_t at_ms = group_host_turn(&n->host, now_ms, wall_ms);
     wake_ms = sim_relay_end_turn(n, at_ms < wake_ms ? at_ms : wake_ms);
+    sim_watch_check_copies(n);
     sim_level_drive(n, now_ms);
     for (uint32_t g = 0; g < n->n_groups; g++) {
         check_not_halted(&n->replicas[g]);
@@ -525,17 +527,6 @@ void sim_node_schedule_turn(struct sim_node *n)
 bool sim_replica_has_group(const struct sim_replica *s)
 {
     return sim_node_runs(s->node) && s->index < s->node->n_groups;
-}
-
-/* As node/process/node_database.c does. */
-void sim_node_notify(struct sim_node *n, struct bytes key)
-{
-    uint32_t born = n->sim->n_born, g = slot_map_group((struct slot_map){born, n->n_groups}, slot_of(key));
-    group_invalidate_key(n->replicas[g].group, key);
-    while (g >= born && group_groups_known(n->replicas[slot_parent(born, g)].group) <= g) {
-        g = slot_parent(born, g);
-        group_invalidate_key(n->replicas[g].group, key);
-    }
 }
 
 /* ---- Life and death ---- */
@@ -647,6 +638,7 @@ void sim_node_boot(struct sim_node *n)
     n->process_id = ++sim->processes_started;
     n->boot_offset_ms = sim_between(&sim->clock, 1000, 100000);
     group_host_init(&n->host, NULL, NULL);
+    sim_watch_boot(n);
     fake_slots_init(&n->slots, (unsigned)sim_between(&sim->clock, 1, sim->n_groups));
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         struct sim_replica *s = &n->replicas[g];

@@ -7,7 +7,7 @@
 #include "cluster-tests/sim/workloads/sim_collections.h"
 #include "cluster-tests/sim/workloads/sim_counters.h"
 #include "cluster-tests/sim/workloads/sim_shop.h"
-#include "cluster-tests/sim/workloads/sim_table.h"
+#include "cluster-tests/sim/workloads/sim_watch.h"
 
 enum { COPY_MAX_US = 500 * 1000 };
 
@@ -37,6 +37,7 @@ static void replace_database(struct sim *sim, const struct sim_copy *copy)
     fake_db_become(&sim->db, &copy->content);
     sim_history_database_replaced(&sim->history, copy->versions);
     sim_table_database_replaced(sim);
+    sim_watch_database_replaced(sim);
     sim_shop_database_replaced(sim);
     sim_collections_database_replaced(sim);
     sim->result->travels++;

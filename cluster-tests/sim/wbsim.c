@@ -13,12 +13,13 @@ static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
     "             [--tables | --shop | --counters | --collections] [--members] [--scripts] [--forks]\n"
     "             [--scale] [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
-    "             [--relay] [--recover] [--slow-connects]\n"
+    "             [--watch] [--relay] [--recover] [--slow-connects]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
     "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters or --collections)\n"
     "  --outages M    run for M minutes of virtual time instead, mostly with faults of the database\n"
     "  --tables       with a mapped table, which other programs write and alter\n"
+    "  --watch        like --tables; nodes learn of other programs' writes from the record of changes\n"
     "  --shop         with mapped tables that cascade, and into which the application inserts\n"
     "  --forks        with servers that tell their ids, and old primaries that come back\n"
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
@@ -124,6 +125,7 @@ static const struct option options[] = {
     {"steps", required_argument, NULL, 'n'},
     {"outages", required_argument, NULL, 'o'},
     {"tables", no_argument, NULL, 't'},
+    {"watch", no_argument, NULL, 'W'},
     {"shop", no_argument, NULL, 'p'},
     {"forks", no_argument, NULL, 'f'},
     {"counters", no_argument, NULL, 'C'},
@@ -183,6 +185,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
             break;
         case 't':
             a->config.tables = true;
+            break;
+        case 'W':
+            a->config.watch = a->config.tables = true;
             break;
         case 'p':
             a->config.shop = true;
@@ -255,6 +260,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     printf("again: wbsim --seed %" PRIu64 " --verbose%s%s%s%s%s", seed, a->config.scripts ? " --scripts" : "",
         a->config.tables ? " --tables" : "", a->config.shop ? " --shop" : "",
         a->config.members ? " --members" : "", a->config.lean ? " --lean" : "");
+    if (a->config.watch) {
+        printf(" --watch");
+    }
     if (a->config.forks) {
         printf(" --forks");
     }

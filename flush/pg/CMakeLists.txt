@@ -50,7 +50,7 @@ target_link_libraries(connection_probe PUBLIC flush_shell pg_test_server pg_prox
 foreach(name pg_connection_test pg_pooler_check_test pg_server_check_test)
   wb_test(${name} SOURCES test/${name}.c LIBS connection_probe LABELS database)
 endforeach()
-wb_test(pg_watcher_test SOURCES load/test/pg_watcher_test.c LIBS connection_probe LABELS database)
+wb_test(pg_watcher_test SOURCES load/test/pg_watcher_test.c LIBS flusher_probe LABELS database)
 foreach(name pg_load_members_test pg_load_table_test pg_loader_tables_test)
   wb_test(${name} SOURCES load/test/${name}.c load/test/table_load_probe.c LIBS flusher_probe LABELS database)
 endforeach()

@@ -1,4 +1,4 @@
-/* What the flusher, the loader, the watcher and the migrator have in common: they open one pg_connection
+/* What the flusher, the loader and the migrator have in common: they open one pg_connection
  * after another with the same configuration, and may be freed only when all their libuv handles are closed.
  * Each of these owners embeds a pg_client. The events of a connection go straight to the owner, which decides
  * when to connect and when to disconnect. A shell. Threading: the loop's thread. */

@@ -479,7 +479,8 @@ static void connection_on_question_result(struct pg_connection *c, PGresult *res
     if (!pg_result_ok(result)) {
         struct flush_error error;
         pg_result_error(result, "the session", &error);
-        if (error.class == FLUSH_ERROR_OUTAGE) {
+        const char *severity = PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED);
+        if (error.class == FLUSH_ERROR_OUTAGE && (severity == NULL || strcmp(severity, "ERROR") != 0)) {
             /* Fail now, with the server's message: the sync may never be answered. */
             pg_connection_fail(c, &error);
         }
@@ -676,6 +677,12 @@ void pg_connection_ask(struct pg_connection *c, const char *sql, const struct pg
     void (*cb)(void *data, const PGresult *result), void *data)
 {
     pg_connection_query(c, sql, params);
+    pg_connection_sync_to(c, cb, data);
+}
+
+void pg_connection_sync_to(
+    struct pg_connection *c, void (*cb)(void *data, const PGresult *result), void *data)
+{
     pg_connection_sync(c);
     if (session_is_open(c)) {
         c->expected.data[c->expected.len - 2] = EXPECT_QUESTION_RESULT;

@@ -9,6 +9,9 @@
  * statement's result. @cb does not fire if the connection fails or is closed first. */
 void pg_connection_ask(struct pg_connection *c, const char *sql, const struct pg_params *params,
     void (*cb)(void *data, const PGresult *result), void *data);
+/* The same for the one statement that has been queued since the last sync. */
+void pg_connection_sync_to(
+    struct pg_connection *c, void (*cb)(void *data, const PGresult *result), void *data);
 /* Report @error to the owner from the loop, not inside the owner's call. Only the first error is reported. */
 void pg_connection_fail(struct pg_connection *c, const struct flush_error *error);
 /* Send the session's settings. Call this once the check has passed; @pooled if it found a pooler. */

@@ -1,8 +1,8 @@
 /* Look for two troubles of the server that cause no error on this connection (struct pg_checks): the server
  * is too full for a group's flush, or an old snapshot bloats the fence rows.
  *
- * A group that gets no connection cannot free one, as other nodes may hold them all. So each less important
- * connection (loader, watcher) asks the server whether a flush is locked out, and disconnects if so. These
+ * A group that gets no connection cannot free one, as other nodes may hold them all. So each
+ * loader asks the server whether a flush is locked out, and disconnects if so. These
  * connections ask at random times, so that not all of them leave: once one has left, the server is no longer
  * full. */
 #include <stdlib.h>
@@ -20,6 +20,7 @@ struct pg_server_check {
     const struct pg_connection_config *config;
     unsigned pending; /* statements that are not answered yet */
     bool forbidden;   /* the role may not run a check; repeating it would only fill the server's log */
+    bool prepared;
     uint64_t snapshot_due_ms;
     uv_timer_t timer;
 };
@@ -74,13 +75,26 @@ static void server_check_on_snapshot(void *data, const PGresult *result)
     server_check_answered(k, result);
 }
 
+static void server_check_on_prepared(void *data, const PGresult *result)
+{
+    server_check_answered(data, result);
+}
+
+/* Planning these statements costs several times as much as running them. */
 static void server_check_send(struct pg_server_check *k, enum schema_sql which,
     const struct pg_params *params, void (*cb)(void *data, const PGresult *result))
 {
-    char *sql = schema_sql(which, SCHEMA_DEFAULT_NAME); /* these statements mention no schema */
+    const char *name = which == SCHEMA_CROWDED_OUT ? "wb_crowded_out" : "wb_old_snapshot";
+    if (!k->prepared) {
+        char *sql = schema_sql(which, SCHEMA_DEFAULT_NAME); /* these statements mention no schema */
+        pg_connection_prepare(k->conn, name, sql, params->types, params->n);
+        k->pending++;
+        pg_connection_sync_to(k->conn, server_check_on_prepared, k);
+        free(sql);
+    }
+    pg_connection_execute(k->conn, name, params);
     k->pending++;
-    pg_connection_ask(k->conn, sql, params, cb, k);
-    free(sql);
+    pg_connection_sync_to(k->conn, cb, k);
 }
 
 static void server_check_ask(uv_timer_t *timer)
@@ -100,6 +114,7 @@ static void server_check_ask(uv_timer_t *timer)
         pg_params_text(&schema, checks->schema);
         server_check_send(k, SCHEMA_OLD_SNAPSHOT, &schema, server_check_on_snapshot);
     }
+    k->prepared = true;
 }
 
 struct pg_server_check *pg_server_check_start(

@@ -1,4 +1,6 @@
--- Version 8: what a cluster needs to notice a loss and to come back after one; view entry_text.
+-- Version 8: what a cluster needs to notice a loss and to come back after one; view entry_text; the record
+-- of changes by others, which stays empty until no node of release 0.3 can run.
+\ir current/change_tables.sql
 \ir current/functions.sql
 
 -- Version 7 had kept these functions of version 6, and called them from their successors.
@@ -14,7 +16,7 @@ CREATE TABLE wb.server_mark (
 COMMENT ON TABLE wb.server_mark IS 'Tells servers apart that have the same system identifier and timeline.';
 
 -- The role that migrates may be another one than the nodes'. Give what is new to the owner of table meta.
--- Where functions are granted one by one, the roles that may flush must also get the new function for that.
+-- Where functions are granted one by one, the roles that may flush or map must also get the new ones.
 DO $$
 DECLARE
     home record := wb.map_home();
@@ -22,17 +24,31 @@ DECLARE
 BEGIN
     FOR command IN
         SELECT format('ALTER %s %s.%s OWNER TO %s', kind, home.schema, name, home.nodes)
-          FROM (VALUES ('TABLE', 'server_mark'), ('VIEW', 'entry_text'), ('FUNCTION', 'entry_escape'),
-                       ('FUNCTION', 'entry_text_rows'), ('FUNCTION', 'flush_advance_batch'))
-               AS objects (kind, name)
+          FROM (VALUES ('TABLE', '{server_mark, change, change_state}'::text[]),
+                       ('SEQUENCE', '{change_lease}'), ('VIEW', '{entry_text}'),
+                       ('FUNCTION', '{entry_escape, entry_text_rows, entry_changed, flush_advance_batch, '
+                            'change_add, change_source, change_read, change_trim, change_keep, '
+                            'map_create_trigger_function, map_replace_old_functions, upgrade_triggers}'))
+               AS objects (kind, names), unnest(names) AS name
         UNION ALL
-        SELECT format('GRANT EXECUTE ON FUNCTION %s.flush_advance_batch TO %s', home.schema,
+        SELECT format('GRANT EXECUTE ON FUNCTION %s.%s TO %s', home.schema, name,
                    CASE WHEN a.grantee = 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END)
-          FROM pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) AS a
-         WHERE pronamespace = home.schema AND proname = 'flush_advance'
+          FROM (VALUES ('flush_advance', '{flush_advance_batch, change_source, change_read, change_trim, '
+                            'change_keep}'::text[]),
+                       ('map', '{change_add, map_create_trigger_function, map_replace_old_functions, '
+                            'upgrade_triggers}'))
+               AS objects (model, names), unnest(names) AS name,
+               pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) AS a
+         WHERE pronamespace = home.schema AND proname = model
+        UNION ALL
+        SELECT format('GRANT SELECT, INSERT, UPDATE, DELETE ON %1$s.change, %1$s.change_state TO %2$s; '
+                   'GRANT SELECT, UPDATE ON %1$s.change_lease TO %2$s', home.schema, a.grantee::regrole)
+          FROM pg_class, aclexplode(relacl) AS a
+         WHERE oid = 'wb.flush_state'::regclass AND a.privilege_type = 'UPDATE' AND a.grantee <> 0
     LOOP
         EXECUTE command;
     END LOOP;
+    PERFORM setval('wb.change_lease', -1), wb.map_replace_old_functions();
 END
 $$;
 

@@ -3,10 +3,11 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   collections/collections.c collections/collection_loads.c collections/corrections.c
   collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
   requests/cascade_wait.c requests/transaction_internal.c
-  database/aside.c database/bloom.c database/database_reads.c database/expiry.c
+  database/aside.c database/bloom.c database/change_watch.c database/database_reads.c database/expiry.c
   database/flush_driver.c database/flush_due.c database/heartbeat.c database/invalidation.c
-  database/key_scan.c database/loads.c
-  database/quarantine_retry.c database/read_through.c database/reload.c database/sent_batch.c group.c
+  database/key_lease.c database/key_scan.c database/loads.c
+  database/quarantine_retry.c database/read_through.c database/reload.c database/sent_batch.c
+  database/refresh.c database/xact_set.c group.c
   group_apply.c group_context.c group_host.c key_lookup.c log_change.c overlay.c requests/added_keys.c
   requests/column_text.c requests/commit_delay.c requests/cursors.c requests/draft.c requests/evaluator.c
   requests/flush_waiters.c requests/key_spelling.c requests/native.c requests/open_entry.c
@@ -32,7 +33,7 @@ foreach(name group_admin_test group_command_test group_expiry_test group_flush_r
              group_invalidate_races_test group_invalidate_test group_once_test group_order_test group_test
              group_transaction_test group_update_test group_verify_load_test group_verify_storm_test
              group_verify_test group_list_test group_retention_test group_change_test group_host_test
-             group_new_mapping_test
+             change_watch_test group_new_mapping_test
              group_retry_test group_counters_test group_events_test group_batch_size_test
              group_collections_test group_split_test group_recovery_test group_lost_rows_test
              group_remake_test)

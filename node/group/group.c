@@ -104,6 +104,16 @@ static void send_held_answer(struct group *group, struct group_request *r)
     }
 }
 
+/* Tell the watch that the node is in use. If it rests, it must first ask (change_watch.h). */
+static bool request_awaits_watch(const struct group_context *g, const struct group_request *r)
+{
+    if (g->siblings == NULL || r->op == GROUP_ADMIN || r->op == GROUP_WAIT) {
+        return false;
+    }
+    g->siblings->used_ms = g->now_ms;
+    return g->siblings->watch_rests;
+}
+
 static enum evaluated evaluate_request(void *data, struct group_request *r)
 {
     struct group *group = data;
@@ -124,6 +134,9 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
     if (state_has_split(&g->state) && request_is_foreign(&g->state, r)) {
         evaluator_refuse_foreign(&group->evaluator, r);
         return EVALUATED;
+    }
+    if (request_awaits_watch(g, r)) {
+        return NO_ROOM;
     }
     switch (r->op) {
     case GROUP_READ:
@@ -377,6 +390,10 @@ void group_set_held(struct group *group, bool held)
 static void group_on_loaded(void *data, uint64_t token, const struct load_result *result)
 {
     struct group *group = data;
+    if (token == CHANGES_TOKEN) {
+        change_watch_on_answer(&group->host->watch, result->changes);
+        return;
+    }
     group_wake(&group->context);
     if (token == KEY_SCAN_TOKEN) {
         key_scan_on_answer(&group->host->key_scan, result);
@@ -398,7 +415,9 @@ static void group_on_load_failed(void *data, uint64_t token, const struct flush_
     if (strcmp(error->sqlstate, SQLSTATE_SERVER_NEW) == 0) {
         flush_session_suspect(&group->context.flush, "new connections reach another server");
     }
-    if (token == KEY_SCAN_TOKEN) {
+    if (token == CHANGES_TOKEN) {
+        change_watch_on_answer(&group->host->watch, NULL);
+    } else if (token == KEY_SCAN_TOKEN) {
         key_scan_on_answer(&group->host->key_scan, NULL);
     } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_failed(&group->admin.verifier, token, error);
@@ -455,7 +474,7 @@ void group_invalidate_table(struct group *group, uint64_t map_id)
             collection_drop(&group->context.collections, c);
         }
     }
-    invalidation_add_all(&group->invalidation);
+    invalidation_add_table(&group->invalidation, map_id);
 }
 
 void group_doubt_copies(struct group *group)

@@ -178,8 +178,7 @@ bool group_finish_requests(struct group *group, bool give_up);
  * Do not call these inside a turn. */
 void group_invalidate_key(struct group *group, struct bytes key);
 void group_invalidate_all(struct group *group);
-/* Like group_invalidate_all, but of the mapped collections drop only those of the mapping @map_id (0:
- * none). */
+/* Like group_invalidate_all, for the rows and collections of the mapping @map_id, or with 0 for wb.entry. */
 void group_invalidate_table(struct group *group, uint64_t map_id);
 /* For a new leader that watches: invalidate all copies at once, except those of mapped collections. */
 void group_doubt_copies(struct group *group);

@@ -32,6 +32,7 @@ void group_context_init(
     }
     state_init(&g->state, config->hash_seed);
     overlay_init(&g->overlay, config->hash_seed);
+    list_init(&g->refreshes.all);
     loads_init(&g->loads, config->hash_seed);
     collections_init(&g->collections, &g->loads, config->hash_seed, config->collection_bytes_max,
         config->collection_flat_bytes);
@@ -217,9 +218,35 @@ const char *group_flush_error(const struct group_context *g)
     return g->flush.last_error.message[0] != '\0' ? g->flush.last_error.message : NULL;
 }
 
+struct group_context *group_siblings_claimed(const struct group_siblings *groups)
+{
+    for (uint32_t i = 0; i < groups->n; i++) {
+        if (groups->all[i]->state.claimed) {
+            return groups->all[i];
+        }
+    }
+    return NULL;
+}
+
+void group_siblings_uncover(struct group_siblings *groups)
+{
+    for (uint32_t i = 0; i < groups->n; i++) {
+        key_filter_uncover(&groups->filter, i);
+    }
+}
+
+void group_siblings_uncover_other_maps(struct group_siblings *groups, uint64_t generation)
+{
+    for (uint32_t i = 0; i < groups->n; i++) {
+        if (generation != maps_generation(groups->all[i]->state.maps)) {
+            key_filter_uncover(&groups->filter, i);
+        }
+    }
+}
+
 bool group_is_sole_writer(const struct group_context *g)
 {
-    return g->config.sole_writer && (g->siblings == NULL || !g->siblings->filter.shared);
+    return g->config.sole_writer && (g->siblings == NULL || !g->siblings->filter.watched);
 }
 
 bool group_filter_lacks(const struct group_context *g, struct bytes key)

@@ -6,6 +6,7 @@
 
 #include "node/group/collections/changed_members.h"
 #include "node/group/database/loads.h"
+#include "node/group/database/refresh.h"
 #include "node/group/group.h"
 #include "node/group/group_siblings.h"
 #include "node/group/log_change.h"
@@ -26,8 +27,9 @@ struct group_context {
     struct group_siblings *siblings; /* NULL: the group has no host, as in unit tests */
     struct list awake_link;          /* in siblings->awake, unless the group sleeps */
 
-    struct state state;             /* what has applied */
-    struct overlay overlay;         /* writes that this leader has evaluated, and that have not applied */
+    struct state state;     /* what has applied */
+    struct overlay overlay; /* writes that this leader has evaluated, and that have not applied */
+    struct refreshes refreshes;
     struct loads loads;             /* keys that are being read from the database */
     struct flush_session flush;     /* the leader's connection to the database */
     struct collections collections; /* of mapped collections */

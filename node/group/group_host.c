@@ -10,17 +10,78 @@ static uint64_t earlier(uint64_t a_ms, uint64_t b_ms)
     return a_ms < b_ms ? a_ms : b_ms;
 }
 
+/* ---- Changes by others ---- */
+
+/* The key's group may have split off from a replica here that has not applied the split yet. */
+void group_host_invalidate_key(struct group_host *host, struct bytes key)
+{
+    uint32_t born = host->siblings.all[0]->config.group_count;
+    uint32_t group = group_siblings_group_of(&host->siblings, key);
+    group_invalidate_key(host->groups[group], key);
+    while (group >= born && group_groups_known(host->groups[slot_parent(born, group)]) <= group) {
+        group = slot_parent(born, group);
+        group_invalidate_key(host->groups[group], key);
+    }
+}
+
+static void host_invalidate_table(struct group_host *host, uint64_t map_id)
+{
+    if (map_id == 0 && host->siblings.filter.watched) {
+        group_siblings_uncover(&host->siblings);
+    }
+    for (uint32_t i = 0; i < host->siblings.n; i++) {
+        group_invalidate_table(host->groups[i], map_id);
+    }
+}
+
+static void host_invalidate_all(struct group_host *host)
+{
+    if (host->siblings.filter.watched) {
+        group_siblings_uncover(&host->siblings);
+    }
+    for (uint32_t i = 0; i < host->siblings.n; i++) {
+        group_invalidate_all(host->groups[i]);
+    }
+}
+
+static uint64_t host_unswept_ms(const struct group_host *host)
+{
+    uint64_t since_ms = UINT64_MAX;
+    for (uint32_t i = 0; i < host->siblings.n; i++) {
+        const struct group *group = host->groups[i];
+        if (group->context.leader_ready) {
+            since_ms = earlier(since_ms, invalidation_heard_ms(&group->invalidation));
+        }
+    }
+    return since_ms;
+}
+
+static void host_doubt_copies(struct group_host *host, uint32_t group)
+{
+    group_doubt_copies(host->groups[group]);
+}
+
+static const struct change_watch_ops watch_ops = {.invalidate_key = group_host_invalidate_key,
+    .invalidate_table = host_invalidate_table,
+    .invalidate_all = host_invalidate_all,
+    .doubt_copies = host_doubt_copies,
+    .unswept_ms = host_unswept_ms};
+
+/* ---- Groups and their turns ---- */
+
 void group_host_init(
     struct group_host *host, void (*turned)(void *data, uint32_t group, uint64_t now_ms), void *data)
 {
     *host = (struct group_host){.turned = turned, .data = data, .expiry_search.groups = &host->siblings};
     host->key_scan.groups = &host->siblings;
+    host->watch = (struct change_watch){.groups = &host->siblings, .ops = &watch_ops, .host = host};
     list_init(&host->siblings.awake);
 }
 
 void group_host_deinit(struct group_host *host)
 {
     key_scan_deinit(&host->key_scan);
+    change_watch_deinit(&host->watch);
 }
 
 void group_host_add(struct group_host *host, struct group *group)
@@ -93,6 +154,7 @@ uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall
         group_host_wake_all(host);
     }
     uint64_t wake_ms = earlier(expiry_search_turn(&host->expiry_search), key_scan_turn(&host->key_scan));
+    wake_ms = earlier(wake_ms, change_watch_turn(&host->watch));
     struct list due, *link;
     list_init(&due);
     list_splice_back(&due, &host->siblings.awake);
@@ -103,6 +165,7 @@ uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall
         visit_group(host, host->groups[g->config.group]);
         wake_ms = earlier(wake_ms, g->wake_ms);
     }
-    bool again = host->siblings.woken || host->servers_changes != host->siblings.servers.changes;
+    bool again = host->siblings.woken || host->servers_changes != host->siblings.servers.changes ||
+                 change_watch_must_wake(&host->watch);
     return again ? now_ms : earlier(wake_ms, host->wake_ms);
 }

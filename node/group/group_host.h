@@ -1,5 +1,5 @@
-/* The groups of one node, and what they share: the turn, the search for expired rows, and the key filter.
- * Pure.
+/* The groups of one node, and what they share: the turn, the search for expired rows, the key filter, and the
+ * watch. Pure.
  *
  * A turn visits only the groups that are awake. A group sleeps while it has no request, and its flush is off
  * (on a follower) or resting (idle, without a connection). It wakes with any call or event, and at the time
@@ -8,16 +8,18 @@
 #ifndef WB_NODE_GROUP_HOST_H
 #define WB_NODE_GROUP_HOST_H
 
+#include "node/group/database/change_watch.h"
 #include "node/group/database/expiry.h"
 #include "node/group/database/key_scan.h"
 #include "node/group/group.h"
 
-/* All is private but `memory`, `key_scan` and `siblings.servers`. */
+/* All is private but `memory`, `key_scan`, `watch` and `siblings.servers`. */
 struct group_host {
     struct group *groups[LIMIT_GROUPS];
     struct group_siblings siblings;
     struct expiry_search expiry_search;
     struct key_scan key_scan;
+    struct change_watch watch;
     uint64_t memory; /* the sum of group_memory, as of each group's last turn */
     void (*turned)(void *data, uint32_t group, uint64_t now_ms);
     void *data;
@@ -35,5 +37,7 @@ void group_host_add(struct group_host *host, struct group *group);
 /* As group_turn, for all groups. */
 uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall_ms);
 void group_host_wake_all(struct group_host *host);
+/* As group_invalidate_key, for the group that has @key on this node. */
+void group_host_invalidate_key(struct group_host *host, struct bytes key);
 
 #endif

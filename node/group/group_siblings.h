@@ -16,6 +16,9 @@ struct group_siblings {
     bool woken;               /* a group has woken since the turn began its visits */
     uint64_t now_ms, wall_ms; /* of the last turn */
     uint64_t heartbeat_at_ms; /* when a connected group next sends the resting groups' heartbeats */
+    uint64_t heard_ms;        /* see change_watch.h; 0: the node does not watch */
+    uint64_t used_ms;         /* when a group last had a request for keys */
+    bool watch_rests;         /* such requests must wait */
     struct key_filter filter;
     struct servers servers; /* the node's list: what its replicas, flushes and peers know */
 };
@@ -24,5 +27,10 @@ struct group_siblings {
 uint32_t group_siblings_held(const struct group_siblings *groups);
 /* The group of @key, by the groups that this node knows. */
 uint32_t group_siblings_group_of(const struct group_siblings *groups, struct bytes key);
+/* A group in whose name the node can ask the database; NULL: the node holds none that knows the cluster. */
+struct group_context *group_siblings_claimed(const struct group_siblings *groups);
+/* Stop using the key filter for all groups, or for those whose mappings are not of @generation. */
+void group_siblings_uncover(struct group_siblings *groups);
+void group_siblings_uncover_other_maps(struct group_siblings *groups, uint64_t generation);
 
 #endif

@@ -269,7 +269,6 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
         return STATUS_INVALID;
     }
     node_set_tls(n, &config->tls);
-    node_database_watch(n);
     node_create_migrator(n);
     enum status status = node_start_raft(n, flags, errmsg, len);
     if (status == STATUS_OK) {
@@ -367,11 +366,6 @@ static void node_on_raft_closed(void *data)
     if (n->schema.migrator != NULL) {
         n->closing++;
         pg_migrator_close(n->schema.migrator, node_on_database_closed, n);
-    }
-    if (n->watcher != NULL) {
-        n->closing++;
-        pg_watcher_close(n->watcher, node_on_database_closed, n);
-        n->watcher = NULL; /* so that no status reads the closed watcher */
     }
     uv_close((uv_handle_t *)&n->prepare, node_on_handle_closed);
     uv_close((uv_handle_t *)&n->timer, node_on_handle_closed);

@@ -1,4 +1,4 @@
-/* Observes PostgreSQL for the whole node, on two connections of its own.
+/* Observes PostgreSQL for the whole node.
  *
  * The probe finds out whether this node can connect, and tells the roster (raft/roster/roster.h), so that
  * leaders move to nodes that can. Each probe opens a new connection, because an open connection survives a
@@ -10,8 +10,7 @@
  * A pooler's PAUSE waits until all sessions have ended, and tells them nothing; only new sessions hang. So a
  * node behind a pooler probes while the flush is paused, and ends its sessions when a probe fails.
  *
- * The watcher (option `watch`) is notified when another program changes rows. The clean copies of these rows
- * are then dropped from memory. A node that holds no group has no watcher, and its loader rests. */
+ * The loader of a node that holds no group rests. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +21,6 @@
 #include "node/process/node_internal.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
-#include "proto/slot.h"
 
 /* ---- The server ---- */
 
@@ -42,9 +40,6 @@ void node_follow_servers(struct node *n)
     log_info(n->logger, "database-server", "server=%s left=%" PRIu32,
         server_id_text(servers->all[0].id, text), servers->n - 1);
     pg_loader_follow_servers(n->loader);
-    if (n->watcher != NULL) {
-        pg_watcher_follow_servers(n->watcher);
-    }
 }
 
 const char *node_use_server(void *node, const char *text)
@@ -259,8 +254,8 @@ void node_fill_database_status(const struct node *n, Wbrpc__StatusReply *out)
     out->commit_waits = n->probe.commit_waits;
 }
 
-/* How many connections the flushes of all leaders use, if each node has this node's limit. Loaders and
- * watchers give way only while there are fewer: further groups take turns. */
+/* How many connections the flushes of all leaders use, if each node has this node's limit. Loaders
+ * give way only while there are fewer: further groups take turns. */
 static unsigned count_flush_connections(const struct node *n)
 {
     uint64_t leaders[LIMIT_GROUPS];
@@ -285,16 +280,8 @@ static void follow_placement(struct node *n)
 {
     n->database_size = (struct pg_cluster_size){n->slot_map.groups, count_flush_connections(n)};
     n->holds_nothing = group_siblings_held(&n->host.siblings) == 0;
-    if (!n->holds_nothing) {
-        node_database_watch(n);
-        return;
-    }
-    pg_loader_rest(n->loader);
-    if (n->watcher != NULL) {
-        pg_watcher_close(n->watcher, NULL, NULL);
-        n->watcher = NULL;
-        n->watched = false;
-        key_scan_set_watched(&n->host.key_scan, false, false);
+    if (n->holds_nothing) {
+        pg_loader_rest(n->loader);
     }
 }
 
@@ -318,81 +305,4 @@ void node_cancel_probe(struct node *n)
 {
     pg_connection_close(n->probe.connection);
     n->probe.connection = NULL;
-}
-
-/* ---- The watcher ---- */
-
-static void on_key_changed(void *data, struct bytes key)
-{
-    const struct node *n = data;
-    if (key.len > LIMIT_KEY_BYTES) {
-        return; /* the cache cannot hold such a key */
-    }
-    /* The key's group may have split off from a replica here that has not applied the split yet. */
-    uint32_t born = n->slot_map.born, group = slot_map_group(n->slot_map, slot_of(key));
-    for (;;) {
-        if (group_is_held(n->groups[group].group)) {
-            group_invalidate_key(n->groups[group].group, key);
-        }
-        if (group < born || group_groups_known(n->groups[slot_parent(born, group)].group) > group) {
-            return;
-        }
-        group = slot_parent(born, group);
-    }
-}
-
-static void on_table_changed(void *data, uint64_t map_id)
-{
-    struct node *n = data;
-    key_scan_on_all_changed(&n->host.key_scan);
-    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
-        if (group_is_held(n->groups[i].group)) {
-            group_invalidate_table(n->groups[i].group, map_id);
-        }
-    }
-}
-
-static void on_all_changed(void *data)
-{
-    struct node *n = data;
-    key_scan_on_all_changed(&n->host.key_scan);
-    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
-        if (group_is_held(n->groups[i].group)) {
-            group_invalidate_all(n->groups[i].group);
-        }
-    }
-}
-
-static void on_watch_state(void *data, bool listening, bool installed)
-{
-    struct node *n = data;
-    n->watched = installed;
-    key_scan_set_watched(&n->host.key_scan, pg_watcher_hears_entry(n->watcher), !listening);
-}
-
-static const struct pg_watcher_events watcher_events = {
-    .changed = on_key_changed, .table = on_table_changed, .all = on_all_changed, .state = on_watch_state};
-
-void node_database_watch(struct node *n)
-{
-    const struct config *config = n->config;
-    if (!config->watch || n->watcher != NULL) {
-        return;
-    }
-    const struct pg_watcher_config watcher = {
-        .dsn = config->database,
-        .site = &n->site,
-        .schema = config->schema,
-        .node_id = config->node_id,
-        .group_count = config->groups,
-        .size = &n->database_size,
-        .servers = node_servers(n),
-        .limits = node_database_limits(config),
-        .entry_trigger_optional = config->sole_writer,
-        .backoff_min_ms = config->flush.retry_min_ms,
-        .backoff_max_ms = config->flush.retry_max_ms,
-        .logger = n->logger,
-    };
-    n->watcher = pg_watcher_create(n->loop, &watcher, &watcher_events, n);
-    CHECK(n->watcher != NULL); /* pg_loader_create has accepted the same schema name */
 }

@@ -148,6 +148,12 @@ static void node_group_list_keys(
     pg_loader_ops.list_keys(g->node->loader, loader_token(g, token), id, first, rows_max);
 }
 
+static void node_group_read_changes(void *data, uint64_t token, const struct changes_question *question)
+{
+    const struct node_group *g = data;
+    pg_loader_ops.read_changes(g->node->loader, loader_token(g, token), question);
+}
+
 static void node_group_load_table(void *data, uint64_t token, const struct flush_identity *id,
     const struct map *map, const struct bytes *keys, uint32_t n)
 {
@@ -180,6 +186,7 @@ static const struct loader_ops node_group_loader_ops = {.load = node_group_load,
     .find_expired = node_group_find_expired,
     .list = node_group_list,
     .list_keys = node_group_list_keys,
+    .read_changes = node_group_read_changes,
     .load_table = node_group_load_table,
     .find_expired_in_table = node_group_find_expired_in_table,
     .list_table = node_group_list_table,
@@ -212,8 +219,15 @@ static void node_on_expired_found(void *data, uint64_t token, const struct bytes
         node->groups[token >> LOAD_TOKEN_BITS].group, group_token(token), keys, n);
 }
 
-static const struct loader_events node_loader_events = {
-    .loaded = node_on_loaded, .load_failed = node_on_load_failed, .expired_found = node_on_expired_found};
+static void node_on_changes_notified(void *data)
+{
+    change_watch_ask_soon(&((struct node *)data)->host.watch);
+}
+
+static const struct loader_events node_loader_events = {.changes_notified = node_on_changes_notified,
+    .loaded = node_on_loaded,
+    .load_failed = node_on_load_failed,
+    .expired_found = node_on_expired_found};
 
 /* ---- The groups' wall clock ---- */
 
@@ -332,12 +346,7 @@ static void node_group_on_leader_ready(void *data, uint64_t term)
     const struct node_group *g = data;
     node_set_leader_clock(g);
     group_on_leader_ready(g->group, term, clock_boot_ms());
-    if (g->node->watched || (g->node->config->watch && maps_count(group_state(g->group)->maps) > 0)) {
-        /* Drop all clean copies. As a follower, this node may have been notified of a changed row first, and
-         * applied an older write of that key afterwards, which left an outdated copy. A preloaded
-         * collection knows its changed rows, and stays. */
-        group_doubt_copies(g->group);
-    }
+    change_watch_on_leader_ready(&g->node->host.watch, g->index);
 }
 
 static void node_group_on_leader_ended(void *data)
@@ -609,6 +618,7 @@ bool node_create_groups(struct node *n)
         .backoff_min_ms = config->flush.retry_min_ms,
         .backoff_max_ms = config->flush.retry_max_ms,
         .logger = n->logger,
+        .watch = {.watches = config->watch, .entry_trigger_optional = config->sole_writer},
     };
     n->loader = pg_loader_create(n->loop, &loader, &node_loader_events, n);
     if (n->loader == NULL) {
@@ -616,6 +626,7 @@ bool node_create_groups(struct node *n)
     }
     flush_slots_init(&n->slots, config->flush.connections);
     group_host_init(&n->host, node_on_group_turned, n);
+    n->host.watch.mode = config->watch ? WATCH_CHANGES : WATCH_UPGRADE;
     n->groups = xcalloc(LIMIT_GROUPS, sizeof *n->groups);
     n->budgets = node_group_config(config, 0, false);
     node_grow_groups(n, config->groups);

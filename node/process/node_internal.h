@@ -6,7 +6,6 @@
 #include "flush/pg/flush/pg_flusher.h"
 #include "flush/pg/load/pg_loader.h"
 #include "flush/pg/flush/pg_migrator.h"
-#include "flush/pg/load/pg_watcher.h"
 #include "node/access/access.h"
 #include "node/client_port/client_port.h"
 #include "node/redis_port/redis_port.h"
@@ -148,9 +147,7 @@ struct node {
     struct pg_loader *loader;
     struct flush_slots slots; /* the connections that the groups' flushers share */
     struct pg_cluster_size database_size;
-    bool holds_nothing;         /* no group is here, so no connection is kept */
-    struct pg_watcher *watcher; /* NULL: not configured, or holds_nothing */
-    bool watched;               /* the watcher is connected, and all tables have their triggers */
+    bool holds_nothing; /* no group is here, so no connection is kept */
     struct node_schema schema;
     struct node_probe probe;
     uint64_t servers_changes; /* of node_servers, at the last node_follow_servers */
@@ -277,11 +274,11 @@ bool node_evict(struct node *n);
  * the system. */
 void node_release_memory(struct node *n, uint64_t now_ms);
 
-/* ---- node_database.c: the server, the probe and the watcher ---- */
+/* ---- node_database.c: the server and the probe ---- */
 
 /* The PostgreSQL servers that this node knows of. */
 struct servers *node_servers(struct node *n);
-/* Move the loader and the watcher to the current server. Call it in each turn. */
+/* Move the loader to the current server. Call it in each turn. */
 void node_follow_servers(struct node *n);
 /* See client_port_ops.use_server. */
 const char *node_use_server(void *node, const char *text);
@@ -294,7 +291,6 @@ void node_fill_database_status(const struct node *n, Wbrpc__StatusReply *out);
 void node_measure_database_room(void *node);
 /* Start to listen for changes by other programs, if the configuration says so. Call it after
  * node_create_groups. */
-void node_database_watch(struct node *n);
 
 /* ---- node_upgrade.c: the feature level, and the SQL schema that it needs ---- */
 

@@ -161,7 +161,7 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
         client_port_pack_flush_settings(arena, &info.settings, info.paused, info.rows_per_second);
     out->has_recovering = out->has_watched = out->has_level = 1;
     out->recovering = info.recovering;
-    out->watched = g->node->watched;
+    out->watched = change_watch_hears_tables(&g->node->host.watch) && g->node->host.watch.triggers.on_entry;
     out->level = group_state(g->group)->level;
     const struct group_comparison *compared = group_comparison(g->group);
     out->has_checked_index = out->has_differs_from = 1;
@@ -212,7 +212,13 @@ static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
     out->schema = n->config->schema;
     out->has_watch = out->has_tables_watched = 1;
     out->watch = n->config->watch;
-    out->tables_watched = n->watcher != NULL ? pg_watcher_hears_tables(n->watcher) : n->holds_nothing;
+    const struct change_watch *watch = &n->host.watch;
+    out->tables_watched = n->holds_nothing || change_watch_hears_tables(watch);
+    out->has_watch_lag_ms = out->has_watch_late_ms = n->config->watch;
+    out->watch_lag_ms = change_watch_lag_ms(watch, clock_boot_ms());
+    out->watch_late_ms = change_watch_late_ms(watch, clock_boot_ms());
+    out->has_old_triggers = 1;
+    out->old_triggers = change_watch_sees_old_triggers(watch);
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct maps *maps = group_state(n->groups[i].group)->maps;
         if (maps != NULL &&

@@ -264,6 +264,13 @@ static bool has_lost_watch(const struct survey *s, const struct problems_node *n
            !status->tables_watched && !group_rules_see_outage(s);
 }
 
+/* A lag just above the promise comes and goes with the load; the metrics count it. */
+static bool has_late_watch(const struct survey *s, const struct problems_node *node)
+{
+    enum { LATE_MS = 1000 };
+    return node->status->watch_lag_ms > LATE_MS && !has_lost_watch(s, node) && !group_rules_see_outage(s);
+}
+
 /* Is `watch` off although tables are mapped? An older release does not report the setting, only that it does
  * not watch. During an outage of PostgreSQL that proves nothing, so such a node is then skipped. */
 static bool has_no_watch(const struct survey *s, const struct problems_node *node)
@@ -287,7 +294,10 @@ static const struct {
         "Add users, none of them with nopass: see docs/operate/access.md."},
     {PROBLEM_WATCH_LOST, has_lost_watch, "mapped tables are not watched by ", " despite watch = true",
         "What others change there is not seen while its key is in memory.",
-        "`check_maps()` in SQL names a missing trigger, and `watcher-down` in the log a lost connection."},
+        "`check_maps()` in SQL names a missing trigger, and `watcher-down` in the log any other cause."},
+    {PROBLEM_WATCH_LATE, has_late_watch, "changes by others reach ", " more than a second late",
+        "Reads may return what SQL has changed since.",
+        "Look for an overloaded PostgreSQL, a lock on the cache's tables, or `watcher-down` in the log."},
     {PROBLEM_UNWATCHED, has_no_watch, "mapped tables are not watched by ", "",
         "What others change there is not seen while its key is in memory.",
         "Set `watch = true` on all nodes: see docs/guides/tables.md."},
@@ -309,6 +319,23 @@ static void apply_common_rules(const struct survey *s, struct problems *out)
             buf_printf(&p->text, "%s", common_rules[r].text);
             buf_printf(&p->todo, "%s", common_rules[r].todo);
         }
+    }
+}
+
+/* The triggers are the database's, so one node's word is enough. */
+static void rule_old_triggers(const struct survey *s, struct problems *out)
+{
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        if (status == NULL || !status->old_triggers || status->schema == NULL) {
+            continue;
+        }
+        struct problem *p = problem_add(out, PROBLEM_OLD_TRIGGERS, s, 0);
+        buf_printf(&p->title, "mapped tables have the triggers of an earlier release");
+        buf_printf(&p->text, "No change is missed, but they make the application's commits wait in line.");
+        buf_printf(&p->todo, "As the role that has mapped them, run `SELECT %s.upgrade_triggers();`.",
+            status->schema);
+        return;
     }
 }
 
@@ -546,6 +573,7 @@ void node_rules_apply(const struct survey *s, struct problems *out)
     }
     rule_majority_emptied(s, out);
     apply_common_rules(s, out);
+    rule_old_triggers(s, out);
     rule_refusals(s, out);
     rule_refused_clients(s, true, out);
     rule_refused_clients(s, false, out);

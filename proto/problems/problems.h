@@ -48,6 +48,8 @@
     X(FLUSH_BEHIND, "flush-behind", WARNING)                                                                 \
     X(QUARANTINE, "quarantine", WARNING)                                                                     \
     X(WATCH_LOST, "watch-lost", WARNING)                                                                     \
+    X(WATCH_LATE, "watch-late", WARNING)                                                                     \
+    X(OLD_TRIGGERS, "old-triggers", WARNING)                                                                 \
     X(CLOCK_AHEAD, "clock-ahead", WARNING)                                                                   \
     X(RELOAD_FAILED, "reload-failed", WARNING)                                                               \
     X(LOGIN_REFUSED, "login-refused", WARNING)                                                               \

@@ -552,6 +552,18 @@ TEST(mappings_are_broken_or_unwatched)
     expect_everywhere("broken-mapping, database-away, unwatched 3", "*user:<id> to users: no column*");
 }
 
+TEST(a_watch_is_late_or_has_old_triggers)
+{
+    begin(3);
+    first->watch_lag_ms = 1000;
+    w.nodes[2].status.watch_lag_ms = 1001;
+    w.nodes[3].status.old_triggers = 1;
+    w.nodes[3].status.schema = TEXT("cache");
+    expect_everywhere("watch-late 2, old-triggers", "*`SELECT cache.upgrade_triggers();`*");
+    fail_flush(leader, "backoff", "outage");
+    expect_everywhere("database-away, old-triggers", NULL);
+}
+
 TEST(a_table_of_events_needs_no_watch)
 {
     begin(3);

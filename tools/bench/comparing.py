@@ -81,8 +81,8 @@ def new_cluster(rows: int, settings: list[str]) -> Iterator[Path]:
         folder = Path(name)
         folder.chmod(0o711)  # PostgreSQL's user must get through
         try:
-            # The shipped configurations have sole_writer. Without balancing, the leader stays where it is.
-            settings = ["sole_writer=true", "raft.spread_stable_ms=0", *settings]
+            # The shipped configurations have these two. Without balancing, the leader stays where it is.
+            settings = ["sole_writer=true", "watch=true", "raft.spread_stable_ms=0", *settings]
             cluster(folder, "start", "--groups", 1, *(word for one in settings for word in ("--set", one)))
             sql(f"ALTER SYSTEM SET shared_buffers = '{512 + rows // 4000}MB'",
                 "ALTER SYSTEM SET max_wal_size = '100GB'", "ALTER SYSTEM SET checkpoint_timeout = '1d'",

@@ -17,6 +17,7 @@ x-node: &node
     WBNODE_NODE_ID: ordinal
     WBNODE_GROUPS: "1"
     WBNODE_SOLE_WRITER: "true"
+    WBNODE_WATCH: "true"
     WBNODE_REDIS_PLAIN_LISTEN: 0.0.0.0:6379
     WBNODE_HTTP_LISTEN: 0.0.0.0:7301
     WBNODE_DATABASE: host=postgres dbname=wbcache user=wbcache

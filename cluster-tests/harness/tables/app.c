@@ -48,7 +48,7 @@ static void app_start(struct app *a)
     a->scenario = state;
     a->cluster = &a->scenario->cluster;
     /* Leaders stay also on a busy machine: MULTI and WATCH do not survive a change. */
-    struct cluster_options options = {
+    struct cluster_options options = {.wbnode = a->wbnode,
         .settings = {"raft.election_timeout_ms=2000", "raft.spread_stable_ms=0",
             "redis.request_timeout_ms=14000", "flush.note_ms=100", "flush.retry_max_ms=500",
             a->unwatched ? "watch=false" : "watch=true", a->settings[0], a->settings[1], a->settings[2],

@@ -19,8 +19,9 @@ enum { APP_TEXT_BYTES = 2048, APP_WAIT_MS = 40000 };
 struct app {
     /* Set before app_main. */
     bool unwatched;
-    bool plain_role;         /* nodes and application are no superusers; PostgreSQL cannot be stopped */
-    const char *settings[4]; /* as in struct cluster_options */
+    bool plain_role;    /* nodes and application are no superusers; PostgreSQL cannot be stopped */
+    const char *wbnode; /* as in struct cluster_options; so is the next */
+    const char *settings[4];
 
     struct scenario *scenario;
     struct cluster *cluster;

@@ -8,6 +8,7 @@
 
 #include "cluster-tests/harness/clients/redis_ask.h"
 #include "cluster-tests/harness/sql.h"
+#include "node/group/database/key_lease.h"
 #include "proto/base/clock.h"
 
 enum { AWAIT_MS = 120000, ROWS_DEFAULT = 2500, VISITORS_MIN = 50, MAPPINGS = 2 };
@@ -266,11 +267,17 @@ SCENARIO(with_the_watch_alone_the_filter_holds_until_a_gap)
     sql_run_or_fail(sql, "SELECT wb.watch(true)");
     wait_for_filters(c, 1);
     redis_ask_expect(&a, WORDS("INCR", "old:7"), ":42");
+
+    say("so is a row whose record is lost");
+    sql_run_or_fail(
+        sql, "INSERT INTO wb.entry (key, value, version) VALUES ('lost', '1', 1); TRUNCATE wb.change");
+    cluster_wait(c, "the row is found", AWAIT_MS, key_exists, (char[]){"lost"});
+    cluster_wait(c, "a new key costs no SELECT", AWAIT_MS, filter_answers, &a);
     PQfinish(sql);
 
     say("without PostgreSQL the nodes cannot know what others insert");
     cluster_pg_stop(c, false);
-    wait_for_filters(c, 0);
+    pass_ms(KEY_LEASE_MS);
     expect_refused(&a, "unknown");
     redis_ask_deinit(&a);
     s->passed = true;

@@ -236,9 +236,9 @@ SCENARIO(changes_while_no_node_is_connected_are_seen_afterwards)
     set_keys(&b, "cache");
     flush(&b);
     assert_int_equal(keys_with(&b, "cache"), KEYS);
-    say("the watchers' sessions are ended, and the rows changed, in one transaction");
+    say("the watchers' sessions are ended, and the rows are changed");
     int64_t ended = sql_number_or_fail(b.sql, "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity "
-                                              "WHERE application_name LIKE 'wbcache%%watch'");
+                                              "WHERE application_name LIKE 'wbcache%%watch loads'");
     assert_int_equal(ended, b.cluster->nodes);
     sql_run_or_fail(b.sql, "UPDATE wb.entry SET value = 'meanwhile' WHERE key LIKE 'key:%%'");
     expect_read_soon(&b, "meanwhile");
@@ -287,7 +287,7 @@ SCENARIO(without_watch_changes_are_not_seen)
     set_keys(&b, "cache");
     flush(&b);
     assert_int_equal(keys_with(&b, "cache"), KEYS);
-    sql_run_or_fail(b.sql, "SELECT wb.watch(true)"); /* the triggers notify, but no node listens */
+    sql_run_or_fail(b.sql, "SELECT wb.watch(true)"); /* the triggers are there, but no node watches */
     sql_run_or_fail(b.sql, "UPDATE wb.entry SET value = 'unseen' WHERE key LIKE 'key:%%'");
     pass_ms(UNSEEN_MS);
     assert_int_equal(keys_with(&b, "cache"), KEYS);
@@ -295,7 +295,7 @@ SCENARIO(without_watch_changes_are_not_seen)
     assert_false(all_watch(b.cluster, &yes));
     assert_int_equal(
         sql_number_or_fail(
-            b.sql, "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'wbcache%%watch'"),
+            b.sql, "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'wbcache%%watch%%'"),
         0);
     finish(&b);
 }

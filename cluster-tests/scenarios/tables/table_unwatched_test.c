@@ -2,6 +2,8 @@
  * to a column that no command has named. */
 #include "cluster-tests/harness/tables/app.h"
 
+#include <string.h>
+
 #include "cluster-tests/harness/tables/counters.h"
 
 static void make_a_stale_copy(struct app *a)
@@ -11,6 +13,14 @@ static void make_a_stale_copy(struct app *a)
     cache(a, "HGET user:42 city", "Oslo");
     sql(a, "UPDATE users SET city = 'Bergen'", "");
     cache(a, "HGET user:42 city", "Oslo");
+}
+
+APP_TEST(map_warns_of_stale_reads_and_the_triggers_record_nothing)
+{
+    struct app *a = *state;
+    make_a_stale_copy(a);
+    assert_non_null(strstr(a->warnings, "reads of user:<id> will be stale"));
+    sql(a, "SELECT count(*) FROM wb.change", "0");
 }
 
 APP_TEST(a_stale_copy_does_not_overwrite_a_column_that_was_not_named)

@@ -3,6 +3,7 @@
  * others must have arrived. */
 #include "cluster-tests/sim/workloads/sim_shop.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
+#include "cluster-tests/sim/workloads/sim_watch.h"
 
 enum {
     PERIOD_US = 8000 * 1000,
@@ -71,6 +72,7 @@ static void on_fair_end(struct sim_event *event)
         return;
     }
     sim_roster_check_all_vote(sim);
+    sim_watch_check_lags(sim);
     if (sim->db.n_locked_keys > 0) {
         sim_shop_check_progress(sim);
         fake_db_lock_rows(&sim->db, false);

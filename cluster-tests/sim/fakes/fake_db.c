@@ -54,6 +54,7 @@ void fake_db_deinit(struct fake_db *db)
     fake_db_set_down(db, true);
     CHECK(list_empty(&db->backends) && list_empty(&db->loads));
     fake_content_deinit(&db->content);
+    fake_changes_deinit(&db->changes);
 }
 
 uint64_t fake_db_latency(struct fake_db *db)
@@ -123,6 +124,7 @@ static void end_connections(struct fake_db *db)
     }
     db->rows_locked = false;
     db->n_locked_keys = 0;
+    fake_changes_restart(&db->changes);
     while (!list_empty(&db->backends)) {
         backend_die(list_entry(db->backends.next, struct backend, link));
     }

@@ -12,6 +12,7 @@
 #ifndef WB_SIM_FAKE_DB_H
 #define WB_SIM_FAKE_DB_H
 
+#include "cluster-tests/sim/fakes/fake_changes.h"
 #include "cluster-tests/sim/fakes/fake_content.h"
 #include "cluster-tests/sim/sim_clock.h"
 #include "flush/flusher.h"
@@ -88,6 +89,7 @@ const char *fake_db_defect_name(enum fake_db_defect defect);
 struct fake_db {
     struct sim_clock *clock;
     struct fake_content content;
+    struct fake_changes changes;            /* no part of a copy, as its table is unlogged */
     struct fake_lock locks[SIM_GROUPS_MAX]; /* of the fence rows */
     struct list backends;
     struct list loads;     /* under way at the server */

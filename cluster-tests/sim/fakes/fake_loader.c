@@ -35,6 +35,10 @@ struct load {
     unsigned first_member;
     struct field members[COLLECTIONS][COLLECTION_MEMBERS];
     struct fake_text member_texts[COLLECTIONS][COLLECTION_MEMBERS];
+    /* of read_changes */
+    bool reads_record;
+    struct changes_question question; /* `seen.open` is in `keys` */
+    struct changes_answer changes;
 };
 
 static void load_free(struct load *load)
@@ -50,6 +54,8 @@ static void load_free(struct load *load)
     free(load->copies);
     free(load->rows);
     free(load->later);
+    free((void *)(uintptr_t)load->changes.ended.open);
+    free((void *)(uintptr_t)load->changes.recorded);
     free(load);
 }
 
@@ -68,6 +74,8 @@ static void load_answered(struct sim_event *event)
         fake_error(&error, FLUSH_ERROR_MAPS, "42703", "a column does not exist");
         l->events->load_failed(l->events_data, load->token, &error);
     } else {
+        load->changes.maps_generation = load->maps_generation;
+        load->changes.maps_unlocked = true;
         struct load_result result = {.rows = load->rows,
             .n = load->n,
             .later = load->later,
@@ -78,7 +86,7 @@ static void load_answered(struct sim_event *event)
             .last_batches = load->last_batches,
             .n_last_batches = load->n_last_batches,
             .pages = load->page_rows_max > 0 ? load->pages : NULL,
-            .maps_unlocked = true,
+            .changes = &load->changes,
             .maps_generation = load->maps_generation};
         l->events->loaded(l->events_data, load->token, &result);
     }
@@ -232,6 +240,19 @@ static void load_list_keys(struct load *load)
     }
 }
 
+static void load_read_record(struct load *load)
+{
+    struct fake_db *db = load->loader->db;
+    if (db->standby) {
+        load->failed = true; /* a standby cannot read an unlogged table */
+        return;
+    }
+    if (sim_chance(db->clock, 100)) { /* else another node holds the lock of wb.change_keep */
+        fake_changes_keep(&db->changes);
+    }
+    load->changes = fake_changes_read(&db->changes, &load->question);
+}
+
 static void load_arrived(struct sim_event *event)
 {
     struct load *load = list_entry(event, struct load, event);
@@ -242,7 +263,9 @@ static void load_arrived(struct sim_event *event)
     load->server = db->id;
     load->broken = load->map != NULL && db->content.table.catalog.broken;
     load->maps_generation = db->content.table.catalog.generation;
-    if (!load->failed) {
+    if (!load->failed && load->reads_record) {
+        load_read_record(load);
+    } else if (!load->failed) {
         if (load->lists) {
             load_list_keys(load);
         }
@@ -285,6 +308,15 @@ static void loader_list_keys(
     load->lists = true;
     load->list_max = rows_max;
     buf_append(&load->keys, first.data, first.len);
+}
+
+static void loader_read_changes(void *loader, uint64_t token, const struct changes_question *question)
+{
+    struct load *load = load_send(loader, token, &(struct flush_identity){.group_count = 1}, 0);
+    load->reads_record = load->loader->db->changes.has_triggers;
+    load->question = *question;
+    buf_append(&load->keys, question->seen.open, question->seen.n_open * sizeof *question->seen.open);
+    load->question.seen.open = (const uint64_t *)(const void *)load->keys.data;
 }
 
 static void load_set_keys(struct load *load, const struct map *map, const struct bytes *keys, uint32_t n)
@@ -442,6 +474,7 @@ static void loader_find_expired(void *loader, uint64_t token, struct expired_pag
 const struct loader_ops fake_loader_ops = {.load = loader_load,
     .find_expired = loader_find_expired,
     .list_keys = loader_list_keys,
+    .read_changes = loader_read_changes,
     .load_table = loader_load_table,
     .load_members = loader_load_members,
     .find_expired_in_table = loader_find_expired_in_table};

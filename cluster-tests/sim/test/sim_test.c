@@ -69,6 +69,19 @@ TEST(runs_with_a_mapped_table_reach_every_count)
     SIM_TABLE_COUNTS(ASSERT_REACHED)
 }
 
+TEST(runs_with_the_watch_reach_every_count)
+{
+    enum { SEEDS = 4, SEEDS_MAX = 20 };
+    const struct sim_config mode = {.tables = true, .watch = true};
+    struct sim_result sum = {0};
+    run_seeds(mode, 1, SEEDS, &sum);
+    for (uint64_t seed = SEEDS + 1; seed <= SEEDS_MAX && sum.fault_free_periods == 0; seed++) {
+        run_seed(mode, seed, &sum);
+    }
+    SIM_WATCH_COUNTS(ASSERT_REACHED)
+    assert_true(sum.fault_free_periods > 0);
+}
+
 TEST(runs_with_a_shop_reach_every_count)
 {
     struct sim_result sum = {0};

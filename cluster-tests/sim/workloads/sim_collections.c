@@ -54,7 +54,8 @@ static void deliver_member_notifications(struct sim_collections *c, struct sim_n
         struct collection_facts *facts = &c->facts[id];
         for (unsigned m = 0; facts->unnotified[n->index] >> m != 0 && sim_node_runs(n); m++) {
             if ((facts->unnotified[n->index] >> m & 1) != 0) {
-                sim_node_notify(n, bytes_from_text(c->row_keys[id * COLLECTION_MEMBERS + m].chars));
+                group_host_invalidate_key(
+                    &n->host, bytes_from_text(c->row_keys[id * COLLECTION_MEMBERS + m].chars));
                 sim_node_schedule_turn(n);
             }
         }

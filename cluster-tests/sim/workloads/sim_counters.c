@@ -29,7 +29,7 @@ static void deliver_page_notifications(struct sim_counters *c, struct sim_node *
     for (unsigned id = 0; id < COUNTER_PAGES; id++) {
         if (c->unnotified[n->index][id] && sim_node_runs(n)) {
             struct fake_text key = counter_key(id);
-            sim_node_notify(n, bytes_from_text(key.chars));
+            group_host_invalidate_key(&n->host, bytes_from_text(key.chars));
             sim_node_schedule_turn(n);
         }
         c->unnotified[n->index][id] = false;

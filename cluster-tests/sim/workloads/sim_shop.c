@@ -283,7 +283,7 @@ static void deliver_notifications(struct sim_shop *shop, struct sim_node *n)
     for (unsigned id = 0; id < SHOP_ROWS; id++) {
         if (shop->unnotified[n->index][id] && sim_node_runs(n)) {
             struct fake_text key = shop_key(id);
-            sim_node_notify(n, bytes_from_text(key.chars));
+            group_host_invalidate_key(&n->host, bytes_from_text(key.chars));
             sim_node_schedule_turn(n);
         }
         shop->unnotified[n->index][id] = false;

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "cluster-tests/sim/workloads/sim_watch.h"
 #include "node/group/group_private.h"
 #include "proto/base/alloc.h"
 
@@ -31,7 +32,7 @@ static void on_notified(struct sim_event *event)
         group_invalidate_all(n->node->replicas[g].group);
     }
     if (sim_node_runs(n->node) && n->id != ALL_ROWS) {
-        sim_node_notify(n->node, fake_user_key(n->id));
+        group_host_invalidate_key(&n->node->host, fake_user_key(n->id));
     }
     notification_free(n);
 }
@@ -39,7 +40,7 @@ static void on_notified(struct sim_event *event)
 static void notify_nodes(struct sim_table *t, unsigned id)
 {
     struct sim_clock *clock = &t->sim->clock;
-    for (unsigned i = 0; t->watched && i < t->sim->n_nodes; i++) {
+    for (unsigned i = 0; t->watched && t->sim->watch == NULL && i < t->sim->n_nodes; i++) {
         struct notification *n = xcalloc(1, sizeof *n);
         n->node = &t->sim->nodes[i];
         n->id = id;
@@ -51,8 +52,8 @@ static void notify_nodes(struct sim_table *t, unsigned id)
 void sim_table_leader_ready(const struct sim_replica *s)
 {
     const struct sim_table *t = s->node->sim->table;
-    if (t != NULL && t->watched) {
-        group_doubt_copies(s->group); /* as node/process/node_group.c does */
+    if (t != NULL && t->watched && t->sim->watch == NULL) {
+        group_doubt_copies(s->group); /* as change_watch_on_leader_ready does */
     }
 }
 
@@ -97,6 +98,14 @@ static void write_user(struct sim_table *t, unsigned id)
     notify_nodes(t, id);
 }
 
+unsigned sim_table_write_as_other(struct sim_table *t)
+{
+    struct sim_clock *clock = &t->sim->clock;
+    unsigned id = sim_chance(clock, 300) ? t->hot_row : (unsigned)sim_random(clock, FAKE_USERS);
+    write_user(t, id);
+    return id;
+}
+
 static void on_write(struct sim_event *event)
 {
     struct sim_table *t = list_entry(event, struct sim_table, writing);
@@ -105,7 +114,7 @@ static void on_write(struct sim_event *event)
         return;
     }
     if (fake_db_table_is_free(&t->sim->db)) {
-        write_user(t, sim_chance(clock, 300) ? t->hot_row : (unsigned)sim_random(clock, FAKE_USERS));
+        sim_table_write_as_other(t);
     }
     sim_schedule(clock, event, NULL, sim_between(clock, 100, t->write_max_us), on_write);
 }
@@ -264,7 +273,7 @@ void sim_table_check_copies(struct sim_table *t)
     for (unsigned id = 0; id < FAKE_USERS; id++) {
         const struct sim_replica *s = sim_ready_leader(t->sim, t->rows[id].group);
         if (s == NULL || copy_may_differ(t, id) || !list_empty(&t->notifications) ||
-            !sim_leader_is_informed(s)) {
+            sim_watch_is_behind(s->node) || !sim_leader_is_informed(s)) {
             continue;
         }
         struct key_lookup k;
@@ -284,7 +293,7 @@ bool sim_table_settled(struct sim *sim)
     const struct fake_table *table = &sim->db.content.table;
     for (unsigned id = 0; t != NULL && id < FAKE_USERS; id++) {
         const struct sim_replica *leader = sim_ready_leader(sim, t->rows[id].group);
-        if (leader == NULL || t->rows[id].in_quarantine ||
+        if (leader == NULL || sim_watch_is_behind(leader->node) || t->rows[id].in_quarantine ||
             (table->users[id].columns[COLUMN_EXPIRES].chars[0] != '\0' && !copy_may_differ(t, id))) {
             return false;
         }

@@ -95,6 +95,8 @@ void sim_table_deinit(struct sim *sim);
 void sim_table_database_replaced(struct sim *sim);
 void sim_table_leader_ready(const struct sim_replica *s);
 void sim_table_split(const struct sim_replica *parent, uint32_t child);
+/* Let another program write a row, if it finds one. Returns the id of the row. */
+unsigned sim_table_write_as_other(struct sim_table *t);
 /* Is the mapping in order, no row in quarantine or about to expire, and nothing under way? */
 bool sim_table_settled(struct sim *sim);
 /* Check the clean copies of leaders that have nothing left to learn about their rows. */

@@ -153,7 +153,9 @@ static bool refusal_has_reason(const struct group_request *r)
 static void on_request_done(struct group_request *request)
 {
     struct table_request *r = list_entry(request, struct table_request, request);
-    if (request->status != STATUS_OK && (r->reads_back || !refusal_has_reason(request))) {
+    /* Requests that wait for a resting watch are still there when their node stops. */
+    bool stopped = request->status == STATUS_SHUTTING_DOWN && r->table->sim->watch != NULL;
+    if (request->status != STATUS_OK && (r->reads_back || !(stopped || refusal_has_reason(request)))) {
         sim_history_fail(&r->table->sim->history, "a request for %s was answered with %s: %s",
             r->parts[0].key, status_name((int)request->status),
             request->message != NULL ? request->message : "");

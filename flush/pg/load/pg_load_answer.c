@@ -31,9 +31,9 @@ static const Oid list_types[] = {
     PG_OID_BOOL, PG_OID_INT8, PG_OID_INT8, PG_OID_BYTEA, PG_OID_TIMESTAMPTZ, PG_OID_INT4};
 
 /* The columns of SCHEMA_LIST_KEYS, after the first three of SCHEMA_LOAD. */
-enum { KEYS_LAST_BATCHES = LOAD_MAPS + 1, KEYS_KEYS, KEYS_MAPS_UNLOCKED };
+enum { KEYS_LAST_BATCHES = LOAD_MAPS + 1, KEYS_KEYS };
 static const Oid keys_types[] = {
-    PG_OID_BOOL, PG_OID_INT8, PG_OID_INT8, PG_OID_INT8_ARRAY, PG_OID_BYTEA_ARRAY, PG_OID_BOOL};
+    PG_OID_BOOL, PG_OID_INT8, PG_OID_INT8, PG_OID_INT8_ARRAY, PG_OID_BYTEA_ARRAY};
 
 /* The columns of SCHEMA_FIND_EXPIRED. */
 enum { EXPIRED_IN_RECOVERY, EXPIRED_KEY };
@@ -309,8 +309,6 @@ bool pg_keys_answer_read(struct pg_load_answer *a, const PGresult *result, uint3
         !pg_load_answer_read_fence(result, &a->result)) {
         return false;
     }
-    bool unlocked;
-    a->result.maps_unlocked = pg_result_bool(result, 0, KEYS_MAPS_UNLOCKED, &unlocked) && unlocked;
     uint32_t n_batches = 0, n_keys = 0;
     struct bytes *batches = read_array_column(result, KEYS_LAST_BATCHES, PG_OID_INT8, &n_batches);
     struct bytes *keys = read_array_column(result, KEYS_KEYS, PG_OID_BYTEA, &n_keys);

@@ -42,7 +42,7 @@ static size_t key_array_bytes(const struct buf *array, uint32_t n)
     return at;
 }
 
-static struct pg_load_request *load_request_create(enum pg_load_kind kind, uint64_t token)
+struct pg_load_request *pg_load_request_create(enum pg_load_kind kind, uint64_t token)
 {
     struct pg_load_request *r = xcalloc(1, sizeof *r);
     r->kind = kind;
@@ -71,7 +71,7 @@ struct pg_load_request *pg_load_request_keys(
     uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n)
 {
     CHECK(n <= LIMIT_REQUEST_KEYS);
-    struct pg_load_request *r = load_request_create(PG_LOAD_KEYS, token);
+    struct pg_load_request *r = pg_load_request_create(PG_LOAD_KEYS, token);
     load_request_set_identity(r, id);
     r->n = n;
     append_key_array(&r->keys, keys, n);
@@ -81,7 +81,7 @@ struct pg_load_request *pg_load_request_keys(
 struct pg_load_request *pg_load_request_list(
     uint64_t token, const struct flush_identity *id, const struct load_range *range)
 {
-    struct pg_load_request *r = load_request_create(PG_LOAD_LIST, token);
+    struct pg_load_request *r = pg_load_request_create(PG_LOAD_LIST, token);
     load_request_set_identity(r, id);
     r->keys_max = range->rows_max;
     r->first_len = range->first.len;
@@ -93,7 +93,7 @@ struct pg_load_request *pg_load_request_list(
 
 struct pg_load_request *pg_load_request_expired(uint64_t token, struct expired_page page)
 {
-    struct pg_load_request *r = load_request_create(PG_LOAD_EXPIRED, token);
+    struct pg_load_request *r = pg_load_request_create(PG_LOAD_EXPIRED, token);
     r->before_ms = page.before_ms;
     r->keys_max = page.keys_max;
     r->goes_on = page.goes_on;

@@ -14,7 +14,14 @@
  * encoding, so an answer can be somewhat longer.) */
 enum { PG_LOAD_ANSWER_BYTES = 8 * 1024 * 1024 };
 
-enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_LIST_KEYS, PG_LOAD_EXPIRED, PG_LOAD_MEMBERS };
+enum pg_load_kind {
+    PG_LOAD_KEYS,
+    PG_LOAD_LIST,
+    PG_LOAD_LIST_KEYS,
+    PG_LOAD_EXPIRED,
+    PG_LOAD_MEMBERS,
+    PG_LOAD_CHANGES /* has only a token: the watcher keeps the question */
+};
 
 /* Where a search for expired rows has ended: the expiry and the ctid of its last row. An index keeps rows
  * with the same expiry in the order of their ctids, so going on from here needs no sorting. */
@@ -59,7 +66,8 @@ struct pg_load_request {
     bool unreadable;            /* the first key has failed when loaded alone, and will be reported as bad */
 };
 
-/* These three functions return a heap object. @keys (at most LIMIT_REQUEST_KEYS) and @range are copied. */
+/* These four functions return a heap object. @keys (at most LIMIT_REQUEST_KEYS) and @range are copied. */
+struct pg_load_request *pg_load_request_create(enum pg_load_kind kind, uint64_t token);
 struct pg_load_request *pg_load_request_keys(
     uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n);
 struct pg_load_request *pg_load_request_list(

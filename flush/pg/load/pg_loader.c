@@ -82,6 +82,7 @@ static void loader_disconnect(struct pg_loader *l)
     pg_client_disconnect(&l->client);
     l->set_up = false;
     loader_forget_tables(l);
+    pg_watcher_disconnected(l->watcher);
 }
 
 void loader_go_down(struct pg_loader *l, const struct flush_error *error)
@@ -91,10 +92,12 @@ void loader_go_down(struct pg_loader *l, const struct flush_error *error)
         log_warn(l->client.config.logger, "loader-down", "class=%s sqlstate=%s message=\"%s\"",
             flush_error_class_name(error->class), error->sqlstate, error->message);
     }
+    pg_watcher_log_failure(l->watcher, error);
     l->state = LOADER_DOWN;
     l->error = *error;
     loader_fail_requests(l, &l->sent, error);
     loader_fail_requests(l, &l->held, error);
+    loader_fail_requests(l, &l->watching, error);
     loader_fail_requests(l, &l->waiting, error);
     pg_client_reconnect_later(&l->client);
 }
@@ -136,6 +139,7 @@ void loader_lose_session(struct pg_loader *l, const struct flush_error *error)
     l->state = LOADER_FIRST;
     loader_repeat_requests(l, &l->sent, error);
     loader_repeat_requests(l, &l->held, error);
+    loader_repeat_requests(l, &l->watching, error);
     pg_client_reconnect_later(&l->client);
 }
 
@@ -165,8 +169,10 @@ static void loader_send_request(struct pg_loader *l, struct pg_load_request *r)
         return;
     }
     list_remove(&r->link);
-    list_push_back(&l->sent, &r->link);
-    if (r->kind == PG_LOAD_EXPIRED) {
+    list_push_back(r->kind == PG_LOAD_CHANGES ? &l->watching : &l->sent, &r->link);
+    if (r->kind == PG_LOAD_CHANGES) {
+        pg_watcher_send(l->watcher, l->client.conn);
+    } else if (r->kind == PG_LOAD_EXPIRED) {
         pg_load_request_send_search(r, l->client.conn, l->find_limit, &l->found);
     } else {
         pg_load_request_send(r, l->client.conn, l->keys_per_load);
@@ -411,6 +417,37 @@ static void loader_on_result(void *data, PGresult *result)
     PQclear(result);
 }
 
+/* ---- changes by others ---- */
+
+/* An error of the watcher's statements does not concern loads, unless the session has lost its prepared
+ * statements. */
+static void loader_on_changes(
+    void *data, const struct changes_answer *answer, const struct flush_error *error)
+{
+    struct pg_loader *l = data;
+    CHECK(!list_empty(&l->watching));
+    struct pg_load_request *r = list_entry(l->watching.next, struct pg_load_request, link);
+    if (answer == NULL && strcmp(error->sqlstate, "26000") == 0) {
+        loader_lose_session(l, error);
+        return;
+    }
+    if (answer == NULL) {
+        loader_fail_request(l, r, error);
+        return;
+    }
+    list_remove(&r->link);
+    l->events->loaded(l->data, r->token, &(struct load_result){.changes = answer});
+    pg_load_request_free(r);
+}
+
+static void loader_on_notified(void *data, const char *channel, const char *payload)
+{
+    struct pg_loader *l = data;
+    if (pg_watcher_on_notified(l->watcher, channel, payload) && l->events->changes_notified != NULL) {
+        l->events->changes_notified(l->data);
+    }
+}
+
 /* ---- create and close ---- */
 
 /* The requests that pg_loader_close has failed get their events here, because the timer `report` is
@@ -422,12 +459,14 @@ static void loader_free(void *owner)
     for (int i = 0; i < SCHEMA_SQL_COUNT; i++) {
         free(l->sql[i]);
     }
+    pg_watcher_destroy(l->watcher);
     free(l);
 }
 
 static const struct pg_connection_events connection_events = {
     .ready = loader_on_ready,
     .result = loader_on_result,
+    .notified = loader_on_notified,
     .lost = loader_on_lost,
 };
 
@@ -473,6 +512,14 @@ static void loader_list_keys(
         pg_load_request_list(token, id, &(struct load_range){.first = first, .rows_max = rows_max});
     r->kind = PG_LOAD_LIST_KEYS;
     loader_add_request(loader, r);
+}
+
+static void loader_read_changes(void *loader, uint64_t token, const struct changes_question *question)
+{
+    struct pg_loader *l = loader;
+    CHECK(list_empty(&l->watching));
+    pg_watcher_set_question(l->watcher, question);
+    loader_add_request(l, pg_load_request_create(PG_LOAD_CHANGES, token));
 }
 
 static void loader_load_table(void *loader, uint64_t token, const struct flush_identity *id,
@@ -521,6 +568,7 @@ const struct loader_ops pg_loader_ops = {.load = loader_load,
     .find_expired = loader_find_expired,
     .list = loader_list,
     .list_keys = loader_list_keys,
+    .read_changes = loader_read_changes,
     .load_table = loader_load_table,
     .find_expired_in_table = loader_find_expired_in_table,
     .list_table = loader_list_table,
@@ -535,7 +583,9 @@ struct pg_loader *pg_loader_create(
     }
     struct pg_loader *l = xcalloc(1, sizeof *l);
     char name[64];
-    snprintf(name, sizeof name, "wbcache node=%" PRIu64 " loads", config->node_id);
+    /* By this name, the functions of every schema version tell whether the node watches. */
+    snprintf(name, sizeof name, "wbcache node=%" PRIu64 " %sloads", config->node_id,
+        config->watch.watches ? "watch " : "");
     for (int i = 0; i < SCHEMA_SQL_COUNT; i++) {
         l->sql[i] = schema_sql((enum schema_sql)i, schema);
     }
@@ -562,6 +612,8 @@ struct pg_loader *pg_loader_create(
     list_init(&l->sent);
     list_init(&l->failed);
     list_init(&l->held);
+    list_init(&l->watching);
+    l->watcher = pg_watcher_create(&config->watch, schema, config->logger, loader_on_changes, l);
     list_init(&l->tables);
     pg_client_init_timer(&l->client, &l->lock_retry);
     pg_client_init_timer(&l->client, &l->report);
@@ -577,6 +629,7 @@ void pg_loader_close(struct pg_loader *l, void (*cb)(void *data), void *data)
     loader_fail_requests(l, &l->waiting, &error);
     loader_fail_requests(l, &l->sent, &error);
     loader_fail_requests(l, &l->held, &error);
+    loader_fail_requests(l, &l->watching, &error);
 }
 
 void pg_loader_wake(struct pg_loader *l)
@@ -586,7 +639,7 @@ void pg_loader_wake(struct pg_loader *l)
 
 void pg_loader_rest(struct pg_loader *l)
 {
-    if (l->state == LOADER_UP && list_empty(&l->sent) && list_empty(&l->held)) {
+    if (l->state == LOADER_UP && list_empty(&l->sent) && list_empty(&l->held) && list_empty(&l->watching)) {
         loader_disconnect(l);
         l->state = LOADER_IDLE;
     }

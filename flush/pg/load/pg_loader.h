@@ -11,6 +11,7 @@
 #define WB_FLUSH_PG_LOADER_H
 
 #include "flush/loader.h"
+#include "flush/pg/load/pg_watcher.h"
 #include "flush/pg/pg_connection.h"
 
 /* The server cancels a search for expired rows after this time, or after the statement timeout if that is
@@ -38,6 +39,7 @@ struct pg_loader_config {
     unsigned backoff_min_ms;       /* the first delay before reconnecting; then doubled. 0: 50 */
     unsigned backoff_max_ms;       /* the longest delay. 0: 5,000 */
     const struct logger *logger;   /* may be NULL; borrowed */
+    struct pg_watcher_config watch;
 };
 
 /* The calls of loader.h for a struct pg_loader. */

@@ -34,6 +34,9 @@ struct pg_loader {
     uint64_t bad_rows;           /* bad rows met since the last line in the log */
     uint64_t bad_rows_logged_ms; /* 0: never */
 
+    struct pg_watcher *watcher;
+    struct list watching; /* the request that the watcher has sent, if any */
+
     struct list held;   /* requests for mapped tables that cannot be sent yet */
     struct list tables; /* of struct loader_table, for this connection; least recently used first */
     uint32_t n_tables;

@@ -1,251 +1,453 @@
-/* Connect, LISTEN, query whether the triggers are installed, then receive notifications.
- *
- * LISTEN commits before the query runs. When the query first finds a trigger, the watcher fires `all` for the
- * changes so far; PostgreSQL notifies it of all later ones. The watcher repeats the query every few seconds,
- * and after each notification that is not a key, such as the "*" that <schema>.watch() sends. */
+/* Each statement is a transaction of its own, and its result goes to its own function. LISTEN commits before
+ * the first look at the triggers. So when that look finds a trigger, `missed` covers the changes so far, and
+ * all later ones are recorded or notified. */
 #include "flush/pg/load/pg_watcher.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "flush/flush_error.h"
-#include "flush/pg/pg_client.h"
+#include "flush/pg/pg_connection_internal.h"
 #include "flush/pg/pg_result.h"
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
+#include "proto/base/arena.h"
+#include "proto/base/clock.h"
 #include "proto/base/integer.h"
 
-/* PostgreSQL's payloads have at most 7,999 bytes (NOTIFY_PAYLOAD_MAX_LENGTH), two for each byte of a key. */
-enum { KEY_BYTES_MAX = 4000 };
-
-struct pg_watcher {
-    struct pg_client client;
-    const struct pg_watcher_events *events;
-    void *data;
-    char *listen_sql, *watched_sql, *watched_maps_sql;
-    char *channel;
-    char *table;  /* quoted */
-    char *schema; /* as configured */
-    unsigned ask_ms;
-    bool entry_trigger_optional;
-    uv_timer_t query_timer; /* runs until the next query; only while connected */
-
-    bool listen_answered;      /* the connection has answered LISTEN */
-    unsigned queries_pending;  /* unanswered queries for `installed` */
-    bool query_again;          /* a notification has come since the pending query was sent */
-    bool listening, installed; /* as last reported */
-    bool hears_entry;          /* likewise */
-    bool failure_logged;       /* log only the first failure after a success */
-    bool missing_logged;       /* the missing trigger of table entry was logged */
-    bool asking_for_maps;      /* the pending query is the second one, for mapped tables */
-    bool entry_watched;        /* table entry has its trigger, by this connection's last answer */
-    int64_t maps_state;        /* this connection's last answer to SCHEMA_WATCHED_MAPS */
-    bool missed;           /* this connection has found a new trigger, so earlier changes went unreported */
-    bool unwatched_logged; /* a mapped table lacks its triggers, and that was logged */
+enum {
+    CHECK_MS = 4900,       /* so that each question of an idle node looks */
+    NOTIFIED_MAX = 100000, /* keys that wait for an answer; with more, any row counts as changed */
 };
 
-/* ---- reporting ---- */
+enum statement { ASK_ENTRY, ASK_MAPS, KEEP, ASK_LEASE, READ, STATEMENTS };
 
-static void watcher_set_state(struct pg_watcher *w, bool listening, bool installed)
+static const struct {
+    const char *name;
+    enum schema_sql sql;
+    Oid types[3];
+    int n_types;
+} statements[STATEMENTS] = {
+    [ASK_ENTRY] = {"wb_watched", SCHEMA_WATCHED, {PG_OID_TEXT}, 1},
+    [ASK_MAPS] = {"wb_watched_maps", SCHEMA_WATCHED_MAPS, {0}, 0},
+    [KEEP] = {"wb_keep_changes", SCHEMA_KEEP_CHANGES, {PG_OID_BOOL, PG_OID_BOOL}, 2},
+    [ASK_LEASE] = {"wb_ask_lease", SCHEMA_ASK_LEASE, {PG_OID_BOOL}, 1},
+    [READ] = {"wb_read_changes", SCHEMA_READ_CHANGES, {PG_OID_TEXT, PG_OID_INT4, PG_OID_BOOL}, 3},
+};
+
+/* The columns of wb.change_read. */
+enum { READ_XACT, READ_MAP_ID, READ_KEY, READ_EPOCH, READ_COMPLETE_FROM, READ_NOTIFIES };
+
+/* What is known of one connection. */
+struct watch_session {
+    struct pg_connection *conn; /* NULL: no question has been sent yet */
+    bool listens;
+    bool prepared[STATEMENTS];
+    enum statement preparing[STATEMENTS]; /* a queue */
+    unsigned n_preparing;
+    uint64_t check_at_ms;
+    bool has_record; /* the schema has table change */
+    bool keep_due;
+    bool has_read; /* so that an answer without rows may repeat the last one */
+    bool answered;
+};
+
+struct pg_watcher {
+    struct pg_watcher_config config;
+    const struct logger *logger;
+    void (*answered)(void *data, const struct changes_answer *answer, const struct flush_error *error);
+    void *data;
+    char *schema, *quoted_schema, *channel;
+    struct watch_session session;
+
+    struct changes_question question; /* `seen.open` is in `open` */
+    struct buf open;
+    struct flush_error error;     /* the question's first one; it has no message if there is none */
+    struct changes_answer answer; /* the last one, changed by each result */
+    int64_t entry_state, maps_state;
+    bool any_notifies; /* some trigger did so at the last answer */
+
+    struct buf notified; /* of struct change */
+    struct arena notified_keys;
+    bool failure_logged, entry_logged;
+};
+
+/* ---- Statements ---- */
+
+void pg_watcher_log_failure(struct pg_watcher *w, const struct flush_error *error)
 {
-    bool same = listening == w->listening && installed == w->installed && w->entry_watched == w->hears_entry;
-    if (w->client.closing || same) {
-        return;
-    }
-    w->hears_entry = w->entry_watched;
-    w->listening = listening;
-    w->installed = installed;
-    w->events->state(w->data, listening, installed);
-}
-
-bool pg_watcher_hears_entry(const struct pg_watcher *w)
-{
-    return w->hears_entry;
-}
-
-bool pg_watcher_hears_tables(const struct pg_watcher *w)
-{
-    return w->listening && !w->unwatched_logged;
-}
-
-static void watcher_report_all(struct pg_watcher *w)
-{
-    if (!w->client.closing) {
-        w->events->all(w->data);
-    }
-}
-
-/* ---- disconnecting ---- */
-
-static void watcher_disconnect(struct pg_watcher *w)
-{
-    pg_client_disconnect(&w->client);
-    uv_timer_stop(&w->query_timer);
-    w->listen_answered = false;
-    w->queries_pending = 0;
-    w->asking_for_maps = false;
-    w->entry_watched = false;
-    w->maps_state = 0;
-    w->query_again = false;
-}
-
-static void watcher_go_down(struct pg_watcher *w, const struct flush_error *error)
-{
-    watcher_disconnect(w);
-    if (!w->failure_logged) {
+    if (w->config.watches && !w->failure_logged) {
         w->failure_logged = true;
-        log_warn(w->client.config.logger, "watcher-down", "class=%s sqlstate=%s message=\"%s\"",
+        log_warn(w->logger, "watcher-down", "class=%s sqlstate=%s message=\"%s\"",
             flush_error_class_name(error->class), error->sqlstate, error->message);
     }
-    pg_client_reconnect_later(&w->client);
-    watcher_set_state(w, false, false);
 }
 
-static void watcher_on_lost(void *data, const struct flush_error *error)
+static bool watcher_has_failed(const struct pg_watcher *w)
 {
-    watcher_go_down(data, error);
+    return w->error.message[0] != '\0';
 }
 
-/* ---- is the trigger installed? ---- */
-
-static void watcher_query_installed(struct pg_watcher *w)
+/* Returns whether the question goes well so far. */
+static bool watcher_accept(struct pg_watcher *w, const PGresult *result)
 {
-    uv_timer_stop(&w->query_timer);
-    w->queries_pending++;
-    struct pg_params ps = {.n = 0};
-    pg_params_text(&ps, w->table);
-    pg_connection_query(w->client.conn, w->watched_sql, &ps);
-    pg_connection_sync(w->client.conn);
+    if (!pg_result_ok(result) && !watcher_has_failed(w)) {
+        pg_result_error(result, "watch", &w->error);
+    }
+    return !watcher_has_failed(w);
 }
 
-static void watcher_on_query_timer(uv_timer_t *timer)
+static void watcher_note_malformed(struct pg_watcher *w)
 {
-    watcher_query_installed(timer->data);
+    flush_error_set(&w->error, FLUSH_ERROR_OUTAGE, NULL, "watch: the database's answer was not understood");
 }
 
-static void watcher_on_ready(void *data)
+static void watcher_on_listening(void *data, const PGresult *result)
 {
     struct pg_watcher *w = data;
-    pg_connection_query(w->client.conn, w->listen_sql, NULL);
-    pg_connection_sync(w->client.conn); /* LISTEN takes effect when it commits */
-    watcher_query_installed(w);
+    w->session.listens = watcher_accept(w, result);
 }
 
-static void watcher_log_installed(struct pg_watcher *w, bool installed)
+static void watcher_on_prepared(void *data, const PGresult *result)
 {
-    if (!installed && !w->missing_logged) {
-        log_warn(w->client.config.logger, "watch-not-installed",
+    struct pg_watcher *w = data;
+    struct watch_session *s = &w->session;
+    s->prepared[s->preparing[0]] = pg_result_ok(result);
+    memmove(s->preparing, s->preparing + 1, --s->n_preparing * sizeof *s->preparing);
+    watcher_accept(w, result);
+}
+
+/* Statements are prepared when they are first needed, because older schemas lack what some of them name. */
+static void watcher_execute(struct pg_watcher *w, enum statement which, const struct pg_params *params,
+    void (*cb)(void *data, const PGresult *result))
+{
+    struct watch_session *s = &w->session;
+    if (!s->prepared[which]) {
+        char *sql = schema_sql(statements[which].sql, w->schema);
+        pg_connection_prepare(
+            s->conn, statements[which].name, sql, statements[which].types, statements[which].n_types);
+        free(sql);
+        CHECK(s->n_preparing < STATEMENTS);
+        s->preparing[s->n_preparing++] = which;
+        pg_connection_sync_to(s->conn, watcher_on_prepared, w);
+    }
+    pg_connection_execute(s->conn, statements[which].name, params);
+    pg_connection_sync_to(s->conn, cb, w);
+}
+
+/* ---- The answer ---- */
+
+static void watcher_fail(struct pg_watcher *w)
+{
+    struct flush_error error = w->error;
+    pg_watcher_log_failure(w, &error);
+    w->session.check_at_ms = 0; /* the schema may be another one */
+    w->session.has_read = false;
+    w->answered(w->data, NULL, &error);
+}
+
+/* The event cannot add notifications: the connection passes them on after its results. */
+static void watcher_finish(struct pg_watcher *w)
+{
+    if (watcher_has_failed(w)) {
+        watcher_fail(w);
+        return;
+    }
+    struct changes_answer answer = w->answer;
+    bool any_notifies = (answer.triggers.on_entry || answer.triggers.on_tables) &&
+                        (answer.notifies || answer.triggers.outdated);
+    if (!w->session.answered && (any_notifies || w->any_notifies)) {
+        answer.missed = true; /* nobody has listened between the connections */
+    }
+    if (w->config.watches && (!w->session.answered || w->failure_logged)) {
+        log_info(w->logger, "watcher-up", "backend=%d installed=%s",
+            pg_connection_backend_pid(w->session.conn),
+            answer.triggers.on_entry && !answer.triggers.lacking ? "true" : "false");
+    }
+    w->any_notifies = any_notifies;
+    w->session.answered = true;
+    w->failure_logged = false;
+    w->answer.missed = false;
+    answer.notified = (const struct change *)(const void *)w->notified.data;
+    answer.n_notified = (uint32_t)(w->notified.len / sizeof(struct change));
+    w->answered(w->data, &answer, NULL);
+    buf_clear(&w->notified);
+    arena_reset(&w->notified_keys);
+}
+
+static bool read_unsigned(const PGresult *result, int row, int column, uint64_t *out)
+{
+    int64_t number;
+    if (!pg_result_int8(result, row, column, &number) || number < 0) {
+        return false;
+    }
+    *out = (uint64_t)number;
+    return true;
+}
+
+/* Read the rows of wb.change_read. @open and @changes have room for all of them. False if they are malformed,
+ * or out of order. */
+static bool read_record(
+    const PGresult *result, uint64_t *open, struct change *changes, struct changes_answer *a)
+{
+    a->ended = (struct xact_set){.open = open};
+    a->recorded = changes;
+    if (!read_unsigned(result, 0, READ_XACT, &a->ended.next) ||
+        !read_unsigned(result, 0, READ_EPOCH, &a->epoch) ||
+        !read_unsigned(result, 0, READ_COMPLETE_FROM, &a->complete_from) ||
+        !pg_result_bool(result, 0, READ_NOTIFIES, &a->notifies)) {
+        return false;
+    }
+    for (int row = 1; row < PQntuples(result); row++) {
+        struct change c = {0};
+        if (!read_unsigned(result, row, READ_XACT, &c.xact) || c.xact >= a->ended.next) {
+            return false;
+        }
+        if (pg_result_is_null(result, row, READ_MAP_ID)) {
+            if (a->ended.n_open > 0 && c.xact <= open[a->ended.n_open - 1]) {
+                return false;
+            }
+            open[a->ended.n_open++] = c.xact;
+            continue;
+        }
+        if (!read_unsigned(result, row, READ_MAP_ID, &c.map_id) ||
+            (a->n_recorded > 0 && c.xact < changes[a->n_recorded - 1].xact)) {
+            return false;
+        }
+        if (!pg_result_bytes(result, row, READ_KEY, &c.key) || c.key.len > LIMIT_KEY_BYTES) {
+            c.key = bytes_of(NULL, 0);
+        }
+        changes[a->n_recorded++] = c;
+    }
+    return true;
+}
+
+static void watcher_on_record(void *data, const PGresult *result)
+{
+    struct pg_watcher *w = data;
+    size_t rows = watcher_accept(w, result) ? (size_t)PQntuples(result) : 0;
+    uint64_t *open = xmalloc((rows + 1) * sizeof *open);
+    struct change *changes = xmalloc((rows + 1) * sizeof *changes);
+    if (rows > 0 && !read_record(result, open, changes, &w->answer)) {
+        watcher_note_malformed(w);
+    }
+    w->session.has_read = true;
+    if (w->answer.epoch == 0 && !w->answer.notifies) {
+        w->session.keep_due = true;
+    }
+    watcher_finish(w);
+    free(open);
+    free(changes);
+}
+
+static bool watcher_reads_record(const struct pg_watcher *w)
+{
+    return w->config.watches && w->session.has_record;
+}
+
+static void watcher_on_lease(void *data, const PGresult *result)
+{
+    struct pg_watcher *w = data;
+    if (watcher_accept(w, result)) {
+        read_unsigned(result, 0, 0, &w->answer.maps_generation); /* both may be NULL */
+        pg_result_bool(result, 0, 1, &w->answer.maps_unlocked);
+    }
+    if (!watcher_reads_record(w)) {
+        watcher_finish(w);
+    }
+}
+
+/* A node that does not watch needs nothing of the record, and may lack the rights. */
+static void watcher_on_kept(void *data, const PGresult *result)
+{
+    struct pg_watcher *w = data;
+    if (w->config.watches && watcher_accept(w, result) &&
+        !pg_result_bool(result, 0, 0, &w->answer.ask_again)) {
+        watcher_note_malformed(w);
+    }
+    w->session.keep_due = w->answer.ask_again;
+}
+
+/* Spell @set as PostgreSQL prints a snapshot, such as 10:20:10,14. */
+static void append_snapshot(struct buf *out, struct xact_set set)
+{
+    uint64_t next = set.next > 0 ? set.next : 1;
+    buf_printf(out, "%" PRIu64 ":%" PRIu64 ":", set.n_open > 0 ? set.open[0] : next, next);
+    for (uint32_t i = 0; i < set.n_open; i++) {
+        buf_printf(out, "%s%" PRIu64, i > 0 ? "," : "", set.open[i]);
+    }
+    CHECK(!out->failed);
+}
+
+/* The lease's statement also serves where no other would be sent: its answer follows all notifications of
+ * earlier commits. */
+static void watcher_ask_changes(struct pg_watcher *w)
+{
+    struct pg_params ps = {.n = 0};
+    if (w->session.has_record && w->session.keep_due) {
+        pg_params_bool(&ps, w->config.watches);
+        pg_params_bool(&ps, w->question.old_nodes);
+        watcher_execute(w, KEEP, &ps, watcher_on_kept);
+    }
+    if (w->question.lease || !watcher_reads_record(w)) {
+        ps.n = 0;
+        pg_params_bool(&ps, w->question.lease);
+        watcher_execute(w, ASK_LEASE, &ps, watcher_on_lease);
+    }
+    if (!watcher_reads_record(w)) {
+        w->answer.notifies = w->config.watches;
+        w->answer.epoch = 0;
+        return;
+    }
+    struct buf seen = {0};
+    append_snapshot(&seen, w->question.seen);
+    ps.n = 0;
+    pg_params_bytes(&ps, PG_OID_TEXT, buf_bytes(&seen));
+    pg_params_int4(&ps, w->question.rows_max);
+    pg_params_bool(&ps, !w->session.has_read);
+    watcher_execute(w, READ, &ps, watcher_on_record);
+    buf_deinit(&seen);
+}
+
+/* ---- Triggers ---- */
+
+/* Triggers that are new, or have been altered, may have missed changes. */
+static void watcher_note_triggers(struct pg_watcher *w, int64_t *known, int64_t state)
+{
+    if (state != 0 && state != *known) {
+        w->answer.missed = true;
+    }
+    *known = state;
+}
+
+static void watcher_set_entry_triggers(struct pg_watcher *w, int64_t state)
+{
+    bool complains = state == 0 && !w->config.entry_trigger_optional;
+    if (complains && !w->entry_logged) {
+        log_warn(w->logger, "watch-not-installed",
             "message=\"changes by others are not reported, as their trigger is not installed:"
             " run SELECT %s.watch(true) in the database\"",
             w->schema);
-    } else if (installed && w->missing_logged) {
-        log_info(w->client.config.logger, "watch-installed",
-            "message=\"changes by others are reported from now on\"");
+    } else if (!complains && w->entry_logged) {
+        log_info(w->logger, "watch-installed", "message=\"changes by others are reported from now on\"");
     }
-    w->missing_logged = !installed;
+    w->entry_logged = complains;
+    w->answer.triggers.on_entry = state != 0;
+    watcher_note_triggers(w, &w->entry_state, state);
 }
 
-static void watcher_on_installed(struct pg_watcher *w, bool installed)
+/* @lacking.data is NULL if no mapped table lacks its triggers. */
+static void watcher_set_table_triggers(struct pg_watcher *w, int64_t state, struct bytes lacking)
 {
-    bool missed = w->missed;
-    w->missed = false;
-    w->queries_pending--;
-    pg_client_reset_backoff(&w->client);
-    if (!w->listening) {
-        log_info(w->client.config.logger, "watcher-up", "backend=%d installed=%s",
-            pg_connection_backend_pid(w->client.conn), installed ? "true" : "false");
-        w->failure_logged = false;
-    }
-    if (w->query_again) {
-        w->query_again = false;
-        watcher_query_installed(w);
-    } else {
-        uv_timer_start(&w->query_timer, watcher_on_query_timer, w->ask_ms, 0);
-    }
-    if (!w->entry_trigger_optional) {
-        watcher_log_installed(w, w->entry_watched);
-    }
-    watcher_set_state(w, true, installed);
-    if (missed) {
-        watcher_report_all(w);
-    }
-}
-
-/* Process the result of SCHEMA_WATCHED. False if it is malformed. */
-static bool watcher_on_entry_result(struct pg_watcher *w, const PGresult *result)
-{
-    bool watched;
-    if (!pg_result_bool(result, 0, 0, &watched) || !pg_result_bool(result, 0, 1, &w->asking_for_maps)) {
-        return false;
-    }
-    if (watched && !w->entry_watched) {
-        w->missed = true;
-    }
-    w->entry_watched = watched;
-    if (w->asking_for_maps) {
-        pg_connection_query(w->client.conn, w->watched_maps_sql, NULL);
-        pg_connection_sync(w->client.conn);
-    } else {
-        watcher_on_installed(w, watched);
-    }
-    return true;
-}
-
-/* Process the result of SCHEMA_WATCHED_MAPS. False if it is malformed. */
-static bool watcher_on_maps_result(struct pg_watcher *w, const PGresult *result)
-{
-    int64_t state;
-    if (!pg_result_int8(result, 0, 0, &state)) {
-        return false;
-    }
-    struct bytes table;
-    bool unwatched = pg_result_bytes(result, 0, 1, &table);
-    if (unwatched && !w->unwatched_logged) {
-        log_warn(w->client.config.logger, "watch-not-installed",
+    struct change_triggers *t = &w->answer.triggers;
+    if (lacking.data != NULL && !t->lacking) {
+        log_warn(w->logger, "watch-not-installed",
             "message=\"changes by others in %.*s are not reported, as a trigger is missing or disabled:"
             " run the call that %s.maps shows for it\"",
-            (int)table.len, (const char *)table.data, w->schema);
-    } else if (!unwatched && w->unwatched_logged) {
-        log_info(
-            w->client.config.logger, "watch-installed", "message=\"all mapped tables have their triggers\"");
+            (int)lacking.len, (const char *)lacking.data, w->schema);
+    } else if (lacking.data == NULL && t->lacking) {
+        log_info(w->logger, "watch-installed", "message=\"all mapped tables have their triggers\"");
     }
-    w->unwatched_logged = unwatched;
-    if (state != 0 && state != w->maps_state) {
-        w->missed = true;
-    }
-    w->maps_state = state;
-    w->asking_for_maps = false;
-    watcher_on_installed(w, w->entry_watched && !unwatched);
-    return true;
+    t->on_tables = state != 0;
+    t->lacking = lacking.data != NULL;
+    watcher_note_triggers(w, &w->maps_state, state);
 }
 
-static bool watcher_on_query_result(struct pg_watcher *w, const PGresult *result)
-{
-    if (w->asking_for_maps) {
-        return watcher_on_maps_result(w, result);
-    }
-    return watcher_on_entry_result(w, result);
-}
-
-static void watcher_on_result(void *data, PGresult *result)
+static void watcher_on_maps(void *data, const PGresult *result)
 {
     struct pg_watcher *w = data;
-    struct flush_error error;
-    if (!pg_result_ok(result)) {
-        pg_result_error(result, "watch", &error);
-        watcher_go_down(w, &error);
-    } else if (!w->listen_answered) {
-        w->listen_answered = true;
-    } else if (!watcher_on_query_result(w, result)) {
-        flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL, "the database's answer was not understood");
-        watcher_go_down(w, &error);
+    struct bytes lacking = {0};
+    int64_t state;
+    bool old;
+    if (!watcher_accept(w, result)) {
+        watcher_fail(w);
+    } else if (!pg_result_int8(result, 0, 0, &state) || !pg_result_bool(result, 0, 2, &old)) {
+        watcher_note_malformed(w);
+        watcher_fail(w);
+    } else {
+        w->answer.triggers.outdated = old && w->session.has_record;
+        if (w->config.watches) {
+            pg_result_bytes(result, 0, 1, &lacking);
+            watcher_set_table_triggers(w, state, lacking);
+        }
+        watcher_ask_changes(w);
     }
-    PQclear(result);
 }
 
-/* ---- notifications ---- */
+static void watcher_on_entry(void *data, const PGresult *result)
+{
+    struct pg_watcher *w = data;
+    int64_t state;
+    bool has_maps;
+    if (!watcher_accept(w, result)) {
+        watcher_fail(w);
+        return;
+    }
+    if (!pg_result_int8(result, 0, 0, &state) || !pg_result_bool(result, 0, 1, &has_maps) ||
+        !pg_result_bool(result, 0, 2, &w->session.has_record)) {
+        watcher_note_malformed(w);
+        watcher_fail(w);
+        return;
+    }
+    if (w->config.watches) {
+        watcher_set_entry_triggers(w, state);
+    }
+    if (has_maps) {
+        watcher_execute(w, ASK_MAPS, NULL, watcher_on_maps);
+        return;
+    }
+    w->answer.triggers.outdated = false;
+    watcher_set_table_triggers(w, 0, bytes_of(NULL, 0));
+    watcher_ask_changes(w);
+}
+
+/* ---- Questions ---- */
+
+void pg_watcher_set_question(struct pg_watcher *w, const struct changes_question *question)
+{
+    if (question->old_nodes != w->question.old_nodes) {
+        w->session.keep_due = true;
+    }
+    buf_clear(&w->open);
+    buf_append(&w->open, question->seen.open, question->seen.n_open * sizeof *question->seen.open);
+    CHECK(!w->open.failed);
+    w->question = *question;
+    w->question.seen.open = (const uint64_t *)(const void *)w->open.data;
+}
+
+void pg_watcher_send(struct pg_watcher *w, struct pg_connection *conn)
+{
+    struct watch_session *s = &w->session;
+    w->error = (struct flush_error){0};
+    w->answer.ended = w->question.seen;
+    w->answer.n_recorded = 0;
+    w->answer.maps_generation = 0;
+    w->answer.maps_unlocked = w->answer.ask_again = false;
+    if (w->config.watches && !s->listens) {
+        char *sql = schema_sql(SCHEMA_LISTEN, w->schema);
+        pg_connection_ask(conn, sql, NULL, watcher_on_listening, w);
+        free(sql);
+    }
+    s->conn = conn;
+    uint64_t now_ms = clock_boot_ms();
+    if (now_ms < s->check_at_ms) {
+        watcher_ask_changes(w);
+        return;
+    }
+    s->check_at_ms = now_ms + w->config.check_ms;
+    s->keep_due = true;
+    struct pg_params ps = {.n = 0};
+    pg_params_text(&ps, w->quoted_schema);
+    watcher_execute(w, ASK_ENTRY, &ps, watcher_on_entry);
+}
+
+void pg_watcher_disconnected(struct pg_watcher *w)
+{
+    w->session = (struct watch_session){0};
+}
+
+/* ---- Notifications ---- */
 
 static int key_digit(char c)
 {
@@ -260,111 +462,78 @@ static int key_digit(char c)
 
 /* Decode @payload, a key in lower-case hexadecimal digits. Returns false for any other payload. An empty
  * payload is not taken as a key, because a NOTIFY by hand has one, too. */
-static bool parse_key(const char *payload, uint8_t out[KEY_BYTES_MAX], size_t *len)
+static bool parse_key(const char *payload, struct arena *arena, struct bytes *out)
 {
     size_t digits = strlen(payload);
-    if (digits == 0 || digits % 2 != 0 || digits / 2 > KEY_BYTES_MAX) {
+    if (digits == 0 || digits % 2 != 0 || digits / 2 > LIMIT_KEY_BYTES) {
         return false;
     }
+    uint8_t *key = arena_alloc(arena, digits / 2);
     for (size_t i = 0; i < digits / 2; i++) {
         int high = key_digit(payload[2 * i]), low = key_digit(payload[2 * i + 1]);
         if (high < 0 || low < 0) {
             return false;
         }
-        out[i] = (uint8_t)(high << 4 | low);
+        key[i] = (uint8_t)(high << 4 | low);
     }
-    *len = digits / 2;
+    *out = bytes_of(key, digits / 2);
     return true;
 }
 
-static void watcher_on_notified(void *data, const char *channel, const char *payload)
+/* A payload is a key, or '*' and the id of a table. Anything else stands for all rows and triggers. */
+bool pg_watcher_on_notified(struct pg_watcher *w, const char *channel, const char *payload)
 {
-    struct pg_watcher *w = data;
-    uint8_t key[KEY_BYTES_MAX];
-    size_t len;
-    if (strcmp(channel, w->channel) != 0) {
-        return;
-    }
-    if (parse_key(payload, key, &len)) {
-        w->events->changed(w->data, bytes_of(key, len));
-        return;
-    }
+    struct change change = {0};
     int64_t map_id;
+    if (strcmp(channel, w->channel) != 0) {
+        return false;
+    }
     if (payload[0] == '*' && integer_parse(bytes_from_text(payload + 1), &map_id) && map_id >= 0) {
-        w->events->table(w->data, (uint64_t)map_id);
-        return;
+        change.map_id = (uint64_t)map_id;
+    } else if (!parse_key(payload, &w->notified_keys, &change.key)) {
+        w->session.check_at_ms = 0;
+        w->answer.missed = true;
+        return true;
     }
-    if (w->queries_pending == 0) {
-        watcher_query_installed(w); /* the trigger may have been installed or removed */
-    } else {
-        w->query_again = true;
+    buf_append(&w->notified, &change, sizeof change);
+    CHECK(!w->notified.failed);
+    if (w->notified.len > NOTIFIED_MAX * sizeof change) {
+        w->answer.missed = true;
+        buf_clear(&w->notified);
+        arena_reset(&w->notified_keys);
     }
-    watcher_report_all(w);
+    return true;
 }
 
-/* ---- create and close ---- */
+/* ---- Create and destroy ---- */
 
-static void watcher_free(void *owner)
+struct pg_watcher *pg_watcher_create(const struct pg_watcher_config *config, const char *schema,
+    const struct logger *logger,
+    void (*answered)(void *data, const struct changes_answer *answer, const struct flush_error *error),
+    void *data)
 {
-    struct pg_watcher *w = owner;
-    free(w->listen_sql);
-    free(w->watched_sql);
-    free(w->watched_maps_sql);
-    free(w->channel);
-    free(w->table);
-    free(w->schema);
-    free(w);
-}
-
-static const struct pg_connection_events connection_events = {
-    .ready = watcher_on_ready,
-    .result = watcher_on_result,
-    .notified = watcher_on_notified,
-    .lost = watcher_on_lost,
-};
-
-struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_config *config,
-    const struct pg_watcher_events *events, void *data)
-{
-    const char *schema = config->schema == NULL ? SCHEMA_DEFAULT_NAME : config->schema;
-    if (!schema_name_valid(schema)) {
-        return NULL;
+    struct pg_watcher *w = xmalloc(sizeof *w);
+    *w = (struct pg_watcher){.config = *config,
+        .logger = logger,
+        .answered = answered,
+        .data = data,
+        .schema = xstrdup(schema),
+        .quoted_schema = schema_quoted(schema, NULL),
+        .channel = schema_channel(schema)};
+    if (config->check_ms == 0) {
+        w->config.check_ms = CHECK_MS;
     }
-    struct pg_watcher *w = xcalloc(1, sizeof *w);
-    char name[64];
-    snprintf(name, sizeof name, "wbcache node=%" PRIu64 " watch", config->node_id);
-    const struct pg_connection_config connection = {.loop = loop,
-        .dsn = config->dsn,
-        .site = config->site,
-        .application_name = name,
-        .limits = config->limits,
-        .checks = {.group_count = config->group_count, .size = config->size},
-        .rule = {.servers = config->servers, .schema = schema, .loads = true},
-        .logger = config->logger};
-    pg_client_init(&w->client, &connection, &connection_events, w, watcher_free);
-    w->listen_sql = schema_sql(SCHEMA_LISTEN, schema);
-    w->watched_sql = schema_sql(SCHEMA_WATCHED, schema);
-    w->watched_maps_sql = schema_sql(SCHEMA_WATCHED_MAPS, schema);
-    w->channel = schema_channel(schema);
-    w->table = schema_quoted(schema, "entry");
-    w->schema = xstrdup(schema);
-    w->events = events;
-    w->data = data;
-    w->entry_trigger_optional = config->entry_trigger_optional;
-    w->ask_ms = config->ask_ms == 0 ? 5000 : config->ask_ms;
-    pg_client_set_backoff(&w->client, config->backoff_min_ms, config->backoff_max_ms);
-    pg_client_init_timer(&w->client, &w->query_timer);
-    pg_client_connect(&w->client);
+    arena_init(&w->notified_keys);
     return w;
 }
 
-void pg_watcher_close(struct pg_watcher *w, void (*cb)(void *data), void *data)
+void pg_watcher_destroy(struct pg_watcher *w)
 {
-    watcher_disconnect(w);
-    pg_client_close(&w->client, cb, data);
-}
-
-void pg_watcher_follow_servers(struct pg_watcher *w)
-{
-    pg_client_follow_servers(&w->client);
+    free(w->schema);
+    free(w->quoted_schema);
+    free(w->channel);
+    buf_deinit(&w->open);
+    buf_deinit(&w->notified);
+    arena_deinit(&w->notified_keys);
+    free(w);
 }

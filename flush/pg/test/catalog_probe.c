@@ -9,6 +9,7 @@
 
 PGconn *catalog_session;
 struct probe catalog_flusher;
+static PGconn *recorder; /* reads table change, whatever the role of catalog_session is */
 static char transcript[8192];
 
 static void append(const char *text)
@@ -33,12 +34,15 @@ int catalog_start(void **state)
     assert_null(catalog_flusher.row.maps);
     catalog_session = PQconnectdb(server.dsn);
     PQsetNoticeProcessor(catalog_session, on_notice, NULL);
+    recorder = PQconnectdb(server.dsn);
+    PQclear(PQexec(recorder, "SET client_encoding = UTF8; SELECT setval('wb.change_lease', 99999999999)"));
     catalog_run("LISTEN wbcache_wb; ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO nodes, app");
     return 0;
 }
 
 int catalog_stop(void **state)
 {
+    PQfinish(recorder);
     PQfinish(catalog_session);
     probe_close(&catalog_flusher);
     return destroy_server(state);
@@ -51,7 +55,7 @@ int catalog_reset(void **state)
                 "DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO nodes, app;"
                 "CREATE TABLE users (id bigint PRIMARY KEY, name text, n int, big bigint, at timestamptz);"
                 "CREATE TABLE line (owner bigint, no int, PRIMARY KEY (owner, no))");
-    catalog_notified();
+    catalog_reported();
     return 0;
 }
 
@@ -120,7 +124,7 @@ void catalog_check_shown_calls(void)
     free(calls);
 }
 
-const char *catalog_notified(void)
+const char *catalog_reported(void)
 {
     catalog_run("SELECT");
     for (PGnotify *note; (note = PQnotifies(catalog_session)) != NULL; PQfreemem(note)) {
@@ -133,6 +137,14 @@ const char *catalog_notified(void)
         }
         append(" ");
     }
+    PGresult *keys = PQexec(recorder,
+        "SELECT string_agg(coalesce(convert_from(key, 'UTF8'), '*') || ' ', '' ORDER BY xact, first)"
+        " FROM"
+        " (SELECT key, min(cmin::text::int) AS first, xact FROM wb.change GROUP BY xact, key) AS once");
+    assert_true(pg_result_ok(keys));
+    append(PQgetvalue(keys, 0, 0));
+    PQclear(keys);
+    PQclear(PQexec(recorder, "DELETE FROM wb.change"));
     return transcript;
 }
 

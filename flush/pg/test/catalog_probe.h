@@ -35,8 +35,9 @@ void catalog_check_shown_calls(void);
 #define REPEAT(n, sql)                                                                                       \
     "DO $$ BEGIN FOR i IN 1 .. " #n " LOOP EXECUTE format($f$" sql "$f$, i); END LOOP; END $$"
 
-/* The keys that were notified since the last call, each followed by a space. */
-const char *catalog_notified(void);
+/* What was notified, and then what was recorded, since the last call: keys, or "*" for more than a row, each
+ * followed by a space. */
+const char *catalog_reported(void);
 
 /* Acquire the fence of group 0. The mappings are valid until the next call. */
 struct maps *catalog_acquire(void);

@@ -243,50 +243,50 @@ TEST_WITH(entries_move_in_the_zone_of_the_mapping, catalog_reset, NULL)
         "2026-01-01 08:00:00+00|1|2999-01-01 09:00:00|9");
 }
 
-static void notifies(const char *sql, const char *keys)
+static void reports(const char *sql, const char *keys)
 {
     catalog_run(sql);
-    assert_string_equal(catalog_notified(), keys);
+    assert_string_equal(catalog_reported(), keys);
 }
 
-TEST_WITH(changes_of_mapped_columns_are_notified_whatever_is_altered, catalog_reset, NULL)
+TEST_WITH(changes_of_mapped_columns_are_reported_whatever_is_altered, catalog_reset, NULL)
 {
-    notifies(ALTER "OWNER TO app, ADD j json; SELECT wb.map(" USERS "'{n, j}', deletes => 'at')", "* ");
-    notifies("SELECT wb.forget('u:<id>')", "* ");
-    notifies("SET ROLE app; INSERT INTO users VALUES (1), (2)", "u:1 u:2 ");
-    notifies("DELETE FROM users WHERE id = 2", "u:2 ");
-    notifies("UPDATE users SET j = '{}'", "u:1 ");
-    notifies("UPDATE users SET name = 'x', j = '{}'", "");
-    notifies("UPDATE users SET at = now()", "u:1 ");
-    notifies("UPDATE users SET id = 3", "u:1 u:3 ");
-    notifies(ALTER "ALTER n TYPE text; UPDATE users SET n = 'a'", "u:3 ");
-    notifies(ALTER "RENAME n TO m; UPDATE users SET m = 'b'", "u:3 ");
-    notifies(ALTER "DROP j; UPDATE users SET m = 'c'", "u:3 ");
-    notifies(ALTER "RENAME id TO k; UPDATE users SET m = 'd'", "* ");
-    notifies("TRUNCATE users", "* ");
-    notifies("RESET ROLE; SELECT wb.unmap('u:<id>')", "* ");
-    notifies("INSERT INTO users VALUES (1)", "");
+    reports(ALTER "OWNER TO app, ADD j json; SELECT wb.map(" USERS "'{n, j}', deletes => 'at')", "* ");
+    reports("SELECT wb.forget('u:<id>')", "* ");
+    reports("SET ROLE app; INSERT INTO users VALUES (1), (2)", "u:1 u:2 ");
+    reports("DELETE FROM users WHERE id = 2", "u:2 ");
+    reports("UPDATE users SET j = '{}'", "u:1 ");
+    reports("UPDATE users SET name = 'x', j = '{}'", "");
+    reports("UPDATE users SET at = now()", "u:1 ");
+    reports("UPDATE users SET id = 3", "u:1 u:3 ");
+    reports(ALTER "ALTER n TYPE text; UPDATE users SET n = 'a'", "u:3 ");
+    reports(ALTER "RENAME n TO m; UPDATE users SET m = 'b'", "u:3 ");
+    reports(ALTER "DROP j; UPDATE users SET m = 'c'", "u:3 ");
+    reports(ALTER "RENAME id TO k; UPDATE users SET m = 'd'", "* ");
+    reports("TRUNCATE users", "* ");
+    reports("RESET ROLE; SELECT wb.unmap('u:<id>')", "* ");
+    reports("INSERT INTO users VALUES (1)", "");
 }
 
-TEST_WITH(partitions_notify_under_any_settings, catalog_reset, NULL)
+TEST_WITH(partitions_report_under_any_settings, catalog_reset, NULL)
 {
-    notifies("CREATE TABLE p (loop date, t text, PRIMARY KEY (loop, t)) PARTITION BY LIST (t);"
-             "CREATE TABLE a PARTITION OF p FOR VALUES IN ('a'); ALTER TABLE p OWNER TO app;"
-             "SELECT wb.map('p:<loop>:<t>', 'p', '{}')",
+    reports("CREATE TABLE p (loop date, t text, PRIMARY KEY (loop, t)) PARTITION BY LIST (t);"
+            "CREATE TABLE a PARTITION OF p FOR VALUES IN ('a'); ALTER TABLE p OWNER TO app;"
+            "SELECT wb.map('p:<loop>:<t>', 'p', '{}')",
         "* ");
-    notifies("SET session_replication_role = replica; SET ROLE app; SET DateStyle = German;"
-             "CREATE TABLE b (t text NOT NULL, loop date NOT NULL); ALTER TABLE p ATTACH PARTITION b DEFAULT;"
-             "INSERT INTO p VALUES ('2026-05-01', 'a')",
+    reports("SET session_replication_role = replica; SET ROLE app; SET DateStyle = German;"
+            "CREATE TABLE b (t text NOT NULL, loop date NOT NULL); ALTER TABLE p ATTACH PARTITION b DEFAULT;"
+            "INSERT INTO p VALUES ('2026-05-01', 'a')",
         "p:2026-05-01:a ");
-    notifies("UPDATE p SET t = 'b'", "p:2026-05-01:a p:2026-05-01:b ");
-    notifies("INSERT INTO b VALUES (repeat('x', 5000), 'infinity')", "");
+    reports("UPDATE p SET t = 'b'", "p:2026-05-01:a p:2026-05-01:b ");
+    reports("INSERT INTO b VALUES (repeat('x', 5000), 'infinity')", "");
 }
 
-TEST_WITH(the_flush_notifies_only_what_it_sets_off, catalog_reset, NULL)
+TEST_WITH(the_flush_reports_only_what_it_sets_off, catalog_reset, NULL)
 {
-    notifies(FOREIGN_KEY " ON DELETE CASCADE;" MAP "SELECT wb.map('l:<owner>:<no>', 'line', '{}')", "* ");
-    notifies("SET wbcache.flushing = on; INSERT INTO users VALUES (1); INSERT INTO line VALUES (1, 2)", "");
-    notifies("DELETE FROM users", "l:1:2 ");
+    reports(FOREIGN_KEY " ON DELETE CASCADE;" MAP "SELECT wb.map('l:<owner>:<no>', 'line', '{}')", "* ");
+    reports("SET wbcache.flushing = on; INSERT INTO users VALUES (1); INSERT INTO line VALUES (1, 2)", "");
+    reports("DELETE FROM users", "l:1:2 ");
 }
 
 TEST_WITH(the_view_says_whether_a_table_is_watched, catalog_reset, NULL)
@@ -318,13 +318,13 @@ TEST_WITH(a_virtual_column_follows_its_sources, catalog_reset, NULL)
     catalog_run(ALTER "ADD v int; INSERT INTO users VALUES (1); SELECT wb.map(" USERS "reads => '{v}')");
     catalog_run(ALTER "DROP v, ADD v int GENERATED ALWAYS AS (n * 2) VIRTUAL");
     catalog_expect("SELECT message FROM wb.check_maps()", "virtual column");
-    notifies("SELECT wb.map(" USERS "reads => '{v}', replaces => true)", "* * ");
-    notifies("UPDATE users SET n = 1", "u:1 ");
-    notifies("UPDATE users SET n = 1", "");
+    reports("SELECT wb.map(" USERS "reads => '{v}', replaces => true)", "* * ");
+    reports("UPDATE users SET n = 1", "u:1 ");
+    reports("UPDATE users SET n = 1", "");
     catalog_expect("SET application_name = 'wbcache node=1 watch'; SELECT watch FROM wb.maps", "watched");
 }
 
-TEST_WITH(keys_of_chars_enums_and_timestamps_move_and_notify, catalog_reset, NULL)
+TEST_WITH(keys_of_chars_enums_and_timestamps_move_and_are_reported, catalog_reset, NULL)
 {
     catalog_run(
         "CREATE TYPE kind AS ENUM ('view', 'click');"
@@ -334,8 +334,8 @@ TEST_WITH(keys_of_chars_enums_and_timestamps_move_and_notify, catalog_reset, NUL
         "::bytea, 'v', 1 FROM unnest('{a, \"a \", abcd}'::text[]) AS c, unnest('{view, no}'::text[]) AS e,"
         " unnest('{.5, .50, .55}'::text[]) AS f");
     catalog_expect("SELECT wb.map('k:<c>:<e>:<z>:<s>', 'k', value => 'v', moves => true)", "; 1 keys moved");
-    catalog_notified();
-    notifies("UPDATE k SET v = 'w'", "k:a:view:2026-05-01 08:00:00.5+00:2026-05-01 10:00:00 ");
+    catalog_reported();
+    reports("UPDATE k SET v = 'w'", "k:a:view:2026-05-01 08:00:00.5+00:2026-05-01 10:00:00 ");
     assert_text("SELECT readable_from FROM wb.meta", "7");
     const Wbmap__Map *def = catalog_acquire()->all[0].def;
     assert_null(def->broken);
@@ -344,7 +344,7 @@ TEST_WITH(keys_of_chars_enums_and_timestamps_move_and_notify, catalog_reset, NUL
     catalog_expect("ALTER TABLE k ALTER c TYPE char(2); SELECT broken FROM wb.maps", "from character(3)");
 }
 
-TEST_WITH(keys_of_bytes_addresses_and_citexts_move_and_notify, catalog_reset, NULL)
+TEST_WITH(keys_of_bytes_addresses_and_citexts_move_and_are_reported, catalog_reset, NULL)
 {
     catalog_run(
         CITEXT "CREATE TYPE kind AS ENUM ('view'); CREATE DOMAIN a_kind AS kind;"
@@ -354,10 +354,10 @@ TEST_WITH(keys_of_bytes_addresses_and_citexts_move_and_notify, catalog_reset, NU
                " FROM unnest('{0aff, 0AFF, aff}'::text[]) AS b, unnest('{ann, Ann}'::text[]) AS c,"
                " unnest('{f::1, f::01, 10.0.0.1/8, 10.0.0.1/32, x}'::text[]) AS i");
     catalog_expect("SELECT wb.map('k:<b>:<i>:<e>:<c>', 'k', value => 'v', moves => true)", "; 2 keys moved");
-    catalog_notified();
+    catalog_reported();
     assert_text("SELECT string_agg(k::text, ' ' ORDER BY i) FROM k",
         "(\"\\\\x0aff\",10.0.0.1/8,view,ann,v) (\"\\\\x0aff\",f::1,view,Ann,v)");
-    notifies("SET bytea_output = escape; UPDATE k SET v = 'w' WHERE i = 'f::1'", "k:0aff:f::1:view:ann ");
+    reports("SET bytea_output = escape; UPDATE k SET v = 'w' WHERE i = 'f::1'", "k:0aff:f::1:view:ann ");
     assert_int_equal(catalog_acquire()->all[0].def->level, 5);
 }
 

@@ -323,7 +323,7 @@ TEST_WITH(mappings_survive_dump_and_restore, catalog_reset, NULL)
     assert_null(maps->all[0].def->broken);
     assert_int_equal(maps->all[0].def->fields[1]->number, 2);
     catalog_run("INSERT INTO users VALUES (1)");
-    assert_string_equal(catalog_notified(), "* u:1 ");
+    assert_string_equal(catalog_reported(), "* u:1 ");
     catalog_run(ALTER "RENAME n TO m");
     assert_false(catalog_acquire()->all[0].def->fields[1]->has_number); /* 3 is another column now */
 }
@@ -338,14 +338,15 @@ TEST_WITH(odd_names_stay_names, catalog_reset, NULL)
     probe_open_schema(&p, server.dsn, 0, NULL, ODD);
     probe_claim(&p, &id, FLUSH_DB_EMPTY, NULL);
     assert_int_equal(probe_next(&p), PROBE_CLAIMED);
-    catalog_run("SET standard_conforming_strings = off; LISTEN \"wbcache_W\"\"'%s\\ $$ $body$\";"
+    catalog_run("SELECT setval($q$" ODD_QUOTED ".change_lease$q$, -1); SET standard_conforming_strings = off;"
+                "LISTEN \"wbcache_W\"\"'%s\\ $$ $body$\";"
                 "CREATE TABLE " ODD_QUOTED " (" ODD_QUOTED " text PRIMARY KEY,"
                 " \"select\" int, \"a=b\" int, \"*\" int, \"NULL\" int, \"{,\\\"\" }\" int);"
                 "INSERT INTO " ODD_QUOTED ".entry VALUES ('%s''k''', NULL, 1, NULL, '{\"select\":1}');"
                 "SELECT " ODD_QUOTED ".map($q$%s'<" ODD ">$q$, $q$" ODD_QUOTED "$q$, '{*}', moves => true)");
-    assert_string_equal(catalog_notified(), "* %s'k' ");
+    assert_string_equal(catalog_reported(), "* %s'k' ");
     catalog_run("UPDATE " ODD_QUOTED " SET \"select\" = 1; SELECT " ODD_QUOTED ".check_maps()");
-    assert_string_equal(catalog_notified(), "");
+    assert_string_equal(catalog_reported(), "");
     probe_acquire(&p, &id, 1);
     const struct map *map = &p.row.maps->all[0];
     uint64_t hash = map->hash;

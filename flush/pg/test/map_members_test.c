@@ -147,15 +147,15 @@ TEST_WITH(expired_keys_of_both_forms_are_deleted, reset_with_scores, NULL)
 TEST_WITH(others_notify_the_keys_of_the_rows, reset_with_scores, NULL)
 {
     catalog_run(MAP(BOARD));
-    catalog_notified();
+    catalog_reported();
     catalog_run("INSERT INTO sc VALUES (7, 'ann')");
-    assert_string_equal(catalog_notified(), "{board:7}:ann ");
+    assert_string_equal(catalog_reported(), "{board:7}:ann ");
     catalog_run("UPDATE sc SET note = 'not mapped'");
-    assert_string_equal(catalog_notified(), "");
+    assert_string_equal(catalog_reported(), "");
     catalog_run("UPDATE sc SET game = 8, player = 'bo'");
-    assert_string_equal(catalog_notified(), "{board:7}:ann {board:8}:bo ");
+    assert_string_equal(catalog_reported(), "{board:7}:ann {board:8}:bo ");
     catalog_run("DELETE FROM sc");
-    assert_string_equal(catalog_notified(), "{board:8}:bo ");
+    assert_string_equal(catalog_reported(), "{board:8}:bo ");
 }
 
 TEST_WITH(a_broken_mapping_keeps_its_keys, reset_with_scores, NULL)

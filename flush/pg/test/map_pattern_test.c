@@ -25,7 +25,7 @@ static const char *const values[] = {"", "0", "1", "-1", "11", "01", "-0", "3276
     ":", "1:1", "k", "\xc3\xa9", "2024-02-29", "2023-02-29", "0000-01-01", UUID, UUID};
 
 static uint64_t random_state;
-static unsigned keys_notified;
+static unsigned keys_reported;
 
 static size_t draw(size_t n)
 {
@@ -46,13 +46,13 @@ static void draw_pattern(size_t table, char out[TEXT_BYTES])
 static void check_trigger(const struct map *map, const char *const texts[2], const char *key)
 {
     char sql[2 * TEXT_BYTES], expected[TEXT_BYTES + 1];
-    catalog_notified();
+    catalog_reported();
     snprintf(sql, sizeof sql, "INSERT INTO %s VALUES ('%s', '%s'); DELETE FROM %s", map->def->sql_table,
         texts[0], texts[1], map->def->sql_table);
     catalog_run(sql);
     snprintf(expected, sizeof expected, "%s ", key);
-    assert_string_equal(catalog_notified(), expected);
-    keys_notified++;
+    assert_string_equal(catalog_reported(), expected);
+    keys_reported++;
 }
 
 /* Put random texts into the placeholders of @map. */
@@ -111,7 +111,7 @@ TEST_WITH(a_pattern_is_refused_or_has_keys_of_its_own, catalog_reset, NULL)
         catalog_run("DELETE FROM wb.entry");
         maps_unref(maps);
     }
-    assert_true(overlaps > 0 && keys_notified > 0);
+    assert_true(overlaps > 0 && keys_reported > 0);
 }
 
 int main(void)

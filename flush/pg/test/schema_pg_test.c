@@ -211,7 +211,8 @@ TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, crea
     execute_as("nodes",
         "CREATE TABLE t (id int PRIMARY KEY, n int);"
         "SELECT wb.map('t:<id>', 't', adds => '{n}'), wb.watch(true);"
-        "CREATE VIEW report AS SELECT * FROM wb.maps, wb.freshness, wb.check_maps() AS c (p);"
+        "CREATE VIEW report AS SELECT m.*, f.*, severity"
+        " FROM wb.maps AS m, wb.freshness AS f, wb.check_maps();"
         "CREATE VIEW calls AS SELECT wb.map('', 't'), wb.unmap(''), wb.forget(''), wb.watch(true);"
         "GRANT SELECT ON wb.maps TO app");
     char *before = query(state_sql);
@@ -258,8 +259,9 @@ TEST(a_database_that_publishes_all_tables_is_created_and_migrated)
     execute("CREATE PUBLICATION everything FOR ALL TABLES");
     probe_open_fresh(&p, server.dsn, 0, NULL);
     probe_close(&p);
-    assert_text("SELECT relname FROM pg_class WHERE relnamespace = 'wb'::regnamespace AND relkind = 'r'"
-                " AND relreplident <> 'f' AND pg_get_replica_identity_index(oid) IS NULL",
+    assert_text(
+        "SELECT relname FROM pg_class WHERE relnamespace = 'wb'::regnamespace AND relkind = 'r'"
+        " AND relpersistence = 'p' AND relreplident <> 'f' AND pg_get_replica_identity_index(oid) IS NULL",
         "");
     probe_create_base_schema();
     migrate_from_the_base("wb");
@@ -297,15 +299,15 @@ static void assert_watched(bool watched)
 {
     PGconn *conn = PQconnectdb(server.dsn);
     char *sql = schema_sql(SCHEMA_WATCHED, "wb");
-    const char *const values[] = {"\"wb\".\"entry\""};
+    const char *const values[] = {"wb"};
     PGresult *result = PQexecParams(conn, sql, 1, NULL, values, NULL, NULL, 0);
-    assert_string_equal(PQgetvalue(result, 0, 0), watched ? "t" : "f");
+    assert_int_equal(strcmp(PQgetvalue(result, 0, 0), "0") != 0, watched);
     PQclear(result);
     free(sql);
     PQfinish(conn);
 }
 
-TEST(only_changes_of_others_are_notified)
+TEST(only_changes_of_others_are_notified_to_older_nodes)
 {
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct probe p;
@@ -314,6 +316,7 @@ TEST(only_changes_of_others_are_notified)
     claim(&p, &id);
     probe_acquire(&p, &id, 1);
     PGconn *listener = open_listener("wb");
+    execute("SELECT setval('wb.change_lease', -1)");
     execute("INSERT INTO wb.entry VALUES ('zero', '', 1)");
     assert_notified(listener, "");
     assert_watched(false);

@@ -166,6 +166,18 @@ WRITE_TEST(mappings_are_changed_and_their_triggers_run)
     assert_string_equal(try_as_node(MAP_ITEM), "");
     assert_rows("SELECT id, n FROM item", "(1,7) (2,8)");
     assert_rows("TABLE noted", "(at_commit) (at_once)");
+    execute("SELECT setval('wb.change_lease', -1), wb.watch(true);" MAP_PAGE);
+    for (int records = 0; records < 2; records++) {
+        assert_string_equal(
+            try_as_node("INSERT INTO page VALUES ('a', '2020-01-02', '00000000-0000-0000-0000-000000000000');"
+                        "UPDATE page SET slug = 'b'; TRUNCATE page; INSERT INTO wb.entry VALUES ('k', '', 1);"
+                        "DELETE FROM wb.entry"),
+            "");
+        execute("SELECT setval('wb.change_lease', 99999999999)");
+    }
+    /* A name that is not found would make the trigger report the whole table. */
+    assert_rows("SELECT left(encode(key, 'escape'), 17) FROM wb.change",
+        "() (k) (k) (page:a:2020-01-02) (page:a:2020-01-02) (page:b:2020-01-02)");
     assert_string_equal(try_as_node("UPDATE item SET n = 9; TABLE wb.maps; TABLE wb.freshness;"
                                     "SELECT wb.check_maps(); SELECT wb.forget('item:<id>');"
                                     "SELECT wb.unmap('item:<id>'); SELECT wb.watch(true)"),

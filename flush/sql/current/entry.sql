@@ -125,28 +125,23 @@ BEGIN
 END
 $$;
 
--- Notify the nodes of the key of a row that others changed, in hexadecimal digits. The payload for any row is
--- '*' and the id of a mapping, or 0 for table entry, so that nodes keep the collections of other tables. A
--- key that is longer than 1,024 bytes is not the cluster's, and would not fit into a notification.
-CREATE OR REPLACE FUNCTION wb.entry_changed() RETURNS trigger
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+-- Report what others change. Names have their schema, as in wb.change_add. Anybody can put this function on a
+-- table of their own, where the cast of another type of key would run their code with the owner's rights.
+CREATE OR REPLACE FUNCTION wb.entry_changed() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
+DECLARE
+    counter pg_catalog.text := pg_catalog.concat('wbcache.changes_', TG_RELID);
+    reported boolean;
 BEGIN
-    IF TG_OP = 'TRUNCATE' THEN
-        PERFORM pg_notify('wbcache_wb', '*0');
-        RETURN NULL;
-    END IF;
-    IF TG_OP <> 'INSERT' AND octet_length(OLD.key) <= 1024 THEN
-        PERFORM pg_notify('wbcache_wb', encode(OLD.key, 'hex'));
-    END IF;
-    IF TG_OP <> 'DELETE' AND octet_length(NEW.key) <= 1024 THEN
-        PERFORM pg_notify('wbcache_wb', encode(NEW.key, 'hex'));
+    IF pg_catalog.oideq(pg_catalog.pg_typeof(NEW.key), 'pg_catalog.bytea'::pg_catalog.regtype)
+       AND pg_catalog.texteq(pg_catalog.current_setting(counter, true), 'all') IS NOT TRUE THEN
+        reported := wb.change_add(0, counter, OLD.key, NEW.key);
     END IF;
     RETURN NULL;
 END
 $$;
 
--- Start or stop notifying the nodes of changes by others. The triggers are ENABLE ALWAYS, because rows that
--- arrive by logical replication were changed by others, too.
+-- Start or stop reporting changes by others. The triggers are ENABLE ALWAYS, because rows that arrive by
+-- logical replication were changed by others, too. '*' has the nodes look at the triggers at once.
 CREATE OR REPLACE FUNCTION wb.watch(p_on boolean) RETURNS text
 LANGUAGE plpgsql STRICT SET search_path = pg_catalog, pg_temp AS $$
 BEGIN

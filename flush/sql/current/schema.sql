@@ -1,5 +1,6 @@
 -- A new schema, which exists and is empty. The first node that claims the database runs this.
 \ir tables.sql
+\ir change_tables.sql
 \ir fact_types.sql
 \ir functions.sql
 

@@ -115,12 +115,10 @@ SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
                       ORDER BY key LIMIT $7) AS e ON true;
 
 -- SCHEMA_LIST_KEYS
--- One page of keys in one row, which the index alone can give, with the fence rows of all groups. For the
--- advisory locks, see wb.map_await_leases.
+-- One page of keys in one row, which the index alone can give, with the fence rows of all groups.
 -- $1 int4[]: lineage, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea: first, $5 int4: key_bytes_max,
 -- $6 int8: rows_max
--- -> the columns of SCHEMA_LOAD_FENCE, last_batches int8[] in the order of the groups, keys bytea[],
---    maps_unlocked bool
+-- -> the columns of SCHEMA_LOAD_FENCE, last_batches int8[] in the order of the groups, keys bytea[]
 SELECT pg_catalog.pg_is_in_recovery(),
        (SELECT last_batch FROM wb.flush_state WHERE group_id = ANY ($1) AND cluster_id = $2
            AND group_count = $3 ORDER BY group_id DESC LIMIT 1),
@@ -128,12 +126,7 @@ SELECT pg_catalog.pg_is_in_recovery(),
        ARRAY(SELECT last_batch FROM wb.flush_state WHERE cluster_id = $2 AND group_count = $3
               ORDER BY group_id),
        ARRAY(SELECT key FROM wb.entry WHERE key >= $4 AND pg_catalog.octet_length(key) <= $5
-              ORDER BY key LIMIT $6),
-       (SELECT CASE WHEN schema_version < 7 THEN false
-                    WHEN pg_catalog.pg_try_advisory_lock_shared(2002939697, tableoid::pg_catalog.int4)
-                    THEN pg_catalog.pg_try_advisory_xact_lock_shared(2002939698, tableoid::pg_catalog.int4)
-                    ELSE false END
-          FROM wb.meta LIMIT 1);
+              ORDER BY key LIMIT $6);
 
 -- SCHEMA_LIMIT_TIME
 -- $1 text: a statement_timeout for the rest of the transaction

@@ -1,26 +1,54 @@
--- Hear of changes that others make in table entry (../current/entry.sql) and in mapped tables.
+-- Learn what others change in table entry and in mapped tables (../current/changes.sql).
 
 -- SCHEMA_LISTEN
 LISTEN wbcache_wb;
 
 -- SCHEMA_WATCHED
--- $1 text: the quoted name of table entry
--- -> bool: are its changes notified?, bool: has the schema ever had a mapping?
-SELECT EXISTS (SELECT FROM pg_catalog.pg_trigger AS t
-                WHERE t.tgrelid = pg_catalog.to_regclass($1::pg_catalog.text)
-                  AND t.tgname = 'wbcache_changed' AND t.tgenabled <> 'D'),
-       EXISTS (SELECT FROM pg_catalog.pg_class AS e
-                 JOIN pg_catalog.pg_class AS f ON f.relnamespace = e.relnamespace
-                 JOIN pg_catalog.pg_trigger AS t ON t.tgrelid = f.oid AND t.tgname = 'wbcache_maps'
-                WHERE e.oid = pg_catalog.to_regclass($1::pg_catalog.text) AND f.relname = 'flush_state');
+-- It names no object of the schema, so it works with every version.
+-- $1 text: the quoted name of the schema
+-- -> int8: changes with its triggers; 0 if its changes are not reported
+--    bool: has the schema ever had a mapping?, bool: has it table change?
+SELECT coalesce((SELECT t.oid::int8 + t.xmin::text::int8 FROM pg_catalog.pg_trigger AS t
+                  WHERE t.tgrelid = e.oid AND t.tgname = 'wbcache_changed' AND t.tgenabled <> 'D'), 0),
+       EXISTS (SELECT FROM pg_catalog.pg_trigger AS t
+                WHERE t.tgrelid = to_regclass(concat(e.schema, '.flush_state'))::oid
+                  AND t.tgname = 'wbcache_maps'),
+       to_regclass(concat(e.schema, '.change')) IS NOT NULL
+  FROM (SELECT to_regclass(concat($1::text, '.entry'))::oid AS oid, $1::text AS schema) AS e;
 
 -- SCHEMA_WATCHED_MAPS
 -- -> int8: changes with the triggers of mapped tables; 0 if no table has them
---    text: a mapped table whose changes are not notified, fit for the log; or NULL
+--    text: a mapped table whose changes are not reported, fit for the log; or NULL
+--    bool: has a mapping the trigger function of version 6 or 7, which notifies?
 SELECT coalesce(pg_catalog.sum(state), 0)::pg_catalog.int8,
        pg_catalog.min(pg_catalog.regexp_replace(wb.map_table_name(m), '["[:cntrl:]]', '''', 'g'))
-           FILTER (WHERE state IS NULL)
+           FILTER (WHERE state IS NULL),
+       coalesce(bool_or((SELECT NOT prosecdef FROM pg_catalog.pg_proc
+                          WHERE oid = to_regprocedure(wb.map_trigger_function(m))::oid)), false)
   FROM wb.mapping AS m, wb.map_triggers_state(m) AS state;
+
+-- SCHEMA_KEEP_CHANGES
+-- From version 8 on. $1 bool: the node watches, $2 bool: nodes of release 0.3 may run
+-- -> bool: call again at once
+SELECT wb.change_keep($1, $2);
+
+-- SCHEMA_READ_CHANGES
+-- From version 8 on. While no transaction ends, this is all that an idle node asks.
+-- $1 text: the transactions that the node has seen, as a pg_snapshot, $2 int4: rows_max,
+-- $3 bool: answer even if there are no others
+-- -> the rows of wb.change_read, or none
+SELECT * FROM wb.change_read($1::text::pg_snapshot, $2) WHERE $3 OR pg_current_snapshot()::text <> $1;
+
+-- SCHEMA_ASK_LEASE
+-- For the advisory locks, see wb.map_await_leases; for the generation, SCHEMA_LOAD_FENCE.
+-- $1 bool: the node wants a lease
+-- -> the generation of the mappings int8, maps_unlocked bool
+SELECT (SELECT (SELECT maps FROM wb.meta LIMIT 1) FROM (SELECT 0::pg_catalog.int8 AS maps) AS unmigrated),
+       (SELECT CASE WHEN NOT $1 OR schema_version < 7 THEN false
+                    WHEN pg_catalog.pg_try_advisory_lock_shared(2002939697, tableoid::pg_catalog.int4)
+                    THEN pg_catalog.pg_try_advisory_xact_lock_shared(2002939698, tableoid::pg_catalog.int4)
+                    ELSE false END
+          FROM wb.meta LIMIT 1);
 
 -- SCHEMA_IN_RECOVERY
 -- -> bool

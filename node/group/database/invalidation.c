@@ -44,6 +44,9 @@ static void sweep_after_flush(struct invalidation *inv)
         changed_members_add(
             &g->changed_members, g->state.maps, bytes_of(k->data, k->len)); /* a sweep does not do this */
     }
+    if (inv->first != NULL) {
+        inv->one_table = false;
+    }
     deferred_clear(inv); /* the sweep includes the deferred keys */
     inv->sweep_later = true;
     inv->later_index = g->state.applied_index;
@@ -52,7 +55,7 @@ static void sweep_after_flush(struct invalidation *inv)
 static void deferred_push(struct invalidation *inv, const struct state_entry *e)
 {
     struct group_context *g = inv->context;
-    if (inv->sweep_later && inv->later_index == g->state.applied_index) {
+    if (inv->sweep_later && !inv->one_table && inv->later_index == g->state.applied_index) {
         return;
     }
     if (inv->n == DEFERRED_MAX) {
@@ -94,12 +97,21 @@ static void invalidate_key(struct invalidation *inv, struct bytes key)
     }
 }
 
+static bool sweep_spares(const struct invalidation *inv, const struct state_entry *e)
+{
+    if (!inv->one_table) {
+        return false;
+    }
+    const struct map *map = maps_find(inv->context->state.maps, bytes_of(e->key, e->key_len));
+    return inv->map_id != (map != NULL ? map->def->id : 0);
+}
+
 /* Keys in a normal batch are left to the second sweep, which runs once state_passed_index has passed the
  * batch. That index does not wait for retries of the quarantine, so their keys are deferred one by one. */
 static void sweep_invalidate_entry(struct invalidation *inv, struct state_entry *e)
 {
     struct group_context *g = inv->context;
-    if (!group_entry_is_swept(g, e)) {
+    if (!group_entry_is_swept(g, e) || sweep_spares(inv, e)) {
         return;
     }
     if (state_entry_batch(e) != NULL && state_entry_batch(e)->retry) {
@@ -109,14 +121,21 @@ static void sweep_invalidate_entry(struct invalidation *inv, struct state_entry 
     }
 }
 
-static void sweep_begin(struct invalidation *inv)
+static uint64_t node_heard_ms(const struct group_context *g)
 {
-    if (inv->sweeping) {
-        /* Start again only after the end, or frequent calls would never let a sweep finish. */
-        inv->again = true;
-    } else {
+    return g->siblings != NULL ? g->siblings->heard_ms : 0;
+}
+
+static void sweep_begin(struct invalidation *inv, uint64_t heard_ms)
+{
+    if (!inv->sweeping) {
         inv->sweeping = true;
         inv->cursor = 0;
+        inv->heard_ms = heard_ms;
+    } else if (!inv->again || heard_ms < inv->again_heard_ms) {
+        /* Start again only after the end, or frequent calls would never let a sweep finish. */
+        inv->again = true;
+        inv->again_heard_ms = heard_ms;
     }
 }
 
@@ -127,34 +146,60 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
         return;
     }
     group_wake(g);
-    loads_invalidate_key(&g->loads, key);
+    loads_invalidate_key(&g->loads, key, node_heard_ms(g));
     if (g->siblings != NULL && g->siblings->filter.watched) {
         group_filter_add(g, key);
     }
     group_drop_copy(g, key);
     changed_members_add_notified(&g->changed_members, g->state.maps, key);
     invalidate_key(inv, key);
+    refreshes_add(g, key, node_heard_ms(g));
 }
 
-void invalidation_add_all(struct invalidation *inv)
+static void sweep_add(struct invalidation *inv, bool one_table, uint64_t map_id, uint64_t heard_ms)
 {
     struct group_context *g = inv->context;
     if (!g->held) {
         return;
     }
+    bool pending = inv->sweeping || inv->sweep_later;
+    inv->one_table = one_table && (!pending || (inv->one_table && inv->map_id == map_id));
+    inv->map_id = map_id;
     group_wake(g);
-    loads_invalidate_all(&g->loads);
-    sweep_begin(inv);
+    loads_invalidate_all(&g->loads, node_heard_ms(g));
+    sweep_begin(inv, heard_ms);
     if (g->state.batch_count > 0) {
         sweep_after_flush(inv);
     }
+}
+
+void invalidation_add_table(struct invalidation *inv, uint64_t map_id)
+{
+    sweep_add(inv, true, map_id, node_heard_ms(inv->context));
+}
+
+void invalidation_add_all(struct invalidation *inv)
+{
+    sweep_add(inv, false, 0, node_heard_ms(inv->context));
 }
 
 void invalidation_doubt_all(struct invalidation *inv)
 {
     inv->context->state.doubt_epoch++;
     inv->context->doubts_copies = true;
-    invalidation_add_all(inv);
+    sweep_add(inv, false, 0, UINT64_MAX);
+}
+
+uint64_t invalidation_heard_ms(const struct invalidation *inv)
+{
+    uint64_t heard_ms = loads_heard_ms(&inv->context->loads);
+    if (refreshes_heard_ms(&inv->context->refreshes) < heard_ms) {
+        heard_ms = refreshes_heard_ms(&inv->context->refreshes);
+    }
+    if (inv->sweeping && inv->heard_ms < heard_ms) {
+        heard_ms = inv->heard_ms;
+    }
+    return inv->again && inv->again_heard_ms < heard_ms ? inv->again_heard_ms : heard_ms;
 }
 
 void invalidation_before_loaded(struct group_context *g, struct bytes key)
@@ -176,6 +221,7 @@ static void invalidate_finished_loads(struct invalidation *inv)
     struct load *load;
     while ((load = loads_next_invalidated(&g->loads)) != NULL) {
         invalidate_key(inv, load->key);
+        refreshes_add(g, load->key, load->heard_ms);
         free(load);
     }
 }
@@ -217,7 +263,7 @@ static void sweep_continue(struct invalidation *inv)
     struct group_context *g = inv->context;
     if (inv->sweep_later && state_passed_index(&g->state) >= inv->later_index) {
         inv->sweep_later = false;
-        sweep_begin(inv);
+        sweep_begin(inv, UINT64_MAX);
     }
     if (!inv->sweeping) {
         return;
@@ -231,9 +277,19 @@ static void sweep_continue(struct invalidation *inv)
     if (inv->cursor == 0) {
         inv->sweeping = inv->again;
         inv->again = false;
+        inv->heard_ms = inv->again_heard_ms;
     }
     if (inv->sweeping) {
         group_wake_at(g, g->now_ms + 1);
+    }
+}
+
+static void invalidate_refreshed_key(struct group_context *g, struct bytes key)
+{
+    struct state_entry *e = state_find(&g->state, key);
+    changed_members_add(&g->changed_members, g->state.maps, key);
+    if (e != NULL) {
+        invalidate_entry(g, e);
     }
 }
 
@@ -241,6 +297,7 @@ void invalidation_turn(struct invalidation *inv)
 {
     invalidate_finished_loads(inv);
     invalidate_deferred(inv);
+    refreshes_turn(inv->context, invalidate_refreshed_key);
     sweep_continue(inv);
     if (!inv->sweeping && !inv->sweep_later) {
         inv->context->doubts_copies = false;
@@ -250,6 +307,7 @@ void invalidation_turn(struct invalidation *inv)
 void invalidation_deinit(struct invalidation *inv)
 {
     deferred_clear(inv);
+    refreshes_deinit(&inv->context->refreshes);
 }
 
 /* ---- Copies of earlier mappings, and of keys that have gone to a child ---- */

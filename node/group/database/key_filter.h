@@ -9,8 +9,8 @@
  * A write adds nothing, so a key that is created and deleted while it is in memory never takes room.
  *
  * The rule fails if rows appear in any other way. Therefore the filter needs `sole_writer` or the watch, and
- * stops covering a group after a restored snapshot, a rewind, a change of the mappings, and a gap in the
- * watch. */
+ * stops covering a group after a restored snapshot, a rewind, a change of the mappings, and changes that the
+ * watch has missed. */
 #ifndef WB_NODE_KEY_FILTER_H
 #define WB_NODE_KEY_FILTER_H
 
@@ -22,11 +22,10 @@ struct key_filter {
     struct bloom next_keys;         /* of the scan under way */
     bool covers[LIMIT_GROUPS];      /* the rule holds for `keys` */
     bool next_covers[LIMIT_GROUPS]; /* the rule holds for `next_keys`, as far as the scan has come */
-    bool watched;                   /* the node hears what other programs change in wb.entry */
-    /* The trigger of wb.entry existed when the node last listened: other programs are expected to write
+    /* The node watches, and wb.entry had its trigger at the last answer: other programs are expected to write
      * there, whatever `sole_writer` says. */
-    bool shared;
-    /* The lease: see key_scan.h. */
+    bool watched;
+    /* The lease: see key_lease.h. */
     uint64_t lease_until_ms;
     bool wanted;        /* the filter lacked a key since the last turn, so the lease should be renewed */
     bool database_away; /* no lease can be had */

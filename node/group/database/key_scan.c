@@ -10,10 +10,6 @@ enum {
     PAGE_REST_MS = 1,
     RETRY_MS = 250,
     SCAN_REST_MIN_MS = 100,
-    /* A lease needs two answers, so this is less than half of it. */
-    RENEW_MS = 80,
-    RENEW_UNUSED_MS = 10000,
-    SILENCE_MS = 1000, /* a database that does not answer for so long is away */
     /* Bits for each key: of a new filter, and the range in which a filter is kept. */
     BITS_NEW = 15,
     BITS_MIN = 11,
@@ -28,17 +24,6 @@ static const struct group_config *scan_config(const struct key_scan *s)
 static uint32_t scan_page_rows(const struct key_scan *s)
 {
     return scan_config(s)->key_page_rows != 0 ? scan_config(s)->key_page_rows : PAGE_ROWS;
-}
-
-/* The group in whose name the scan asks; NULL: the node holds none that knows the cluster. */
-static struct group_context *scan_asking_group(const struct key_scan *s)
-{
-    for (uint32_t i = 0; i < s->groups->n; i++) {
-        if (s->groups->all[i]->state.claimed) {
-            return s->groups->all[i];
-        }
-    }
-    return NULL;
 }
 
 static bool scan_is_running(const struct key_scan *s)
@@ -154,23 +139,17 @@ static void scan_complete(struct key_scan *s)
 
 /* ---- Pages ---- */
 
-static void scan_ask(struct key_scan *s, enum key_scan_question question)
+static void page_ask(struct key_scan *s, struct group_context *g)
 {
-    struct group_context *g = scan_asking_group(s);
     struct flush_identity id;
     CHECK(group_claimed_identity(g, &id));
-    s->question = question;
-    s->asked_ms = s->groups->now_ms;
-    uint32_t rows_max = question == KEY_SCAN_ASKS_PAGE ? scan_page_rows(s) : 0;
-    g->env.loader->list_keys(g->env.loader_data, KEY_SCAN_TOKEN, &id, buf_bytes(&s->first), rows_max);
-}
-
-static void page_ask(struct key_scan *s)
-{
     for (uint32_t i = 0; i < s->groups->n; i++) {
         s->page.batch_min[i] = s->groups->all[i]->state.last_batch;
     }
-    scan_ask(s, KEY_SCAN_ASKS_PAGE);
+    s->asking = true;
+    s->asked_ms = s->groups->now_ms;
+    g->env.loader->list_keys(
+        g->env.loader_data, KEY_SCAN_TOKEN, &id, buf_bytes(&s->first), scan_page_rows(s));
 }
 
 /* Can a group that this node holds be asked for @key? That may also be an ancestor of the key's group, whose
@@ -262,83 +241,16 @@ static void page_settle(struct key_scan *s)
     }
 }
 
-/* ---- The lease ---- */
-
-/* Every answer, also a page, tells of the mappings. @result is NULL if the database is away. The lock is
- * tried after the statement has taken its snapshot, so only the next answer can show that no mapping came
- * before. */
-static void lease_take_answer(struct key_scan *s, const struct load_result *result)
-{
-    struct key_filter *f = &s->groups->filter;
-    bool unlocked = result != NULL && result->maps_unlocked;
-    f->database_away = result == NULL;
-    s->renew_at_ms = s->asked_ms + RENEW_MS;
-    for (uint32_t i = 0; result != NULL && i < s->groups->n; i++) {
-        if (result->maps_generation != maps_generation(s->groups->all[i]->state.maps)) {
-            key_filter_uncover(f, i);
-        }
-    }
-    if (result != NULL && s->unlocked_ms != 0) {
-        f->lease_until_ms = s->unlocked_ms + KEY_LEASE_MS;
-    }
-    if (unlocked && f->lease_until_ms <= s->renew_at_ms) {
-        s->renew_at_ms = 0;
-    }
-    s->unlocked_ms = unlocked ? s->asked_ms : 0;
-}
-
-/* Returns when the lease is to be renewed. */
-static uint64_t lease_due_ms(struct key_scan *s)
-{
-    struct key_filter *f = &s->groups->filter;
-    if (f->wanted) {
-        f->wanted = false;
-        s->renew_until_ms = s->groups->now_ms + RENEW_UNUSED_MS;
-    }
-    bool needed = f->database_away || s->groups->now_ms < s->renew_until_ms;
-    return needed && f->keys.bits != NULL ? s->renew_at_ms : UINT64_MAX;
-}
-
 /* ---- Events ---- */
 
 void key_scan_on_answer(struct key_scan *s, const struct load_result *result)
 {
-    bool is_page = s->question == KEY_SCAN_ASKS_PAGE;
-    s->question = KEY_SCAN_ASKS_NOTHING;
-    if (result != NULL && result->in_recovery) {
-        result = NULL;
-    }
-    lease_take_answer(s, result);
-    if (is_page && result != NULL && result->fence_found) {
+    s->asking = false;
+    if (result != NULL && !result->in_recovery && result->fence_found) {
+        group_siblings_uncover_other_maps(s->groups, result->maps_generation);
         page_take(s, result);
-    } else if (is_page) {
+    } else {
         s->next_at_ms = s->groups->now_ms + RETRY_MS;
-    }
-}
-
-static void uncover_all_groups(struct key_scan *s)
-{
-    for (uint32_t i = 0; i < s->groups->n; i++) {
-        key_filter_uncover(&s->groups->filter, i);
-    }
-}
-
-void key_scan_set_watched(struct key_scan *s, bool watched, bool connection_lost)
-{
-    struct key_filter *f = &s->groups->filter;
-    if (!watched && !group_is_sole_writer(s->groups->all[0])) {
-        uncover_all_groups(s);
-    }
-    f->watched = watched;
-    if (!connection_lost) {
-        f->shared = watched;
-    }
-}
-
-void key_scan_on_all_changed(struct key_scan *s)
-{
-    if (s->groups->filter.watched) {
-        uncover_all_groups(s);
     }
 }
 
@@ -361,29 +273,19 @@ static uint64_t scan_advance(struct key_scan *s)
 
 uint64_t key_scan_turn(struct key_scan *s)
 {
-    uint64_t now_ms = s->groups->now_ms;
-    if (scan_config(s)->key_filter_bytes_max == 0) {
+    if (scan_config(s)->key_filter_bytes_max == 0 || s->asking) {
         return UINT64_MAX;
     }
-    if (s->question != KEY_SCAN_ASKS_NOTHING) {
-        if (now_ms >= s->asked_ms + SILENCE_MS) {
-            s->groups->filter.database_away = true;
-        }
-        return UINT64_MAX;
+    uint64_t page_ms = scan_advance(s);
+    if (s->groups->now_ms < page_ms) {
+        return page_ms;
     }
-    uint64_t page_ms = scan_advance(s), lease_ms = lease_due_ms(s);
-    if ((now_ms >= page_ms || now_ms >= lease_ms) && scan_asking_group(s) == NULL) {
-        return UINT64_MAX;
-    }
-    if (now_ms >= page_ms) {
+    struct group_context *g = group_siblings_claimed(s->groups);
+    if (g != NULL) {
         if (!scan_is_running(s)) {
             scan_begin(s);
         }
-        page_ask(s);
-    } else if (now_ms >= lease_ms) {
-        scan_ask(s, KEY_SCAN_ASKS_LEASE);
-    } else {
-        return page_ms < lease_ms ? page_ms : lease_ms;
+        page_ask(s, g);
     }
     return UINT64_MAX;
 }

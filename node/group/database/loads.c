@@ -106,27 +106,55 @@ void loads_key_flushed(struct loads *l, struct bytes key)
     }
 }
 
-void loads_invalidate_key(struct loads *l, struct bytes key)
+static void load_invalidate(struct load *load, uint64_t heard_ms)
 {
-    struct load *load = loads_find(l, key);
-    if (load != NULL) {
+    if (!load->invalidated) {
         load->invalidated = true;
+        load->heard_ms = heard_ms;
     }
 }
 
-void loads_invalidate_all(struct loads *l)
+void loads_invalidate_key(struct loads *l, struct bytes key, uint64_t heard_ms)
+{
+    struct load *load = loads_find(l, key);
+    if (load != NULL) {
+        load_invalidate(load, heard_ms);
+    }
+}
+
+void loads_invalidate_all(struct loads *l, uint64_t heard_ms)
 {
     list_for_each (batch, next_batch, &l->sent) {
         list_for_each (it, next, &list_entry(batch, struct load_batch, link)->loads) {
-            list_entry(it, struct load, link)->invalidated = true;
+            load_invalidate(list_entry(it, struct load, link), heard_ms);
         }
     }
     list_for_each (it, next, &l->held) {
         struct load *load = list_entry(it, struct load, link);
         if (load->reloads) {
-            load->invalidated = true;
+            load_invalidate(load, heard_ms);
         }
     }
+}
+
+static uint64_t earliest_heard_ms(const struct list *loads, uint64_t heard_ms)
+{
+    list_for_each (it, next, loads) {
+        const struct load *load = list_entry(it, struct load, link);
+        if (load->invalidated && load->heard_ms < heard_ms) {
+            heard_ms = load->heard_ms;
+        }
+    }
+    return heard_ms;
+}
+
+uint64_t loads_heard_ms(const struct loads *l)
+{
+    uint64_t heard_ms = earliest_heard_ms(&l->held, earliest_heard_ms(&l->invalidated, UINT64_MAX));
+    list_for_each (batch, next, &l->sent) {
+        heard_ms = earliest_heard_ms(&list_entry(batch, struct load_batch, link)->loads, heard_ms);
+    }
+    return heard_ms;
 }
 
 struct load_batch *loads_next_batch(struct loads *l, uint32_t max, const struct maps *maps)

@@ -24,6 +24,7 @@ struct load {
     bool dead;
     bool written; /* dead because of a write; the key is known now, but requests may still wait */
     bool invalidated;
+    uint64_t heard_ms;          /* siblings.heard_ms when it was invalidated first */
     bool unusable;              /* dead, and its row cannot even be merged into a dirty copy */
     bool reloads;               /* held until a Reload with its row has applied */
     uint64_t held_for_index;    /* of the Reload or Forget for which it is held */
@@ -87,8 +88,10 @@ void loads_key_written(struct loads *l, struct bytes key);
 /* Mark the load of @key as unusable: a batch with the key was flushed, perhaps after the row was read. */
 void loads_key_flushed(struct loads *l, struct bytes key);
 /* Invalidate the load of @key, or all loads that were sent: another program may have changed the rows. */
-void loads_invalidate_key(struct loads *l, struct bytes key);
-void loads_invalidate_all(struct loads *l);
+void loads_invalidate_key(struct loads *l, struct bytes key, uint64_t heard_ms);
+void loads_invalidate_all(struct loads *l, uint64_t heard_ms);
+/* The earliest heard_ms of an invalidated load whose row may still answer requests; UINT64_MAX if none. */
+uint64_t loads_heard_ms(const struct loads *l);
 /* Move up to @max fresh loads of one table to a new batch, to send it; NULL: there are none. */
 struct load_batch *loads_next_batch(struct loads *l, uint32_t max, const struct maps *maps);
 /* Whether the batch that was made last still waits for its answer. */

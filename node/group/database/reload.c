@@ -161,6 +161,7 @@ static void reload_dirty(struct open_entry *entry, const struct load *load, stru
     if (row != NULL) {
         list_remove(&row->reload);
     }
+    refreshes_on_merged(g, load->key);
 }
 
 /* ---- Retained copies ---- */

@@ -436,7 +436,7 @@ TABLES_TEST(a_preloaded_copy_keeps_what_others_wrote_after_a_flush, HASHES)
     answer_member(f, "9", batch);
     follow_write(f, "h{1}:a", "1");
     follow_flush(f, 1);
-    group_invalidate_table(f->group, 0); /* as the node does when it becomes leader */
+    group_doubt_copies(f->group); /* as the node does when it becomes leader */
     fixture_elect(f, 2, batch);
     loader_answer_row(f, "v 9", batch);
     fixture_commit(f, UINT32_MAX); /* a retained row is reloaded through the log */

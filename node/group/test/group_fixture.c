@@ -224,7 +224,13 @@ static void load_members(void *data, uint64_t token, const struct flush_identity
     f->members_token = token;
 }
 
+/* A test finds the question in change_watch.asking. */
+static void read_changes(void *data, uint64_t token, const struct changes_question *question)
+{
+}
+
 static const struct loader_ops loader_ops = {.load = load,
+    .read_changes = read_changes,
     .find_expired = find_expired,
     .list = list,
     .load_table = load_table,

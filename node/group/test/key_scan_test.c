@@ -1,22 +1,22 @@
-/* The scan for the key filter, on two groups and a table of numbered keys. */
+/* The scan and the lease of the key filter, on two groups and a table of numbered keys. */
 #include "node/group/database/key_scan.h"
 
 #include "node/group/database/database_reads.h"
+#include "node/group/group_host.h"
 #include "node/group/key_lookup.h"
 #include "proto/test/test.h"
 
 enum { GROUPS = 2, PAGE_ROWS = 1000, BYTES_MIN = 1000, BYTES_MAX = 100000, OTHER_KEYS = 100000 };
 
 struct world {
-    struct group_siblings siblings;
+    struct group_host host;
     struct group_context groups[GROUPS];
-    struct key_scan scan;
     /* the database */
     uint32_t rows; /* it has the keys 0 to rows - 1 */
     uint64_t last_batches[GROUPS];
     uint64_t maps_generation;
     bool down, mapping; /* mapping: wb.map is under way */
-    /* the question that waits for its answer */
+    /* the page that waits for its answer */
     bool asked;
     uint32_t first, rows_max;
     unsigned questions;
@@ -43,6 +43,18 @@ static void list_keys(
     w->rows_max = rows_max;
 }
 
+static void read_changes(void *data, uint64_t token, const struct changes_question *question)
+{
+    assert_true(question->lease);
+    ((struct world *)data)->questions++;
+}
+
+static void answer_lease(struct world *w)
+{
+    struct changes_answer a = {.maps_generation = w->maps_generation, .maps_unlocked = !w->mapping};
+    change_watch_on_answer(&w->host.watch, w->down ? NULL : &a);
+}
+
 static void answer(struct world *w)
 {
     struct key keys[PAGE_ROWS];
@@ -51,30 +63,33 @@ static void answer(struct world *w)
         .fence_found = true,
         .last_batches = w->last_batches,
         .n_last_batches = GROUPS,
-        .maps_unlocked = !w->mapping,
         .maps_generation = w->maps_generation};
     for (; result.n < w->rows_max && w->first + result.n < w->rows; result.n++) {
         rows[result.n].key = key_of(&keys[result.n], w->first + result.n);
     }
     assert_true(w->asked);
     w->asked = false;
-    key_scan_on_answer(&w->scan, w->down ? NULL : &result);
+    key_scan_on_answer(&w->host.key_scan, w->down ? NULL : &result);
 }
 
 static void take_turn(struct world *w, unsigned after_ms)
 {
-    w->groups[0].now_ms = w->groups[1].now_ms = w->siblings.now_ms += after_ms;
-    key_scan_turn(&w->scan);
+    w->groups[0].now_ms = w->groups[1].now_ms = w->host.siblings.now_ms += after_ms;
+    key_scan_turn(&w->host.key_scan);
+    change_watch_turn(&w->host.watch);
 }
 
 /* Let @ms pass, with new keys, and a database that answers at once. */
 static void pass(struct world *w, unsigned ms)
 {
     for (unsigned i = 0; i < ms; i++) {
-        w->siblings.filter.wanted = true;
+        w->host.siblings.filter.wanted = true;
         take_turn(w, 1);
         if (w->asked) {
             answer(w);
+        }
+        if (w->host.watch.asking) {
+            answer_lease(w);
         }
     }
 }
@@ -112,10 +127,11 @@ static void evict_new_rows(struct world *w, uint32_t rows)
 
 static int setup(void **state)
 {
-    static const struct loader_ops loader = {.list_keys = list_keys};
+    static const struct loader_ops loader = {.list_keys = list_keys, .read_changes = read_changes};
     struct world *w = *state = test_calloc(1, sizeof *w);
+    group_host_init(&w->host, NULL, NULL);
     for (uint32_t i = 0; i < GROUPS; i++) {
-        struct group_context *g = w->siblings.all[w->siblings.n++] = &w->groups[i];
+        struct group_context *g = w->host.siblings.all[w->host.siblings.n++] = &w->groups[i];
         group_context_init(g,
             &(struct group_config){.group = i,
                 .group_count = GROUPS,
@@ -129,12 +145,11 @@ static int setup(void **state)
                 .key_filter_bytes_min = BYTES_MIN,
                 .key_filter_bytes_max = BYTES_MAX},
             &(struct group_env){.loader = &loader, .loader_data = w});
-        g->siblings = &w->siblings;
+        g->siblings = &w->host.siblings;
         g->state.born = g->state.claimed = true;
         g->state.applied_index = 20;
         g->state.last_batch = w->last_batches[i] = 10;
     }
-    w->scan.groups = &w->siblings;
     w->rows = 10;
     return 0;
 }
@@ -142,7 +157,7 @@ static int setup(void **state)
 static int teardown(void **state)
 {
     struct world *w = *state;
-    key_scan_deinit(&w->scan);
+    group_host_deinit(&w->host);
     for (uint32_t i = 0; i < GROUPS; i++) {
         group_context_deinit(&w->groups[i]);
     }
@@ -155,26 +170,26 @@ TEST_WITH(the_filter_follows_the_size_of_the_table_with_at_most_two_bytes_a_key,
     struct world *w = *state;
     w->rows = 20000;
     pass(w, 1000);
-    assert_int_equal(w->scan.scans, 2); /* the first one has only found the size */
-    assert_in_range(key_filter_bytes(&w->siblings.filter), 1, 2 * w->rows);
+    assert_int_equal(w->host.key_scan.scans, 2); /* the first one has only found the size */
+    assert_in_range(key_filter_bytes(&w->host.siblings.filter), 1, 2 * w->rows);
     assert_in_range(count_mistakes(w), 1, OTHER_KEYS / 1000);
 
     evict_new_rows(w, 27000);
     pass(w, 1000);
-    assert_int_equal(w->scan.scans, 2);
+    assert_int_equal(w->host.key_scan.scans, 2);
     assert_in_range(count_mistakes(w), 1, OTHER_KEYS / 150);
 
     evict_new_rows(w, 28000);
     pass(w, 5);
     evict_new_rows(w, 28100); /* during the scan */
     pass(w, 1000);
-    assert_int_equal(w->scan.scans, 3);
+    assert_int_equal(w->host.key_scan.scans, 3);
     assert_in_range(count_mistakes(w), 1, OTHER_KEYS / 1000);
 
     evict_new_rows(w, 40000);
     w->rows = 5000;
     pass(w, 1000);
-    assert_in_range(key_filter_bytes(&w->siblings.filter), 1, 2 * w->rows);
+    assert_in_range(key_filter_bytes(&w->host.siblings.filter), 1, 2 * w->rows);
 }
 
 TEST_WITH(a_table_beyond_the_largest_filter_is_not_scanned_again_and_again, setup, teardown)
@@ -182,8 +197,8 @@ TEST_WITH(a_table_beyond_the_largest_filter_is_not_scanned_again_and_again, setu
     struct world *w = *state;
     w->rows = 2 * BYTES_MAX;
     pass(w, 10000);
-    assert_int_equal(w->scan.scans, 2);
-    assert_int_equal(key_filter_bytes(&w->siblings.filter), BYTES_MAX);
+    assert_int_equal(w->host.key_scan.scans, 2);
+    assert_int_equal(key_filter_bytes(&w->host.siblings.filter), BYTES_MAX);
     assert_in_range(count_mistakes(w), 1, OTHER_KEYS / 2);
 }
 
@@ -209,10 +224,9 @@ TEST_WITH(a_group_that_is_uncovered_during_a_scan_waits_for_the_next, setup, tea
     group_filter_uncover(&w->groups[1]);
     answer(w);
     take_turn(w, 1);
-    assert_true(w->siblings.filter.covers[0]);
-    assert_false(w->siblings.filter.covers[1]);
-    answer(w);
-    pass(w, 1);
+    assert_true(w->host.siblings.filter.covers[0]);
+    assert_false(w->host.siblings.filter.covers[1]);
+    pass(w, 2);
     assert_true(lacks(w, 1, 999));
 }
 
@@ -231,7 +245,7 @@ TEST_WITH(the_lease_lasts_while_keys_come_and_ends_before_a_new_mapping, setup, 
 
     w->mapping = false; /* it has committed between a statement's snapshot and its try of the lock */
     take_turn(w, KEY_LEASE_MS);
-    answer(w);
+    answer_lease(w);
     assert_false(lacks(w, 0, 99));
     w->maps_generation = 7;
     pass(w, 1000);
@@ -243,10 +257,10 @@ TEST_WITH(an_unused_filter_asks_nothing, setup, teardown)
     struct world *w = *state;
     pass(w, 1000);
     take_turn(w, 60000);
-    assert_false(w->asked);
+    assert_false(w->asked || w->host.watch.asking);
     assert_false(lacks(w, 0, 99));
     take_turn(w, 1);
-    answer(w);
+    answer_lease(w);
     pass(w, 1);
     assert_true(lacks(w, 0, 99));
 }
@@ -269,28 +283,19 @@ TEST_WITH(a_database_that_is_down_or_silent_needs_no_lease, setup, teardown)
     assert_true(lacks(w, 0, 99));
 }
 
-TEST_WITH(a_gap_in_the_watch_ends_the_filter_unless_nobody_else_writes, setup, teardown)
+TEST_WITH(with_other_writers_the_lease_needs_all_their_changes, setup, teardown)
 {
     struct world *w = *state;
     pass(w, 1000);
-    key_scan_set_watched(&w->scan, false, true); /* the watch was for mapped tables only */
-    assert_true(lacks(w, 0, 10));
-
-    key_scan_set_watched(&w->scan, true, false);
-    key_scan_set_watched(&w->scan, false, true);
-    w->rows = 11;
-    pass(w, 1000);
-    assert_false(lacks(w, 0, 10));
-
-    key_scan_set_watched(&w->scan, false, false); /* the trigger is removed */
-    pass(w, 1000);
-    assert_false(lacks(w, 0, 10));
-    assert_true(lacks(w, 0, 11));
-
-    w->groups[0].config.sole_writer = false;
-    key_scan_set_watched(&w->scan, false, false);
-    pass(w, 1000);
-    assert_false(lacks(w, 0, 11));
+    const struct changes_answer a = {.maps_unlocked = true};
+    for (int informed = 0; informed < 2; informed++) {
+        take_turn(w, KEY_LEASE_MS);
+        for (int i = 0; i < 2; i++) {
+            key_lease_on_answer(
+                &w->host.watch.lease, &w->host.siblings, w->host.siblings.now_ms, &a, informed);
+        }
+        assert_int_equal(lacks(w, 0, 10), informed);
+    }
 }
 
 TEST_WITH(with_other_writers_a_database_that_hangs_proves_no_key_new, setup, teardown)
@@ -298,12 +303,12 @@ TEST_WITH(with_other_writers_a_database_that_hangs_proves_no_key_new, setup, tea
     struct world *w = *state;
     for (int sole_writer = 0; sole_writer < 2; sole_writer++) {
         w->groups[0].config.sole_writer = sole_writer;
-        key_scan_set_watched(&w->scan, true, false);
+        w->host.siblings.filter.watched = true;
         pass(w, 1000);
         assert_true(lacks(w, 0, 10));
         take_turn(w, 100);
         take_turn(w, 2000);
-        assert_true(w->siblings.filter.database_away);
+        assert_true(w->host.siblings.filter.database_away);
         assert_false(lacks(w, 0, 10));
     }
 }
@@ -333,8 +338,8 @@ TEST_WITH(the_filter_has_only_the_keys_of_groups_that_the_node_holds, setup, tea
             own++;
         }
     }
-    assert_int_equal(w->scan.rows_of_last, own);
-    assert_true(w->siblings.filter.covers[1] && !w->siblings.filter.covers[0]);
+    assert_int_equal(w->host.key_scan.rows_of_last, own);
+    assert_true(w->host.siblings.filter.covers[1] && !w->host.siblings.filter.covers[0]);
     w->groups[1].held = w->groups[1].state.claimed = false;
     w->questions = 0;
     pass(w, 1000);

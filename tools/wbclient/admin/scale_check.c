@@ -72,7 +72,7 @@ struct scale_connections scale_check_connections(
         if (reply == NULL) {
             continue;
         }
-        if (reply->watch) {
+        if (reply->watch && !reply->has_watch_lag_ms) { /* up to release 0.3 */
             for_each_node = 2;
         }
         if (reply->database_connections > flushes_of_a_node) {

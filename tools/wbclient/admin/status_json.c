@@ -107,6 +107,22 @@ static json_t *peers_json(const struct wbcache_status *status, size_t node)
     return peers;
 }
 
+/* null if the node does not watch, or is of release 0.3 or earlier. */
+static json_t *watch_json(const struct wbcache_status *status, size_t node)
+{
+    struct arena arena;
+    arena_init(&arena);
+    const Wbrpc__StatusReply *reply = advice_reply(status, node, &arena);
+    json_t *o = json_null();
+    if (reply != NULL && reply->has_watch_lag_ms) {
+        o = json_pack("{s:b}", "tables", reply->tables_watched);
+        json_set_u64(o, "lag_ms", reply->watch_lag_ms);
+        json_set_u64(o, "late_ms", reply->watch_late_ms);
+    }
+    arena_deinit(&arena);
+    return o;
+}
+
 static json_t *node_status_json(const struct wbcache_status *status, size_t node)
 {
     const struct wbcache_node_status *n = &status->nodes[node];
@@ -142,6 +158,7 @@ static json_t *node_status_json(const struct wbcache_status *status, size_t node
     json_object_set_new(o, "standing_detail", json_string(details->standing_detail));
     json_object_set_new(o, "unprotected", json_boolean(details->unprotected));
     json_object_set_new(o, "majority_emptied", json_boolean(details->majority_emptied));
+    json_object_set_new(o, "watch", watch_json(status, node));
     json_object_set_new(o, "peers", peers_json(status, node));
     json_t *groups = json_array();
     for (uint32_t group = 0; group < n->n_groups; group++) {

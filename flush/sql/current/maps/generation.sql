@@ -62,7 +62,7 @@ UPDATE wb.meta SET readable_from = greatest(readable_from, 7)
 $$;
 
 -- A node with a key filter takes the keys of a mapping that it does not know yet for new keys. So wait until
--- the leases of all filters have ended (node/group/database/key_scan.h). A node marks its session with the
+-- the leases of all filters have ended (node/group/database/key_lease.h). A node marks its session with the
 -- first advisory lock, and gets no lease while a transaction has the second.
 CREATE OR REPLACE FUNCTION wb.map_await_leases() RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$

@@ -86,6 +86,11 @@ BEGIN
     LOOP
         RAISE WARNING '%', words;
     END LOOP;
+    IF m.watch AND EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database()
+                              AND application_name ~ '^wbcache node=[0-9]+ loads') THEN
+        RAISE WARNING 'reads of % will be stale after changes in SQL: set watch = true on all nodes',
+            m.pattern;
+    END IF;
     RETURN m;
 END
 $$;

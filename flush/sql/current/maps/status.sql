@@ -47,7 +47,7 @@ SELECT CASE
         THEN 'UNWATCHED: its trigger misses changes of a virtual column; map it again with replaces => true'
     WHEN NOT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database()
                         AND application_name ~ '^wbcache node=[0-9]+ watch')
-        THEN 'UNWATCHED: no node listens; set watch = true on all nodes'
+        THEN 'UNWATCHED: no node watches; set watch = true on all nodes'
     ELSE 'watched' END
   FROM to_regprocedure(wb.map_trigger_function(m)) AS f
 $$;
@@ -81,7 +81,12 @@ SELECT (d.m).pattern, found.*
        UNION ALL
        SELECT 'WARNING', wb.map_warnings(d.m, d.t) WHERE d.problem IS NULL
        UNION ALL
-       SELECT 'WARNING', status FROM wb.map_watch_status(d.m) AS status WHERE status <> 'watched') AS found
+       SELECT 'WARNING', status FROM wb.map_watch_status(d.m) AS status WHERE status <> 'watched'
+       UNION ALL
+       SELECT 'WARNING', format('its trigger is of an earlier release, and slows the application down: '
+                  'run SELECT %s.upgrade_triggers() as role %s',
+                  pronamespace::regnamespace, proowner::regrole)
+         FROM pg_proc WHERE oid = to_regprocedure(wb.map_trigger_function(d.m)) AND NOT prosecdef) AS found
 $$;
 COMMENT ON FUNCTION wb.check_maps IS
     'What map() would refuse (ERROR: the mapping is broken) or warn of (WARNING) in the tables now.';

@@ -1,0 +1,203 @@
+#include "node/group/database/refresh.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/group/group_context.h"
+#include "proto/base/alloc.h"
+
+enum { STEP_MS = 4, STEP_ROWS = 1000 };
+
+enum refresh_state { REFRESH_DUE, REFRESH_LOADING, REFRESH_APPLYING };
+
+struct refresh {
+    struct hash_link in_table;
+    struct list link;
+    enum refresh_state state;
+    uint64_t heard_ms;
+    uint64_t later_heard_ms; /* of a change since the load began; 0: there is none */
+    bool was_in_batch;       /* at the last merge */
+    uint64_t index;          /* REFRESH_APPLYING: of an entry at or behind the merge; 0: not known yet */
+    struct bytes key;
+    uint8_t key_data[];
+};
+
+static void refresh_end(struct refreshes *r, struct refresh *row)
+{
+    hash_table_remove(&r->by_key, &row->in_table);
+    list_remove(&row->link);
+    free(row);
+}
+
+void refreshes_deinit(struct refreshes *r)
+{
+    list_for_each (it, next, &r->all) {
+        refresh_end(r, list_entry(it, struct refresh, link));
+    }
+    hash_table_deinit(&r->by_key);
+}
+
+static uint64_t refresh_hash(const struct group_context *g, struct bytes key)
+{
+    return bytes_hash(key, g->config.hash_seed);
+}
+
+static struct refresh *refreshes_find(const struct group_context *g, struct bytes key)
+{
+    if (list_empty(&g->refreshes.all)) {
+        return NULL;
+    }
+    struct hash_link *it = hash_table_first(&g->refreshes.by_key, refresh_hash(g, key));
+    while (it != NULL && !bytes_equal(list_entry(it, struct refresh, in_table)->key, key)) {
+        it = hash_table_next(it);
+    }
+    return it != NULL ? list_entry(it, struct refresh, in_table) : NULL;
+}
+
+/* @heard_ms is recent, so its place is near the end. */
+static void refresh_make_due(struct refreshes *r, struct refresh *row, uint64_t heard_ms)
+{
+    list_remove(&row->link);
+    struct list *behind = &r->all;
+    while (behind->prev != &r->all && list_entry(behind->prev, struct refresh, link)->heard_ms > heard_ms) {
+        behind = behind->prev;
+    }
+    list_push_back(behind, &row->link);
+    row->state = REFRESH_DUE;
+    row->heard_ms = heard_ms;
+}
+
+static bool key_has_unflushed_writes(const struct group_context *g, struct bytes key)
+{
+    const struct state_entry *e = state_find(&g->state, key);
+    return (e != NULL && state_entry_dirty(e)) || overlay_find(&g->overlay, key) != NULL;
+}
+
+static bool key_is_in_batch(const struct group_context *g, struct bytes key)
+{
+    const struct state_entry *e = state_find(&g->state, key);
+    return e != NULL && state_entry_batch(e) != NULL;
+}
+
+static bool key_is_blind(const struct group_context *g, struct bytes key)
+{
+    const struct pending_write *w = overlay_find(&g->overlay, key);
+    return w != NULL ? w->blind : state_entry_blind(state_find(&g->state, key));
+}
+
+/* NULL if the row of @key cannot be loaded. */
+static const struct map *readable_map(const struct group_context *g, struct bytes key)
+{
+    const struct map *map = maps_find(g->state.maps, key);
+    return map != NULL && map->kind->read_back && map->def->broken == NULL ? map : NULL;
+}
+
+void refreshes_add(struct group_context *g, struct bytes key, uint64_t heard_ms)
+{
+    if (heard_ms == 0 || !g->leader_ready || !key_has_unflushed_writes(g, key) ||
+        readable_map(g, key) == NULL) {
+        return;
+    }
+    struct refresh *row = refreshes_find(g, key);
+    if (row == NULL) {
+        row = xmalloc(sizeof *row + key.len);
+        *row = (struct refresh){.key = bytes_of(memcpy(row->key_data, key.data, key.len), key.len)};
+        list_init(&row->link);
+        hash_table_insert(&g->refreshes.by_key, &row->in_table, refresh_hash(g, key));
+        refresh_make_due(&g->refreshes, row, heard_ms);
+    } else if (row->state == REFRESH_DUE) {
+        row->was_in_batch = false;
+    } else if (row->later_heard_ms == 0) {
+        row->later_heard_ms = heard_ms;
+    }
+    group_wake_at(g, g->refreshes.next_at_ms);
+}
+
+void refreshes_on_merged(struct group_context *g, struct bytes key)
+{
+    struct refresh *row = refreshes_find(g, key);
+    if (row != NULL && row->state == REFRESH_LOADING) {
+        row->state = REFRESH_APPLYING;
+        row->index = 0;
+        row->was_in_batch = key_is_in_batch(g, key);
+    }
+}
+
+void refreshes_on_refused(struct refreshes *r)
+{
+    list_for_each (it, next, &r->all) {
+        struct refresh *row = list_entry(it, struct refresh, link);
+        if (row->state == REFRESH_APPLYING) {
+            row->state = REFRESH_DUE;
+            row->was_in_batch = false;
+        }
+    }
+}
+
+/* A load that is under way may be older than the change, so the refresh waits for its end. */
+static void refresh_start_load(struct group_context *g, struct refresh *row, const struct map *map)
+{
+    if (loads_find(&g->loads, row->key) != NULL) {
+        return;
+    }
+    if (key_is_blind(g, row->key)) {
+        refresh_end(&g->refreshes, row); /* the first read loads it */
+        return;
+    }
+    row->state = REFRESH_DUE;
+    if (!group_table_is_away(g, map) && !(row->was_in_batch && key_is_in_batch(g, row->key))) {
+        loads_start(&g->loads, row->key);
+        row->state = REFRESH_LOADING;
+        row->later_heard_ms = 0;
+    }
+}
+
+static void refresh_await_merge(struct group_context *g, struct refresh *row)
+{
+    const struct pending_write *w = overlay_find(&g->overlay, row->key);
+    if (w != NULL && row->index == 0) {
+        row->index = w->proposal->index;
+    }
+    if (w != NULL && (row->index == 0 || g->state.applied_index < row->index)) {
+        return;
+    }
+    if (row->was_in_batch) {
+        row->state = REFRESH_DUE;
+        row->was_in_batch = row->later_heard_ms == 0;
+    } else if (row->later_heard_ms != 0) {
+        refresh_make_due(&g->refreshes, row, row->later_heard_ms);
+    } else {
+        refresh_end(&g->refreshes, row);
+    }
+}
+
+void refreshes_turn(struct group_context *g, void (*on_clean)(struct group_context *g, struct bytes key))
+{
+    struct refreshes *r = &g->refreshes;
+    if (list_empty(&r->all)) {
+        return;
+    }
+    unsigned rows = g->now_ms >= r->next_at_ms ? STEP_ROWS : 0;
+    if (rows > 0) {
+        r->next_at_ms = g->now_ms + STEP_MS;
+    }
+    for (struct list *it = r->all.next, *next; it != &r->all && rows > 0; it = next, rows--) {
+        struct refresh *row = list_entry(it, struct refresh, link);
+        const struct map *map = readable_map(g, row->key);
+        next = it->next;
+        if (!g->leader_ready || map == NULL || !key_has_unflushed_writes(g, row->key)) {
+            on_clean(g, row->key);
+            refresh_end(r, row);
+        } else if (row->state == REFRESH_APPLYING) {
+            refresh_await_merge(g, row);
+        } else {
+            refresh_start_load(g, row, map);
+        }
+    }
+    group_wake_at(g, r->next_at_ms);
+}
+
+uint64_t refreshes_heard_ms(const struct refreshes *r)
+{
+    return list_empty(&r->all) ? UINT64_MAX : list_entry(r->all.next, struct refresh, link)->heard_ms;
+}
