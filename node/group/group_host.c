@@ -44,7 +44,7 @@ static void host_invalidate_all(struct group_host *host)
     }
 }
 
-static uint64_t host_unswept_ms(const struct group_host *host)
+static uint64_t host_reflected_ms(const struct group_host *host)
 {
     uint64_t since_ms = UINT64_MAX;
     for (uint32_t i = 0; i < host->siblings.n; i++) {
@@ -65,7 +65,7 @@ static const struct change_watch_ops watch_ops = {.invalidate_key = group_host_i
     .invalidate_table = host_invalidate_table,
     .invalidate_all = host_invalidate_all,
     .doubt_copies = host_doubt_copies,
-    .unswept_ms = host_unswept_ms};
+    .reflected_ms = host_reflected_ms};
 
 /* ---- Groups and their turns ---- */
 

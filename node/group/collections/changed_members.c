@@ -106,7 +106,7 @@ void changed_members_add(struct changed_members *rows, const struct maps *maps, 
     changed_members_insert(rows, maps, key, false);
 }
 
-void changed_members_add_notified(struct changed_members *rows, const struct maps *maps, struct bytes key)
+void changed_members_add_reported(struct changed_members *rows, const struct maps *maps, struct bytes key)
 {
     changed_members_insert(rows, maps, key, true);
 }

@@ -26,9 +26,9 @@ void changed_members_deinit(struct changed_members *rows);
 /* Make @key due, if it is a row of a collection that is loaded. If too many rows have changed, all
  * collections are dropped instead. */
 void changed_members_add(struct changed_members *rows, const struct maps *maps, struct bytes key);
-/* The same after a notification. If others have changed a large part of the collection, it is dropped
+/* The same for the watch's report. If others have changed a large part of the collection, it is dropped
  * instead. */
-void changed_members_add_notified(struct changed_members *rows, const struct maps *maps, struct bytes key);
+void changed_members_add_reported(struct changed_members *rows, const struct maps *maps, struct bytes key);
 /* Make @key due, if it is among @rows. */
 void changed_members_wake(struct changed_members *rows, struct bytes key);
 void changed_members_remove(struct changed_members *rows, struct changed_member *row);

@@ -47,7 +47,7 @@ struct collection {
      * then. The follower may apply the writes of such a batch only later, over what others have made of its
      * rows. */
     uint64_t ahead_batch;
-    uint32_t changed_n; /* about how many notified rows wait for their correction */
+    uint32_t changed_n; /* about how many reported rows wait for their correction */
     uint64_t used_ms;
     uint64_t bytes;
     struct collection_load *load; /* owned; NULL once it is ready */

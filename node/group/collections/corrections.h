@@ -1,5 +1,5 @@
 /* Brings changed members (changed_members.h) into the loaded collections. The leader reads each row like any
- * mapped key: from memory, or by a load. No request waits for this; it only takes a notification a moment
+ * mapped key: from memory, or by a load. No request waits for this; it only takes a reported change a moment
  * longer to show. Pure. */
 #ifndef WB_NODE_CORRECTIONS_H
 #define WB_NODE_CORRECTIONS_H

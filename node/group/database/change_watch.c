@@ -223,8 +223,8 @@ static void watch_count_lag(struct change_watch *w, const struct group_context *
         groups->heard_ms = w->answered_ms;
     }
     if (w->known_ms != groups->heard_ms) {
-        uint64_t unswept_ms = w->ops->unswept_ms(w->host);
-        w->known_ms = unswept_ms < groups->heard_ms ? unswept_ms : groups->heard_ms;
+        uint64_t reflected_ms = w->ops->reflected_ms(w->host);
+        w->known_ms = reflected_ms < groups->heard_ms ? reflected_ms : groups->heard_ms;
     }
 }
 

@@ -38,7 +38,7 @@ struct change_watch_ops {
     void (*invalidate_all)(struct group_host *host);
     void (*doubt_copies)(struct group_host *host, uint32_t group);
     /* The earliest invalidation_heard_ms of the groups that the node leads; else UINT64_MAX. */
-    uint64_t (*unswept_ms)(const struct group_host *host);
+    uint64_t (*reflected_ms)(const struct group_host *host);
 };
 
 struct change_watch {

@@ -151,7 +151,7 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
         group_filter_add(g, key);
     }
     group_drop_copy(g, key);
-    changed_members_add_notified(&g->changed_members, g->state.maps, key);
+    changed_members_add_reported(&g->changed_members, g->state.maps, key);
     invalidate_key(inv, key);
     refreshes_add(g, key, node_heard_ms(g));
 }
