@@ -32,12 +32,14 @@ struct flush_table_row {
     /* A mask of the changed columns, with the CHANGED_* flags of proto/maps/maps.h.
      *   - A write (never 0): a bit for each field to update, and any of CHANGED_EXPIRY, CHANGED_MADE and
      *     CHANGED_NEW. With the flag of a delete as well, the row is deleted and then inserted again. With
-     *     CHANGED_BARE as well as CHANGED_MADE, an insert gives the unchanged columns their defaults.
+     *     CHANGED_BARE as well as CHANGED_MADE, an insert gives the unchanged columns their defaults, and a
+     *     row that is marked as deleted stays as it is.
      *   - An event: CHANGED_MADE. Its key has its time (map_split_event_key).
      *   - A delete: CHANGED_DELETED deletes the row in any case; CHANGED_EXPIRED alone deletes it only if its
      *     expiry in the database is expired_by_ms or earlier. */
     uint64_t changed_columns;
     uint64_t expired_by_ms;
+    uint64_t made_ms; /* for the column of `created`, since 1970; 0: the time of the flush */
     /* The rounds of the batch (tables/table_write.h) in which the row is deleted, and written. */
     uint32_t delete_round, write_round;
     bool awaits_parent; /* refuse the write, as a foreign key would if the row's parent were missing */
@@ -122,6 +124,12 @@ struct flush_batch {
      * fence_row.maps of the last acquire. */
     const struct flush_table_row *table_rows;
     uint32_t n_table_rows;
+};
+
+/* What the database has made of the mapped rows of a batch. Borrowed. */
+struct flush_outcome {
+    struct bytes exact; /* a bit for each place: the row is stored exactly as it was sent; may be too short */
+    uint32_t duplicates; /* the events that were skipped, as `discards` allows */
 };
 
 /* ---- Quarantine ---- */

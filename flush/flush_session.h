@@ -221,6 +221,7 @@ struct flush_rest {
 struct flush_stored {
     uint64_t batch;
     struct buf exact;
+    uint32_t duplicates;
 };
 
 struct flush_session {
@@ -361,9 +362,8 @@ static inline void flush_session_note_schema(struct flush_session *s, int versio
 }
 /* Find out now, not with the next heartbeat, whether the mappings have changed. */
 void flush_session_check_maps(struct flush_session *s);
-/* Return a bitmap of the rows of @batch that the database stored exactly as they were sent (see
- * flusher_events.stored). It is empty if that is not known. */
-struct bytes flush_session_exact(const struct flush_session *s, uint64_t batch);
+/* What flusher_events.stored has reported for @batch; all zero if that is not known. */
+struct flush_outcome flush_session_outcome(const struct flush_session *s, uint64_t batch);
 
 /* The flusher's events; their data pointer is the session. */
 extern const struct flusher_events flush_session_events;

@@ -14,10 +14,10 @@ struct flusher_events {
     void (*inspected)(void *data, const struct flush_inspected *found);
     void (*claimed)(void *data);
     void (*acquired)(void *data, const struct fence_row *row);
-    /* Fires before `committed` for a batch with rows of mapped tables, unless isolation needed several tries.
-     * @exact is a bitmap, indexed by flush_table_row.place. A row's bit is set if a load would now return
-     * exactly the value and expiry that were sent, or no row after a delete. The other rows need a reload. */
-    void (*stored)(void *data, uint64_t batch, struct bytes exact);
+    /* Fires before `committed` for a batch with rows of mapped tables. A row's bit in outcome.exact is set if
+     * a load would now return exactly the value and expiry that were sent, or no row after a delete, and if
+     * isolation has not needed several tries. The other rows need a reload. */
+    void (*stored)(void *data, uint64_t batch, struct flush_outcome outcome);
     /* Fires before `committed` for a batch that is not isolating, and has written @rows (not 0) of mapped
      * tables, events aside. @held_us is the time from its fence check to its COMMIT, by the server's
      * clock. */

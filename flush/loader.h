@@ -12,6 +12,7 @@ struct load_row {
     uint8_t type;           /* enum value_type */
     uint64_t version;       /* 0 for a row of a mapped table that has no version */
     uint64_t expires_at_ms; /* 0: never */
+    bool hidden;            /* only in load_result.null_rows: the row is marked as deleted */
 };
 
 /* Rows of one mapped collection, in the order of the table's index. */
@@ -37,8 +38,8 @@ struct load_result {
      * the fields are not a hash, or the version is below 1. */
     const struct bytes *bad;
     uint32_t bad_n;
-    /* Only for a string mapping without `creates`: rows whose value column is NULL. For clients these keys do
-     * not exist, but a write to them is allowed, because it needs no insert. */
+    /* Rows whose keys do not exist for clients: rows that are marked as deleted, and rows of a string mapping
+     * whose value is NULL. */
     const struct load_row *null_rows;
     uint32_t null_rows_n;
     /* The database has a fence row of this cluster and group count that describes this group

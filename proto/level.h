@@ -85,6 +85,12 @@ enum {
     LEVEL_GROUP_VOTES = 6,
     /* All nodes read the record of changes by others, so triggers need not notify (change_watch.h). */
     LEVEL_CHANGE_RECORD = 6,
+    /* A mapping can have merges, discards, and members with fields. The mapping itself names the level. */
+    LEVEL_MERGES = 6,
+    /* A sum can have more than 18 decimals, or any size in a floating-point column (sums.h). */
+    LEVEL_WIDE_SUMS = 6,
+    /* A row remembers when a command has made it, and whether one may bring it back (state_rows.h). */
+    LEVEL_ROW_BIRTHS = 6,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -331,12 +331,12 @@ void __wrap_state_row_flushed(struct state *s, struct state_row *row, bool exact
 }
 
 __typeof__(state_row_rewound) __real_state_row_rewound, __wrap_state_row_rewound;
-void __wrap_state_row_rewound(struct state_entry *e, bool undone)
+void __wrap_state_row_rewound(const struct state *s, struct state_entry *e, bool undone)
 {
     if (active == SIM_KEPT_NOT_REWOUND && state_entry_row(e) != NULL) {
         state_entry_row(e)->kept = 0;
     }
-    __real_state_row_rewound(e, undone);
+    __real_state_row_rewound(s, e, undone);
 }
 
 __typeof__(loads_key_flushed) __real_loads_key_flushed, __wrap_loads_key_flushed;
@@ -494,10 +494,10 @@ void __wrap_servers_merge(struct servers *into, const struct servers *from)
     }
 }
 
-__typeof__(state_row_add_due_sums) __real_state_row_add_due_sums, __wrap_state_row_add_due_sums;
-void __wrap_state_row_add_due_sums(const struct state_row *row, bool has_batch, struct sums *sums)
+__typeof__(state_row_due_sums) __real_state_row_due_sums, __wrap_state_row_due_sums;
+void __wrap_state_row_due_sums(const struct state_row *row, bool has_batch, struct sums *sums)
 {
-    __real_state_row_add_due_sums(row, has_batch && active != SIM_LOAD_ADDS_AGAIN, sums);
+    __real_state_row_due_sums(row, has_batch && active != SIM_LOAD_ADDS_AGAIN, sums);
 }
 
 __typeof__(group_next_event_id) __real_group_next_event_id, __wrap_group_next_event_id;

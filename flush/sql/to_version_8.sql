@@ -1,6 +1,10 @@
 -- Version 8: what a cluster needs to notice a loss and to come back after one; view entry_text; the record
--- of changes by others, which stays empty until no node of release 0.3 can run.
+-- of changes by others, which stays empty until no node of release 0.3 can run; merges and discards.
 \ir current/change_tables.sql
+
+-- wb.map gets more arguments. Its successor takes over its grants below.
+ALTER FUNCTION wb.map RENAME TO map_7;
+SET LOCAL check_function_bodies = off; -- table mapping gets its new columns last
 \ir current/functions.sql
 
 -- Version 7 had kept these functions of version 6, and called them from their successors.
@@ -22,21 +26,25 @@ DECLARE
     home record := wb.map_home();
     command text;
 BEGIN
+    REVOKE EXECUTE ON FUNCTION wb.map FROM PUBLIC;
     FOR command IN
         SELECT format('ALTER %s %s.%s OWNER TO %s', kind, home.schema, name, home.nodes)
           FROM (VALUES ('TABLE', '{server_mark, change, change_state}'::text[]),
                        ('SEQUENCE', '{change_lease}'), ('VIEW', '{entry_text}'),
                        ('FUNCTION', '{entry_escape, entry_text_rows, entry_changed, flush_advance_batch, '
                             'change_add, change_source, change_read, change_trim, change_keep, '
-                            'map_create_trigger_function, map_replace_old_functions, upgrade_triggers}'))
+                            'map_create_trigger_function, map_replace_old_functions, upgrade_triggers, map, '
+                            'map_check_merges, map_has_member_fields, map_needs_version_8, map_advice, '
+                            'map_refuse_moved_counts}'))
                AS objects (kind, names), unnest(names) AS name
         UNION ALL
         SELECT format('GRANT EXECUTE ON FUNCTION %s.%s TO %s', home.schema, name,
                    CASE WHEN a.grantee = 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END)
           FROM (VALUES ('flush_advance', '{flush_advance_batch, change_source, change_read, change_trim, '
                             'change_keep}'::text[]),
-                       ('map', '{change_add, map_create_trigger_function, map_replace_old_functions, '
-                            'upgrade_triggers}'))
+                       ('map_encode', '{map_has_member_fields, map_needs_version_8}'),
+                       ('map_7', '{change_add, map_create_trigger_function, map_replace_old_functions, '
+                            'upgrade_triggers, map, map_check_merges, map_advice, map_refuse_moved_counts}'))
                AS objects (model, names), unnest(names) AS name,
                pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) AS a
          WHERE pronamespace = home.schema AND proname = model
@@ -59,7 +67,12 @@ COMMENT ON COLUMN wb.flush_state.adopting_nodes IS
     'take this database over. NULL: no node has told yet.';
 COMMENT ON COLUMN wb.flush_state.progress IS
     'For nodes: which unflushed writes the batches up to last_batch have taken.';
--- A call of a function of version 7 must end before its inner function is gone. Each caller has read this
--- table in its transaction.
-LOCK TABLE wb.mapping IN ACCESS EXCLUSIVE MODE;
+-- This also lets each call of a function of version 7 end before its inner function is gone: the caller has
+-- read this table in its transaction.
+ALTER TABLE wb.mapping ADD COLUMN merges jsonb NOT NULL DEFAULT '{}', ADD COLUMN from_zero text[],
+    ADD COLUMN discards text[];
+COMMENT ON COLUMN wb.mapping.merges IS 'By the name of a column: highest, lowest, once or nonnegative.';
+COMMENT ON COLUMN wb.mapping.from_zero IS 'The counters whose DEFAULT new rows ignore. NULL: not chosen.';
+COMMENT ON COLUMN wb.mapping.discards IS 'The refused rows that are given up. NULL: not chosen.';
+DROP FUNCTION wb.map_7;
 UPDATE wb.meta SET schema_version = 8;

@@ -74,15 +74,22 @@ static void sql_add_version_and_expiry(struct buf *sql, const struct map *map)
     buf_printf(sql, " AS expires");
 }
 
-/* Append the condition that row t exists for clients: it is not marked as deleted, and the column of a string
- * mapping is not NULL. With @null_rows, leave out the second test. */
-static void sql_add_exists(struct buf *sql, const struct map *map, bool null_rows)
+/* Append the condition that row t is not marked as deleted. */
+static void sql_add_live(struct buf *sql, const struct map *map)
 {
-    buf_printf(sql, "true");
     if (map->def->sql_deleted != NULL) {
-        buf_printf(sql, " AND t.%s IS NULL", map->def->sql_deleted);
+        buf_printf(sql, "t.%s IS NULL", map->def->sql_deleted);
+    } else {
+        buf_printf(sql, "true");
     }
-    if (map->kind->row_type == VALUE_STRING && !null_rows) {
+}
+
+/* Append the condition that row t exists for clients: it is live, and the column of a string mapping is not
+ * NULL. */
+static void sql_add_exists(struct buf *sql, const struct map *map)
+{
+    sql_add_live(sql, map);
+    if (map->kind->row_type == VALUE_STRING) {
         buf_printf(sql, " AND t.%s IS NOT NULL", column_name(map, map->n_keys));
     }
 }
@@ -168,7 +175,9 @@ static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
 {
     buf_printf(sql, "SELECT * FROM (SELECT true AS fits");
     sql_add_texts(sql, map, map->n_keys, map->n_fields);
-    buf_printf(sql, " WHERE 0::pg_catalog.int8");
+    buf_printf(sql, " WHERE ");
+    sql_add_live(sql, map);
+    buf_printf(sql, " AND 0::pg_catalog.int8");
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         buf_printf(sql, " + COALESCE(pg_catalog.pg_column_size(t.%s), 0)", column_name(map, i));
     }
@@ -195,12 +204,14 @@ static void sql_add_fence_and_keys(struct buf *sql, const char *fence, uint32_t 
     buf_printf(sql, "n)");
 }
 
-/* The key field that is the first column of the index. */
-static uint32_t first_in_index(const struct map *map)
+/* Which of the first @n key fields comes first in the index. */
+static uint32_t first_in_index(const struct map *map, uint32_t n)
 {
     uint32_t first = 0;
-    while (first + 1 < map->n_keys && map->fields[first].def->index_position != 0) {
-        first++;
+    for (uint32_t i = 1; i < n; i++) {
+        if (map->fields[i].def->index_position < map->fields[first].def->index_position) {
+            first = i;
+        }
     }
     return first;
 }
@@ -213,7 +224,7 @@ static void sql_add_where_key(struct buf *sql, const struct map *map, uint32_t n
         char text[16];
         snprintf(text, sizeof text, "k.c%u", i);
         buf_printf(sql, " AND ");
-        table_sql_key_matches(sql, map->fields[i].def, text, i == first_in_index(map));
+        table_sql_key_matches(sql, map->fields[i].def, text, i == first_in_index(map, n));
     }
 }
 
@@ -225,7 +236,7 @@ static void sql_add_where_key(struct buf *sql, const struct map *map, uint32_t n
 static void sql_add_look_up(struct buf *sql, const struct map *map)
 {
     sql_add_where_key(sql, map, map->n_keys);
-    buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first_in_index(map)));
+    buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first_in_index(map, map->n_keys)));
 }
 
 /* The test for deleted rows is outside the look-up, so that the planner is not tempted by a partial index on
@@ -237,16 +248,17 @@ char *table_read_load_sql(const struct map *map, const char *fence)
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         buf_printf(&sql, ", r.c%u", i);
     }
+    buf_printf(&sql, ", NOT r.live");
     sql_add_fence_and_keys(&sql, fence, 5, map->n_keys);
     buf_printf(&sql, " JOIN LATERAL (SELECT v.*, ");
     sql_add_version_and_expiry(&sql, map);
     buf_printf(&sql, ", ");
-    sql_add_exists(&sql, map, !map->def->creates);
+    sql_add_live(&sql, map);
     buf_printf(&sql, " AS live FROM %s AS t LEFT JOIN LATERAL (", map->def->sql_table);
     sql_add_bounded_texts(&sql, map);
     buf_printf(&sql, ") AS v ON true");
     sql_add_look_up(&sql, map);
-    buf_printf(&sql, ") AS r ON r.live) ON true");
+    buf_printf(&sql, ") AS r ON true) ON true");
     return (char *)sql.data;
 }
 
@@ -280,7 +292,7 @@ char *table_read_list_sql(const struct map *map, const char *fence, bool after)
         "SELECT * FROM (%s) AS f LEFT JOIN (SELECT pg_catalog.row_number() OVER (), * FROM (SELECT ", fence);
     sql_add_version_and_expiry(&sql, map);
     buf_printf(&sql, ", ");
-    sql_add_exists(&sql, map, false);
+    sql_add_exists(&sql, map);
     sql_add_texts(&sql, map, 0, map->n_keys);
     buf_printf(&sql, " FROM %s AS t WHERE ", map->def->sql_table);
     sql_add_has_key(&sql, map);
@@ -318,7 +330,7 @@ char *table_read_expired_sql(const struct map *map, bool after, bool reads_ctid)
         buf_printf(&sql, ")");
     }
     buf_printf(&sql, " AND ");
-    sql_add_exists(&sql, map, false);
+    sql_add_exists(&sql, map);
     buf_printf(&sql, " AND ");
     sql_add_has_key(&sql, map);
     buf_printf(&sql, " AND ");
@@ -331,7 +343,7 @@ char *table_read_expired_sql(const struct map *map, bool after, bool reads_ctid)
 
 /* Append the clauses from FROM on, for a page of the collection k. As in sql_add_look_up, "= ANY" and the
  * order leave the planner only the key's index: not one on the member alone, which would read all
- * collections. */
+ * collections. If the key's index does not end with the member, each page sorts the collection's rows. */
 static void sql_add_page(struct buf *sql, const struct map *map, bool after)
 {
     uint32_t member = map->n_keys - 1;
@@ -354,7 +366,7 @@ static void sql_add_page(struct buf *sql, const struct map *map, bool after)
     }
     buf_printf(sql, " ORDER BY ");
     if (member > 0) {
-        uint32_t first = first_in_index(map);
+        uint32_t first = first_in_index(map, member);
         table_sql_key_column(sql, map->fields[first].def, column_name(map, first));
         buf_printf(sql, ", ");
     }
@@ -366,7 +378,7 @@ static void sql_add_page(struct buf *sql, const struct map *map, bool after)
 static void sql_add_member_text(struct buf *sql, const struct map *map)
 {
     buf_printf(sql, "CASE WHEN ");
-    sql_add_exists(sql, map, false);
+    sql_add_exists(sql, map);
     buf_printf(sql, " THEN ");
     if (map->kind->columns == MAP_COLUMNS_NONE) {
         buf_printf(sql, "''::pg_catalog.text");
@@ -390,7 +402,7 @@ static void sql_add_page_fits(struct buf *sql, const struct map *map, bool after
     if (type != PG_OID_TEXT && type != OID_VARCHAR && type != PG_OID_BYTEA && type != PG_OID_INT4 &&
         type != PG_OID_INT8) {
         buf_printf(sql, " WHEN (SELECT pg_catalog.sum(n) FROM (SELECT CASE WHEN ");
-        sql_add_exists(sql, map, false);
+        sql_add_exists(sql, map);
         buf_printf(sql, " THEN pg_catalog.pg_column_size(t.%s) END AS n", column_name(map, map->n_keys));
         sql_add_page(sql, map, after);
         buf_printf(sql, ") AS p) > ($5 * %d) THEN false", STORED_BYTES_MAX / LIMIT_VALUE_BYTES);

@@ -19,7 +19,8 @@ enum {
     TABLE_READ_TEXTS    /* from here, a column for each non-key field (load) or key field (list) */
 };
 
-/* Load rows by key. $4 int4: the most bytes of a row's texts; then a text[] for each column of the key. */
+/* Load rows by key. The last column says whether the row is marked as deleted; its texts are then NULL.
+ * $4 int4: the most bytes of a row's texts; then a text[] for each column of the key. */
 char *table_read_load_sql(const struct map *map, const char *fence);
 
 /* List a page of rows. $4 int8: rows_max; then, if @after, a text for each column of the key to continue

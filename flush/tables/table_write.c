@@ -127,8 +127,16 @@ static void part_set_types(struct table_part *part)
     if (map->def->sql_expires != NULL && !part->deletes) {
         part->types[part->n_params++] = PG_OID_TIMESTAMPTZ;
     }
-    for (uint64_t rest = part->deletes ? 0 : map->counter_bits; rest != 0; rest &= rest - 1) {
-        part->types[part->n_params++] = PG_OID_TEXT;
+    for (uint32_t i = map->n_keys; !part->deletes && i < map->n_fields; i++) {
+        if (map->fields[i].merge->adds) {
+            part->types[part->n_params++] = PG_OID_TEXT;
+        }
+        if (map->fields[i].merge->bound != BOUND_NONE) {
+            part->types[part->n_params++] = PG_OID_TEXT;
+        }
+    }
+    if (map->def->sql_created != NULL && !part->deletes) {
+        part->types[part->n_params++] = PG_OID_TIMESTAMPTZ;
     }
     if (part_has_version(part)) {
         part->types[part->n_params++] = PG_OID_INT8;
@@ -146,24 +154,47 @@ static bool text_is_valid(struct bytes text)
     return true;
 }
 
-/* Set @elements to the sum of each counter of @from. Returns whether any sum is not 0. */
-static bool write_fill_sums(struct table_write *w, const struct flush_table_row *from, struct bytes *elements)
+/* Set the elements from *@at on to the amount and the bound that @field takes of @sum, which may be NULL. */
+static void write_fill_sum(
+    struct table_write *w, const struct map_field *field, const struct sum *sum, struct bytes **at)
 {
+    char room[SUM_TEXT_BYTES];
+    if (field->merge->adds) {
+        *(*at)++ = sum != NULL ? write_copy(w, amount_print(sum->added, 0, room)) : bytes_of(NULL, 0);
+    }
+    if (field->merge->bound != BOUND_NONE) {
+        bool bounded = sum != NULL && sum->bound_kind != BOUND_NONE;
+        *(*at)++ = bounded ? write_copy(w, sum_print_bound(field, sum, room)) : bytes_of(NULL, 0);
+    }
+}
+
+/* Set the elements from *@at on to the sums of @from. Returns the flags that follow from the sums. */
+static uint64_t write_fill_sums(struct table_write *w, const struct flush_table_row *from, struct bytes **at)
+{
+    const struct map *map = from->map;
     struct sums sums;
     sums.counters = 0;
-    CHECK(sums_add_encoded(&sums, from->sums) && (sums.counters & ~from->map->counter_bits) == 0);
+    CHECK(sums_add_encoded(&sums, from->sums) && (sums.counters & ~map->sum_bits) == 0);
     /* Isolation could accept the second statement of such a row and refuse the first, and would add twice. */
     CHECK(sums.counters == 0 || !flush_table_row_deletes(from));
-    bool adds = false;
-    for (uint64_t rest = from->map->counter_bits; rest != 0; rest &= rest - 1, elements++) {
-        const struct sum *sum = sums_find(&sums, rest & -rest);
-        char room[SUM_TEXT_BYTES];
-        if (sum != NULL) {
-            *elements = write_copy(w, sum_print(*sum, room));
-            adds = adds || sum->whole != 0 || sum->fraction != 0;
+    uint64_t flags = 0, incremented = 0;
+    for (uint32_t i = map->n_keys; map->sum_bits != 0 && i < map->n_fields; i++) {
+        const struct sum *sum = sums_find(&sums, map->fields[i].bit);
+        write_fill_sum(w, &map->fields[i], sum, at);
+        if (sum != NULL && map->fields[i].merge->adds) {
+            int sign = amount_compare(sum->added, (struct amount){0});
+            incremented |= map->fields[i].bit;
+            if (sign > 0 || (sign < 0 && sum->bound_kind == BOUND_NONE)) {
+                flags |= TABLE_WRITE_ADDS;
+            }
         }
     }
-    return adds;
+    /* ZINCRBY and HINCRBY do add a member again that was removed. */
+    if (incremented != 0 && (from->changed_columns & map->field_bits) == incremented &&
+        !map_allows(map, MAP_USE_MEMBERS)) {
+        flags |= TABLE_WRITE_SPARES;
+    }
+    return flags;
 }
 
 static void write_fill_values(
@@ -171,10 +202,11 @@ static void write_fill_values(
 {
     const struct map *map = row->part->map;
     struct bytes *texts = &row->elements[PARAM_FIELDS], *rest = &texts[map->n_fields];
-    uint64_t changed_columns = from->changed_columns & ~(CHANGED_BARE | TABLE_WRITE_BARE | TABLE_WRITE_ADDS);
+    uint64_t changed_columns =
+        from->changed_columns & ~(CHANGED_BARE | TABLE_WRITE_BARE | TABLE_WRITE_ADDS | TABLE_WRITE_SPARES);
     bool bare = (from->changed_columns & CHANGED_BARE) != 0;
     /* The statement of a mapping without counters knows no bare rows: it just gets no unchanged columns. */
-    bool only_changed = bare && map->counter_bits == 0, withheld = only_changed;
+    bool only_changed = bare && map->sum_bits == 0, withheld = only_changed;
     map_split_value(map, row->key, copy ? write_copy(w, from->row.value) : from->row.value, texts);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         /* The server validates every text parameter, even for a column that the update does not change. So
@@ -192,11 +224,12 @@ static void write_fill_values(
         }
         rest++;
     }
-    if (write_fill_sums(w, from, rest)) {
-        changed_columns |= TABLE_WRITE_ADDS;
+    changed_columns |= write_fill_sums(w, from, &rest);
+    if (map->def->sql_created != NULL && from->made_ms != 0) {
+        *rest = write_number(w, (uint64_t)pg_time_from_unix_ms(from->made_ms), 8);
     }
     if (bare) {
-        changed_columns |= TABLE_WRITE_BARE;
+        changed_columns |= TABLE_WRITE_BARE | TABLE_WRITE_SPARES;
     }
     if (withheld && bare) { /* an insert does not need these columns */
         row->elements[PARAM_PLACE] = write_number(w, from->place + PLACE_IGNORED, 4);

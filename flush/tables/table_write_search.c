@@ -69,7 +69,8 @@ void table_search_deinit(struct table_search *s)
 /* Whether @sqlstate is the violation of a foreign key, a unique constraint or an exclusion constraint. */
 static bool concerns_another_row(const char *sqlstate)
 {
-    return strcmp(sqlstate, "23503") == 0 || strcmp(sqlstate, "23505") == 0 || strcmp(sqlstate, "23P01") == 0;
+    return strcmp(sqlstate, SQLSTATE_ORPHAN) == 0 || strcmp(sqlstate, SQLSTATE_DUPLICATE) == 0 ||
+           strcmp(sqlstate, "23P01") == 0;
 }
 
 void table_search_refuse(
@@ -88,7 +89,9 @@ static void search_count_streak(struct table_search *s, uint32_t row)
                 strcmp(error->sqlstate, s->refusals[s->streak_row]->error.sqlstate) == 0;
     s->streak = like ? s->streak + 1 : 1;
     s->streak_row = row;
-    if (s->streak < TABLE_SEARCH_STREAK || (s->tables[row] >= s->thorough_from && !locked)) {
+    bool discards = s->tables[row] < MAPS_MAX && (s->discarding >> s->tables[row] & 1) != 0 &&
+                    concerns_another_row(error->sqlstate);
+    if (s->streak < TABLE_SEARCH_STREAK || discards || (s->tables[row] >= s->thorough_from && !locked)) {
         return;
     }
     struct flush_error untried;

@@ -33,6 +33,8 @@ struct table_search {
     /* For each delete: its insert, or 0. Both are refused if one is. Borrowed; may be NULL. */
     const uint32_t *followers;
     uint8_t thorough_from; /* from this table number on, only a streak of locked rows gives a table up */
+    /* A bit for each table below 64 whose orphans and duplicates are each tried: they may be discarded. */
+    uint64_t discarding;
     /* The outcome. */
     struct table_refusal **refusals; /* indexed by row; NULL: the row is written */
     uint32_t tries;

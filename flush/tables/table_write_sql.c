@@ -1,7 +1,8 @@
 /* In the statements, t is the application's table and r is the set of rows that were sent. The columns of r
- * are: n, the row's place; m, the mask of changed columns; cN, the text of field N; sN, the sum of counter N;
- * e, the expiry, or the time of an event; v, the version. Columns are qualified wherever t is visible, so
- * that no column of the application can be mistaken for a column of r. */
+ * are: n, the row's place; m, the mask of changed columns; cN, the text of field N; sN and bN, the amount and
+ * the bound of its sum; e, the expiry, or the time of an event; made, the time for `created`; v, the version.
+ * Columns are qualified wherever t is visible, so that no column of the application can be mistaken for a
+ * column of r. */
 #include "flush/tables/table_write_sql.h"
 
 #include <inttypes.h>
@@ -14,6 +15,7 @@
 #include "proto/maps/map_types.h"
 
 #define EXACT_ROWS         "SELECT n FROM done WHERE exact"
+#define CREATED_AT         "coalesce(r.made, now())"
 #define SOME_ROWS_NOT_DONE "(SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
 
 /* Each item of a list is written with ", " after it. Remove that separator after the last item. */
@@ -39,7 +41,7 @@ static struct sent sent_field(uint32_t i)
 static struct sent sent_unless_bare(const struct map *map, uint64_t bit, const char *value)
 {
     struct sent sent;
-    if (map->counter_bits == 0) {
+    if (map->sum_bits == 0) {
         snprintf(sent.text, sizeof sent.text, "%.16s", value);
     } else {
         snprintf(sent.text, sizeof sent.text,
@@ -55,9 +57,15 @@ static struct sent sent_for_new_row(const struct map *map, uint32_t i)
     return sent_unless_bare(map, map->fields[i].bit, sent_field(i).text);
 }
 
-static bool is_counter(const struct map *map, uint32_t i)
+static bool has_sums(const struct map *map, uint32_t i)
 {
-    return (map->fields[i].bit & map->counter_bits) != 0;
+    return merge_has_sums(map->fields[i].merge);
+}
+
+/* Append the condition that r has a sum for field @i. */
+static void put_has_sum(struct buf *out, const struct map *map, uint32_t i)
+{
+    buf_printf(out, "r.%c%u IS NOT NULL", map->fields[i].merge->adds ? 's' : 'b', i);
 }
 
 uint32_t table_write_field_type(const struct map_field *field)
@@ -108,9 +116,15 @@ static void put_rows(struct buf *out, const struct map *map, bool deletes)
         buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS e", param++);
     }
     for (uint32_t i = map->n_keys; i < map->n_fields && !deletes; i++) {
-        if (is_counter(map, i)) {
+        if (map->fields[i].merge->adds) {
             buf_printf(out, ", pg_catalog.unnest($%u::text[]) AS s%u", param++, i);
         }
+        if (map->fields[i].merge->bound != BOUND_NONE) {
+            buf_printf(out, ", pg_catalog.unnest($%u::text[]) AS b%u", param++, i);
+        }
+    }
+    if (map->def->sql_created != NULL && !deletes) {
+        buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS made", param++);
     }
     if (map->def->sql_version != NULL && (!deletes || map->def->sql_deleted != NULL)) {
         buf_printf(out, ", pg_catalog.unnest($%u::int8[]) AS v", param);
@@ -202,12 +216,15 @@ static bool is_column(const Wbmap__Field *field, const char *column)
 static const char *field_default(const struct map *map, const Wbmap__Field *field)
 {
     const Wbmap__Map *def = map->def;
-    if (is_among(field->sql_column, def->sql_clocks, def->n_sql_clocks) ||
-        is_column(field, def->sql_created)) {
+    bool is_value_field = map_value_field(map) != NULL && map_value_field(map)->def == field;
+    if (is_column(field, def->sql_created)) {
+        return CREATED_AT;
+    }
+    if (is_among(field->sql_column, def->sql_clocks, def->n_sql_clocks)) {
         return "now()";
     }
     if (is_among(field->sql_column, def->sql_zeroed, def->n_sql_zeroed) ||
-        (field->adds && map->kind->counts_from_zero) ||
+        (field->adds && map->kind->counts_from_zero && is_value_field) ||
         (field->adds && field->not_null && field->sql_default == NULL)) {
         return "0";
     }
@@ -263,39 +280,67 @@ static void put_value(
     }
 }
 
-/* Append the sum of counter @i plus a value, which is @prefix followed by @base, and counts as 0 if NULL.
- * Only the result has to fit the column. So a sum that may be too long for an int8 is added as a numeric,
- * which is slower. */
-static void put_plus_sum(
-    struct buf *out, const struct map *map, uint32_t i, const char *prefix, const char *base)
+/* Append the value @old plus the amount of counter @i, within its bound, calculated in @type. */
+static void put_plus_amount(
+    struct buf *out, const struct map *map, uint32_t i, const char *old, const char *type)
 {
-    const Wbmap__Field *def = map->fields[i].def;
-    bool floats = def->type_oid == MAP_TYPE_FLOAT4 || def->type_oid == MAP_TYPE_FLOAT8;
-    struct buf old = {0};
-    buf_printf(&old, "coalesce((%s%s)::%s, 0)", prefix, base, def->sql_type);
-    if (floats || def->type_oid == MAP_TYPE_NUMERIC) {
-        buf_printf(out, "(%s + r.s%u::%s)::%s", old.data, i, floats ? "float8" : "numeric", def->sql_type);
+    const struct map_field *field = &map->fields[i];
+    if (field->merge->bound == BOUND_NONE) {
+        buf_printf(out, "(%s::%s + r.s%u::%s)", old, type, i, type);
     } else {
-        buf_printf(out,
-            "CASE WHEN octet_length(r.s%u) < 19 THEN (%s::int8 + r.s%u::int8)::%s"
-            " ELSE (%s::numeric + r.s%u::numeric)::%s END",
-            i, old.data, i, def->sql_type, old.data, i, def->sql_type);
+        buf_printf(out, "greatest(%s::%s + r.s%u::%s, r.b%u::%s)", old, type, i, type, i, type);
     }
-    buf_deinit(&old);
+    buf_printf(out, "::%s", field->def->sql_type);
 }
 
-/* Append the value of field @i in a row that is inserted or revived. */
+/* Append the result of the sum of field @i for a value, which is @prefix followed by @base. A counter counts
+ * NULL as 0, and only its result has to fit the column. So an amount that may be too long for an int8 is
+ * added as a numeric, which is slower. */
+static void put_summed(
+    struct buf *out, const struct map *map, uint32_t i, const char *prefix, const char *base)
+{
+    const struct map_merge *merge = map->fields[i].merge;
+    const Wbmap__Field *def = map->fields[i].def;
+    if (merge_compares(merge)) {
+        buf_printf(out, "%s((%s%s)::%s, r.b%u::%s)", merge->bound == BOUND_AT_LEAST ? "greatest" : "least",
+            prefix, base, def->sql_type, i, def->sql_type);
+        return;
+    }
+    struct buf text = {0};
+    buf_printf(&text, "coalesce((%s%s)::%s, 0)", prefix, base, def->sql_type);
+    const char *old = (const char *)text.data;
+    if (def->type_oid == MAP_TYPE_FLOAT4 || def->type_oid == MAP_TYPE_FLOAT8) {
+        put_plus_amount(out, map, i, old, "float8");
+    } else if (def->type_oid == MAP_TYPE_NUMERIC) {
+        put_plus_amount(out, map, i, old, "numeric");
+    } else {
+        buf_printf(out, "CASE WHEN octet_length(r.s%u) < 19 THEN ", i);
+        put_plus_amount(out, map, i, old, "int8");
+        buf_printf(out, " ELSE ");
+        put_plus_amount(out, map, i, old, "numeric");
+        buf_printf(out, " END");
+    }
+    buf_deinit(&text);
+}
+
+/* Append the value of field @i in a row that is inserted or revived. A bound replaces the default. */
 static void put_new_value(struct buf *out, const struct map *map, const char *schema, uint32_t i)
 {
     const Wbmap__Field *def = map->fields[i].def;
     if (i < map->n_keys) {
         table_sql_key_value(out, def, sent_field(i).text);
-    } else if (is_counter(map, i)) {
+    } else if (has_sums(map, i)) {
         const char *initial = field_default(map, def) != NULL ? field_default(map, def) : "NULL";
-        buf_printf(out, "CASE WHEN r.s%u IS NOT NULL THEN ", i);
-        put_plus_sum(out, map, i, "", initial);
+        buf_printf(out, "CASE WHEN ");
+        put_has_sum(out, map, i);
+        buf_printf(out, " THEN ");
+        put_summed(out, map, i, "", def->adds ? initial : "NULL");
         buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0 THEN ", map->fields[i].bit);
         put_value(out, map, schema, i, sent_field(i).text, true);
+        if (!def->adds) { /* after a rewind, the copy may be all that is left of the row */
+            buf_printf(out, " WHEN r.m & %" PRIu64 " = 0 THEN ", TABLE_WRITE_BARE);
+            put_value(out, map, schema, i, sent_field(i).text, true);
+        }
         buf_printf(out, " ELSE (%s)::%s END", initial, def->sql_type);
     } else {
         put_value(out, map, schema, i, sent_for_new_row(map, i).text, true);
@@ -370,12 +415,33 @@ static void put_exact(struct buf *out, const struct map *map, const char *schema
     }
 }
 
+/* Append the DEFAULT of the expiry's column, or NULL if a row with that value would have expired already. */
+static void put_expiry_default(struct buf *out, const Wbmap__Map *def)
+{
+    const char *type = def->expires_type == MAP_TYPE_TIMESTAMP ? "timestamp" : "timestamptz";
+    buf_printf(out, "(SELECT t.e FROM (SELECT (%s)::%s AS e) AS t WHERE (", def->sql_expires_default,
+        def->expires_type == MAP_TYPE_INT8 ? "int8" : type);
+    table_sql_expiry(out, def, "e");
+    buf_printf(out, " <= now()) IS NOT TRUE)");
+}
+
+/* A key without an expiry gets the column's DEFAULT. If that is a time to live, PERSIST overrides it. */
 static void put_expiry_value(struct buf *out, const struct map *map)
 {
-    struct sent expiry = sent_unless_bare(map, CHANGED_EXPIRY, "r.e");
-    char or_never[sizeof expiry.text + 32];
-    snprintf(or_never, sizeof or_never, "coalesce(%s, 'infinity')", expiry.text);
-    table_sql_expiry_value(out, map->def, map->def->expires_not_null ? or_never : expiry.text);
+    const Wbmap__Map *def = map->def;
+    buf_printf(out, "coalesce(");
+    table_sql_expiry_value(out, def, sent_unless_bare(map, CHANGED_EXPIRY, "r.e").text);
+    if (def->sql_expires_default != NULL) {
+        buf_printf(
+            out, ", CASE WHEN r.m & %" PRIu64 " = 0 THEN ", def->expires_by_default ? CHANGED_EXPIRY : 0);
+        put_expiry_default(out, def);
+        buf_printf(out, " END");
+    }
+    if (def->expires_not_null) {
+        buf_printf(out, ", ");
+        table_sql_expiry_value(out, def, "'infinity'::timestamptz");
+    }
+    buf_printf(out, ")");
 }
 
 /* Begin a WHEN clause that takes effect if @bit is among the changed columns, or if the row is marked as
@@ -394,36 +460,24 @@ static void put_refuse_incomplete(struct buf *out, const char *schema)
     buf_printf(out, "%s.map_refuse_row('22021', 'a field is not valid UTF-8, or has a NUL byte')", schema);
 }
 
-/* Append the WHEN clause by which field @i of a revived row takes nothing from the copy: the field is a
- * counter that is not set, or a bare row does not change it. */
-static void put_when_revived(struct buf *out, const struct map *map, const char *schema, uint32_t i)
-{
-    uint64_t bit = map->fields[i].bit;
-    buf_printf(out, " WHEN t.%s IS NOT NULL AND ", map->def->sql_deleted);
-    if (is_counter(map, i)) {
-        buf_printf(out, "(r.s%u IS NOT NULL OR r.m & %" PRIu64 "::int8 = 0) THEN ", i, bit);
-    } else {
-        buf_printf(
-            out, "r.m & %" PRIu64 "::int8 = %" PRIu64 " THEN ", bit | TABLE_WRITE_BARE, TABLE_WRITE_BARE);
-    }
-    put_new_value(out, map, schema, i);
-}
-
 static void put_assignments(struct buf *out, const struct map *map, const char *schema)
 {
     const Wbmap__Map *def = map->def;
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
-        if (field->bit == 0) {
+        if (field->bit == 0 || field->merge->only_inserted) {
             continue;
         }
         buf_printf(out, "%s = CASE", field->def->sql_column);
-        if (def->sql_deleted != NULL && map->counter_bits != 0) {
-            put_when_revived(out, map, schema, i);
+        if (def->sql_deleted != NULL && has_sums(map, i)) { /* a revived row counts anew */
+            buf_printf(out, " WHEN t.%s IS NOT NULL THEN ", def->sql_deleted);
+            put_new_value(out, map, schema, i);
         }
-        if (is_counter(map, i)) {
-            buf_printf(out, " WHEN r.s%u IS NOT NULL THEN ", i);
-            put_plus_sum(out, map, i, "t.", field->def->sql_column);
+        if (has_sums(map, i)) {
+            buf_printf(out, " WHEN ");
+            put_has_sum(out, map, i);
+            buf_printf(out, " THEN ");
+            put_summed(out, map, i, "t.", field->def->sql_column);
         }
         put_when_named(out, def, field->bit);
         put_value(out, map, schema, i, sent_field(i).text, field->def->not_null);
@@ -442,6 +496,19 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
         buf_printf(out, " THEN NULL::timestamptz END, ");
     }
     put_version_and_bumps(out, def);
+}
+
+/* Append the condition that r leaves t alone if t is marked as deleted. A row that its expiry has marked is
+ * free for a new count. */
+static void put_is_spared(struct buf *out, const Wbmap__Map *def)
+{
+    buf_printf(out, "(r.m & %" PRIu64 " <> 0", TABLE_WRITE_SPARES);
+    if (def->sql_expires != NULL) {
+        buf_printf(out, " AND (");
+        table_sql_expiry(out, def, def->sql_expires);
+        buf_printf(out, " <= now()) IS NOT TRUE");
+    }
+    buf_printf(out, ")");
 }
 
 /* Append the query `done`, which updates the rows that exist, and returns their places. If the mapping has no
@@ -465,8 +532,10 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
     buf_deinit(&set);
     if (def->sql_deleted != NULL && def->creates) {
         put_key_matches(out, map);
-        buf_printf(out, " AND coalesce(t.%s IS NULL OR r.m & %" PRIu64 " <> 0, false)", def->sql_deleted,
+        buf_printf(out, " AND coalesce(t.%s IS NULL OR r.m & %" PRIu64 " <> 0 AND NOT ", def->sql_deleted,
             CHANGED_MADE);
+        put_is_spared(out, def);
+        buf_printf(out, ", false)");
     } else {
         put_live_row_matches(out, map);
     }
@@ -525,7 +594,7 @@ static void put_insert_begin(struct buf *out, const struct map *map, const char 
     for (size_t i = 0; i < def->n_sql_zeroed; i++) {
         put_filled(out, &values, def, def->sql_zeroed[i], "0");
     }
-    put_filled(out, &values, def, def->sql_created, "now()");
+    put_filled(out, &values, def, def->sql_created, CREATED_AT);
     end_list(out);
     buf_printf(out, ") OVERRIDING SYSTEM VALUE\nSELECT ");
     buf_append(out, values.data, values.len);
@@ -598,29 +667,37 @@ static void put_has_update_trigger(struct buf *out, const struct map *map)
 }
 
 /* Append a WHEN clause to `missing` for a row that is absent from `done` only because a trigger has skipped a
- * needless update: the row already has the sent values, or is bare, so that its copy says nothing. A row that
- * adds something is never such a row, even if it happens to equal its copy. */
+ * needless update: the row already has the sent values, or is bare or merged, so that its copy says nothing.
+ * A row that adds something is never such a row, even if it happens to equal its copy. */
 static void put_keep_skipped(struct buf *out, const struct map *map, const char *schema)
 {
     buf_printf(out, " WHEN ");
     put_has_update_trigger(out, map);
-    if (map->counter_bits != 0) {
-        buf_printf(out, " AND m & %" PRIu64 " = 0 AND (SELECT r.m & %" PRIu64 " <> 0 OR ", TABLE_WRITE_ADDS,
-            TABLE_WRITE_BARE);
-    } else {
-        buf_printf(out, " AND (SELECT ");
-    }
+    buf_printf(out, " AND m & %" PRIu64 " = 0 AND (SELECT %sr.m & %" PRIu64 " <> 0 OR ", TABLE_WRITE_ADDS,
+        map->needs_old_texts ? "true OR " : "", TABLE_WRITE_BARE);
     put_exact(out, map, schema, false);
     buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
     put_live_row_matches(out, map);
     buf_printf(out, ") THEN false");
 }
 
+/* Append a WHEN clause to `missing` for a row that the update has spared. */
+static void put_keep_spared(struct buf *out, const struct map *map)
+{
+    if (map->def->sql_deleted != NULL) {
+        buf_printf(out, " WHEN EXISTS (SELECT FROM %s AS t WHERE ", map->def->sql_table);
+        put_key_matches(out, map);
+        buf_printf(out, " AND coalesce(t.%s IS NOT NULL AND ", map->def->sql_deleted);
+        put_is_spared(out, map->def);
+        buf_printf(out, ", false) OFFSET 0) THEN false");
+    }
+}
+
 /* Refuse a row whose sums a trigger has dropped by skipping the update. A partition can have triggers of its
  * own. With the lock, the subquery does not find a row that others have deleted during the statement. */
 static void put_refuse_skipped_sums(struct buf *out, const struct map *map, const char *schema)
 {
-    if (map->counter_bits == 0) {
+    if (map->sum_bits == 0) {
         return;
     }
     buf_printf(out, " UNION ALL SELECT n FROM r WHERE " SOME_ROWS_NOT_DONE " AND (");
@@ -718,6 +795,7 @@ char *table_write_sql(const struct map *map, const char *schema)
         " = 0 OR n = ANY (SELECT n FROM done) THEN false",
         CHANGED_MADE);
     put_refuse_upper_case(out, map, schema);
+    put_keep_spared(out, map);
     put_keep_skipped(out, map, schema);
     put_insert_missing(out, map, schema);
     put_result_begin(out, map->def->time_zone, EXACT_ROWS);
@@ -730,8 +808,8 @@ char *table_write_sql(const struct map *map, const char *schema)
 
 /* ---- Events ---- */
 
-/* Without RETURNING, the role needs no right to read the table, and a trigger may skip a row. The rows are
- * inserted in the order of the arrays. */
+/* No column is returned, so the role needs no right to read the table, and a trigger may skip a row. The rows
+ * are inserted in the order of the arrays. */
 char *table_write_append_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
@@ -740,8 +818,17 @@ char *table_write_append_sql(const struct map *map, const char *schema)
     put_field_arrays(out, map, map->n_fields, 1);
     buf_printf(out, "),\nmade AS (");
     put_insert_begin(out, map, schema, false);
-    buf_printf(out, " FROM r)");
-    put_result_begin(out, map->def->time_zone, "SELECT 0 WHERE false");
+    if (!map->def->skips_duplicates) {
+        buf_printf(out, " FROM r)");
+        put_result_begin(out, map->def->time_zone, "SELECT 0 WHERE false");
+        return put_result_end(out);
+    }
+    buf_printf(out, " FROM r ON CONFLICT DO NOTHING RETURNING 1)");
+    put_result_begin(out, map->def->time_zone, "");
+    buf_printf(out,
+        "SELECT %d FROM pg_catalog.generate_series(1, pg_catalog.cardinality($%u) - "
+        "(SELECT pg_catalog.count(*) FROM made))",
+        TABLE_WRITE_DUPLICATE, map->n_fields + 1);
     return put_result_end(out);
 }
 

@@ -3,13 +3,15 @@
  * Each parameter is an array with one element for each row. For `place` and `changed_columns`, see struct
  * flush_table_row.
  *
- *   write     place int4, changed_columns int8, each field; if mapped, expiry timestamptz; the sum of each
- *             counter, as text (NULL: none); if mapped, version int8
+ *   write     place int4, changed_columns int8, each field; if mapped, expiry timestamptz; for each field
+ *             with sums, as texts (NULL: none), the amount if it adds, and the bound if it has one; with
+ *             `created`, the time timestamptz; if mapped, version int8
  *   delete    place int4, expires before timestamptz (NULL: no condition), each field of the key; for a soft
  *             delete, if mapped, version int8
  *   append    each field; the event's time, in table_write_stamp_type
  *
- * All return an int4[]: the places of the rows that are stored just as they were sent; none for events. Each
+ * All return an int4[]: the places of the rows that are stored just as they were sent; for events, one
+ * TABLE_WRITE_DUPLICATE for each that was skipped. Each
  * execution must follow SCHEMA_TABLE_SETTINGS. If the mapping has a time_zone, the statement leaves the
  * transaction in that zone. */
 #ifndef WB_FLUSH_TABLE_WRITE_SQL_H
@@ -17,14 +19,16 @@
 
 #include "proto/maps/maps.h"
 
-enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + MAP_WRITTEN_FIELDS_MAX + 4 };
+enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + 2 * MAP_WRITTEN_FIELDS_MAX + 5 };
+enum { TABLE_WRITE_DUPLICATE = INT32_MAX };
 
 /* A flag in `changed_columns`: an unchanged field was sent as NULL because it is not valid text, so the row
  * can be updated but not inserted. This is the sign bit, so SQL tests for a complete row with m >= 0. */
 #define TABLE_WRITE_INCOMPLETE (UINT64_C(1) << 63)
-/* Two more flags, in the places of flags that never reach the flush: CHANGED_BARE, and "a sum is not 0". */
-#define TABLE_WRITE_BARE CHANGED_UNCHECKED
-#define TABLE_WRITE_ADDS CHANGED_REFUSED
+/* More flags, in the places of flags that the statements do not need. */
+#define TABLE_WRITE_BARE   CHANGED_UNCHECKED /* CHANGED_BARE */
+#define TABLE_WRITE_ADDS   CHANGED_REFUSED   /* a sum is sure to change its column */
+#define TABLE_WRITE_SPARES CHANGED_DELETED   /* a row that is marked as deleted stays as it is */
 
 /* The type in which @field is sent: int8 for an integer of the key, bytea, or text. */
 uint32_t table_write_field_type(const struct map_field *field);

@@ -178,6 +178,7 @@ static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
     }
     g->state.database_clock_us = flushed->clock_us;
     if (state_apply_flushed(&g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact))) {
+        g->state.discarded.duplicates += flushed->duplicates;
         flush_driver_on_flushed(&group->flush, rows);
     }
 }
@@ -282,6 +283,25 @@ static void apply_limits(struct state *s, const Wblog__Limits *limits)
     }
 }
 
+/* The quarantine has dropped the writes of @key, if @effect. */
+static void note_dropped(struct group *group, struct bytes key, bool effect)
+{
+    struct group_context *g = &group->context;
+    loads_key_written(&g->loads, key);
+    if (effect) {
+        changed_members_add(&g->changed_members, g->state.maps, key);
+        flush_waiters_fail_key(&group->flush_waiters, key);
+    }
+}
+
+static void apply_discard(struct group *group, const Wblog__Discard *discard)
+{
+    for (size_t i = 0; i < discard->n_keys; i++) {
+        struct bytes key = pb_bytes(discard->keys[i]->key);
+        note_dropped(group, key, state_apply_discard(&group->context.state, key, discard->keys[i]->version));
+    }
+}
+
 static bool apply_quarantine_drop(struct group *group, const Wblog__QuarantineDrop *drop)
 {
     struct group_context *g = &group->context;
@@ -292,11 +312,7 @@ static bool apply_quarantine_drop(struct group *group, const Wblog__QuarantineDr
     } else {
         effect = state_apply_quarantine_drop(&g->state, key, drop->version);
     }
-    loads_key_written(&g->loads, key);
-    if (effect) {
-        changed_members_add(&g->changed_members, g->state.maps, key);
-        flush_waiters_fail_key(&group->flush_waiters, key);
-    }
+    note_dropped(group, key, effect);
     return effect;
 }
 
@@ -446,6 +462,9 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
         break;
     case WBLOG__ENTRY__COMMAND_QUARANTINE_DROP:
         effect = apply_quarantine_drop(group, entry->quarantine_drop);
+        break;
+    case WBLOG__ENTRY__COMMAND_DISCARD:
+        apply_discard(group, entry->discard);
         break;
     case WBLOG__ENTRY__COMMAND_REWIND:
         apply_rewind(group, entry->rewind);

@@ -131,4 +131,5 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
     /* A missing key keeps the version of its last write, by which WATCH notices a delete. */
     out->now =
         (struct transaction_value){.version_known = out->now.version_known, .version = out->now.version};
+    out->now.null_row = out->pending == NULL && out->entry->absent && out->entry->null_row;
 }

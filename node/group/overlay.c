@@ -63,7 +63,7 @@ uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_w
 bool overlay_add_pending_sums(const struct overlay *o, const struct pending_write *w, struct sums *sums)
 {
     for (; w != NULL && w->value != NULL; w = overlay_older(o, w)) {
-        CHECK(sums_add_encoded(sums, w->sums));
+        sums_add_earlier(sums, w->sums);
     }
     return w == NULL;
 }

@@ -60,7 +60,7 @@ static bool entry_needs_a_person(const struct state_entry *e)
     struct sums sums;
     state_row_sums(row, &sums); /* they may be of a column that has left `adds` */
     return row->map->kind->appended || row->blind ||
-           (row->map->counter_bits & ~(row->changed | row->batched)) != 0 || sums.counters != 0;
+           (row->map->sum_bits & ~(row->changed | row->batched)) != 0 || sums.counters != 0;
 }
 
 /* Describe the changes of such an entry, with an error that makes an import refuse the line. */

@@ -81,7 +81,9 @@ struct state_quarantine {
      * updates that pointer when it replaces the record, and clears it when the key leaves the quarantine. */
     struct state_quarantine **holder;
     uint32_t attempts;
-    bool retry_now; /* local to the leader: an operator asked for a retry */
+    bool retry_now;   /* local to the leader: an operator asked for a retry */
+    bool postponed;   /* local: its last attempt has met a lock, and has not been refused */
+    bool discardable; /* local: the `discards` of its mapping cover its error */
     char sqlstate[6];
     char message[]; /* NUL-terminated */
 };
@@ -179,11 +181,15 @@ struct state {
     uint64_t lost;
     uint64_t lost_stamp_ms;
     uint32_t lost_causes; /* from level 6 on: bits of enum loss_cause */
+    struct {
+        uint64_t orphans, duplicates;
+    } discarded; /* from level 6 on: the rows that the `discards` of mappings have given up */
     struct sessions sessions;
     unsigned doubt_epoch : DOUBT_EPOCH_BITS; /* local: changes when a new leader doubts all copies */
     /* mapped tables: see state_rows.h */
     struct maps *maps;
     uint32_t quarantined_rows[MAPS_MAX];   /* quarantined keys of each mapping */
+    uint64_t quarantined_to_discard;       /* local: those with state_quarantine.discardable */
     unsigned maps_epoch : MAPS_EPOCH_BITS; /* local: changes when clean copies become outdated */
     struct list reloads;                   /* local: of state_row.reload; rows that a leader should load */
     struct list rewrites, remakes;         /* of state_row.undone, in no order: see state_order.h */
@@ -312,6 +318,8 @@ bool state_apply_quarantine(
 /* Discard the quarantined value of @key, and forget the key. False: the key is not in quarantine, is being
  * retried, or its newest version is not @version. */
 bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version);
+/* Like state_apply_quarantine_drop, but only if the mapping's `discards` allow it; count the row. */
+bool state_apply_discard(struct state *s, struct bytes key, uint64_t version);
 /* Like state_apply_quarantine_drop, but discard only the change of the field @name. The key stays in
  * quarantine, gets a new version, and is due for a retry. Also returns false unless the key is a mapped row
  * in which that field was changed. */

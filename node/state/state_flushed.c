@@ -286,7 +286,7 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
     f->undone = true;
     while (!list_empty(&f->places)) {
         struct state_entry *e = state_retained_entry(f->places.prev);
-        state_row_rewound(e, true);
+        state_row_rewound(s, e, true);
         entry_rewound(s, e, to, true);
         state_unretain(s, e);
         if (state_entry_quarantine(e) != NULL) {
@@ -319,7 +319,7 @@ static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
     }
     list_for_each (link, tmp, &s->quarantine) {
         struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
-        state_row_rewound(q->entry, false);
+        state_row_rewound(s, q->entry, false);
         if (q->first_dirty > oldest->first_dirty) {
             q->first_dirty = oldest->first_dirty;
             q->dirty_stamp_ms = oldest->dirty_stamp_ms;
@@ -327,7 +327,7 @@ static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
     }
     list_for_each (link, tmp, &s->queue) {
         struct state_entry *e = state_queue_entry(link);
-        state_row_rewound(e, false);
+        state_row_rewound(s, e, false);
         if (e->pin->queued.first_dirty <= oldest->first_dirty) {
             continue;
         }

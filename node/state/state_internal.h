@@ -111,6 +111,8 @@ static inline bool state_slots_have(const struct state_slots *slots, struct byte
 struct state_quarantine *state_quarantine_enter(struct state *s, struct state_entry *e, uint64_t first_dirty,
     uint64_t dirty_stamp_ms, const char *sqlstate, struct bytes message);
 void state_quarantine_leave(struct state *s, struct state_entry *e);
+/* Count @q in state.quarantined_rows and state.quarantined_to_discard. */
+void state_quarantine_count(struct state *s, struct state_quarantine *q);
 /* Memory of @q, as state.bytes counts it. */
 uint64_t state_quarantine_bytes(const struct state_quarantine *q);
 /* Take @e out of its batch of retries, because its row must wait. That counts as an attempt, and @e stays in
@@ -209,7 +211,7 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b);
  * stored the row just as it was sent. */
 void state_row_flushed(struct state *s, struct state_row *row, bool exact);
 /* The database went back in time. @undone: it lacks the batch that last wrote @e. */
-void state_row_rewound(struct state_entry *e, bool undone);
+void state_row_rewound(const struct state *s, struct state_entry *e, bool undone);
 
 /* ---- state_additions.c ---- */
 /* Memory of @a, as state.bytes counts it. */
@@ -234,9 +236,13 @@ void state_additions_release_stored(struct state *s, struct state_row *row);
 void state_additions_give_up(struct state *s, struct state_row *row);
 /* Discard the due sums of the counter @bit. */
 void state_additions_drop_counter(struct state *s, struct state_row *row, uint64_t bit);
-/* Give the counter at each position its bit in @new_bits. 0 drops its sums, and the row counts as lost or
- * trimmed. */
-void state_additions_convert(struct state *s, struct state_row *row, const uint64_t new_bits[SUMS_BITS]);
+/* A written field of the old mapping, and what the new mapping has made of it; NULL: nothing. */
+struct field_change {
+    const struct map_field *from, *to;
+};
+/* Move the sums of @row to their new fields. @changes are indexed by the positions of the old bits. */
+void state_additions_convert(
+    struct state *s, struct state_row *row, const struct field_change changes[SUMS_BITS]);
 /* Restore the order of state.additions, after additions were converted or stored out of order. */
 void state_additions_sort(struct state *s);
 

@@ -13,6 +13,26 @@ uint64_t state_quarantine_bytes(const struct state_quarantine *q)
     return state_alloc_bytes(sizeof *q + strlen(q->message) + 1);
 }
 
+/* Does the mapping of @q give up a write for its error? A refused delete is never given up. */
+static bool quarantine_is_discardable(const struct state_quarantine *q)
+{
+    const struct state_row *row = state_entry_present(q->entry) ? state_entry_row(q->entry) : NULL;
+    return row != NULL &&
+           ((row->map->def->discards_orphans && strcmp(q->sqlstate, SQLSTATE_ORPHAN) == 0) ||
+               (row->map->def->discards_duplicates && strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0));
+}
+
+void state_quarantine_count(struct state *s, struct state_quarantine *q)
+{
+    if (state_entry_row(q->entry) != NULL) {
+        s->quarantined_rows[q->entry->pin->row->map->index]++;
+    }
+    q->discardable = quarantine_is_discardable(q);
+    if (q->discardable) {
+        s->quarantined_to_discard++;
+    }
+}
+
 struct state_quarantine *state_quarantine_enter(struct state *s, struct state_entry *e, uint64_t first_dirty,
     uint64_t dirty_stamp_ms, const char *sqlstate, struct bytes message)
 {
@@ -35,9 +55,7 @@ struct state_quarantine *state_quarantine_enter(struct state *s, struct state_en
     e->pin->quarantine = q;
     list_push_back(&s->quarantine, &q->link);
     s->quarantined++;
-    if (state_entry_row(e) != NULL) {
-        s->quarantined_rows[e->pin->row->map->index]++;
-    }
+    state_quarantine_count(s, q);
     s->quarantine_changes++;
     s->bytes += state_quarantine_bytes(q);
     return q;
@@ -51,6 +69,9 @@ void state_quarantine_leave(struct state *s, struct state_entry *e)
     s->quarantined--;
     if (state_entry_row(e) != NULL) {
         s->quarantined_rows[e->pin->row->map->index]--;
+    }
+    if (q->discardable) {
+        s->quarantined_to_discard--;
     }
     s->quarantine_changes++;
     list_remove(&q->link);
@@ -114,6 +135,7 @@ void state_quarantine_postpone(struct state *s, struct state_entry *e)
     s->steady_from = s->applied_index;
     q->refused_stamp_ms = s->stamp_ms;
     q->attempts++;
+    q->postponed = true;
     list_remove(&q->link);
     list_push_back(&s->quarantine, &q->link);
     s->quarantine_changes++;
@@ -149,6 +171,20 @@ bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t ver
     }
     state_drop(s, e);
     return true;
+}
+
+bool state_apply_discard(struct state *s, struct bytes key, uint64_t version)
+{
+    const struct state_entry *e = find_droppable(s, key, version);
+    if (e == NULL || !quarantine_is_discardable(state_entry_quarantine(e))) {
+        return false;
+    }
+    if (strcmp(state_entry_quarantine(e)->sqlstate, SQLSTATE_ORPHAN) == 0) {
+        s->discarded.orphans++;
+    } else {
+        s->discarded.duplicates++;
+    }
+    return state_apply_quarantine_drop(s, key, version);
 }
 
 /* The field @name of @e, if an unflushed write has changed that field and the value fits its mapping. Else
@@ -192,7 +228,7 @@ bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64
     row->kept &= ~field->bit;
     state_additions_drop_counter(s, row, field->bit);
     e->pin->quarantine->retry_now = true;
-    bool blind = row->blind || (field->bit & row->map->counter_bits) != 0;
+    bool blind = row->blind || (field->bit & row->map->sum_bits) != 0;
     state_apply_write(s, 0, key, e->type, value_create(buf_bytes(&value)), state_entry_expires_at_ms(e));
     state_row_request_reload(s, row, true);
     if (blind) {

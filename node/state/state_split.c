@@ -50,6 +50,7 @@ void state_snapshot_child(const struct state *s, uint32_t child, struct buf *out
     scalars.level_held = false;
     scalars.lost = scalars.lost_stamp_ms = 0;
     scalars.lost_causes = 0;
+    scalars.discarded.orphans = scalars.discarded.duplicates = 0;
     /* The id of an event is its timestamp and the leader's term. The child's terms begin again, so its
      * timestamps must be later than all of the parent. */
     scalars.stamp_ms++;

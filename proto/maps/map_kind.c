@@ -36,9 +36,12 @@ static const struct map_kind streams = {.name = "stream",
  *
  * A new member is a PUT: if another program has inserted the same member, the flush updates that row. */
 #define MEMBERS_ARE_ROWS                                                                                     \
-    .uses = MAP_USE_MEMBERS, .read_back = true, .counts_from_zero = true, .row_type = VALUE_HASH,            \
-    .row_bytes_max = LIMIT_VALUE_BYTES,                                                                      \
-    .marks = {[MAP_WRITE_PUT] = CHANGED_MADE, [MAP_WRITE_DELETE] = CHANGED_DELETED}
+    .uses = MAP_USE_MEMBERS | MAP_USE_ADD, .read_back = true, .counts_from_zero = true,                      \
+    .row_type = VALUE_HASH, .row_bytes_max = LIMIT_VALUE_BYTES,                                              \
+    .marks = {[MAP_WRITE_PUT] = CHANGED_MADE,                                                                \
+        [MAP_WRITE_CREATE] = CHANGED_MADE,                                                                   \
+        [MAP_WRITE_DELETE] = CHANGED_DELETED,                                                                \
+        [MAP_WRITE_ADD] = CHANGED_BARE}
 
 static const struct map_kind member_hashes = {MEMBERS_ARE_ROWS, .name = "hash", .plural = "hashes",
     .json_name = "hash", .key_type = VALUE_HASH, .columns = MAP_COLUMNS_VALUE};

@@ -24,6 +24,10 @@ struct map;
 #define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
 #define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
 
+/* The errors of rows that a mapping's `discards` can give up. */
+#define SQLSTATE_ORPHAN    "23503"
+#define SQLSTATE_DUPLICATE "23505"
+
 /* Combine the masks of two writes of one key that are flushed as one row. CHANGED_NEW is kept only from the
  * first write: a row that was deleted and then created again must replace the row that is still in the
  * table. */
@@ -35,7 +39,7 @@ static inline uint64_t changed_columns_join(uint64_t older, uint64_t newer)
 /* What a client can do with a key of the pattern. */
 enum map_use {
     MAP_USE_VALUE = 1,   /* read the row, and write or delete it: GET, SET, HSET, DEL */
-    MAP_USE_ADD = 2,     /* WB.ADD, if the mapping has counters */
+    MAP_USE_ADD = 2,     /* WB.ADD; of a collection, only the keys of its members take it */
     MAP_USE_EVENT = 4,   /* XADD */
     MAP_USE_MEMBERS = 8, /* read members, and change them one by one: SADD, ZADD, HSET */
     MAP_USE_IMPORT = 16, /* `wbclient import`, and the `moves` of wb.map */
@@ -51,7 +55,7 @@ enum map_write {
     MAP_WRITE_COUNT,
 };
 
-/* The columns of a row beside those of its key. */
+/* The columns of a row beside those of its key. A member may have further fields. */
 enum map_columns {
     MAP_COLUMNS_FIELDS, /* any number; commands name them */
     MAP_COLUMNS_VALUE,  /* one, for the value of a string or of a hash's field */
@@ -76,7 +80,7 @@ struct map_kind {
      * writes, and never looks for an existing row. */
     bool appended;
     bool read_back;        /* rows are loaded, reloaded after an inexact flush, and watched */
-    bool counts_from_zero; /* a counter of an inserted row ignores the column's DEFAULT, as in Redis */
+    bool counts_from_zero; /* the value field of an inserted row ignores its DEFAULT, as in Redis */
 };
 
 /* The kind that @def describes; NULL if it describes none, or several. */

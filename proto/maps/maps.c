@@ -21,12 +21,13 @@ static bool map_read_fields(struct map *map, struct arena *arena)
     for (uint32_t i = 0; i < map->def->n_fields; i++) {
         const Wbmap__Field *def = map->def->fields[i];
         fields[i] = (struct map_field){.def = def,
+            .merge = map_merge_of(def),
             .name = bytes_from_text(def->name),
             .suffix = bytes_from_text(def->suffix == NULL ? "" : def->suffix)};
         if (def->has_initial) {
             fields[i].initial = def->initial.len > 0 ? pb_bytes(def->initial) : bytes_from_text("");
         }
-        if (map_find_field(map, fields[i].name) != NULL) {
+        if (fields[i].merge == NULL || map_find_field(map, fields[i].name) != NULL) {
             return false;
         }
         if (def->role == WBMAP__FIELD__ROLE__KEY) {
@@ -39,8 +40,11 @@ static bool map_read_fields(struct map *map, struct arena *arena)
                 return false;
             }
             fields[i].bit = CHANGED_FIRST_FIELD << written++;
-            if (def->adds) {
-                map->counter_bits |= fields[i].bit;
+            if (merge_has_sums(fields[i].merge)) {
+                map->sum_bits |= fields[i].bit;
+            }
+            if (merge_needs_old_text(fields[i].merge)) {
+                map->needs_old_texts = true;
             }
         }
         map->field_bits |= fields[i].bit;
@@ -49,12 +53,12 @@ static bool map_read_fields(struct map *map, struct arena *arena)
         }
         map->n_fields++;
     }
-    if (map->kind->appended ? map->counter_bits != 0 : map->n_keys == 0) {
+    if (map->kind->appended ? map->sum_bits != 0 : map->n_keys == 0) {
         return false;
     }
-    uint32_t values = map->kind->columns == MAP_COLUMNS_NONE ? 0 : 1;
-    return map->n_keys <= MAP_KEY_FIELDS_MAX &&
-           (map->kind->columns == MAP_COLUMNS_FIELDS || map->n_fields == map->n_keys + values);
+    uint32_t n_min = map->n_keys + (map_value_field(map) != NULL ? 1 : 0);
+    return map->n_keys <= MAP_KEY_FIELDS_MAX && map->n_fields >= n_min &&
+           (map->kind->row_type != VALUE_STRING || map->n_fields == n_min);
 }
 
 /* Derive the pattern of the collections of @map from that of its rows. Returns false if the definition is
@@ -188,33 +192,35 @@ const struct map_field *map_find_field(const struct map *map, struct bytes name)
     return map_find_field_from(map, name, 0);
 }
 
-const struct map_field *map_find_column(const struct map *map, struct bytes name)
+static bool map_key_is_collection(const struct map *map, struct bytes key)
 {
-    return map->kind->columns != MAP_COLUMNS_FIELDS ? &map->fields[map->n_fields - 1]
-                                                    : map_find_field(map, name);
+    struct bytes collection, member;
+    return map->collections != NULL && !map_split_member_key(map, key, &collection, &member);
 }
 
-bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text)
+const struct map_field *map_find_column(const struct map *map, struct bytes key, struct bytes name)
 {
-    const struct map_field *field =
-        map == NULL || map->collections != NULL ? NULL : map_find_field(map, name);
-    *text = field == NULL ? bytes_of(NULL, 0) : field->initial;
+    if (map == NULL) {
+        return NULL;
+    }
+    return map->def->is_string || map_key_is_collection(map, key) ? map_value_field(map)
+                                                                  : map_find_field(map, name);
+}
+
+bool map_initial_text(const struct map *map, struct bytes key, struct bytes name, struct bytes *text)
+{
+    const struct map_field *field = map_find_column(map, key, name);
+    bool counts_from_zero = field == NULL || map_key_is_collection(map, key) ||
+                            (map->def->is_string && !(map->def->creates && field->merge->adds));
+    *text = counts_from_zero ? bytes_of(NULL, 0) : field->initial;
     return text->data != NULL;
 }
 
-bool map_initial_string(const struct map *map, struct bytes *text)
+bool map_parse_integer(const struct map_field *field, struct bytes text, int64_t *out)
 {
-    return map != NULL && map->def->is_string && map->def->creates && map->counter_bits != 0 &&
-           map_initial_text(map, map->fields[map->n_keys].name, text);
-}
-
-bool map_parse_integer(const struct map *map, struct bytes name, struct bytes text, int64_t *out)
-{
-    bool plain = integer_parse(text, out);
-    if (plain || map == NULL) {
-        return plain;
+    if (integer_parse(text, out)) {
+        return true;
     }
-    const struct map_field *field = map_find_column(map, name);
     struct decimal number;
     switch (field == NULL ? 0 : field->def->type_oid) {
     case MAP_TYPE_INT2:

@@ -20,6 +20,7 @@
 #include "proto/base/buf.h"
 #include "proto/limits.h"
 #include "proto/maps/map_kind.h"
+#include "proto/maps/map_merge.h"
 #include "proto/value_type.h"
 
 enum {
@@ -36,6 +37,7 @@ enum {
 
 struct map_field {
     const Wbmap__Field *def;
+    const struct map_merge *merge;
     struct bytes name;
     struct bytes suffix;  /* of a key column: the literal that follows it in the pattern */
     struct bytes initial; /* the field's value in a new hash; data is NULL if it has none */
@@ -50,11 +52,12 @@ struct map {
     struct bytes prefix;
     const struct map_field *fields;
     uint32_t n_fields;
-    uint32_t n_keys;       /* the first n_keys fields are the columns of the key */
-    uint64_t field_bits;   /* the bits of all fields together */
-    uint64_t counter_bits; /* the bits of the fields in `adds` */
-    size_t added_bytes;    /* the most that key columns and initial values add to a new hash */
-    uint64_t hash;         /* of `def` */
+    uint32_t n_keys;      /* the first n_keys fields are the columns of the key */
+    uint64_t field_bits;  /* the bits of all fields together */
+    uint64_t sum_bits;    /* of the fields whose writes are sums (sums.h) */
+    bool needs_old_texts; /* some field does: see merge_needs_old_text */
+    size_t added_bytes;   /* the most that key columns and initial values add to a new hash */
+    uint64_t hash;        /* of `def` */
     /* Only in a mapping of collections: the pattern of their keys. It has no fields but those of the key. */
     const struct map *collections;
 };
@@ -94,12 +97,23 @@ static inline bool map_allows(const struct map *map, enum map_use use)
 /* Can a flush of @map go wrong if it is repeated? */
 static inline bool map_has_additions(const struct map *map)
 {
-    return map->kind->appended || map->counter_bits != 0;
+    return map->kind->appended || map->sum_bits != 0;
 }
 /* What describes the keys that clients use: @map itself, or the pattern of its collections. */
 static inline const struct map *map_pattern(const struct map *map)
 {
     return map->collections != NULL ? map->collections : map;
+}
+/* The field with the value of a string, or with the value or score of a member; else NULL. */
+static inline const struct map_field *map_value_field(const struct map *map)
+{
+    bool has_one = map->kind->columns == MAP_COLUMNS_VALUE || map->kind->columns == MAP_COLUMNS_SCORE;
+    return has_one ? &map->fields[map->n_keys] : NULL;
+}
+/* Has a member of @map further fields? Only then is the key of its row written like a hash. */
+static inline bool map_has_member_fields(const struct map *map)
+{
+    return map->collections != NULL && map->n_fields > map->n_keys + (map_value_field(map) != NULL ? 1 : 0);
 }
 /* Does a delete remove the row? A soft delete (sql_deleted) only sets a column, and cascades to nothing. */
 static inline bool map_deletes_rows(const struct map *map)
@@ -160,20 +174,21 @@ static inline int map_numeric_scale(const Wbmap__Field *field)
 }
 /* The field @name, or NULL. */
 const struct map_field *map_find_field(const struct map *map, struct bytes name);
-/* The field whose column gets what a command writes under @name: the field @name of a row, but the only value
- * of a string mapping, or of the member @name of a collection. NULL: there is none. */
-const struct map_field *map_find_column(const struct map *map, struct bytes name);
-/* Get the value that the field @name has in a new hash of @map. Returns false if there is none, or @map is
- * NULL. */
-bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text);
-/* The text from which an increment counts if the key of a string mapping does not exist: the default of a
- * counter's column. Returns false if there is none, or @map is NULL. Without `creates` there is none: the
- * increment then needs a row whose value is NULL, which counts as 0. */
-bool map_initial_string(const struct map *map, struct bytes *text);
-/* Parse @text for an increment of the field @name, or of the value of a string mapping. Without a mapping
- * (@map is NULL) this is integer_parse. A numeric column may also hold a whole number in any decimal form,
- * because PostgreSQL prints 5.00 and 1e+06. */
-bool map_parse_integer(const struct map *map, struct bytes name, struct bytes text, int64_t *out);
+/* The field whose column gets what a command on @key writes under @name: the field @name of a row, but the
+ * value field of a string or a collection. NULL: there is none, or @map is NULL. */
+const struct map_field *map_find_column(const struct map *map, struct bytes key, struct bytes name);
+/* Get the text from which an increment of that column counts if @key has no row. Returns false if there is
+ * none. Without `creates` there is none: the increment then needs a row whose value is NULL. */
+bool map_initial_text(const struct map *map, struct bytes key, struct bytes name, struct bytes *text);
+/* Parse @text for an increment of @field. If that is NULL, this is integer_parse. A numeric column may also
+ * hold a whole number in any decimal form, because PostgreSQL prints 5.00 and 1e+06. */
+bool map_parse_integer(const struct map_field *field, struct bytes text, int64_t *out);
+/* What @field (may be NULL) has after an increment whose sum is @number. */
+static inline int64_t map_bound_integer(const struct map_field *field, int64_t number)
+{
+    return field != NULL && field->merge->adds && field->merge->bound != BOUND_NONE && number < 0 ? 0
+                                                                                                  : number;
+}
 /* Split the @value of @key into @texts, one for each of the n_fields fields; data is NULL for a missing
  * field. The key's columns are taken from @key. Returns the name of the first field in @value that @map does
  * not have; data is NULL if all are known. */

@@ -1,7 +1,6 @@
 #include "proto/maps/sums.h"
 
 #include <float.h>
-#include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,95 +12,59 @@
 #include "proto/fields.h"
 #include "proto/maps/map_types.h"
 
-#define SUM_ONE UINT64_C(1000000000000000000) /* as a fraction */
+/* In the first byte of an encoded amount. */
+enum {
+    TAG_FINER = 1,
+    TAG_INEXACT = 2,
+    TAG_BOUND = 2,
+    TAG_TIME = 2,
+    ENCODED_HIGH = 64,
+    ENCODED_FRACTION = 128
+};
+_Static_assert(
+    UINT64_C(1) << (TAG_BOUND + BOUND_AT_MOST + TAG_TIME) < CHANGED_FIRST_FIELD, "tags are no bits");
 
-/* The most digits before the point that a column's text may have to be added to exactly. */
-enum { STORED_DIGITS = 37 };
-/* In the first byte of an encoded sum. */
-enum { ENCODED_HIGH = 64, ENCODED_FRACTION = 128 };
+/* ---- Columns ---- */
 
-/* ---- One sum ---- */
-
-/* An overflow would take 10^18 of the largest increments. The arithmetic is unsigned all the same, so that a
- * damaged snapshot causes no undefined behaviour. */
-static struct sum sum_plus(struct sum a, struct sum b)
+static bool column_is_float(const Wbmap__Field *def)
 {
-    uint64_t fraction = a.fraction + b.fraction;
-    unsigned __int128 whole = (unsigned __int128)a.whole + (unsigned __int128)b.whole + fraction / SUM_ONE;
-    return (struct sum){.whole = (__int128)whole, .fraction = fraction % SUM_ONE};
+    return def->type_oid == MAP_TYPE_FLOAT4 || def->type_oid == MAP_TYPE_FLOAT8;
 }
 
-static struct sum sum_negated(struct sum sum)
+static bool column_is_time(const Wbmap__Field *def)
 {
-    return sum_plus((struct sum){.whole = ~sum.whole}, (struct sum){.fraction = SUM_ONE - sum.fraction});
+    return def->type_oid == MAP_TYPE_DATE || def->type_oid == MAP_TYPE_TIMESTAMP ||
+           def->type_oid == MAP_TYPE_TIMESTAMPTZ;
 }
 
-int sum_decimals_of(const Wbmap__Field *field)
+static bool column_has_scale(const Wbmap__Field *def)
 {
-    if (field->type_oid == MAP_TYPE_INT2 || field->type_oid == MAP_TYPE_INT4 ||
-        field->type_oid == MAP_TYPE_INT8) {
+    return def->type_oid == MAP_TYPE_NUMERIC && def->has_typmod;
+}
+
+/* How many decimals the column stores, at most @most. -2 for numeric(5,-2). */
+static int column_decimals(const Wbmap__Field *def, int most)
+{
+    if (def->type_oid == MAP_TYPE_INT2 || def->type_oid == MAP_TYPE_INT4 || def->type_oid == MAP_TYPE_INT8) {
         return 0;
     }
-    bool limited = field->type_oid == MAP_TYPE_NUMERIC && field->has_typmod;
-    return limited && map_numeric_scale(field) < SUM_DECIMALS ? map_numeric_scale(field) : SUM_DECIMALS;
+    return column_has_scale(def) && map_numeric_scale(def) < most ? map_numeric_scale(def) : most;
 }
 
-static bool sum_parse_within(struct bytes text, int digits, int decimals, struct sum *out)
+static bool column_parse(const Wbmap__Field *def, struct bytes text, int digits, struct amount *out)
 {
-    struct decimal d;
-    if (!decimal_parse(text, &d) || (d.n > 0 && (d.weight > digits || (int64_t)d.n - d.weight > decimals))) {
-        return false;
+    if (column_is_time(def)) {
+        return amount_parse_time(text, def->type_oid, out);
     }
-    struct sum sum = {0};
-    for (int64_t i = 0; d.n > 0 && i < d.weight; i++) {
-        sum.whole = sum.whole * 10 + decimal_digit(&d, (size_t)i);
+    if (column_is_float(def)) {
+        return amount_parse_float(text, digits, out);
     }
-    for (int64_t i = d.weight; d.n > 0 && (int64_t)d.n > d.weight && i < d.weight + SUM_DECIMALS; i++) {
-        sum.fraction = sum.fraction * 10 + (uint64_t)(i < 0 ? 0 : decimal_digit(&d, (size_t)i));
-    }
-    *out = d.negative ? sum_negated(sum) : sum;
-    return true;
-}
-
-bool sum_parse(struct bytes text, int decimals, struct sum *out)
-{
-    return sum_parse_within(text, SUM_INCREMENT_DIGITS, decimals, out);
-}
-
-/* Print @sum with at least @decimals_min decimals. */
-static struct bytes sum_print_padded(struct sum sum, int decimals_min, char room[SUM_TEXT_BYTES])
-{
-    bool negative = sum.whole < 0;
-    if (negative) {
-        sum = sum_negated(sum);
-    }
-    char *point = room + SUM_TEXT_BYTES - SUM_DECIMALS - 2, *begin = point, *end = point;
-    unsigned __int128 whole = (unsigned __int128)sum.whole;
-    do {
-        *--begin = (char)('0' + (int)(whole % 10));
-        whole /= 10;
-    } while (whole > 0);
-    if (negative) {
-        *--begin = '-';
-    }
-    if (sum.fraction != 0 || decimals_min > 0) {
-        end += snprintf(point, SUM_DECIMALS + 2, ".%018" PRIu64, sum.fraction % SUM_ONE);
-        while (end[-1] == '0' && end - point - 1 > decimals_min) {
-            end--;
-        }
-    }
-    *end = '\0';
-    return bytes_of(begin, (size_t)(end - begin));
-}
-
-struct bytes sum_print(struct sum sum, char room[SUM_TEXT_BYTES])
-{
-    return sum_print_padded(sum, 0, room);
+    return amount_parse(text, digits, column_decimals(def, AMOUNT_DECIMALS), out);
 }
 
 /* Add in floating point, and print the fewest digits that give the number again, as PostgreSQL does. */
 static struct bytes float_add_to_text(
-    bool single, struct bytes text, struct sum sum, char room[SUM_TEXT_BYTES])
+    bool single, struct bytes text, struct amount added, char room[SUM_TEXT_BYTES])
 {
     char old[DECIMAL_DIGITS_MAX + 1], *end;
     if (text.len >= sizeof old) {
@@ -109,7 +72,7 @@ static struct bytes float_add_to_text(
     }
     snprintf(old, sizeof old, "%.*s", (int)text.len, (const char *)text.data);
     double number = single ? strtof(old, &end) : strtod(old, &end);
-    number += strtod((const char *)sum_print(sum, room).data, NULL);
+    number += strtod((const char *)amount_print(added, 0, room).data, NULL);
     if (single) {
         number = (float)number;
     }
@@ -125,74 +88,222 @@ static struct bytes float_add_to_text(
     return bytes_from_text(room);
 }
 
-struct bytes sum_add_to_text(
-    const Wbmap__Field *field, struct bytes text, struct sum sum, char room[SUM_TEXT_BYTES])
+static struct bytes column_add_to_text(
+    const Wbmap__Field *def, struct bytes text, struct amount added, char room[SUM_TEXT_BYTES])
 {
-    struct sum old;
-    if (text.data == NULL) {
-        text = bytes_from_text("0");
-    }
-    if (field->type_oid == MAP_TYPE_FLOAT4 || field->type_oid == MAP_TYPE_FLOAT8 ||
-        !sum_parse_within(text, STORED_DIGITS, SUM_DECIMALS, &old)) {
-        return float_add_to_text(field->type_oid == MAP_TYPE_FLOAT4, text, sum, room);
+    struct amount old;
+    if (column_is_float(def) || !amount_parse(text, AMOUNT_DIGITS_MAX, AMOUNT_DECIMALS, &old)) {
+        return float_add_to_text(def->type_oid == MAP_TYPE_FLOAT4, text, added, room);
     }
     /* PostgreSQL prints a numeric with the column's scale; without one, a sum keeps its trailing zeros. A
      * broken mapping has no types, and its column may be an integer. */
     const uint8_t *point = memchr(text.data, '.', text.len);
     int decimals = point == NULL ? 0 : (int)(text.data + text.len - point - 1);
-    if (field->type_oid == MAP_TYPE_NUMERIC && field->has_typmod) {
-        decimals = sum_decimals_of(field);
+    if (column_has_scale(def)) {
+        decimals = column_decimals(def, AMOUNT_DECIMALS);
     }
-    return sum_print_padded(sum_plus(old, sum), decimals, room);
+    return amount_print(amount_plus(old, added), decimals, room);
+}
+
+/* Compare the column's @text with @bound. A text that is no amount lies beyond all of them, as do NaN,
+ * -Infinity, and the years before 1 and after 9999. */
+static int column_compare(const Wbmap__Field *def, struct bytes text, struct amount bound)
+{
+    struct amount value;
+    if (column_parse(def, text, AMOUNT_DIGITS_MAX, &value)) {
+        return amount_compare(value, bound);
+    }
+    bool is_low = text.len > 2 && (text.data[0] == '-' || memcmp(text.data + text.len - 2, "BC", 2) == 0);
+    return is_low ? -1 : 1;
+}
+
+/* ---- One sum ---- */
+
+bool sum_parse(const struct map_field *field, struct bytes text, bool wide, struct sum *out)
+{
+    const Wbmap__Field *def = field->def;
+    *out = (struct sum){.bound_kind = field->merge->bound};
+    if (merge_compares(field->merge)) {
+        out->is_time = column_is_time(def);
+        return column_parse(def, text, AMOUNT_DIGITS_MAX, &out->bound);
+    }
+    if (wide) {
+        return column_parse(def, text, SUM_INCREMENT_DIGITS, &out->added);
+    }
+    return amount_parse(
+        text, SUM_INCREMENT_DIGITS, column_decimals(def, AMOUNT_FRACTION_DECIMALS), &out->added);
+}
+
+bool sum_bound_fits(const struct map_field *field, const struct sum *sum)
+{
+    bool type_fits = field->def->type_oid == 0 || sum->is_time == column_is_time(field->def);
+    return sum->bound_kind == BOUND_NONE || (sum->bound_kind == field->merge->bound && type_fits);
+}
+
+struct bytes sum_print_bound(const struct map_field *field, const struct sum *sum, char room[SUM_TEXT_BYTES])
+{
+    const Wbmap__Field *def = field->def;
+    if (sum->is_time) {
+        return amount_print_time(
+            sum->bound, column_is_time(def) ? def->type_oid : MAP_TYPE_TIMESTAMPTZ, room);
+    }
+    return column_add_to_text(def, bytes_from_text("0"), sum->bound, room);
+}
+
+struct bytes sum_print(const struct map_field *field, const struct sum *sum, char room[SUM_TEXT_BYTES])
+{
+    bool only_bounds = sum->bound_kind != BOUND_NONE && merge_compares(field->merge);
+    return only_bounds ? sum_print_bound(field, sum, room) : amount_print(sum->added, 0, room);
+}
+
+/* Does a bound of @kind replace a value whose comparison with it has given @order? */
+static bool bound_applies(enum bound_kind kind, int order)
+{
+    return kind == BOUND_AT_LEAST ? order < 0 : order > 0;
+}
+
+struct bytes sum_apply(
+    const struct map_field *field, struct bytes text, const struct sum *sum, char room[SUM_TEXT_BYTES])
+{
+    if (sum->bound_kind == BOUND_NONE || !merge_compares(field->merge)) {
+        text =
+            column_add_to_text(field->def, text.data != NULL ? text : bytes_from_text("0"), sum->added, room);
+    }
+    if (sum->bound_kind != BOUND_NONE &&
+        (text.data == NULL || bound_applies(sum->bound_kind, column_compare(field->def, text, sum->bound)))) {
+        return sum_print_bound(field, sum, room);
+    }
+    return text;
 }
 
 /* ---- The sums of a row ---- */
 
-void sums_add(struct sums *sums, uint64_t bit, struct sum sum)
+/* greatest(greatest(x + a, b) + c, d) is greatest(x + (a + c), greatest(b + c, d)). */
+void sums_add(struct sums *sums, uint64_t bit, const struct sum *sum)
 {
-    struct sum *place = &sums->of[__builtin_ctzll(bit)];
-    *place = (sums->counters & bit) != 0 ? sum_plus(*place, sum) : sum;
-    sums->counters |= bit;
+    struct sum *joined = &sums->of[__builtin_ctzll(bit)];
+    if ((sums->counters & bit) == 0) {
+        sums->counters |= bit;
+        *joined = *sum;
+        return;
+    }
+    joined->added = amount_plus(joined->added, sum->added);
+    if (joined->bound_kind != BOUND_NONE) {
+        joined->bound = amount_plus(joined->bound, sum->added);
+    }
+    if (sum->bound_kind != BOUND_NONE &&
+        (joined->bound_kind != sum->bound_kind ||
+            bound_applies(sum->bound_kind, amount_compare(joined->bound, sum->bound)))) {
+        joined->bound = sum->bound;
+        joined->bound_kind = sum->bound_kind;
+        joined->is_time = sum->is_time;
+    }
+}
+
+/* Take the byte @tag and a varint that is not 0, if @rest begins with that byte. */
+static bool read_tagged(struct bytes *rest, uint8_t tag, uint64_t *out)
+{
+    if (rest->len == 0 || rest->data[0] != tag) {
+        return true;
+    }
+    *rest = bytes_of(rest->data + 1, rest->len - 1);
+    return varint_read_strict(rest, out) && *out != 0;
+}
+
+/* @rest is not empty. */
+static bool read_amount(struct bytes *rest, struct amount *out)
+{
+    uint8_t head = rest->data[0];
+    uint64_t low, high = 0, inexact = 0;
+    *rest = bytes_of(rest->data + 1, rest->len - 1);
+    *out = (struct amount){0};
+    if (!varint_read_strict(rest, &low) || ((head & ENCODED_HIGH) != 0 && !varint_read_strict(rest, &high)) ||
+        ((head & ENCODED_FRACTION) != 0 && !varint_read_strict(rest, &out->fraction)) ||
+        !read_tagged(rest, TAG_FINER, &out->finer) || !read_tagged(rest, TAG_INEXACT, &inexact)) {
+        return false;
+    }
+    __int128 half = (__int128)((unsigned __int128)high << 63 | low >> 1);
+    out->whole = low % 2 != 0 ? ~half : half;
+    memcpy(&out->inexact, &inexact, sizeof inexact);
+    return out->fraction < AMOUNT_ONE && out->finer < AMOUNT_ONE && !isnan(out->inexact);
+}
+
+static bool read_sum(struct bytes *rest, struct sum *out)
+{
+    *out = (struct sum){0};
+    if (!read_amount(rest, &out->added)) {
+        return false;
+    }
+    int kind = rest->len == 0 ? 0 : rest->data[0] % SUMS_BITS - TAG_BOUND;
+    if (kind <= BOUND_NONE || kind > BOUND_AT_MOST + TAG_TIME) {
+        return true;
+    }
+    out->is_time = kind > BOUND_AT_MOST;
+    out->bound_kind = (enum bound_kind)(out->is_time ? kind - TAG_TIME : kind);
+    return read_amount(rest, &out->bound);
 }
 
 bool sums_add_encoded(struct sums *sums, struct bytes encoded)
 {
-    for (uint64_t previous = 0; encoded.len > 0;) {
-        uint8_t head = encoded.data[0];
-        uint64_t bit = UINT64_C(1) << head % SUMS_BITS, low, high = 0, fraction = 0;
-        encoded = bytes_of(encoded.data + 1, encoded.len - 1);
-        if (bit <= previous || !varint_read_strict(&encoded, &low) ||
-            ((head & ENCODED_HIGH) != 0 && !varint_read_strict(&encoded, &high)) ||
-            ((head & ENCODED_FRACTION) != 0 && !varint_read_strict(&encoded, &fraction)) ||
-            fraction >= SUM_ONE) {
+    for (uint64_t previous = CHANGED_FIRST_FIELD - 1; encoded.len > 0;) {
+        uint64_t bit = UINT64_C(1) << encoded.data[0] % SUMS_BITS;
+        struct sum sum;
+        if (bit <= previous || !read_sum(&encoded, &sum)) {
             return false;
         }
-        __int128 half = (__int128)((unsigned __int128)high << 63 | low >> 1);
-        sums_add(sums, bit, (struct sum){.whole = low % 2 != 0 ? ~half : half, .fraction = fraction});
+        sums_add(sums, bit, &sum);
         previous = bit;
     }
     return true;
+}
+
+void sums_add_earlier(struct sums *sums, struct bytes encoded)
+{
+    uint8_t room[SUMS_BYTES_MAX];
+    struct bytes later = sums_encode(sums, room);
+    sums->counters = 0;
+    CHECK(sums_add_encoded(sums, encoded) && sums_add_encoded(sums, later));
+}
+
+static uint8_t *write_amount(uint8_t *at, int tag, const struct amount *a)
+{
+    uint8_t *head = at++;
+    *head = (uint8_t)tag;
+    unsigned __int128 zigzag = (unsigned __int128)a->whole << 1;
+    if (a->whole < 0) {
+        zigzag = ~zigzag;
+    }
+    at = varint_write(at, (uint64_t)zigzag);
+    if (zigzag >> 64 != 0) {
+        *head |= ENCODED_HIGH;
+        at = varint_write(at, (uint64_t)(zigzag >> 64));
+    }
+    if (a->fraction != 0) {
+        *head |= ENCODED_FRACTION;
+        at = varint_write(at, a->fraction);
+    }
+    if (a->finer != 0) {
+        *at++ = TAG_FINER;
+        at = varint_write(at, a->finer);
+    }
+    if (a->inexact != 0) {
+        uint64_t bits;
+        memcpy(&bits, &a->inexact, sizeof bits);
+        *at++ = TAG_INEXACT;
+        at = varint_write(at, bits);
+    }
+    return at;
 }
 
 struct bytes sums_encode(const struct sums *sums, uint8_t room[SUMS_BYTES_MAX])
 {
     uint8_t *at = room;
     for (uint64_t rest = sums->counters; rest != 0; rest &= rest - 1) {
-        uint8_t *head = at++;
-        *head = (uint8_t)__builtin_ctzll(rest);
-        struct sum sum = sums->of[*head];
-        unsigned __int128 zigzag = (unsigned __int128)sum.whole << 1;
-        if (sum.whole < 0) {
-            zigzag = ~zigzag;
-        }
-        at = varint_write(at, (uint64_t)zigzag);
-        if (zigzag >> 64 != 0) {
-            *head |= ENCODED_HIGH;
-            at = varint_write(at, (uint64_t)(zigzag >> 64));
-        }
-        if (sum.fraction != 0) {
-            *head |= ENCODED_FRACTION;
-            at = varint_write(at, sum.fraction);
+        const struct sum *sum = &sums->of[__builtin_ctzll(rest)];
+        at = write_amount(at, __builtin_ctzll(rest), &sum->added);
+        if (sum->bound_kind != BOUND_NONE) {
+            at = write_amount(
+                at, TAG_BOUND + (int)sum->bound_kind + (sum->is_time ? TAG_TIME : 0), &sum->bound);
         }
     }
     return bytes_of(room, (size_t)(at - room));
@@ -239,7 +350,7 @@ void sums_to_fields(const struct sums *sums, const struct map *map, struct buf *
         const struct sum *sum = sums_find(sums, map->fields[i].bit);
         char room[SUM_TEXT_BYTES];
         if (sum != NULL) {
-            fields_add(out, map->fields[i].name, sum_print(*sum, room));
+            fields_add(out, map->fields[i].name, sum_print(&map->fields[i], sum, room));
             count++;
         }
     }

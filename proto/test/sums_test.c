@@ -2,19 +2,13 @@
 #include "proto/maps/sums.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "proto/fields.h"
 #include "proto/maps/map_types.h"
 #include "proto/test/maps_test_draft.h"
 #include "proto/test/seed.h"
 #include "proto/test/test.h"
-
-static struct sum sum_of(const char *text)
-{
-    struct sum sum;
-    assert_true(sum_parse(bytes_from_text(text), SUM_DECIMALS, &sum));
-    return sum;
-}
 
 static void assert_text(struct bytes text, const char *expected)
 {
@@ -25,51 +19,102 @@ static void assert_text(struct bytes text, const char *expected)
 
 enum { NO_SCALE = 9999 };
 
-static Wbmap__Field column_of(uint32_t type, int scale)
+enum merge { ADDS, NONNEGATIVE, HIGHEST, LOWEST };
+
+/* Valid until the next call. */
+static const struct map_field *column_of(uint32_t type, int scale, enum merge merge)
 {
-    Wbmap__Field field = WBMAP__FIELD__INIT;
-    field.type_oid = type;
-    field.has_typmod = scale != NO_SCALE;
-    field.typmod = (30U << 16 | ((unsigned)scale & 0x7ff)) + MAP_TYPMOD_OFFSET;
-    return field;
+    static Wbmap__Field def;
+    static struct map_field field;
+    wbmap__field__init(&def);
+    def.role = WBMAP__FIELD__ROLE__WRITTEN;
+    def.type_oid = type;
+    def.has_typmod = scale != NO_SCALE;
+    def.typmod = (30U << 16 | ((unsigned)scale & 0x7ff)) + MAP_TYPMOD_OFFSET;
+    def.adds = merge == ADDS || merge == NONNEGATIVE;
+    def.merge = (Wbmap__Field__Merge)merge;
+    field = (struct map_field){.def = &def, .merge = map_merge_of(&def)};
+    return &field;
 }
 
-TEST(an_increment_is_read_exactly_or_refused)
+/* Valid until the next call. */
+static const struct sum *sum_for(const struct map_field *field, const char *text)
+{
+    static struct sum sum;
+    assert_true(sum_parse(field, bytes_from_text(text), true, &sum));
+    return &sum;
+}
+
+static const struct sum *sum_of(const char *text)
+{
+    return sum_for(column_of(MAP_TYPE_NUMERIC, NO_SCALE, ADDS), text);
+}
+
+TEST(an_increment_is_rounded_as_its_column_rounds)
 {
     static const struct {
-        const char *text;
-        int decimals;
-        const char *printed; /* NULL: refused */
-    } rows[] = {{"5", 0, "5"}, {"+5", 0, "5"}, {"-0", 0, "0"}, {"5.000", 0, "5"}, {"1e3", 0, "1000"},
-        {"0e999999", 0, "0"}, {"-.25", 2, "-0.25"}, {"25e-4", 4, "0.0025"}, {"0.004", 2, NULL},
-        {"0.5", 0, NULL}, {"300", -2, "300"}, {"0", -2, "0"}, {"350", -2, NULL},
-        {"-1e-18", 18, "-0.000000000000000001"}, {"1e-19", 18, NULL}, {"1e-999999", 18, NULL},
-        {"-99999999999999999999.999999999999999999", 18, "-99999999999999999999.999999999999999999"},
-        {"1e20", 18, NULL}, {"-1e20", 18, NULL}, {"", 18, NULL}, {"NaN", 18, NULL}, {"inf", 18, NULL},
-        {"1x", 18, NULL}};
+        uint32_t type;
+        int scale;
+        const char *text, *printed; /* NULL: refused */
+    } rows[] = {{MAP_TYPE_INT4, NO_SCALE, "+5", "5"}, {MAP_TYPE_INT4, NO_SCALE, "-0", "0"},
+        {MAP_TYPE_INT4, NO_SCALE, "1e3", "1000"}, {MAP_TYPE_INT4, NO_SCALE, "0e999999", "0"},
+        {MAP_TYPE_INT8, NO_SCALE, "0.5", "1"}, {MAP_TYPE_INT8, NO_SCALE, "-2.5", "-3"},
+        {MAP_TYPE_INT8, NO_SCALE, "0.05", "0"}, {MAP_TYPE_NUMERIC, 2, "59.970000000000006", "59.97"},
+        {MAP_TYPE_NUMERIC, 2, "-9.995", "-10"}, {MAP_TYPE_NUMERIC, 2, "0.004", "0"},
+        {MAP_TYPE_NUMERIC, 2, "0.005", "0.01"}, {MAP_TYPE_NUMERIC, -2, "350", "400"},
+        {MAP_TYPE_NUMERIC, -2, "49", "0"}, {MAP_TYPE_NUMERIC, NO_SCALE, "1e-999999", "0"},
+        {MAP_TYPE_NUMERIC, NO_SCALE, "-0.00012749999999999998", "-0.00012749999999999998"},
+        {MAP_TYPE_NUMERIC, NO_SCALE, "5e-37", "0.000000000000000000000000000000000001"},
+        {MAP_TYPE_NUMERIC, NO_SCALE, "1e20", NULL}, {MAP_TYPE_NUMERIC, NO_SCALE, "", NULL},
+        {MAP_TYPE_FLOAT8, NO_SCALE, "1e25", "1.0000000000000001e+25"},
+        {MAP_TYPE_FLOAT8, NO_SCALE, "-1e-300", "-1e-300"}, {MAP_TYPE_FLOAT8, NO_SCALE, "1e309", NULL},
+        {MAP_TYPE_FLOAT8, NO_SCALE, "NaN", NULL}, {MAP_TYPE_FLOAT8, NO_SCALE, "inf", NULL},
+        {MAP_TYPE_FLOAT8, NO_SCALE, "1x", NULL}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const struct map_field *field = column_of(rows[i].type, rows[i].scale, ADDS);
         struct sum sum;
         char room[SUM_TEXT_BYTES];
-        if (sum_parse(bytes_from_text(rows[i].text), rows[i].decimals, &sum) != (rows[i].printed != NULL)) {
-            fail_msg("%s with %d decimals", rows[i].text, rows[i].decimals);
+        if (sum_parse(field, bytes_from_text(rows[i].text), true, &sum) != (rows[i].printed != NULL)) {
+            fail_msg("%s in row %zu", rows[i].text, i);
         }
         if (rows[i].printed != NULL) {
-            assert_text(sum_print(sum, room), rows[i].printed);
+            assert_text(sum_print(field, &sum, room), rows[i].printed);
         }
     }
 }
 
-TEST(a_column_has_the_decimals_of_its_type)
+TEST(below_level_6_a_sum_has_only_the_parts_that_older_nodes_read)
+{
+    const struct map_field *field = column_of(MAP_TYPE_FLOAT8, NO_SCALE, ADDS);
+    struct sum sum;
+    char room[SUM_TEXT_BYTES];
+    assert_true(sum_parse(field, bytes_from_text("0.00012749999999999998"), false, &sum));
+    assert_text(sum_print(field, &sum, room), "0.0001275");
+    assert_false(sum_parse(field, bytes_from_text("1e25"), false, &sum));
+}
+
+TEST(a_bound_replaces_only_a_text_that_is_beyond_it)
 {
     static const struct {
         uint32_t type;
-        int scale, decimals;
-    } rows[] = {{MAP_TYPE_INT2, NO_SCALE, 0}, {MAP_TYPE_INT4, NO_SCALE, 0}, {MAP_TYPE_INT8, NO_SCALE, 0},
-        {MAP_TYPE_FLOAT8, NO_SCALE, 18}, {MAP_TYPE_NUMERIC, NO_SCALE, 18}, {MAP_TYPE_NUMERIC, 2, 2},
-        {MAP_TYPE_NUMERIC, -2, -2}, {MAP_TYPE_NUMERIC, 25, 18}};
+        enum merge merge;
+        const char *text, *written, *result;
+    } rows[] = {{MAP_TYPE_INT4, HIGHEST, "10", "9", "10"}, {MAP_TYPE_INT4, HIGHEST, NULL, "-9", "-9"},
+        {MAP_TYPE_INT4, LOWEST, "10", "9", "9"}, {MAP_TYPE_INT4, NONNEGATIVE, "2", "-3", "0"},
+        {MAP_TYPE_INT4, NONNEGATIVE, NULL, "3", "3"}, {MAP_TYPE_NUMERIC, HIGHEST, "NaN", "9", "NaN"},
+        {MAP_TYPE_FLOAT8, HIGHEST, "-Infinity", "1e300", "1e+300"},
+        {MAP_TYPE_FLOAT8, LOWEST, "1e-200", "1e-300", "1e-300"},
+        {MAP_TYPE_TIMESTAMPTZ, HIGHEST, "2027-01-05 09:30:00+00", "2027-01-05T10:00:00+01:00",
+            "2027-01-05 09:30:00+00"},
+        {MAP_TYPE_TIMESTAMPTZ, HIGHEST, "0044-03-15 00:00:00+00 BC", "1969-12-31T23:59:59.5Z",
+            "1969-12-31 23:59:59.5+00"},
+        {MAP_TYPE_TIMESTAMP, LOWEST, "infinity", "2028-02-29 10:00-08", "2028-02-29 10:00:00"},
+        {MAP_TYPE_DATE, HIGHEST, "2027-01-04", "2027-01-05T00:30:00+02:00", "2027-01-05"}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        Wbmap__Field field = column_of(rows[i].type, rows[i].scale);
-        assert_int_equal(sum_decimals_of(&field), rows[i].decimals);
+        const struct map_field *field = column_of(rows[i].type, NO_SCALE, rows[i].merge);
+        struct bytes text = rows[i].text != NULL ? bytes_from_text(rows[i].text) : bytes_of(NULL, 0);
+        char room[SUM_TEXT_BYTES];
+        assert_text(sum_apply(field, text, sum_for(field, rows[i].written), room), rows[i].result);
     }
 }
 
@@ -92,10 +137,10 @@ TEST(a_sum_is_added_to_a_text_as_its_column_would)
         {MAP_TYPE_FLOAT8, NO_SCALE, "-Infinity", "1", "-Infinity"},
         {0, NO_SCALE, "41", "1", "42"}}; /* a broken mapping */
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        Wbmap__Field field = column_of(rows[i].type, rows[i].scale);
+        const struct map_field *field = column_of(rows[i].type, rows[i].scale, ADDS);
         struct bytes text = rows[i].text != NULL ? bytes_from_text(rows[i].text) : bytes_of(NULL, 0);
         char room[SUM_TEXT_BYTES];
-        assert_text(sum_add_to_text(&field, text, sum_of(rows[i].sum), room), rows[i].result);
+        assert_text(sum_apply(field, text, sum_for(field, rows[i].sum), room), rows[i].result);
     }
 }
 
@@ -117,9 +162,22 @@ TEST(the_encoding_is_that_of_the_header)
     }
 }
 
+TEST(a_bound_and_further_decimals_follow_their_amount)
+{
+    struct sums sums = {0};
+    uint8_t room[SUMS_BYTES_MAX];
+    sums_add(&sums, 1 << 7, sum_of("3e-36"));
+    sums_add(&sums, 1 << 8, sum_for(column_of(MAP_TYPE_INT4, NO_SCALE, NONNEGATIVE), "-1"));
+    sums_add(&sums, 1 << 9, sum_for(column_of(MAP_TYPE_TIMESTAMP, NO_SCALE, LOWEST), "1970-01-01 00:00:05"));
+    static const uint8_t expected[] = {7, 0, 1, 3, 8, 1, 3, 0, 9, 0, 6, 10};
+    assert_true(bytes_equal(sums_encode(&sums, room), bytes_of(expected, sizeof expected)));
+}
+
 TEST(malformed_sums_are_refused)
 {
     static const char *const rows[] = {"\x08\x02\x07\x02", /* not in order */
+        "\x03\x02",                                        /* a bound without its amount */
+        "\x07\x02\x03",                                    /* a bound that is cut off */
         "\x07\x02\x07\x02",                                /* a counter twice */
         "\x87\x02\x80\x80\x90\xbb\xba\xd6\xad\xf0\x0d"};   /* a fraction of 10^18 */
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -133,12 +191,16 @@ TEST(the_largest_sums_fit_their_rooms)
     struct sums sums = {0};
     uint8_t room[SUMS_BYTES_MAX];
     char text[SUM_TEXT_BYTES];
-    struct sum lowest = {.whole = (__int128)((unsigned __int128)1 << 127), .fraction = 999999999999999999};
+    struct amount lowest = {.whole = (__int128)((unsigned __int128)1 << 127),
+        .fraction = AMOUNT_ONE - 1,
+        .finer = AMOUNT_ONE - 1};
+    assert_text(amount_print(lowest, 0, text),
+        "-170141183460469231731687303715884105727.000000000000000000000000000000000001");
+    lowest.inexact = -1;
     for (int i = 0; i < SUMS_BITS; i++) {
-        sums_add(&sums, UINT64_C(1) << i, lowest);
+        sums_add(&sums, UINT64_C(1) << i, &(struct sum){lowest, lowest, BOUND_AT_MOST, true});
     }
     assert_in_range(sums_encode(&sums, room).len, 1, SUMS_BYTES_MAX);
-    assert_text(sum_print(lowest, text), "-170141183460469231731687303715884105727.000000000000000001");
 }
 
 TEST(sums_become_a_hash_with_the_names_of_their_fields)
@@ -163,9 +225,9 @@ TEST(sums_become_a_hash_with_the_names_of_their_fields)
 
 /* ---- Against written addition, digit by digit ---- */
 
-enum { DIGITS = 44, COUNTERS = 3 };
+enum { DIGITS = 62, COUNTERS = 3 };
 
-/* A number of 10^-18, the lowest digit first; a negative one as its ten's complement. */
+/* A number of 10^-36, the lowest digit first; a negative one as its ten's complement. */
 struct digits {
     int of[DIGITS];
 };
@@ -185,15 +247,15 @@ static struct bytes digits_print(const struct digits *number, char room[SUM_TEXT
     struct digits size = {0};
     digits_add(&size, number, negative ? -1 : 1);
     int high = DIGITS - 1, low = 0;
-    while (high > SUM_DECIMALS && size.of[high] == 0) {
+    while (high > AMOUNT_DECIMALS && size.of[high] == 0) {
         high--;
     }
-    while (low < SUM_DECIMALS && size.of[low] == 0) {
+    while (low < AMOUNT_DECIMALS && size.of[low] == 0) {
         low++;
     }
     char *at = stpcpy(room, negative ? "-" : "");
     for (int i = high; i >= low; i--) {
-        at += sprintf(at, "%s%d", i == SUM_DECIMALS - 1 ? "." : "", size.of[i]);
+        at += sprintf(at, "%s%d", i == AMOUNT_DECIMALS - 1 ? "." : "", size.of[i]);
     }
     return bytes_from_text(room);
 }
@@ -207,7 +269,7 @@ static unsigned random_below(uint64_t *x, unsigned n)
 static struct digits random_increment(uint64_t *x)
 {
     struct digits size = {0}, increment = {0};
-    unsigned low = random_below(x, 38), high = low + random_below(x, 38 - low), nines = random_below(x, 3);
+    unsigned low = random_below(x, 56), high = low + random_below(x, 56 - low), nines = random_below(x, 3);
     for (unsigned i = low; i <= high; i++) {
         size.of[i] = nines == 0 ? 9 : (int)random_below(x, 10);
     }
@@ -238,8 +300,36 @@ TEST(joined_sums_equal_a_written_addition)
             digits_print(&totals[counter], expected);
             sums.counters = 0;
             assert_true(sums_add_encoded(&sums, joined));
-            assert_text(sum_print(*sums_find(&sums, bit), text), expected);
+            assert_text(amount_print(sums_find(&sums, bit)->added, 0, text), expected);
         }
         arena_deinit(&arena);
+    }
+}
+
+/* However the writes are grouped, and in whichever order the groups are joined. */
+TEST(joined_sums_do_what_their_writes_do_one_by_one)
+{
+    uint64_t x = test_seed();
+    print_message("seed %" PRIu64 "\n", x);
+    for (int run = 0; run < 3000; run++) {
+        enum merge merge = (enum merge)(run % 4);
+        const struct map_field *field = column_of(MAP_TYPE_INT4, NO_SCALE, merge);
+        struct sums earlier = {0}, later = {0};
+        int first = (int)random_below(&x, 9) - 2, expected = first;
+        char text[16], room[SUM_TEXT_BYTES];
+        for (unsigned i = 0, split = random_below(&x, 7); i < 6; i++) {
+            int n = (int)random_below(&x, 11) - 6;
+            int results[] = {expected + n, expected + n < 0 ? 0 : expected + n, n > expected ? n : expected,
+                n < expected ? n : expected};
+            expected = results[merge];
+            snprintf(text, sizeof text, "%d", n);
+            sums_add(i < split ? &earlier : &later, CHANGED_FIRST_FIELD, sum_for(field, text));
+        }
+        uint8_t encoded[SUMS_BYTES_MAX];
+        sums_add_earlier(&later, sums_encode(&earlier, encoded));
+        snprintf(text, sizeof text, "%d", first);
+        struct bytes result =
+            sum_apply(field, bytes_from_text(text), sums_find(&later, CHANGED_FIRST_FIELD), room);
+        assert_int_equal(strtol((const char *)result.data, NULL, 10), expected);
     }
 }

@@ -185,7 +185,8 @@ static void on_answer(struct sim_event *event)
     case ANSWER_COMMITTED:
         f->isolating = FAKE_NOT_ISOLATING;
         if (a.has_exact) {
-            f->events->stored(f->events_data, a.batch, bytes_of(a.exact, sizeof a.exact));
+            f->events->stored(
+                f->events_data, a.batch, (struct flush_outcome){.exact = bytes_of(a.exact, sizeof a.exact)});
         }
         f->events->committed(f->events_data, a.batch, a.clock_us);
         break;

@@ -192,7 +192,7 @@ struct counter_write member_write_of(const struct flush_table_row *row)
     sums.counters = 0;
     CHECK(id >= 0 && changed != 0 && sums_add_encoded(&sums, row->sums));
     CHECK((changed & ~(bits | CHANGED_MADE | CHANGED_BARE | CHANGED_DELETED)) == 0);
-    CHECK((sums.counters & ~(changed & row->map->counter_bits)) == 0);
+    CHECK((sums.counters & ~(changed & row->map->sum_bits)) == 0);
     CHECK(!row->row.deleted || changed == CHANGED_DELETED);
     struct counter_write w = {.id = (unsigned)id,
         .sent.exists = !row->row.deleted,
@@ -208,7 +208,7 @@ struct counter_write member_write_of(const struct flush_table_row *row)
         CHECK(bits == 0 || integer_parse(texts[FIELD_VALUE], &w.sent.visits));
     }
     if (sums.counters != 0) {
-        w.sum = (int64_t)sums_find(&sums, bits)->whole;
+        w.sum = (int64_t)sums_find(&sums, bits)->added.whole;
     }
     return w;
 }

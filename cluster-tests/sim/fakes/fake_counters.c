@@ -153,7 +153,7 @@ struct counter_write counter_write_of(const struct flush_table_row *row)
         w.sent = fake_page_of_hash(row->row.value);
     }
     if (sums.counters != 0) {
-        w.sum = (int64_t)sums_find(&sums, CHANGED_VISITS)->whole;
+        w.sum = (int64_t)sums_find(&sums, CHANGED_VISITS)->added.whole;
     }
     return w;
 }

@@ -279,8 +279,8 @@ static void flusher_on_sent_done(struct pg_flusher *f, struct sent *sent, const 
         if (sent->locked_rows > 0) {
             f->events->timed(f->data, sent->locked_rows, sent->held_us);
         }
-        if (sent->tables != NULL && pg_table_batch_exact(sent->tables).len > 0 && f->events->stored != NULL) {
-            f->events->stored(f->data, sent->id, pg_table_batch_exact(sent->tables));
+        if (sent->tables != NULL && f->events->stored != NULL) {
+            f->events->stored(f->data, sent->id, pg_table_batch_outcome(sent->tables));
         }
         if (f->holds_fence) { /* the event `stored` may have disconnected */
             f->events->committed(f->data, sent->id, sent->clock_us);

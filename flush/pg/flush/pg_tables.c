@@ -53,7 +53,9 @@ struct pg_table_batch {
     uint8_t *row_tables; /* the table number of each row, for table_search.tables */
     bool probing;        /* the rows are being locked, and no try has begun */
     bool lock_met;
+    uint32_t duplicates; /* the events that the accepted tries have skipped */
     /* The current try. */
+    uint32_t try_duplicates;
     bool has_table_rows;
     bool refused;
     bool refused_deferred;
@@ -152,6 +154,9 @@ struct pg_table_batch *pg_table_batch_create(struct pg_tables *t, const struct f
     for (uint32_t i = 0; i < b->write.n_rows; i++) {
         const struct map *map = b->write.rows[i].part->map;
         b->row_tables[i] = (uint8_t)(map != NULL ? map->index : MAPS_MAX);
+        if (map != NULL && (map->def->discards_orphans || map->def->discards_duplicates)) {
+            b->search.discarding |= UINT64_C(1) << map->index;
+        }
     }
     b->search.tables = b->row_tables;
     b->search.followers = b->write.inserts; /* without its delete, an insert would update the old row */
@@ -314,7 +319,8 @@ static void batch_send_part(struct pg_table_batch *b, const uint32_t *rows, uint
         return;
     }
     const struct table_part *part = b->write.rows[rows[0]].part;
-    struct step step = {.kind = STEP_ROWS, .part = part, .returns = part->final};
+    bool counts = part->map != NULL && part->map->def->skips_duplicates;
+    struct step step = {.kind = STEP_ROWS, .part = part, .returns = part->final || counts};
     struct buf *arrays = xcalloc(part->n_params, sizeof *arrays);
     struct pg_params ps = {.n = 0};
     for (uint32_t i = 0; i < part->n_params; i++) {
@@ -411,6 +417,7 @@ static void batch_send_try(struct pg_table_batch *b)
     b->has_table_rows = false;
     b->refused = false;
     if (b->search.rewind) {
+        b->duplicates = 0;
         batch_send_text(b, "ROLLBACK TO wb_rows");
         batch_send_text(b, "SAVEPOINT wb_try");
     }
@@ -492,6 +499,8 @@ static void batch_read_places(struct pg_table_batch *b, const struct step *step,
         uint32_t place = load_be32(array.data + at + 4);
         if (step->kind == STEP_PROBE && place < b->write.n_rows) {
             batch_set_locked(b, place);
+        } else if (place == TABLE_WRITE_DUPLICATE) {
+            b->try_duplicates++;
         } else if (step->kind == STEP_ROWS && place < b->write.places) {
             b->exact[place / 8] |= (uint8_t)(1U << place % 8);
         }
@@ -571,16 +580,24 @@ bool pg_table_batch_result(struct pg_table_batch *b, const PGresult *result, str
     } else if (step.returns) {
         batch_read_places(b, &step, result);
     }
-    if (b->isolate && !pg_table_batch_pending(b)) {
+    if (pg_table_batch_pending(b)) {
+        return true;
+    }
+    if (!b->refused) {
+        b->duplicates += b->try_duplicates;
+    }
+    b->try_duplicates = 0;
+    if (b->isolate) {
         batch_continue(b);
     }
     return true;
 }
 
-struct bytes pg_table_batch_exact(const struct pg_table_batch *b)
+struct flush_outcome pg_table_batch_outcome(const struct pg_table_batch *b)
 {
     bool one_try = !b->isolate || (b->search.tries == 1 && !b->refused);
-    return bytes_of(b->exact, one_try ? (b->write.places + 7) / 8 : 0);
+    return (struct flush_outcome){
+        .exact = bytes_of(b->exact, one_try ? (b->write.places + 7) / 8 : 0), .duplicates = b->duplicates};
 }
 
 const struct flush_fault *pg_table_batch_faults(struct pg_table_batch *b, uint32_t *n, uint32_t *tries)

@@ -60,7 +60,7 @@ bool pg_table_batch_result(struct pg_table_batch *b, const PGresult *result, str
 
 /* The arguments for flusher_events.stored and for flusher_events.isolated, borrowed from @b. The bitmap of
  * exact rows is empty if the batch took more than one try. */
-struct bytes pg_table_batch_exact(const struct pg_table_batch *b);
+struct flush_outcome pg_table_batch_outcome(const struct pg_table_batch *b);
 const struct flush_fault *pg_table_batch_faults(struct pg_table_batch *b, uint32_t *n, uint32_t *tries);
 
 #endif

@@ -136,7 +136,9 @@ static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_lo
     struct load_row row = {.key = key};
     struct buf *value = &a->built[a->n_built++];
     bool sent = table_answer_row(map, result, i, &row);
-    if (sent && map->kind->row_type == VALUE_STRING && pg_result_is_null(result, i, TABLE_READ_TEXTS)) {
+    pg_result_bool(result, i, TABLE_READ_TEXTS + (int)(map->n_fields - map->n_keys), &row.hidden);
+    if (row.hidden ||
+        (sent && map->kind->row_type == VALUE_STRING && pg_result_is_null(result, i, TABLE_READ_TEXTS))) {
         a->null_rows[a->result.null_rows_n++] = row;
         return;
     }

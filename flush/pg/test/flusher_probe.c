@@ -51,10 +51,12 @@ static void on_committed(void *data, uint64_t batch, int64_t clock_us)
     record(p, PROBE_COMMITTED, batch);
 }
 
-static void on_stored(void *data, uint64_t batch, struct bytes exact)
+static void on_stored(void *data, uint64_t batch, struct flush_outcome outcome)
 {
     struct probe *p = data;
+    struct bytes exact = outcome.exact;
     (void)batch;
+    p->duplicates = outcome.duplicates;
     for (size_t i = 0; i < 8 * exact.len && i < sizeof p->exact - 1; i++) {
         p->exact[i] = (exact.data[i / 8] >> i % 8 & 1) != 0 ? '1' : '0';
     }

@@ -37,6 +37,7 @@ struct probe {
     uint32_t locked_rows;                        /* of the newest `timed` */
     int64_t held_us;
     char exact[64];              /* of the newest `stored`: its first bits, as 0 and 1 */
+    uint32_t duplicates;         /* likewise */
     bool in_call;                /* inside a call, where no event may fire */
     bool disconnect_in_next;     /* disconnect in the next event */
     void (*in_next)(void *data); /* called in the next event, once; or NULL */

@@ -60,6 +60,57 @@ TEST_WITH(counters_that_cannot_work_are_refused, reset_with_events, NULL)
     CHECK_CALLS(calls, "ERROR");
 }
 
+TEST_WITH(merges_and_discards_that_cannot_work_are_refused, reset_with_events, NULL)
+{
+    static const struct map_call calls[] = {
+        {"", USERS "highest => '{name}'", "is text: highest needs a number, a date or a timestamp"},
+        {"", USERS "nonnegative => '{at}'", "adds needs an integer"},
+        {"", USERS "lowest => '{*}'", "name each column"},
+        {"", USERS "'{n}', highest => '{n}', lowest => '{n}'", "\"n\" is named twice (highest, lowest)"},
+        {"", COUNTS ", once => '{n}'", "named twice (adds, once)"},
+        {"", USERS "once => '{id}'", "named twice (key, once)"},
+        {"", USERS "once => '{name}', creates => false", "once needs creates"},
+        {"", USERS "highest => '{n}', writes => false", "highest needs writes"},
+        {"", USERS "value => 'n', highest => '{at}'", "highest can only name that column"},
+        {"", COUNTS ", from_zero => '{big}'", "\"big\", which is no column of adds"},
+        {"", COUNTS ", discards => '{orphan}'", "takes orphans and duplicates"},
+        {"", COUNTS ", discards => '{NULL}'", "takes orphans and duplicates"},
+        {"", VIEWS ", once => '{usr}'", "cannot be combined with once"},
+    };
+    CHECK_CALLS(calls, "ERROR");
+}
+
+TEST_WITH(a_default_other_than_zero_is_warned_of_and_discards_are_advised, reset_with_events, NULL)
+{
+    static const struct map_call warned[] = {{ALTER "ALTER n SET DEFAULT 1", COUNTS, "from_zero => '{n}'"},
+        {ALTER "ALTER n SET DEFAULT -10", COUNTS, "has DEFAULT"}};
+    static const struct map_call quiet[] = {{ALTER "ALTER n SET DEFAULT 0", COUNTS, "shows"},
+        {ALTER "ADD x numeric(5,2) DEFAULT 0.00, ADD y float8 DEFAULT '0'", USERS "adds => '{x, y}'",
+            "shows"},
+        {ALTER "ALTER n SET DEFAULT 1", COUNTS ", from_zero => '{}'", "shows"},
+        {ALTER "ALTER n SET DEFAULT 1", COUNTS ", creates => false", "shows"},
+        {ALTER_EV "ADD UNIQUE (path), ADD FOREIGN KEY (usr) REFERENCES users", VIEWS,
+            "say discards => '{orphans,duplicates}'"}};
+    CHECK_CALLS(warned, "WARNING");
+    CHECK_CALLS(quiet, NULL);
+}
+
+TEST_WITH(merges_need_level_6_and_are_shown_in_the_call, reset_with_events, NULL)
+{
+    catalog_run(MAP(COUNTS ", from_zero => '{n}', discards => '{}'"));
+    assert_text("SELECT readable_from FROM wb.meta", "7");
+    catalog_run(
+        MAP(USERS "nonnegative => '{n}', highest => '{seen=at}', lowest => '{big}', once => '{name}', "
+                  "from_zero => '{n}', discards => '{orphans}', replaces => true"));
+    assert_text("SELECT readable_from FROM wb.meta", "8");
+    const struct map *map = &catalog_acquire()->all[0];
+    assert_int_equal(map->def->level, 6);
+    assert_string_equal(map_find_field(map, bytes_from_text("seen"))->merge->name, "highest");
+    assert_string_equal(map_find_field(map, bytes_from_text("n"))->merge->name, "nonnegative");
+    catalog_check_shown_calls();
+    catalog_expect(MAP(USERS "'{at}', replaces => true"), "at is no longer in highest");
+}
+
 TEST_WITH(counters_are_fields_or_the_value, reset_with_events, NULL)
 {
     static const struct map_call calls[] = {
@@ -91,7 +142,7 @@ TEST_WITH(nodes_read_which_fields_are_counters, reset_with_events, NULL)
     assert_text("SELECT (adds, appends) FROM wb.maps", "(\"{v,s,a=b}\",f)");
     const struct map *map = &catalog_acquire()->all[0];
     assert_int_equal(map->def->level, 5);
-    assert_int_equal(map->counter_bits, map->fields[1].bit | map->fields[3].bit | map->fields[4].bit);
+    assert_int_equal(map->sum_bits, map->fields[1].bit | map->fields[3].bit | map->fields[4].bit);
     catalog_run(ALTER_EV "ADD UNIQUE (id);" MAP("'s:<id>', 'ev', value => 'usr', adds => '{usr}'"));
     catalog_check_shown_calls();
 }
@@ -110,7 +161,7 @@ TEST_WITH(a_counter_may_be_widened_but_must_stay_a_number, reset_with_events, NU
         map = &catalog_acquire()->all[0];
         assert_non_null(map->def->broken);
         assert_int_equal(map->def->level, 5);
-        assert_int_equal(map->counter_bits, map->fields[1].bit);
+        assert_int_equal(map->sum_bits, map->fields[1].bit);
     }
 }
 
@@ -119,7 +170,7 @@ TEST_WITH(a_replacement_warns_if_a_counter_becomes_a_plain_field, reset_with_eve
     catalog_run(MAP(COUNTS));
     assert_null(strstr(catalog_run(MAP(COUNTS ", replaces => true")), "WARNING"));
     catalog_expect(MAP(USERS "'{*}', replaces => true"), "WARNING:  public.users.n is no longer in adds");
-    assert_int_equal(catalog_acquire()->all[0].counter_bits, 0);
+    assert_int_equal(catalog_acquire()->all[0].sum_bits, 0);
 }
 
 /* ---- Events ---- */

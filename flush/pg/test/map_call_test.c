@@ -61,7 +61,6 @@ static const struct map_call refusals[] = {
     {"CREATE TABLE t (k text NOT NULL); CREATE UNIQUE INDEX ON t (k COLLATE \"POSIX\")", "'t<k>', 't', '{}'",
         "no unique index"},
     {ALTER "ADD UNIQUE (id) DEFERRABLE", ALL, "no unique index"},
-    {ALTER "ADD UNIQUE (n)", "'u:<n>', 'users', '{}'", "make it NOT NULL"},
     {ALTER "ALTER id TYPE numeric", ALL, "1.0 and 1.00"},
     {ALTER "ALTER id TYPE cidr USING '::'", ALL, "cannot be part of a key"},
     {CITEXT "CREATE TABLE t (k citext NOT NULL); CREATE UNIQUE INDEX ON t (k text_ops)", "'t<k>', 't', '{}'",

@@ -28,15 +28,13 @@ TEST_WITH(collections_that_cannot_work_are_refused, reset_with_scores, NULL)
     static const struct map_call calls[] = {
         {"", "'board:<game>', 'sc', score => 'points'", "score needs members"},
         {"", BOARD ", value => 'note'", "either score for a sorted set, or value for a hash"},
-        {"", BOARD ", fields => '{note}'", "cannot be combined with fields"},
-        {"", BOARD ", reads => '{note}'", "cannot be combined with reads"},
+        {"", BOARD ", once => '{points}'", "once cannot name the column of value or score"},
         {"", BOARD ", expires => 'at'", "cannot be combined with expires"},
         {"", BOARD ", version => 'points'", "cannot be combined with version"},
         {"", BOARD ", appends => '{note}'", "cannot be combined with appends"},
         {"", BOARD ", stamps => 'at'", "cannot be combined with stamps"},
         {"", BOARD ", listed => true", "cannot be combined with listed"},
         {"", BOARD ", moves => true", "cannot be combined with moves"},
-        {"", SET("b:<game>") ", adds => '{points}'", "adds can only name the column of score or value"},
         {"", BOARD ", adds => '{points}', writes => false", "adds needs writes"},
         {"", BOARD ", created => 'at', creates => false", "created needs writes and creates"},
         {"", "'b:<game>', 'sc', members => ''", "members must name a column"},
@@ -54,12 +52,7 @@ TEST_WITH(collections_that_cannot_work_are_refused, reset_with_scores, NULL)
         {"", SET("b}:<game>"), "braces that are no hash tag"},
         {"", SET("b<a>:<b>:<c>:<d>:<e>:<f>:<g>:<h>"), "at most 7 placeholders"},
         {RETYPE("inet"), SET("{b}:<game>"), "put it inside the hash tag"},
-        {"", SET("top"), "CREATE UNIQUE INDEX ON public.sc (player)"},
-        {INDEX("(player, game)"), BOARD, "CREATE UNIQUE INDEX ON public.sc (game, player)"},
-        {INDEX("(game, player DESC)"), BOARD, "ends with the member"},
-        {INDEX("(game, player text_pattern_ops)"), BOARD, "ends with the member"},
-        {INDEX("(game, player COLLATE \"POSIX\")") ";" ALTER "ADD UNIQUE (player, game)", BOARD,
-            "ends with the member"},
+        {"", SET("top"), "has no unique index on (player)"},
         {ENTRY("board:7"), BOARD, "are in wb.entry, such as board:7: delete them"},
         {ENTRY("{board:7}:ann"), BOARD, "are in wb.entry, such as {board:7}:ann: delete them"},
         {MAP("'board:<id>', 'users', '{n}'"), BOARD, "could fit both board:<game> and board:<id>"},
@@ -84,10 +77,23 @@ TEST_WITH(sets_sorted_sets_and_hashes_are_accepted, reset_with_scores, NULL)
         {"", BOARD ", deletes => false, creates => false, watch => false", "removals are refused"},
         {INDEX("(game, player) INCLUDE (points)") ";" ALTER "ADD UNIQUE (player, game)", BOARD, "sorted set"},
         {ALTER "ALTER player TYPE varchar(9) COLLATE \"POSIX\"", BOARD, "sorted set"},
+        {INDEX("(player, game)") "; CREATE INDEX ON sc (game)", BOARD, "sorted set"},
+        {INDEX("(game, player DESC)"), BOARD, "sorted set"},
+        {INDEX("(game, player text_pattern_ops)"), BOARD, "sorted set"},
+        {INDEX("(game, player)") ";" ALTER "ALTER player DROP NOT NULL", BOARD, "sorted set"},
+        {"", BOARD ", fields => '{note}', reads => '{at}'", "(player, points, note, at)"},
+        {"", SET("b:<game>") ", highest => '{points}'",
+            "is a set whose members are rows of public.sc (player, points)"},
         {RETYPE("inet"), SET("b:{<game>}"), "is a set"},
         {ENTRY("board:x") ENTRY("{board:7}"), BOARD, "sorted set"},
     };
     CHECK_CALLS(calls, NULL);
+}
+
+TEST_WITH(a_collection_without_an_index_is_warned_of, reset_with_scores, NULL)
+{
+    static const struct map_call calls[] = {{INDEX("(player, game)"), BOARD, "has no index on (game)"}};
+    CHECK_CALLS(calls, "WARNING");
 }
 
 static void assert_row_key(
@@ -113,7 +119,7 @@ TEST_WITH(nodes_read_the_keys_of_the_rows, reset_with_scores, NULL)
     assert_int_equal(map->def->level, 5);
     assert_int_equal(map->def->collection, VALUE_ZSET);
     assert_string_equal(map->def->pattern, "board:<game>");
-    assert_int_equal(map->counter_bits, map->fields[2].bit);
+    assert_int_equal(map->sum_bits, map->fields[2].bit);
     assert_null(map->fields[2].initial.data);
 
     catalog_run(NAMES TWIN MAP("'all', 'names', members => 'k'")
@@ -165,7 +171,7 @@ TEST_WITH(a_broken_mapping_keeps_its_keys, reset_with_scores, NULL)
         {ALTER "ALTER points TYPE text", "score needs an integer"},
         {ALTER "DROP points", "has no column"},
         {ALTER "DROP player", "has no column"},
-        {INDEX("(player, game)"), "ends with the member"},
+        {INDEX("(player, note)"), "has no unique index"},
         {"DROP TABLE sc", "does not exist"},
     };
     catalog_run(MAP(BOARD));

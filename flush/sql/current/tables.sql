@@ -132,7 +132,10 @@ CREATE TABLE wb.mapping (
     braced boolean NOT NULL DEFAULT false,
     row_security boolean NOT NULL DEFAULT false,
     time_zone text,
-    watch boolean NOT NULL DEFAULT true);
+    watch boolean NOT NULL DEFAULT true,
+    merges jsonb NOT NULL DEFAULT '{}',
+    from_zero text[],
+    discards text[]);
 COMMENT ON TABLE wb.mapping IS 'What map() has stored; see view maps. Never change it by hand.';
 COMMENT ON COLUMN wb.mapping.columns IS 'First those of the key, then the other fields, then the rest.';
 COMMENT ON COLUMN wb.mapping.roles IS 'For each column: key, or the argument that named it (fields, reads, '
@@ -155,6 +158,9 @@ COMMENT ON COLUMN wb.mapping.row_security IS
     'Whether row-level security applied to the nodes when map() was called.';
 COMMENT ON COLUMN wb.mapping.time_zone IS 'In which the nodes write the table. NULL: UTC, by default.';
 COMMENT ON COLUMN wb.mapping.watch IS 'Whether map() was to create triggers on the table.';
+COMMENT ON COLUMN wb.mapping.merges IS 'By the name of a column: highest, lowest, once or nonnegative.';
+COMMENT ON COLUMN wb.mapping.from_zero IS 'The counters whose DEFAULT new rows ignore. NULL: not chosen.';
+COMMENT ON COLUMN wb.mapping.discards IS 'The refused rows that are given up. NULL: not chosen.';
 
 -- Two standbys can be promoted to the same timeline, and nothing that an ordinary role may read tells them
 -- apart. So the first node that connects to a timeline leaves a random mark there (SCHEMA_IDENTIFY_SERVER).

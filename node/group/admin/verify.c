@@ -282,16 +282,22 @@ static bool expiry_has_passed(uint64_t expires_at_ms, uint64_t stamp_ms)
     return expires_at_ms != 0 && expires_at_ms <= stamp_ms;
 }
 
-/* Is @e a member of a mapped sorted set, with the score of @row? The texts may differ, as 10 and 10.00 do. */
+/* Is @e a member of a mapped sorted set, with the score and the other fields of @row? The texts of the score
+ * may differ, as 10 and 10.00 do. */
 static bool row_has_same_score(const struct state *s, const struct state_entry *e, const struct load_row *row)
 {
     const struct map *map = e->mapped ? maps_find(s->maps, state_entry_key(e)) : NULL;
     struct bytes text;
     double ours, theirs;
-    return map != NULL && map->kind->columns == MAP_COLUMNS_SCORE &&
-           score_parse(member_text_of_row(map, state_entry_value(e), e->type), &ours) &&
-           fields_find(row->value, map->fields[map->n_keys].name, &text) && score_parse(text, &theirs) &&
-           ours == theirs;
+    if (map == NULL || map->kind->columns != MAP_COLUMNS_SCORE ||
+        !score_parse(member_text_of_row(map, state_entry_value(e), e->type), &ours) ||
+        !fields_find(row->value, map_value_field(map)->name, &text) || !score_parse(text, &theirs)) {
+        return false;
+    }
+    struct value *respelled = member_make_row(map, state_entry_key(e), state_entry_value(e), text);
+    bool same = ours == theirs && value_same(VALUE_HASH, value_bytes(respelled), row->value);
+    value_unref(respelled);
+    return same;
 }
 
 /* How does the row (NULL: there is none; @bad: it is unreadable) differ from @e? An expired value counts as

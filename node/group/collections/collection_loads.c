@@ -97,7 +97,8 @@ static void patch_dirty_row(void *data, const struct state_entry *e)
 {
     struct group_context *g = data;
     struct bytes key = state_entry_key(e);
-    if (!state_entry_blind(e)) {
+    /* A blind copy of a member with further fields lacks only those. */
+    if (!state_entry_blind(e) || map_has_member_fields(state_entry_row(e)->map)) {
         collections_on_row_applied(&g->collections, g->state.maps, key, state_entry_value(e), e->type, false);
     }
     /* A batch in flight may have committed, and others may have changed the row after that. */
@@ -180,9 +181,14 @@ static void adopt_new_loads(struct collection_loads *l)
 
 /* ---- Pages ---- */
 
-static uint32_t rows_of_page(const struct group_context *g, uint32_t pages)
+/* Unless the index ends with the member, each page costs the database as much as the whole collection. */
+static uint32_t rows_of_page(const struct group_context *g, const struct map *map, uint32_t pages)
 {
-    static const uint32_t rows[SMALL_PAGES + 1] = {100, 1000, 5000};
+    static const uint32_t in_order[SMALL_PAGES + 1] = {100, 1000, 5000};
+    static const uint32_t sorted[SMALL_PAGES + 1] = {100, 5000, 50000};
+    const Wbmap__Field *member = map->fields[map->n_keys - 1].def;
+    const uint32_t *rows =
+        member->has_index_position && member->index_position + 1 < map->n_keys ? sorted : in_order;
     if (g->config.collection_page_rows != 0) {
         return g->config.collection_page_rows;
     }
@@ -226,7 +232,7 @@ static void send_page_query(struct collection_loads *l, struct page_queue *queue
     struct flush_identity id;
     CHECK(group_claimed_identity(g, &id));
     g->env.loader->load_members(g->env.loader_data, q->token, &id, first->map, keys, q->n, after,
-        rows_of_page(g, first->load->pages));
+        rows_of_page(g, first->map, first->load->pages));
 }
 
 /* Have the page of @c from @after on read. @from is the queue of its last page. */

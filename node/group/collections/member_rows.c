@@ -3,23 +3,40 @@
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
+#include "proto/maps/map_types.h"
 
 struct bytes member_text_of_row(const struct map *map, const struct value *value, uint8_t type)
 {
     struct bytes text = bytes_from_text("");
     if (value == NULL || type != VALUE_HASH ||
-        (map->n_fields > map->n_keys &&
+        (map_value_field(map) != NULL &&
             !fields_find(value_bytes(value), map->fields[map->n_keys].name, &text))) {
         return bytes_of(NULL, 0);
     }
     return text;
 }
 
-struct value *member_make_row(const struct map *map, struct bytes key, struct bytes text)
+struct bytes member_text_of_score(const struct map *map, double score, char room[SCORE_TEXT_BYTES])
 {
-    struct bytes texts[MAP_KEY_FIELDS_MAX + 1];
-    map_split_key(map, key, texts);
-    texts[map->n_keys] = text;
+    if (isnan(score)) {
+        return bytes_of(NULL, 0);
+    }
+    if (map->kind->columns == MAP_COLUMNS_NONE) {
+        return bytes_from_text("");
+    }
+    uint32_t type = map_value_field(map)->def->type_oid;
+    bool is_float = type == MAP_TYPE_FLOAT4 || type == MAP_TYPE_FLOAT8;
+    return score_print(is_float ? score : score + 0.0, room); /* adding 0 turns -0 into 0 */
+}
+
+struct value *member_make_row(
+    const struct map *map, struct bytes key, const struct value *copy, struct bytes text)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(map, key, copy != NULL ? value_bytes(copy) : bytes_of(NULL, 0), texts);
+    if (map_value_field(map) != NULL) {
+        texts[map->n_keys] = text;
+    }
     struct buf encoded = {0};
     map_join_value(map, texts, &encoded);
     struct value *row = value_create(buf_bytes(&encoded));

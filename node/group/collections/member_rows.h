@@ -10,8 +10,12 @@
 
 /* The text of the member whose row has @value (may be NULL) of @type. It borrows from @value. */
 struct bytes member_text_of_row(const struct map *map, const struct value *value, uint8_t type);
-/* Create the value of the row @key, whose member has @text. */
-struct value *member_make_row(const struct map *map, struct bytes key, struct bytes text);
+/* The text of a member of a set or sorted set that has @score, which may be SET_ABSENT. */
+struct bytes member_text_of_score(const struct map *map, double score, char room[SCORE_TEXT_BYTES]);
+/* Create the value of the row @key, whose member has @text. Its other fields are those of @copy, or absent if
+ * that is NULL. */
+struct value *member_make_row(
+    const struct map *map, struct bytes key, const struct value *copy, struct bytes text);
 /* Give the @n different @members their texts in @collection (may be NULL), whose reference is taken over.
  * Returns the result; NULL if no member is left. */
 struct value *members_put(

@@ -46,7 +46,7 @@ static bool may_load_to_expire(const struct group_context *g, struct bytes key)
         return false;
     }
     const struct map *map = maps_find(g->state.maps, key);
-    return map == NULL || (!group_table_is_away(g, map) && !group_table_is_full(g, map, key.len) &&
+    return map == NULL || (!group_table_is_away(g, map) && !group_table_exceeds_share(g, map, key.len) &&
                               !group_over_budget(g, key.len, g->loads.n + 1));
 }
 
@@ -161,7 +161,7 @@ static void search_due_tables(struct expiry_search *s, struct group_context *g)
         const struct map *map = i == 0 ? NULL : &g->state.maps->all[i - 1];
         const struct expiry_pass *pass = &s->passes[i];
         if (map != NULL && (map->def->sql_expires == NULL || group_table_is_away(g, map) ||
-                               group_table_is_full(g, map, 0))) {
+                               group_table_exceeds_share(g, map, 0))) {
             continue;
         }
         if (now_ms < pass->next_at_ms) {
@@ -220,7 +220,7 @@ static enum expired_row take_expired_row(struct group_context *g, struct bytes k
     struct key_lookup k;
     key_lookup(g, key, VIEW_NEWEST, g->state.stamp_ms, &k);
     if ((k.entry != NULL && state_entry_quarantine(k.entry) != NULL) ||
-        (map != NULL && group_table_is_full(g, map, 0)) || group_over_budget(g, 0, SEARCH_KEYS)) {
+        (map != NULL && group_table_exceeds_share(g, map, 0)) || group_over_budget(g, 0, SEARCH_KEYS)) {
         return EXPIRED_ROW_STAYS;
     }
     if (k.state != KEY_NOT_LOADED && k.pending == NULL && k.entry != NULL && !state_entry_dirty(k.entry)) {

@@ -58,7 +58,10 @@ static enum status propose_flushed(struct group_context *g, const struct flush_c
     Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
     flushed.batch = command->batch;
     flushed.predecessor = command->predecessor;
-    flushed.exact = pb_borrow(flush_session_exact(&g->flush, command->batch));
+    struct flush_outcome outcome = flush_session_outcome(&g->flush, command->batch);
+    flushed.has_duplicates = outcome.duplicates > 0;
+    flushed.duplicates = outcome.duplicates;
+    flushed.exact = pb_borrow(outcome.exact);
     flushed.has_exact = flushed.exact.len > 0;
     flushed.has_clock_us = g->state.level >= LEVEL_DELETE_ORDER;
     flushed.clock_us = (uint64_t)command->clock_us;
@@ -271,6 +274,7 @@ void flush_driver_turn(struct flush_driver *d, uint64_t awaited_index)
         d->commands_in_flight++;
         flush_session_pop(&g->flush);
     }
+    quarantine_retries_discard(&d->retries);
     heartbeat_send_if_due(g, &view);
 }
 

@@ -8,6 +8,10 @@
  *   its table refuses all rows                in a sample: soon the first time, then at a random time
  *   any other                                 with growing pauses
  *
+ * If its mapping discards it, a row is also tried when it has waited for DISCARD_WAIT_MS. It is given up when
+ * it is refused after that time, or earlier if its table uses up its share of the dirty budget; an event that
+ * is a duplicate at once. A row whose parent is still to be inserted is never given up.
+ *
  * A *parent* is the row that a foreign key references. A *sample* is a small batch followed by a pause: it
  * limits the load on the database, where each refused row costs a failed statement.
  *
@@ -22,12 +26,11 @@
 #include "proto/base/alloc.h"
 #include "proto/pb.h"
 
-#define FOREIGN_KEY_VIOLATION "23503"
-
 enum {
     SOON_MS = 250,
     PAUSE_MIN_MS = 1000,
     PAUSE_MAX_MS = 300000,
+    DISCARD_WAIT_MS = 30000,
     /* A row that a foreign key refuses is retried soon this many times, as a parent that this node does not
      * know of may be about to be flushed. */
     FOREIGN_KEY_ATTEMPTS = 8,
@@ -37,6 +40,7 @@ enum {
     /* Longer cycles of references are not noticed, and wait like rows whose parent never arrives. */
     CYCLE_ROWS_MAX = 8,
     BATCH_ROWS_MAX = 256,
+    DISCARD_ROWS_MAX = 512,
     /* A table counts as refusing all rows after this many refusals with one SQLSTATE, if more than
      * BATCH_ROWS_MAX of its rows are in quarantine. */
     REFUSALS_MIN = 32,
@@ -62,7 +66,8 @@ struct retry {
     struct state_quarantine *q; /* see state_quarantine.holder; NULL: the row has left the quarantine */
     struct list link;           /* in retry_plan.rows */
     struct list due_link;
-    struct list *due_in; /* retry_plan.due, or the `due` of its table; NULL: it is not due */
+    struct list *due_in;     /* retry_plan.due or `given_up`, or the `due` of its table; NULL: none */
+    uint64_t since_stamp_ms; /* when the plan first saw it refused */
     struct parent *parents;
     uint32_t attempts; /* q->attempts at the time when `parents` were found */
     bool waits;        /* a parent is still to be inserted, and does not wait for this row itself */
@@ -70,6 +75,7 @@ struct retry {
     bool woken;        /* a parent has arrived since the last refused attempt began */
     bool sent;         /* an attempt has begun since `woken` was set */
     bool chosen;       /* for the batch that is being put together */
+    bool given_up;     /* its last refusal is final, unless it was written since */
 };
 
 struct retry_table {
@@ -87,7 +93,9 @@ struct retry_plan {
     uint32_t maps_changes; /* group_context.maps_changes; new mappings end the plan */
     struct list rows;      /* the sweep takes the first, and makes it the last */
     uint64_t n_rows;
-    struct list due; /* due rows that may go in a full-size batch */
+    struct list due;      /* due rows that may go in a full-size batch */
+    struct list given_up; /* rows to discard */
+    bool fresh;           /* its refusals are older than the plan, and may be outdated */
 
     uint64_t changes;     /* state.quarantine_changes when the sweep began */
     bool outdated;        /* another sweep is needed */
@@ -186,7 +194,7 @@ static void retry_add_parent(struct quarantine_retries *rs, struct retry *r, str
 
 static bool quarantine_is_orphan(const struct state_quarantine *q)
 {
-    return state_entry_row(q->entry) != NULL && strcmp(q->sqlstate, FOREIGN_KEY_VIOLATION) == 0;
+    return state_entry_row(q->entry) != NULL && strcmp(q->sqlstate, SQLSTATE_ORPHAN) == 0;
 }
 
 static void retry_find_parents(struct quarantine_retries *rs, struct retry *r)
@@ -230,6 +238,11 @@ static uint64_t retry_limit_pause_ms(const struct quarantine_retries *rs, uint64
     return ms < max ? ms : max;
 }
 
+static uint64_t retry_discard_wait_ms(const struct quarantine_retries *rs)
+{
+    return retry_limit_pause_ms(rs, DISCARD_WAIT_MS);
+}
+
 static uint64_t retry_growing_pause_ms(const struct quarantine_retries *rs, uint32_t attempts)
 {
     return retry_limit_pause_ms(rs, retry_pause_min_ms(rs) << (attempts < 32 ? attempts - 1 : 31));
@@ -255,7 +268,7 @@ static bool table_refuses_all(
 static bool quarantine_has_sums(const struct state_quarantine *q)
 {
     const struct state_row *row = state_entry_row(q->entry);
-    return row != NULL && row->map->counter_bits != 0 && state_row_has_due_addition(row);
+    return row != NULL && row->map->sum_bits != 0 && state_row_has_due_addition(row);
 }
 
 /* How long after its refusal @q is due. Sets *@in_sample if the row may be retried only in a sample. */
@@ -298,6 +311,12 @@ static uint64_t retry_due_in_ms(
     struct quarantine_retries *rs, const struct state_quarantine *q, bool *in_sample)
 {
     uint64_t at = q->refused_stamp_ms + retry_pause_ms(rs, q, in_sample), stamp = group_stamp(rs->context);
+    const struct retry *r = retry_of(q);
+    uint64_t last_at = r != NULL ? r->since_stamp_ms + retry_discard_wait_ms(rs) : 0;
+    if (q->discardable && r != NULL && !r->waits && q->refused_stamp_ms < last_at) {
+        at = last_at < at ? last_at : at;
+        *in_sample = *in_sample && stamp < last_at;
+    }
     return at > stamp ? at - stamp : 0;
 }
 
@@ -326,6 +345,11 @@ static void retry_schedule(struct quarantine_retries *rs, struct retry *r)
     struct retry_plan *plan = rs->plan;
     if (r->q == NULL || state_entry_batch(r->q->entry) != NULL) {
         retry_move(r, NULL);
+        return;
+    }
+    if (r->given_up && !r->woken && r->attempts == r->q->attempts &&
+        r->q->refused_version == r->q->entry->version) {
+        retry_move(r, &plan->given_up);
         return;
     }
     bool in_sample = false;
@@ -365,12 +389,27 @@ static void retry_table_count(struct retry_table *table, const char *sqlstate)
     }
 }
 
+/* Is the last refusal of @r final? See the top of this file. */
+static bool retry_gives_up(const struct quarantine_retries *rs, const struct retry *r)
+{
+    const struct state_quarantine *q = r->q;
+    if (!q->discardable || q->postponed || r->waits || rs->plan->fresh ||
+        state_recovering(&rs->context->state)) {
+        return false;
+    }
+    const struct map *map = state_entry_row(q->entry)->map;
+    return (map->kind->appended && !quarantine_is_orphan(q)) ||
+           q->refused_stamp_ms >= r->since_stamp_ms + retry_discard_wait_ms(rs) ||
+           group_table_exceeds_share(rs->context, map, q->entry->key_len + state_entry_value_len(q->entry));
+}
+
 static void retry_on_refusal(struct quarantine_retries *rs, struct state_quarantine *q)
 {
     struct retry *r = retry_of(q);
     if (r == NULL) {
         r = xcalloc(1, sizeof *r);
         r->q = q;
+        r->since_stamp_ms = group_stamp(rs->context);
         q->holder = &r->q;
         list_init(&r->due_link);
         list_push_back(&rs->plan->rows, &r->link);
@@ -382,6 +421,7 @@ static void retry_on_refusal(struct quarantine_retries *rs, struct state_quarant
     retry_free_parents(r);
     retry_find_parents(rs, r);
     retry_check_parents(r);
+    r->given_up = retry_gives_up(rs, r);
     struct retry_table *table = retry_table_of(rs, q);
     if (table != NULL && !r->waits) {
         retry_table_count(table, q->sqlstate);
@@ -455,7 +495,9 @@ static void retry_update_plan(struct quarantine_retries *rs)
         plan = rs->plan = xcalloc(1, sizeof *plan);
         plan->maps_changes = rs->context->maps_changes;
         list_init(&plan->rows);
+        plan->fresh = true;
         list_init(&plan->due);
+        list_init(&plan->given_up);
         for (int i = 0; i < MAPS_MAX; i++) {
             list_init(&plan->tables[i].due);
         }
@@ -464,6 +506,7 @@ static void retry_update_plan(struct quarantine_retries *rs)
         }
     }
     retry_note_refusals(rs);
+    plan->fresh = false;
     retry_sweep(rs);
 }
 
@@ -681,4 +724,38 @@ enum status quarantine_retries_propose(struct quarantine_retries *rs, struct asi
         retry_schedule(rs, b.rows[i]);
     }
     return status;
+}
+
+/* ---- Discards ---- */
+
+/* A write of a mapped key builds on the columns that earlier writes have changed. So a row with a pending
+ * write stays, and no request is evaluated while the Discard is in flight. */
+void quarantine_retries_discard(struct quarantine_retries *rs)
+{
+    struct group_context *g = rs->context;
+    Wblog__ForgetKey keys[DISCARD_ROWS_MAX], *list[DISCARD_ROWS_MAX];
+    Wblog__Discard discard = WBLOG__DISCARD__INIT;
+    discard.keys = list;
+    if (rs->plan == NULL || group_requests_are_held(g)) {
+        return;
+    }
+    for (struct retry *r;
+         discard.n_keys < DISCARD_ROWS_MAX && (r = retry_first(rs, &rs->plan->given_up)) != NULL;) {
+        struct bytes key = state_entry_key(r->q->entry);
+        if (overlay_find(&g->overlay, key) != NULL || r->waits) {
+            r->given_up = false;
+            retry_schedule(rs, r);
+            continue;
+        }
+        retry_move(r, NULL); /* if the Discard fails, a sweep brings the row back */
+        Wblog__ForgetKey *listed = list[discard.n_keys] = &keys[discard.n_keys];
+        wblog__forget_key__init(listed);
+        listed->key = pb_borrow(key);
+        listed->version = r->q->entry->version;
+        discard.n_keys++;
+    }
+    if (discard.n_keys > 0 &&
+        group_propose(g, LOG_COMMAND(DISCARD, discard, &discard), LOG_ESSENTIAL, &g->hold) != STATUS_OK) {
+        rs->plan->outdated = true;
+    }
 }

@@ -17,6 +17,8 @@ uint64_t quarantine_retry_in_ms(struct quarantine_retries *rs, const struct stat
 bool quarantine_retries_due(struct quarantine_retries *rs);
 /* Propose a batch of at most @rows_max keys that are due. Any status but OK: try again later. */
 enum status quarantine_retries_propose(struct quarantine_retries *rs, struct aside *aside, uint32_t rows_max);
+/* Propose to discard some of the rows that were given up. */
+void quarantine_retries_discard(struct quarantine_retries *rs);
 /* Make all keys of the quarantine due now. */
 void quarantine_retries_force(struct quarantine_retries *rs);
 

@@ -211,23 +211,27 @@ static void apply_loaded_row(struct group_context *g, struct load *load, const s
             row->expires_at_ms);
     } else if (e == NULL) {
         state_put_absent(&g->state, load->key);
-        state_find(&g->state, load->key)->null_row = load->null_row;
+        e = state_find(&g->state, load->key);
+        e->null_row = load->null_row;
+        e->type = load->hidden_row ? ABSENCE_HIDDEN : 0;
     }
 }
 
-/* Mark the loads of keys that do not exist although their row does, because its mapped value is NULL. An
- * expired row does not count. */
+/* Mark the loads of keys that do not exist although their row does, because its mapped value is NULL, or
+ * because it is marked as deleted. An expired row does not count. */
 static void note_null_rows(
     struct group_context *g, struct load_batch *batch, const struct load_result *result)
 {
     list_for_each (it, next, &batch->loads) {
-        list_entry(it, struct load, link)->null_row = false;
+        struct load *load = list_entry(it, struct load, link);
+        load->null_row = load->hidden_row = false;
     }
     for (uint32_t i = 0; i < result->null_rows_n; i++) {
         const struct load_row *row = &result->null_rows[i];
         struct load *load = loads_find(&g->loads, row->key);
-        if (load != NULL) {
-            load->null_row = row->expires_at_ms == 0 || row->expires_at_ms > g->wall_ms;
+        if (load != NULL && (row->expires_at_ms == 0 || row->expires_at_ms > g->wall_ms)) {
+            load->null_row = !row->hidden;
+            load->hidden_row = row->hidden;
         }
     }
 }
@@ -267,7 +271,7 @@ static bool load_batch_fits_state(
     if (batch->rewinds != g->state.rewinds) {
         return false;
     }
-    return !g->leader_ready || batch->map->counter_bits == 0 || last_batch <= g->state.last_batch ||
+    return !g->leader_ready || batch->map->sum_bits == 0 || last_batch <= g->state.last_batch ||
            state_batch_find(&g->state, last_batch) != NULL;
 }
 

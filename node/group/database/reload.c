@@ -59,7 +59,10 @@ static void find_unflushed(const struct group_context *g, const struct state_row
         /* The load is usable, so no Flushed of the key has applied since it began. But the key's batch in
          * flight may have committed. */
         const struct state_batch *batch = state_entry_batch(row->entry);
-        state_row_add_due_sums(row, batch != NULL && batch->id <= last_batch, &out->sums);
+        struct sums due;
+        uint8_t room[SUMS_BYTES_MAX];
+        state_row_due_sums(row, batch != NULL && batch->id <= last_batch, &due);
+        sums_add_earlier(&out->sums, sums_encode(&due, room));
     }
 }
 
@@ -70,13 +73,18 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
 {
     bool is_null = load->null_row && ((u->changed_columns | u->sums.counters) & map->field_bits) != 0;
     for (uint32_t i = 0; i < map->n_fields; i++) {
-        bool from_copy =
-            (u->changed_columns & CHANGED_MADE) != 0 && (map->fields[i].bit & map->counter_bits) == 0;
+        const struct map_field *field = &map->fields[i];
+        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !field->merge->adds;
         if (i < map->n_keys || from_copy) {
             texts[i] = ours[i];
+        } else if (is_null || (merge_compares(field->merge) && sums_find(&u->sums, field->bit) != NULL)) {
+            texts[i] = bytes_of(NULL, 0);
         } else {
-            texts[i] = is_null ? bytes_of(NULL, 0) : map->fields[i].initial;
+            texts[i] = field->initial;
         }
+    }
+    if (load->hidden_row) {
+        return (u->changed_columns & CHANGED_MADE) != 0;
     }
     return is_null || (u->changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
 }
@@ -105,10 +113,11 @@ static void merge_row(
     char rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES];
     for (uint32_t i = 0, used = 0; now->value != NULL && i < map->n_fields; i++) {
         const struct sum *sum = sums_find(&u->sums, map->fields[i].bit);
-        if ((u->changed_columns & map->fields[i].bit) != 0) {
+        bool row_keeps_text = row != NULL && map->fields[i].merge->only_inserted;
+        if ((u->changed_columns & map->fields[i].bit) != 0 && !row_keeps_text) {
             theirs[i] = ours[i];
         } else if (sum != NULL) {
-            theirs[i] = sum_add_to_text(map->fields[i].def, theirs[i], *sum, rooms[used++]);
+            theirs[i] = sum_apply(&map->fields[i], theirs[i], sum, rooms[used++]);
         }
     }
     struct buf merged = {0};
@@ -211,9 +220,10 @@ static void propose_reload(struct reload_entry *pending)
 static void reload_retained(struct state_entry *e, struct load *load, struct reload_entry *pending)
 {
     const struct load_row *row = load->row;
-    if (load->null_row && !e->has_value) {
-        /* Have the retained delete (tombstone) forgotten. It cannot record that the row exists with a NULL
-         * value; the entry that the next load makes (state_put_absent) can. */
+    bool may_be_hidden = state_entry_row(e)->map->def->sql_deleted != NULL && state_entry_row(e)->kept == 0;
+    if (!e->has_value && (load->null_row || (row == NULL && may_be_hidden))) {
+        /* Have the retained delete (tombstone) forgotten. It cannot record whether the row exists, with a
+         * NULL value or marked as deleted; the entry that the next load makes (state_put_absent) can. */
         e->maybe_changed = load->differs = true;
         load->old_version = e->version;
         return;

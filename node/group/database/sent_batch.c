@@ -48,7 +48,10 @@ static struct flush_table_row describe_row(
          * keeps a row whose expiry another program has extended beyond this time. */
         uint64_t set_at_ms = state_entry_row(e)->past.remake.expired_by_ms;
         out.expired_by_ms = set_at_ms != 0 ? set_at_ms : s->stamp_ms;
-        if (e->has_value && out.map->counter_bits != 0) {
+        /* The row may have been made long ago, and deleted by others since. */
+        uint64_t made_ms = state_entry_row(e)->past.made_ms, dirty_ms = e->pin->batched.dirty_stamp_ms;
+        out.made_ms = made_ms > dirty_ms ? made_ms : dirty_ms;
+        if (e->has_value && out.map->sum_bits != 0) {
             struct sums sums;
             uint8_t room[SUMS_BYTES_MAX];
             state_row_sums(state_entry_row(e), &sums);

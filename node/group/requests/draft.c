@@ -45,7 +45,11 @@ void transaction_draft_destroy(struct transaction *draft)
 static bool draft_read_holds(struct transaction *t, const struct transaction_write *read)
 {
     struct transaction_value now;
-    transaction_get(t, read->key, &now);
+    if (read->is_copy) {
+        transaction_find_copy(t, read->key, &now);
+    } else {
+        transaction_get(t, read->key, &now);
+    }
     if (now.value == NULL || read->value == NULL) {
         return now.value == read->value;
     }
@@ -78,6 +82,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         struct transaction_write *to = write_set_put(&t->writes, key, value, from->type, from->expires_at_ms);
         to->partial = from->partial;
         to->put = from->put;
+        to->blind = from->blind;
         to->changed_columns = from->changed_columns;
         sums_join(&to->sums, from->sums, &t->writes.arena);
     }

@@ -1,10 +1,12 @@
 /* Turns a command's change of a mapped collection into writes of its members' rows, which go into the log.
- * The collection's new value stays in transaction.copies. */
+ * The collection's new value stays in transaction.collections. A write of a member's own key goes the other
+ * way: the collection follows the row. */
 #include <stdlib.h>
 
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 #include "proto/maps/map_types.h"
 
 enum { CHANGED_MEMBERS_MAX = 4000, ROW_WORK_BYTES = 2048 /* see transaction_work */ };
@@ -16,7 +18,8 @@ struct member_write {
     struct bytes key;
     struct value *old, *new;
     struct bytes increment;
-    uint32_t rows; /* written so far */
+    uint32_t rows;        /* written so far */
+    struct value *merged; /* `new` with the results of merges; a reference, or NULL */
 };
 
 static bool refuse_member_name(struct member_write *w, struct bytes name)
@@ -34,37 +37,83 @@ static bool refuse_member_name(struct member_write *w, struct bytes name)
     return false;
 }
 
-/* Write the row of the member @name. @text: see member_rows.h. */
-static bool write_member_row(struct member_write *w, struct bytes name, struct bytes text, bool existed)
+/* Get the copy of the row @key, for the fields that its collection does not have. Returns whether these are
+ * known. @existed: the collection has had the member. */
+static bool find_member_fields(
+    struct member_write *w, struct bytes key, bool existed, const struct value **copy)
+{
+    struct transaction *t = w->t;
+    struct transaction_value now;
+    *copy = NULL;
+    if (!map_has_member_fields(w->map)) {
+        return true;
+    }
+    t->has_one_key = t->lookup_cached = false;
+    bool known = transaction_find_copy(t, key, &now);
+    if (t->reads != NULL && !now.own && write_set_find(t->reads, key) == NULL) {
+        struct value *value = now.value != NULL ? value_ref(now.value) : NULL;
+        write_set_put(t->reads, write_set_copy_key(t->reads, key), value, now.type, 0)->is_copy = true;
+    }
+    *copy = now.type == VALUE_HASH ? now.value : NULL;
+    if (known) {
+        return *copy != NULL || !existed;
+    }
+    /* A row that is no member has no fields to keep, unless only its value is NULL. */
+    return !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE;
+}
+
+/* If a merge has given the member @name another text in its @row than the command has, follow the row. */
+static void note_merged_text(
+    struct member_write *w, struct bytes name, struct bytes text, const struct value *row)
+{
+    struct field member = {.name = name, .value = member_text_of_row(w->map, row, VALUE_HASH)};
+    if (row != NULL && w->map->needs_old_texts && !bytes_equal(member.value, text)) {
+        w->merged = members_put(w->map, w->merged != NULL ? w->merged : value_ref(w->new), &member, 1);
+    }
+}
+
+/* Write the row of the member @name, which had the text @before. For texts, see member_rows.h. */
+static bool write_member_row(
+    struct member_write *w, struct bytes name, struct bytes before, struct bytes text)
 {
     const struct map *map = w->map;
+    const struct map_field *field = map_value_field(map);
     uint8_t room[LIMIT_KEY_BYTES];
     struct bytes key = map_join_member_key(map, w->key, name, room);
     if (key.data == NULL) {
         return refuse_member_name(w, name);
     }
-    const struct transaction_change change = {.fields = &map->fields[map->n_fields - 1].name,
-        .n_fields = map->n_fields - map->n_keys,
+    const struct transaction_change change = {.fields = field != NULL ? &field->name : NULL,
+        .n_fields = field != NULL ? 1 : 0,
         .step = 1,
         .increment = w->increment};
+    bool existed = before.data != NULL;
     if (text.data == NULL ? !map->def->deletes : !existed && !map->def->creates) {
         transaction_refuse(w->t, "the members are rows of %s, which is mapped with %s => false",
             map->def->sql_table, text.data == NULL ? "deletes" : "creates");
         return false;
     }
+    const struct value *copy = NULL;
+    bool blind = text.data != NULL && !find_member_fields(w, key, existed, &copy);
+    struct value *old = existed && map->needs_old_texts ? member_make_row(map, key, copy, before) : NULL;
     struct sums sums;
     sums.counters = 0;
     struct row_write row = {.map = map,
         .key = key,
+        .copy = old,
         .change = text.data != NULL ? &change : NULL,
         .type = VALUE_HASH,
-        .value = text.data != NULL ? member_make_row(map, key, text) : NULL,
+        .value = text.data != NULL ? member_make_row(map, key, copy, text) : NULL,
+        .wide_sums = w->t->context->state.level >= LEVEL_WIDE_SUMS,
         .sums = &sums};
     row.old = existed ? row.value : NULL; /* for a partial change it matters only whether there is one */
-    if (!row_write_check(&row)) {
+    bool accepted = row_write_check(&row);
+    value_unref(old);
+    if (!accepted) {
         transaction_refuse(w->t, "%s", row.refusal);
         return false;
     }
+    note_merged_text(w, name, text, row.value);
     struct write_set *writes = &w->t->writes;
     if (write_set_find(writes, key) == NULL) {
         key = write_set_copy_key(writes, key);
@@ -72,10 +121,29 @@ static bool write_member_row(struct member_write *w, struct bytes name, struct b
     struct transaction_write *written =
         write_set_put(writes, key, row.value, row.value != NULL ? VALUE_HASH : VALUE_STRING, 0);
     written->put = true; /* also a delete is logged, whatever an entry of the row says */
+    written->blind = blind;
     transaction_join_changes(w->t, written, row.changed_columns, &sums);
     w->t->work += ROW_WORK_BYTES + text.len;
     w->rows++;
     return true;
+}
+
+/* Would the column of the score get a rounded number, when it goes from @before to @score? From 2^53 on, a
+ * double stands for several whole numbers. */
+static bool score_is_rounded(const struct member_write *w, double before, double score)
+{
+    const struct map_field *field = map_value_field(w->map);
+    uint32_t type = field->def->type_oid;
+    bool is_integer = type == MAP_TYPE_INT2 || type == MAP_TYPE_INT4 || type == MAP_TYPE_INT8;
+    bool increments = w->increment.data != NULL;
+    if (is_integer && !score_is_exact_integer(score)) {
+        return true;
+    }
+    if (increments && field->merge->adds) {
+        return false;
+    }
+    return (is_integer || (type == MAP_TYPE_NUMERIC && increments)) &&
+           (fabs(score) >= 0x1p53 || (increments && fabs(before) >= 0x1p53));
 }
 
 static bool write_set_member(struct member_write *w, struct bytes name, double before, double score)
@@ -83,20 +151,17 @@ static bool write_set_member(struct member_write *w, struct bytes name, double b
     if ((before == score && w->increment.data == NULL) || (isnan(before) && isnan(score))) {
         return true;
     }
-    char room[SCORE_TEXT_BYTES];
-    struct bytes text = isnan(score) ? bytes_of(NULL, 0) : bytes_from_text("");
-    if (!isnan(score) && w->map->kind->columns == MAP_COLUMNS_SCORE) {
-        const Wbmap__Field *column = w->map->fields[w->map->n_keys].def;
-        bool is_integer = column->type_oid == MAP_TYPE_INT2 || column->type_oid == MAP_TYPE_INT4 ||
-                          column->type_oid == MAP_TYPE_INT8;
-        if (is_integer && !score_is_exact_integer(score)) {
-            transaction_refuse(w->t, "a score for the column \"%s\" of %s must be a whole number up to 2^53",
-                column->name, w->map->def->sql_table);
-            return false;
-        }
-        text = score_print(is_integer ? score + 0.0 : score, room); /* adding 0 turns -0 into 0 */
+    if (!isnan(score) && w->map->kind->columns == MAP_COLUMNS_SCORE && score_is_rounded(w, before, score)) {
+        transaction_refuse(w->t, "a score for the column \"%s\" of %s must be a whole number below 2^53",
+            map_value_field(w->map)->def->name, w->map->def->sql_table);
+        return false;
     }
-    return write_member_row(w, name, text, !isnan(before));
+    char old_room[SCORE_TEXT_BYTES], room[SCORE_TEXT_BYTES];
+    struct bytes old = isnan(before) ? bytes_of(NULL, 0) : bytes_from_text("");
+    if (w->map->needs_old_texts) {
+        old = member_text_of_score(w->map, before, old_room);
+    }
+    return write_member_row(w, name, old, member_text_of_score(w->map, score, room));
 }
 
 static bool write_set_members(struct member_write *w, const struct bytes *names, uint32_t n)
@@ -119,9 +184,9 @@ static bool write_hash_members(struct member_write *w, const struct bytes *names
     value_hash_find_all(w->new, names, n, texts);
     bool accepted = true;
     for (uint32_t i = 0; accepted && i < n; i++) {
-        bool existed = before[i].data != NULL;
-        if (existed != (texts[i].data != NULL) || !bytes_equal(before[i], texts[i])) {
-            accepted = write_member_row(w, names[i], texts[i], existed);
+        if ((before[i].data != NULL) != (texts[i].data != NULL) || !bytes_equal(before[i], texts[i]) ||
+            (w->increment.data != NULL && w->map->sum_bits != 0)) {
+            accepted = write_member_row(w, names[i], before[i], texts[i]);
         }
     }
     free(before);
@@ -211,13 +276,29 @@ static bool check_collection_change(
     const char *refusal = collection_refusal(w, to, change);
     struct bytes collection, member;
     if (map_split_member_key(w->map, w->key, &collection, &member)) {
-        transaction_refuse(w->t, "the key is a member's row in %s, and is written only through its %s",
+        transaction_refuse(w->t,
+            "the key is a member's row in %s, and is written through its %s, or by WB.ADD; "
+            "HSET needs a mapping with fields",
             def->sql_table, type);
     } else if (refusal != NULL) {
         transaction_refuse(
             w->t, "the key is a %s whose members are rows of %s: %s", type, def->sql_table, refusal);
     }
     return !w->t->refused;
+}
+
+/* Make @value, whose reference is taken over, the collection @key of @t, which was @old. */
+static bool put_collection(struct transaction *t, const struct map *map, struct bytes key,
+    const struct value *old, struct value *value)
+{
+    const struct collections *collections = &t->context->collections;
+    value = collections_shape(collections, map, value);
+    if (!collections_has_room(collections, map, old, value)) {
+        value_unref(value);
+        return refuse_as_too_big(t, collections_limit_text(map));
+    }
+    write_set_put(&t->collections, key, value, map->kind->key_type, 0);
+    return true;
 }
 
 bool transaction_update_collection(struct transaction *t, const struct map *map, struct bytes key,
@@ -229,20 +310,58 @@ bool transaction_update_collection(struct transaction *t, const struct map *map,
     } else {
         w.increment = change->increment;
     }
-    if (!check_collection_change(&w, to, change) || !write_members(&w, change)) {
+    bool accepted = check_collection_change(&w, to, change) && write_members(&w, change);
+    if (w.merged != NULL) {
         value_unref(w.new);
-        return false;
+        w.new = w.merged;
     }
-    if (w.rows == 0) {
+    if (!accepted || w.rows == 0) {
         value_unref(w.new);
+        return accepted;
+    }
+    return put_collection(t, map, key, w.old, w.new);
+}
+
+/* ---- The keys of members ---- */
+
+/* The loaded collection of the row @key (request_order.c), or NULL if it is empty. Sets its key, and the name
+ * of the row's member. */
+static struct value *find_collection_of_row(struct transaction *t, const struct map *map, struct bytes key,
+    struct bytes *collection, struct bytes *name)
+{
+    CHECK(map_split_member_key(map, key, collection, name));
+    struct key_lookup k;
+    if (t->reads != NULL || write_set_find(&t->collections, *collection) != NULL) {
+        transaction_get(t, *collection, &k.now);
+    } else {
+        key_lookup(t->context, *collection, VIEW_NEWEST, t->stamp_ms, &k);
+    }
+    return k.now.value;
+}
+
+bool transaction_follow_member(
+    struct transaction *t, const struct map *map, struct bytes key, const struct value *row)
+{
+    struct bytes collection;
+    struct field member = {.value = member_text_of_row(map, row, VALUE_HASH)};
+    struct value *old = find_collection_of_row(t, map, key, &collection, &member.name);
+    if (member_is_current(map, old, member)) {
         return true;
     }
-    const struct collections *collections = &t->context->collections;
-    w.new = collections_shape(collections, map, w.new);
-    if (!collections_has_room(collections, map, w.old, w.new)) {
-        value_unref(w.new);
-        return refuse_as_too_big(t, collections_limit_text(map));
+    return put_collection(
+        t, map, collection, old, members_put(map, old != NULL ? value_ref(old) : NULL, &member, 1));
+}
+
+struct value *transaction_member_row(
+    struct transaction *t, const struct map *map, struct bytes key, const struct value *copy)
+{
+    struct bytes collection, name, text = {0};
+    struct value *value = find_collection_of_row(t, map, key, &collection, &name);
+    char room[SCORE_TEXT_BYTES];
+    if (map->kind->key_type != VALUE_HASH) {
+        text = member_text_of_score(map, set_find(value, name), room);
+    } else if (!value_hash_find(value, name, &text)) {
+        return copy != NULL ? member_make_row(map, key, copy, bytes_of(NULL, 0)) : NULL;
     }
-    write_set_put(&t->collections, key, w.new, map->kind->key_type, 0);
-    return true;
+    return text.data != NULL ? member_make_row(map, key, copy, text) : NULL;
 }

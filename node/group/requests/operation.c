@@ -222,13 +222,16 @@ static enum status evaluate_incr(const struct evaluation *e)
         return refuse_operation(e, STATUS_WRONG_TYPE);
     }
     struct bytes text = now->value != NULL ? value_bytes(now->value) : bytes_of(NULL, 0);
-    bool has_text = now->value != NULL || map_initial_string(e->op->map, &text);
-    if (has_text && !map_parse_integer(e->op->map, (struct bytes){0}, text, &number)) {
+    const struct map_field *field = map_find_column(e->op->map, e->op->key, (struct bytes){0});
+    bool has_text = now->value != NULL ||
+                    (!now->null_row && map_initial_text(e->op->map, e->op->key, (struct bytes){0}, &text));
+    if (has_text && !map_parse_integer(field, text, &number)) {
         return refuse_operation(e, STATUS_NOT_A_NUMBER);
     }
     if (__builtin_add_overflow(number, e->op->delta, &number)) {
         return refuse_operation(e, STATUS_OUT_OF_RANGE);
     }
+    number = map_bound_integer(field, number);
     e->result->found = true;
     e->result->has_number = true;
     e->result->number = number;

@@ -95,14 +95,16 @@ static enum status increment_listed_field(
     CHECK(operation_next_field(op, &at, &field.name));
     bool has_text = value_hash_find(old, field.name, &field.value);
     if (old == NULL && op->map != NULL) { /* a new row counts from the column's default */
-        has_text = map_initial_text(op->map, field.name, &field.value);
+        has_text = map_initial_text(op->map, op->key, field.name, &field.value);
     }
-    if (has_text && !map_parse_integer(op->map, field.name, field.value, &number)) {
+    const struct map_field *column = map_find_column(op->map, op->key, field.name);
+    if (has_text && !map_parse_integer(column, field.value, &number)) {
         return STATUS_NOT_A_NUMBER;
     }
     if (__builtin_add_overflow(number, op->delta, sum)) {
         return STATUS_OUT_OF_RANGE;
     }
+    *sum = map_bound_integer(column, *sum);
     char text[INTEGER_CHARS_MAX + 1];
     snprintf(text, sizeof text, "%" PRId64, *sum);
     field.value = bytes_from_text(text);

@@ -92,14 +92,14 @@ void request_order_postpone(
  * addition are stricter. */
 static bool request_only_adds(const struct group_request *r, uint32_t i, const struct map *map)
 {
-    if (!map_allows(map, MAP_USE_ADD) || map->counter_bits == 0) {
+    if (!map_allows(map, MAP_USE_ADD) || maps_find_collection(map->owner, request_key(r, i)) != NULL) {
         return false;
     }
     if (r->op == GROUP_UPDATE) {
         return r->update.operations[i].kind == OPERATION_ADD;
     }
     return r->op == GROUP_TRANSACTION && r->transaction.blind != NULL && r->transaction.blind[i] &&
-           (map->kind->row_type == VALUE_HASH || map->def->sql_expires != NULL);
+           (map->kind->row_type == VALUE_HASH || (map->def->sql_expires != NULL && map->sum_bits != 0));
 }
 
 /* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if no row
@@ -118,6 +118,19 @@ static bool addition_yields_to_reader(
     bool blind = k->pending != NULL ? k->pending->blind : state_entry_blind(k->entry);
     const struct load *load = blind && !map->def->creates ? loads_find(&g->loads, key) : NULL;
     return load != NULL && !list_empty(&load->waits);
+}
+
+/* Should an addition try to load the row of @k, which others have changed? If they have deleted it, the copy
+ * must not keep the values that only an insert sets. */
+static bool addition_wants_key(const struct group_context *g, const struct group_request *r,
+    const struct map *map, const struct key_lookup *k)
+{
+    bool inserts_once = false;
+    for (uint32_t i = map->n_keys; map->needs_old_texts && i < map->n_fields; i++) {
+        inserts_once = inserts_once || map->fields[i].merge->only_inserted;
+    }
+    return inserts_once && k->pending == NULL && k->entry != NULL && k->entry->maybe_changed &&
+           !r->progress.loaded && !group_table_is_away(g, map);
 }
 
 /* Must the @i'th key of @r be known to evaluate @r? A blind write, such as a plain SET, needs no load. */
@@ -185,7 +198,8 @@ static enum load_need find_load_need(
         if (adds ? addition_needs_row(map, k) : request_needs_key(g, r, i, map)) {
             return LOAD_REQUIRED;
         }
-        if (adds ? addition_yields_to_reader(g, map, key, k) : request_wants_key(g, r, map)) {
+        if (adds ? addition_yields_to_reader(g, map, key, k) || addition_wants_key(g, r, map, k)
+                 : request_wants_key(g, r, map)) {
             return LOAD_OPTIONAL;
         }
     } else if (g->loads.written_n == 0 && g->state.maps == NULL) {
@@ -196,10 +210,29 @@ static enum load_need find_load_need(
     return earlier_request_waits_for_load(g, key, r) ? LOAD_OPTIONAL : LOAD_NOT_NEEDED;
 }
 
+/* Must @r wait for the *@collection whose member has the row @key? A write of the row changes the collection,
+ * too. */
+static enum load_need find_collection_need(
+    const struct group_context *g, const struct group_request *r, struct bytes key, struct bytes *collection)
+{
+    struct bytes member;
+    if (g->state.maps == NULL || !g->state.maps->any_collections || r->stale ||
+        !map_split_member_key(maps_find(g->state.maps, key), key, collection, &member)) {
+        return LOAD_NOT_NEEDED;
+    }
+    const struct collection *c = collections_find(&g->collections, *collection);
+    if (!request_is_read_only(r) && (c == NULL || c->state != COLLECTION_READY)) {
+        return LOAD_REQUIRED;
+    }
+    return earlier_request_waits_for_load(g, *collection, r) ? LOAD_OPTIONAL : LOAD_NOT_NEEDED;
+}
+
 bool request_order_key_is_ready(
     const struct group_context *g, const struct group_request *r, uint32_t i, const struct key_lookup *k)
 {
-    return find_load_need(g, r, i, k) == LOAD_NOT_NEEDED && !key_must_expire(k);
+    struct bytes collection;
+    return find_load_need(g, r, i, k) == LOAD_NOT_NEEDED && !key_must_expire(k) &&
+           find_collection_need(g, r, request_key(r, i), &collection) == LOAD_NOT_NEEDED;
 }
 
 /* ---- Waiting ---- */
@@ -222,6 +255,7 @@ static bool wait_for_loads(
 {
     struct group_context *g = o->context;
     enum load_need strongest = LOAD_NOT_NEEDED;
+    bool has_member = false;
     for (uint32_t i = 0; i < r->n; i++) {
         struct key_lookup k;
         if (only == NULL) {
@@ -239,6 +273,13 @@ static bool wait_for_loads(
             loads_key_written(&g->loads, request_key(r, i)); /* the key may be dirty: do not keep its row */
         }
         strongest = need > strongest ? need : strongest;
+        struct bytes collection = {0};
+        need = find_collection_need(g, r, request_key(r, i), &collection);
+        if (need != LOAD_NOT_NEEDED && !wait_for_load(&g->loads, r, collection)) {
+            return true;
+        }
+        strongest = need > strongest ? need : strongest;
+        has_member = has_member || collection.data != NULL;
     }
     if (strongest == LOAD_NOT_NEEDED) {
         return false;
@@ -250,7 +291,7 @@ static bool wait_for_loads(
         o->misses++;
     }
     request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
-    if (!r->stale && (r->n > 1 || request_has_open_keys(r) || r->progress.follows_cascade)) {
+    if (!r->stale && (r->n > 1 || has_member || request_has_open_keys(r) || r->progress.follows_cascade)) {
         add_blocker(o, r);
     }
     return true;

@@ -6,6 +6,7 @@
 
 #include "node/group/requests/column_text.h"
 #include "node/group/requests/key_spelling.h"
+#include "proto/base/decimal.h"
 #include "proto/fields.h"
 
 enum { SHOWN_NAME_BYTES = 64 };
@@ -99,7 +100,7 @@ static bool row_mark_changed_columns(struct row_write *w)
     for (size_t i = 0; i < change->n_fields && w->map->kind->row_type == VALUE_HASH; i++) {
         const struct map_field *field = map_find_field(w->map, change->fields[i * change->step]);
         if (field == NULL) {
-            continue; /* row_complete_hash refuses an unknown field, unless it was only deleted */
+            continue; /* row_complete_value refuses an unknown field, unless it was only deleted */
         }
         if (field->def->role == WBMAP__FIELD__ROLE__READ) {
             return row_refuse_read_field(w, field);
@@ -114,39 +115,51 @@ static bool row_mark_changed_columns(struct row_write *w)
     return true;
 }
 
-/* Add the increment @text to the sum of the counter @field. Nothing is rounded: the result would depend on
- * which increments share a flush. */
-static bool row_add_increment(struct row_write *w, const struct map_field *field, struct bytes text)
+/* Join the sum of writing @text to the sum of @field. Each write is rounded by itself: else the result would
+ * depend on which writes share a flush. */
+static bool row_add_sum(struct row_write *w, const struct map_field *field, struct bytes text)
 {
+    const char *table = w->map->def->sql_table;
     struct sum sum;
-    int decimals = w->map->def->broken != NULL ? SUM_DECIMALS : sum_decimals_of(field->def);
-    if (sum_parse(text, decimals, &sum)) {
-        sums_add(w->sums, field->bit, sum);
+    if (w->map->def->broken != NULL && !field->merge->adds) {
+        return row_refuse(w, "the field \"%s\" cannot be compared while its mapping is broken: %s",
+            field->def->name, w->map->def->broken);
+    }
+    if (sum_parse(field, text, w->wide_sums, &sum)) {
+        sums_add(w->sums, field->bit, &sum);
         return true;
     }
-    char needs[COLUMN_NEEDS_BYTES] = "a whole number";
-    if (decimals > 0) {
-        snprintf(needs, sizeof needs, "a number with at most %d decimals", decimals);
-    } else if (decimals < 0) {
-        snprintf(needs, sizeof needs, "a multiple of 1e%d", -decimals);
+    if (field->merge->adds) {
+        return row_refuse(w, "an increment of \"%s\" in %s must be a number between -1e%d and 1e%d",
+            field->def->name, table, SUM_INCREMENT_DIGITS, SUM_INCREMENT_DIGITS);
     }
-    return row_refuse(w, "an increment of \"%s\" in %s must be %s, between -1e%d and 1e%d", field->def->name,
-        w->map->def->sql_table, needs, SUM_INCREMENT_DIGITS, SUM_INCREMENT_DIGITS);
+    return row_refuse(w, "the field \"%s\" of %s is in %s, and takes %s", field->def->name, table,
+        field->merge->name, sum.is_time ? "a time such as 2027-01-05T10:00:00Z" : "a finite number");
 }
 
 /* If the write increments a counter, the column is added to instead of changed. */
 static bool row_mark_increment(struct row_write *w)
 {
-    uint64_t bit = w->changed_columns & w->map->counter_bits;
-    if (bit == 0 || w->change->increment.data == NULL) {
+    if (w->change->increment.data == NULL) {
         return true;
     }
-    const struct map_field *field = w->map->fields;
-    while (field->bit != bit) {
+    if (w->hidden) {
+        return row_refuse(w, "the row of %s is marked as deleted, and an increment does not bring it back",
+            w->map->def->sql_table);
+    }
+    const struct map_field *field = w->map->fields, *end = field + w->map->n_fields;
+    while (field < end && (field->bit & w->changed_columns) == 0) {
         field++;
     }
-    w->changed_columns &= ~bit;
-    return row_add_increment(w, field, w->change->increment);
+    if (field < end && merge_needs_old_text(field->merge)) {
+        return row_refuse(w, "the field \"%s\" of %s is in %s, and cannot be incremented", field->def->name,
+            w->map->def->sql_table, field->merge->name);
+    }
+    if (field == end || !field->merge->adds) {
+        return true;
+    }
+    w->changed_columns &= ~field->bit;
+    return row_add_sum(w, field, w->change->increment);
 }
 
 static bool row_mark_all_columns(struct row_write *w)
@@ -198,16 +211,83 @@ static bool row_check_texts(struct row_write *w, const struct bytes *texts)
     return true;
 }
 
-/* Give the hash the form that a load would: the mapping's order, the key's fields, constant defaults. Then
- * check the result. */
-static bool row_complete_hash(struct row_write *w)
+/* ---- Merges: see proto/maps/README.md ---- */
+
+/* Turn the written *@text of @field into what the copy has after the write. @old is its text so far. */
+static bool row_merge_text(struct row_write *w, const struct map_field *field, struct bytes old,
+    struct bytes *text, char room[SUM_TEXT_BYTES])
+{
+    const struct map_merge *merge = field->merge;
+    if (merge->only_inserted) {
+        /* An insert that lacks a required value has not happened yet. */
+        bool lacking = old.data == NULL && field->def->not_null && field->def->sql_default == NULL;
+        *text = w->copy != NULL && !lacking ? old : *text;
+        return true;
+    }
+    if (merge_compares(merge) && text->data != NULL) {
+        w->changed_columns &= ~field->bit;
+        if (!row_add_sum(w, field, *text)) {
+            return false;
+        }
+        *text = sum_apply(field, old, sums_find(w->sums, field->bit), room);
+    } else if (merge_compares(merge) && !row_write_is_partial(w)) {
+        w->changed_columns &= ~field->bit; /* only HDEL and DEL reset such a column */
+        *text = old;
+    }
+    struct decimal number;
+    if (merge->adds && merge->bound != BOUND_NONE && decimal_parse(*text, &number) && number.negative &&
+        number.n > 0) {
+        return row_refuse(w, "the field \"%s\" of %s is in nonnegative, and cannot be set below 0",
+            field->def->name, w->map->def->sql_table);
+    }
+    return true;
+}
+
+/* Merge the changed ones of @texts with w->copy. @rooms get new texts. */
+static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*rooms)[SUM_TEXT_BYTES])
 {
     const struct map *map = w->map;
-    bool is_partial = transaction_change_is_partial(w->change);
+    struct bytes old[MAP_FIELDS_MAX];
+    bool has_old = map->needs_old_texts && w->copy != NULL;
+    if (has_old) {
+        map_split_value(map, w->key, value_bytes(w->copy), old);
+    }
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        if ((w->changed_columns & field->bit) != 0 &&
+            !row_merge_text(w, field, has_old ? old[i] : bytes_of(NULL, 0), &texts[i], *rooms++)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Make w->value of @texts, which may point into it. */
+static bool row_make_value(struct row_write *w, const struct bytes *texts)
+{
+    struct buf value = {0};
+    map_join_value(w->map, texts, &value);
+    if (w->value == NULL || !bytes_equal(buf_bytes(&value), value_bytes(w->value))) {
+        value_unref(w->value);
+        w->value = value_create(buf_bytes(&value));
+    }
+    buf_deinit(&value);
+    return w->map->kind->appended || row_check_size(w);
+}
+
+/* Give the value the form that a load would: for a hash the mapping's order, the key's fields and constant
+ * defaults; and the results of merges. */
+static bool row_complete_value(struct row_write *w)
+{
+    const struct map *map = w->map;
+    bool is_partial = row_write_is_partial(w);
     struct bytes texts[MAP_FIELDS_MAX];
     struct bytes unknown = map_split_value(map, w->key, value_bytes(w->value), texts);
     if (unknown.data != NULL) {
         return row_refuse_unknown(w, unknown);
+    }
+    if (w->type != VALUE_HASH && map->sum_bits == 0) {
+        return row_check_texts(w, texts);
     }
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
@@ -219,22 +299,13 @@ static bool row_complete_hash(struct row_write *w)
             texts[i] = bytes_of(NULL, 0);
         }
     }
-    struct buf hash = {0};
-    map_join_value(map, texts, &hash);
-    struct value *given = value_ref(w->value); /* `texts` point into it */
-    if (!bytes_equal(buf_bytes(&hash), value_bytes(w->value))) {
-        value_unref(w->value);
-        w->value = value_create(buf_bytes(&hash));
-    }
-    buf_deinit(&hash);
-    bool accepted = row_check_size(w) && row_check_texts(w, texts);
-    value_unref(given);
-    return accepted;
+    char rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES];
+    return row_check_texts(w, texts) && row_merge_texts(w, texts, rooms) && row_make_value(w, texts);
 }
 
 bool row_write_check(struct row_write *w)
 {
-    bool is_partial = transaction_change_is_partial(w->change);
+    bool is_partial = row_write_is_partial(w);
     if (!row_check_rights(w)) {
         return false;
     }
@@ -257,12 +328,7 @@ bool row_write_check(struct row_write *w)
         write = MAP_WRITE_CHANGE;
     }
     w->changed_columns |= map_marks(w->map, write);
-    if (w->type == VALUE_HASH) {
-        return row_complete_hash(w);
-    }
-    struct bytes texts[MAP_FIELDS_MAX];
-    map_split_value(w->map, w->key, value_bytes(w->value), texts);
-    return row_check_texts(w, texts);
+    return row_complete_value(w);
 }
 
 /* ---- Writes that are made from a list of fields ---- */
@@ -284,8 +350,8 @@ static bool row_take_pairs(struct row_write *w, const struct bytes *pairs, size_
             if (!bytes_equal(text, texts[field - map->fields])) {
                 return row_refuse_key_field(w, field);
             }
-        } else if ((field->bit & map->counter_bits) != 0) {
-            if (!row_add_increment(w, field, text)) {
+        } else if (field->merge->adds) {
+            if (!row_add_sum(w, field, text)) {
                 return false;
             }
         } else if ((w->changed_columns & field->bit) != 0) {
@@ -296,14 +362,6 @@ static bool row_take_pairs(struct row_write *w, const struct bytes *pairs, size_
         }
     }
     return true;
-}
-
-static void row_make_value(struct row_write *w, const struct bytes *texts)
-{
-    struct buf value = {0};
-    map_join_value(w->map, texts, &value);
-    w->value = value_create(buf_bytes(&value));
-    buf_deinit(&value);
 }
 
 bool row_write_add(struct row_write *w, const struct bytes *pairs, size_t n)
@@ -320,19 +378,24 @@ bool row_write_add(struct row_write *w, const struct bytes *pairs, size_t n)
     for (uint32_t i = map->n_keys; w->old == NULL && i < map->n_fields; i++) {
         texts[i] = w->null_row ? bytes_of(NULL, 0) : map->fields[i].initial;
     }
-    if (!row_take_pairs(w, pairs, n, texts)) {
+    char rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES], sum_rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES];
+    w->copy = w->old;
+    if (!row_take_pairs(w, pairs, n, texts) || !row_check_texts(w, texts) ||
+        !row_merge_texts(w, texts, rooms)) {
         return false;
     }
-    char rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES];
     for (uint32_t i = map->n_keys, used = 0; i < map->n_fields; i++) {
         const struct sum *sum = sums_find(w->sums, map->fields[i].bit);
-        if (sum != NULL) {
-            texts[i] = sum_add_to_text(map->fields[i].def, texts[i], *sum, rooms[used++]);
+        if (sum != NULL && map->fields[i].merge->adds) {
+            texts[i] = sum_apply(&map->fields[i], texts[i], sum, sum_rooms[used++]);
         }
     }
+    if (w->type == VALUE_STRING && (w->changed_columns | w->sums->counters) == 0) {
+        return row_refuse(w, "the key is a string in %s: name its field \"%s\"", map->def->sql_table,
+            map_value_field(map)->def->name);
+    }
     w->changed_columns |= map_marks(map, MAP_WRITE_ADD);
-    row_make_value(w, texts);
-    return row_check_size(w) && row_check_texts(w, texts);
+    return row_make_value(w, texts);
 }
 
 bool row_write_event(struct row_write *w, const struct bytes *pairs, size_t n)

@@ -11,21 +11,30 @@ struct row_write {
     const struct map *map;
     struct bytes key;
     const struct value *old;                 /* NULL: the key does not exist, or is not known */
+    const struct value *copy;                /* `old`, or else a blind or outdated copy; may be NULL */
     const struct transaction_change *change; /* NULL: value and expiry are replaced or deleted */
     bool absent;                             /* the key is known not to exist; false below feature level 5 */
     bool null_row;                           /* the key is absent, but has a row, whose value is NULL */
+    bool hidden;                             /* the key is absent, but has a row that is marked as deleted */
+    bool blind;                              /* for the caller: the new copy is blind (state_row.blind) */
+    bool wide_sums;                          /* see sum_parse */
     uint8_t type;
     bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
     struct value *value;      /* in and out: a reference, or NULL for a delete */
     uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps/maps.h) */
-    struct sums *sums;        /* out: gets what the write adds to counters */
+    struct sums *sums;        /* out: gets what the write does to merged columns */
     char refusal[LIMIT_REFUSAL_BYTES + 1];
 };
+
+static inline bool row_write_is_partial(const struct row_write *w)
+{
+    return transaction_change_is_partial(w->change);
+}
 
 /* False: the write is refused; `value` is released, and `refusal` says why. */
 bool row_write_check(struct row_write *w);
 /* These two make `value` from @n names in @pairs, each followed by its text, and return like row_write_check.
- * The first adds to the counters of `old`, and sets its other fields. The second makes an event. */
+ * The first adds to the counters of `old`, and writes its other fields. The second makes an event. */
 bool row_write_add(struct row_write *w, const struct bytes *pairs, size_t n);
 bool row_write_event(struct row_write *w, const struct bytes *pairs, size_t n);
 

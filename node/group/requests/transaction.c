@@ -121,18 +121,20 @@ static void read_from_group(struct transaction *t, struct bytes key, struct tran
 
 static struct transaction_value value_of_write(const struct transaction_write *w)
 {
-    return (struct transaction_value){.value = w->value, .type = w->type, .expires_at_ms = w->expires_at_ms};
+    return (struct transaction_value){
+        .value = w->value, .type = w->type, .expires_at_ms = w->expires_at_ms, .null_row = w->null_row};
 }
 
 /* Read @key as it was when the draft @t first read it. */
 static void read_in_draft(struct transaction *t, struct bytes key, struct transaction_value *out)
 {
-    const struct transaction_write *read = write_set_find(t->reads, key);
+    struct transaction_write *read = write_set_find(t->reads, key);
     if (read == NULL) {
         read_from_group(t, key, out);
         t->seen = NULL; /* keep no pointer to the proposal: it may be freed before the draft ends */
         struct value *value = out->value != NULL ? value_ref(out->value) : NULL;
         read = write_set_put(t->reads, key, value, out->type, out->expires_at_ms);
+        read->null_row = out->null_row;
     }
     *out = value_of_write(read);
 }
@@ -213,6 +215,28 @@ static bool row_may_have_expired(
     return !state_entry_dirty(k->entry) && expires_at_ms != 0 && expires_at_ms <= t->stamp_ms;
 }
 
+/* The marks of the unflushed and the retained writes of the key of @k. */
+static uint64_t lookup_marks(const struct transaction *t, const struct key_lookup *k)
+{
+    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
+    uint64_t marks = overlay_changed_columns(&t->context->overlay, k->pending);
+    return row != NULL ? marks | row->changed | row->batched | row->kept : marks;
+}
+
+/* Is the key of @k absent because its row of @map is marked as deleted, other than by its expiry? A delete
+ * without marks says only that others have removed the row in some way, until it is reloaded. */
+static bool lookup_shows_hidden_row(
+    const struct transaction *t, const struct map *map, const struct key_lookup *k)
+{
+    if (map->def->sql_deleted == NULL || k->state != KEY_ABSENT) {
+        return false;
+    }
+    if (k->pending == NULL && k->entry->absent) {
+        return k->entry->type == ABSENCE_HIDDEN;
+    }
+    return (lookup_marks(t, k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != CHANGED_EXPIRED;
+}
+
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -229,7 +253,14 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     if (own == NULL && k.state != KEY_NOT_LOADED) {
         row->absent = row->old == NULL && t->context->state.level >= LEVEL_EXCLUSIVE_INSERTS;
-        row->null_row = k.pending == NULL && k.entry->absent && k.entry->null_row;
+        row->null_row = k.now.null_row;
+        row->hidden = row->old == NULL && lookup_shows_hidden_row(t, row->map, &k);
+    }
+    row->copy = row->old;
+    if (row->map->needs_old_texts && row->old == NULL && t->reads == NULL && !row_write_is_partial(row)) {
+        struct transaction_value copy;
+        row->blind = !transaction_find_copy(t, row->key, &copy);
+        row->copy = copy.type == row->map->kind->row_type ? copy.value : NULL;
     }
     if (!row_write_check(row)) {
         transaction_refuse(t, "%s", row->refusal);
@@ -241,16 +272,38 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     return true;
 }
 
+/* Is @key that of a member's row in @map (may be NULL)? */
+static bool key_is_member(const struct map *map, struct bytes key)
+{
+    struct bytes collection, member;
+    return map_split_member_key(map, key, &collection, &member);
+}
+
+/* A whole value that comes without an expiry must not clear one that the column's DEFAULT has given. */
+static bool write_keeps_expiry(
+    const struct map *map, uint64_t expires_at_ms, const struct transaction_change *change)
+{
+    return map != NULL && map->def->expires_by_default && expires_at_ms == 0 &&
+           !transaction_change_is_partial(change);
+}
+
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change)
 {
+    static const struct transaction_change value_only = {.whole = true};
     CHECK(!request_is_read_only(t->request));
     const struct map *map = transaction_map(t, key);
-    if (map_allows(map, MAP_USE_MEMBERS)) {
+    if (map_allows(map, MAP_USE_MEMBERS) && !(map_has_member_fields(map) && key_is_member(map, key))) {
         const struct transaction_value to = {.value = value, .type = type, .expires_at_ms = expires_at_ms};
         struct transaction_value old;
         transaction_get(t, key, &old);
         return transaction_update_collection(t, map, key, old.value, &to, change);
+    }
+    if (value != NULL && write_keeps_expiry(map, expires_at_ms, change)) {
+        struct transaction_value old;
+        transaction_get(t, key, &old);
+        expires_at_ms = old.expires_at_ms;
+        change = &value_only;
     }
     if (value_is_tree(value)) { /* RENAME or COPY of a mapped collection */
         struct value *tree = value;
@@ -271,7 +324,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         transaction_refuse(t, "sets, sorted sets and lists need feature level 5: see `wbclient status`");
         return false;
     }
-    bool put = value != NULL, absent = false;
+    bool put = value != NULL, absent = false, blind = false;
     uint64_t changed_columns = 0;
     if (put) {
         t->work += value->len;
@@ -285,6 +338,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
             .type = type,
             .sets_expiry = expires_at_ms != 0 && (change == NULL || change->expiry),
             .value = value,
+            .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
             .sums = &sums};
         if (!transaction_check_row(t, &row)) {
             return false;
@@ -295,6 +349,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         value = row.value;
         changed_columns = row.changed_columns;
         absent = row.absent;
+        blind = row.blind;
     }
     if (expires_at_ms > OPERATION_EXPIRES_AT_MAX_MS) {
         expires_at_ms = OPERATION_EXPIRES_AT_MAX_MS;
@@ -315,9 +370,9 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     w->put = w->put || put;
     w->partial = transaction_change_is_partial(change);
     w->made = w->made || (absent && (changed_columns & CHANGED_MADE) != 0);
-    w->blind = false;
+    w->blind = blind && value != NULL;
     transaction_join_changes(t, w, changed_columns, &sums);
-    return true;
+    return !map_allows(map, MAP_USE_MEMBERS) || transaction_follow_member(t, map, key, value);
 }
 
 bool transaction_has_value(const struct transaction *t, struct bytes key)
@@ -362,43 +417,51 @@ static void transaction_refuse_unmapped(struct transaction *t, struct bytes key,
     }
 }
 
-/* Is the key of @k absent because a client has deleted it, and not because a load has found no row? */
-static bool lookup_shows_delete(const struct transaction *t, const struct key_lookup *k)
-{
-    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
-    uint64_t changed_columns = overlay_changed_columns(&t->context->overlay, k->pending);
-    if (row != NULL) {
-        changed_columns |= row->changed | row->batched | row->kept;
-    }
-    return (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
-}
-
 /* Set the copy that an addition to the key of @row builds on. Returns whether the row is known, and sets
  * *@expires_at_ms. */
 static bool transaction_find_base(struct transaction *t, struct row_write *row, uint64_t *expires_at_ms)
 {
-    const struct transaction_write *own = write_set_find(&t->writes, row->key);
     struct key_lookup k = *transaction_lookup(t, row->key);
-    bool known = own != NULL ? !own->blind : t->reads != NULL || k.state != KEY_NOT_LOADED;
-    if (own != NULL) {
-        k.now = value_of_write(own);
-    } else if (known) {
-        transaction_get(t, row->key, &k.now);
-    } else if (k.pending != NULL) {
-        k.now = (struct transaction_value){.value = k.pending->value, .type = k.pending->type};
-    } else if (k.entry != NULL && state_entry_row(k.entry) != NULL) {
-        /* An outdated copy still has the fields that the flush, or a rewind, must write. */
-        k.now = (struct transaction_value){.value = state_entry_value(k.entry), .type = k.entry->type};
+    struct transaction_value now;
+    bool known = transaction_find_copy(t, row->key, &now), own = now.own;
+    if (!own && (known || t->reads != NULL)) {
+        known = true;
+        transaction_get(t, row->key, &now);
     }
-    row->old = k.now.value;
-    row->type = k.now.value != NULL ? k.now.type : row->map->kind->row_type;
-    row->null_row = own == NULL && k.state == KEY_ABSENT && k.pending == NULL && k.entry->null_row;
-    *expires_at_ms = k.now.expires_at_ms;
-    if (!known || row->old != NULL || row->null_row || row->map->def->creates) {
+    row->old = now.value;
+    row->type = now.value != NULL ? now.type : row->map->kind->row_type;
+    row->null_row = now.null_row;
+    row->hidden = !own && now.value == NULL && lookup_shows_hidden_row(t, row->map, &k);
+    *expires_at_ms = now.expires_at_ms;
+    if (!known || row->old != NULL || row->null_row || (row->map->def->creates && !row->hidden)) {
         return known;
     }
-    /* No row is inserted. Unless a client has deleted the row, another program may have made it by now. */
-    return own != NULL || t->reads != NULL || lookup_shows_delete(t, &k);
+    /* No row is inserted. Unless a client has deleted the row, another program may have made it by now, or
+     * have brought it back. */
+    return own || t->reads != NULL || (lookup_marks(t, &k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+}
+
+/* Write the addition @row, whose base is set. */
+static bool transaction_write_addition(
+    struct transaction *t, struct row_write *row, const struct bytes *pairs, size_t n, uint64_t expires_at_ms)
+{
+    bool has_no_effect =
+        !row->blind && row->old == NULL && !row->null_row && (row->hidden || !row->map->def->creates);
+    if (!row_write_add(row, pairs, n)) {
+        transaction_refuse(t, "%s", row->refusal);
+        return false;
+    }
+    t->work += row->value->len;
+    if (has_no_effect) {
+        value_unref(row->value);
+        return true;
+    }
+    struct transaction_write *w = write_set_put(&t->writes, row->key, row->value, row->type, expires_at_ms);
+    w->put = w->partial = true;
+    w->blind = row->blind;
+    transaction_join_changes(t, w, row->changed_columns, row->sums);
+    return !map_allows(row->map, MAP_USE_MEMBERS) ||
+           transaction_follow_member(t, row->map, row->key, row->value);
 }
 
 bool transaction_add(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n)
@@ -406,36 +469,41 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     CHECK(!request_is_read_only(t->request));
     struct sums sums;
     sums.counters = 0;
-    struct row_write row = {.map = transaction_map(t, key), .key = key, .sums = &sums};
-    if (map_allows(row.map, MAP_USE_MEMBERS)) {
-        transaction_refuse(
-            t, "the key belongs to a collection in %s: use ZINCRBY or HINCRBY", row.map->def->sql_table);
+    struct row_write row = {.map = transaction_map(t, key),
+        .key = key,
+        .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
+        .sums = &sums};
+    bool is_member = map_allows(row.map, MAP_USE_MEMBERS);
+    if (is_member && !key_is_member(row.map, key)) {
+        transaction_refuse(t, "the key is a collection in %s: use the key of a member, ZINCRBY or HINCRBY",
+            row.map->def->sql_table);
         return false;
     }
-    if (!map_allows(row.map, MAP_USE_ADD) || row.map->counter_bits == 0) {
+    if (!map_allows(row.map, MAP_USE_ADD)) {
         transaction_refuse_unmapped(
-            t, key, "the key is not a row with counters: wb.map needs adds => '{column}'");
+            t, key, "the key is not a row with counters or fields: wb.map needs adds or fields");
         return false;
     }
     if (t->reads != NULL) {
         transaction_use_key(t, &row.key, false); /* a draft is checked by what it has read */
     }
     uint64_t expires_at_ms;
-    bool known = transaction_find_base(t, &row, &expires_at_ms);
-    if (!row_write_add(&row, pairs, n)) {
-        transaction_refuse(t, "%s", row.refusal);
+    row.blind = !transaction_find_base(t, &row, &expires_at_ms);
+    if (row.map->def->sql_expires != NULL && row.map->sum_bits == 0 && row.type == VALUE_STRING &&
+        row.blind && transaction_lookup(t, row.key)->state == KEY_NOT_LOADED) {
+        transaction_refuse(
+            t, "the row of %s may have expired, and cannot be read now: use SET", row.map->def->sql_table);
         return false;
     }
-    t->work += row.value->len;
-    if (known && row.old == NULL && !row.null_row && !row.map->def->creates) {
-        value_unref(row.value);
-        return true;
+    struct value *member = NULL;
+    if (is_member && row.blind) {
+        row.old = member = transaction_member_row(t, row.map, row.key, row.old);
+        row.blind =
+            map_has_member_fields(row.map) && (member != NULL || (row.map->def->creates && !row.hidden));
     }
-    struct transaction_write *w = write_set_put(&t->writes, row.key, row.value, row.type, expires_at_ms);
-    w->put = w->partial = true;
-    w->blind = !known;
-    transaction_join_changes(t, w, row.changed_columns, &sums);
-    return true;
+    bool accepted = transaction_write_addition(t, &row, pairs, n, expires_at_ms);
+    value_unref(member);
+    return accepted;
 }
 
 /* Will @event, a key made for an event of @stream, be taken for that by every node? */

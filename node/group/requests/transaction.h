@@ -27,7 +27,8 @@ struct transaction_value {
      * 0. A write that has no log index yet has no version: version_known is false. */
     bool version_known;
     uint64_t version;
-    bool own; /* this transaction has written the key */
+    bool own;      /* this transaction has written the key */
+    bool null_row; /* the key does not exist, but has a row, whose value is NULL */
 };
 
 /* Read @key, one of the request's keys. It must not be declared as `blind` (only written). */
@@ -67,8 +68,8 @@ static inline bool transaction_change_is_partial(const struct transaction_change
  * INVALID. */
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change);
-/* Add to the counters of the mapped row @key, and set its other fields. @pairs are @n names, each followed by
- * its text. The key may be declared as `blind`; the function must then not read it. Returns false like
+/* Add to the counters of the mapped row @key, and write its other fields. @pairs are @n names, each followed
+ * by its text. The key may be declared as `blind`; the function must then not read it. Returns false like
  * transaction_update. */
 bool transaction_add(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n);
 /* Append an event with the @n fields in @pairs to the stream @key, and set @id. Returns false like

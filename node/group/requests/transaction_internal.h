@@ -33,13 +33,27 @@ void transaction_note_read(struct transaction *t, struct pending_write *w);
 /* May a read leave out the pending write of @key? Then *@applied is what it sees instead. */
 bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     const struct pending_write *w, struct transaction_value *applied);
+/* Get the newest copy of the mapped row @key, for a write that builds on it without reading the key. Returns
+ * whether the row is known. If not, the copy is blind or outdated, or there is none. */
+bool transaction_find_copy(struct transaction *t, struct bytes key, struct transaction_value *out);
 /* Refuse all writes of @t. The first reason is told to the client. */
 void transaction_refuse(struct transaction *t, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Add the changes of one command to @w, a write of a mapped row. */
 void transaction_join_changes(
     struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums);
-/* transaction_update for the collection @key of @map. It is in member_write.c. */
+
+/* ---- member_write.c ---- */
+
+/* transaction_update for the collection @key of @map. */
 bool transaction_update_collection(struct transaction *t, const struct map *map, struct bytes key,
     struct value *old, const struct transaction_value *to, const struct transaction_change *change);
+/* A command has written @row (NULL: a delete) to @key, the key of a member. Change its collection alike.
+ * Returns false like transaction_update. */
+bool transaction_follow_member(
+    struct transaction *t, const struct map *map, struct bytes key, const struct value *row);
+/* Return the row of the member @key as far as its collection knows it, with the other fields of @copy (may be
+ * NULL). NULL: there is no row. The caller gets a reference. */
+struct value *transaction_member_row(
+    struct transaction *t, const struct map *map, struct bytes key, const struct value *copy);
 
 #endif

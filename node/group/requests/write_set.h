@@ -17,6 +17,8 @@ struct transaction_write {
     bool made;         /* its first command made a mapped row of a key that was known not to exist */
     bool pinned;       /* a client gets its version, so a later write of the key must not replace it */
     bool blind;        /* see state_row.blind */
+    bool null_row;     /* only in what a draft has read: see transaction_value */
+    bool is_copy;      /* likewise: the draft has built on the copy, without reading the key */
     struct bytes sums; /* what it adds to counters (proto/maps/sums.h); in write_set.arena */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps/maps.h) */

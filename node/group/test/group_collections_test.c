@@ -206,7 +206,7 @@ static void follow_write(struct fixture *f, const char *row_key, const char *tex
 {
     struct bytes key = bytes_from_text(row_key);
     const struct map *map = maps_find(f->db_maps, key);
-    struct value *row = member_make_row(map, key, bytes_from_text(text));
+    struct value *row = member_make_row(map, key, NULL, bytes_from_text(text));
     Wblog__Write write = WBLOG__WRITE__INIT, *list = &write;
     write.key = pb_borrow(key);
     write.has_value = write.has_type = write.has_changed_columns = true;

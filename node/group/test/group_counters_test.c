@@ -109,7 +109,7 @@ TEST(the_pending_sums_of_a_key_begin_after_its_last_delete)
     overlay_add(&o, key, VALUE_STRING, NULL, 0, 1);
     overlay_join_sums(&o, overlay_add(&o, key, VALUE_STRING, value_create(key), 0, 1), one);
     assert_false(overlay_add_pending_sums(&o, overlay_find(&o, key), &sums));
-    assert_true(sums_find(&sums, CHANGED_FIRST_FIELD)->whole == 1);
+    assert_true(sums_find(&sums, CHANGED_FIRST_FIELD)->added.whole == 1);
     proposal_destroy(overlay_abandon(&o));
     overlay_deinit(&o);
 }
@@ -462,12 +462,11 @@ TABLES_TEST(a_draft_adds_to_a_null_value, {HITS, .initial = "10", .without_creat
 
 TABLES_TEST(additions_that_do_not_fit_are_refused_as_a_whole, {PAGES})
 {
-    static const char *const rows[][2] = {{"add page:7 views 0.5", "must be a whole number"},
-        {"add page:7 cost 0.004", "at most 2 decimals"}, {"add page:7 views 1e20", "between -1e20 and 1e20"},
-        {"add page:7 views x", "must be a whole number"}, {"add page:7 Views 1", "did you mean \"views\""},
+    static const char *const rows[][2] = {{"add page:7 views 1e20", "between -1e20 and 1e20"},
+        {"add page:7 views x", "must be a number"}, {"add page:7 Views 1", "did you mean \"views\""},
         {"add page:7 slug s", "mapped in reads"}, {"add page:7 id 8", "part of the key"},
         {"add page:7 title a title b", "given twice"},
-        {"add page:8 views 1; add page:7 views x", "must be a whole number"}};
+        {"add page:8 views 1; add page:7 views x", "must be a number"}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         update_now(f, rows[i][0], STATUS_INVALID, rows[i][1]);
     }

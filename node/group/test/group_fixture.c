@@ -94,7 +94,7 @@ static void print_table_row(FILE *out, const struct flush_table_row *r)
         const struct sum *sum = sums_find(&sums, r->map->fields[i].bit);
         char room[SUM_TEXT_BYTES];
         if (sum != NULL) {
-            text = sum_print(*sum, room);
+            text = amount_print(sum->added, 0, room);
         }
         if ((r->changed_columns & r->map->fields[i].bit) != 0) {
             fprintf(out, " %s%s", r->map->fields[i].def->name, sum != NULL ? "+=" : "=");

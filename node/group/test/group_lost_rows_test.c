@@ -20,7 +20,8 @@ static void update_loading(struct fixture *f, const char *text, const char *fiel
 
 static void mark_exact(struct fixture *f, uint64_t batch)
 {
-    group_flusher_events()->stored(group_flusher_events_data(f->group), batch, bytes_from_text("\xff"));
+    group_flusher_events()->stored(
+        group_flusher_events_data(f->group), batch, (struct flush_outcome){.exact = bytes_from_text("\xff")});
 }
 
 /* Flush the @rows, which are stored exactly, and do not retain them. Their copies stay in memory. */

@@ -10,7 +10,7 @@
 #include "proto/maps/sums.h"
 #include "proto/test/maps_test_draft.h"
 
-enum { ROWS_MAX = 4096, BATCH_ROWS = 500, KEY_BYTES = 16, STEP_MS = 5, SECOND = 1000, HOUR = 3600 * SECOND };
+enum { ROWS_MAX = 16384, BATCH_ROWS = 500, KEY_BYTES = 16, STEP_MS = 5, SECOND = 1000, HOUR = 3600 * SECOND };
 
 struct bench {
     struct group_host host;
@@ -204,7 +204,7 @@ static void add_blindly(struct bench *b, unsigned id)
 {
     struct sums sums = {0};
     uint8_t room[SUMS_BYTES_MAX];
-    sums_add(&sums, b->maps->all[0].counter_bits, (struct sum){.whole = 1});
+    sums_add(&sums, b->maps->all[0].sum_bits, &(struct sum){.added.whole = 1});
     Wblog__Write write = WBLOG__WRITE__INIT;
     write.changed_columns = CHANGED_BARE;
     write.has_sums = write.has_blind = write.blind = 1;
@@ -243,13 +243,14 @@ static bool drop_field(struct bench *b, unsigned id, const char *field, enum sta
     return dropped;
 }
 
-static struct maps *describe_table(bool counts)
+static struct maps *describe_table(bool counts, bool discards)
 {
     static struct draft d;
     static uint32_t parent_field = 1;
     static Wbmap__Reference reference = WBMAP__REFERENCE__INIT, *list = &reference;
     draft_init(&d, 1, counts ? 3 : 2, 0);
     d.fields[3].has_adds = d.fields[3].adds = counts;
+    d.map.has_discards_orphans = d.map.discards_orphans = discards;
     d.map.has_writes = d.map.writes = d.map.has_creates = d.map.creates = true;
     reference.parent = d.map.id = 7;
     reference.n_fields = d.map.n_references = 1;
@@ -258,11 +259,11 @@ static struct maps *describe_table(bool counts)
     return maps_create(&d.message);
 }
 
-static int set_up_bench(void **state, bool counts)
+static int set_up_bench(void **state, uint32_t level)
 {
     struct bench *b = *state = test_calloc(1, sizeof *b);
     b->partitions_end = ROWS_MAX;
-    b->maps = describe_table(counts);
+    b->maps = describe_table(level >= LEVEL_ADDITIONS, level >= LEVEL_MERGES);
     fixture_init(&b->groups[0], 0, false, true);
     fixture_init(&b->groups[1], 1, false, false);
     b->groups[1].group0_known = group_identity(b->groups[0].group, &b->groups[1].group0);
@@ -278,7 +279,7 @@ static int set_up_bench(void **state, bool counts)
         entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_CONTROL;
         entry.flush_control = &control;
         apply(f, &entry);
-        raise_level(f, counts ? LEVEL_RELEASE_0_3 : LEVEL_TABLES);
+        raise_level(f, level);
         retain(f, HOUR, 1 << 20);
         group_host_add(&b->host, f->group);
         f->db_maps = b->maps;
@@ -290,12 +291,17 @@ static int set_up_bench(void **state, bool counts)
 
 static int setup(void **state)
 {
-    return set_up_bench(state, false);
+    return set_up_bench(state, LEVEL_TABLES);
 }
 
 static int setup_counters(void **state)
 {
-    return set_up_bench(state, true);
+    return set_up_bench(state, LEVEL_ADDITIONS);
+}
+
+static int setup_discards(void **state)
+{
+    return set_up_bench(state, LEVEL_MERGES);
 }
 
 static int teardown(void **state)
@@ -531,4 +537,51 @@ TEST_WITH(busy_counters_without_a_partition_are_tried_in_samples_until_the_repai
     assert_int_equal(b->retry_rows_max, 32);
     b->partitions_end = ROWS_MAX;
     assert_stored_within(b, ROWS, SECOND / 2);
+}
+
+/* ---- Discards ---- */
+
+static void assert_orphans(struct bench *b, uint64_t discarded, uint64_t waiting, uint64_t quarantined)
+{
+    const struct state *x = group_state(b->groups[0].group), *y = group_state(b->groups[1].group);
+    assert_int_equal(x->discarded.orphans + y->discarded.orphans, discarded);
+    assert_int_equal(x->quarantined_to_discard + y->quarantined_to_discard, waiting);
+    assert_int_equal(x->quarantined + y->quarantined, quarantined);
+    state_check_invariants(x);
+    state_check_invariants(y);
+}
+
+TEST_WITH(an_orphan_is_given_up_only_if_it_is_still_refused_after_its_wait, setup_discards, teardown)
+{
+    struct bench *b = *state;
+    insert(b, 1, 100, "");
+    insert(b, 2, 200, "");
+    insert(b, 3, 0, "bad");
+    insert(b, 4, 3, "");
+    pass(b, 29 * SECOND);
+    assert_orphans(b, 0, 3, 4);
+    b->stored[200] = true; /* by SQL, so that nothing tells the cache */
+    pass(b, 2 * SECOND);
+    assert_true(b->stored[2]);
+    assert_null(entry_of(b, 1));
+    assert_orphans(b, 1, 1, 2);
+    pass(b, 600 * SECOND); /* row 4 waits for a parent that can still be mended */
+    insert(b, 3, 0, "");
+    assert_stored_within(b, 3, SECOND);
+    assert_orphans(b, 1, 0, 0);
+}
+
+TEST_WITH(a_flood_of_orphans_takes_only_its_share_of_the_budget, setup_discards, teardown)
+{
+    enum { ROWS = 12000, SHARE = 2500 };
+    struct bench *b = *state;
+    for (unsigned id = 1; id <= ROWS; id++) {
+        insert(b, id, ROWS_MAX - 1, "");
+        if (id % 200 == 0) {
+            pass(b, 50);
+            assert_in_range(group_state(b->groups[0].group)->quarantined, 0, SHARE + BATCH_ROWS);
+        }
+    }
+    pass(b, 32 * SECOND);
+    assert_orphans(b, ROWS, 0, 0);
 }

@@ -83,19 +83,15 @@ size_t redis_format_float(long double number, char *out)
     return len;
 }
 
-void redis_format_counter(const struct map *map, struct bytes name, struct bytes before,
-    struct bytes increment, char *out, size_t *len)
+void redis_format_counter(
+    const struct map_field *field, struct bytes before, struct bytes increment, char *out, size_t *len)
 {
-    if (map == NULL || map->counter_bits == 0) {
-        return;
-    }
-    const struct map_field *field = map_find_column(map, name);
     struct sum sum;
-    if (field == NULL || !field->def->adds || !sum_parse(increment, SUM_DECIMALS, &sum)) {
+    if (field == NULL || !field->merge->adds || !sum_parse(field, increment, true, &sum)) {
         return;
     }
     char room[SUM_TEXT_BYTES];
-    struct bytes text = sum_add_to_text(field->def, before, sum, room);
+    struct bytes text = sum_apply(field, before, &sum, room);
     if (text.data != before.data) {
         memcpy(out, text.data, text.len);
         *len = text.len;

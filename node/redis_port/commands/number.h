@@ -16,11 +16,11 @@ enum { REDIS_FLOAT_CHARS = 5 * 1024 };
 /* Write a number as INCRBYFLOAT does: "%.17Lf" without trailing zeros. @out has room for REDIS_FLOAT_CHARS.
  * Returns the length, or 0 if the number is infinite or NaN. */
 size_t redis_format_float(long double number, char *out);
-/* If the field @name of @map (may be NULL), or the value of a string mapping, is a counter, replace @out and
- * *@len by the text that its column has when @increment is added to @before (data NULL: 0). A long double
- * would show digits that the column never gets. @out is as for redis_format_float. */
-void redis_format_counter(const struct map *map, struct bytes name, struct bytes before,
-    struct bytes increment, char *out, size_t *len);
+/* If @field (may be NULL) is a counter, replace @out and *@len by the text that its column has when
+ * @increment is added to @before (data NULL: 0). A long double would show digits that the column never gets.
+ * @out is as for redis_format_float. */
+void redis_format_counter(
+    const struct map_field *field, struct bytes before, struct bytes increment, char *out, size_t *len);
 /* Return the next pseudo-random number (splitmix64, by Steele, Lea and Flood) from any 64-bit @state. */
 uint64_t redis_random_next(uint64_t *state);
 /* Return whether @text, a word of a command, equals @word, ignoring case. @word must be in lower case. As in

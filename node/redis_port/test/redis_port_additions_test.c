@@ -263,16 +263,15 @@ TEST_WITH(increments_of_a_hash_become_sums, begin, end)
     assert_sums("page:7", "cost=0.25");
 }
 
-TEST_WITH(an_increment_that_would_be_rounded_is_refused, begin, end)
+TEST_WITH(an_increment_is_rounded_as_its_column_rounds, begin, end)
 {
     ask_with_load("HINCRBY page:7 visits 1", "visits", "40", ":41\r\n");
-    ASK("HINCRBYFLOAT page:7 visits 0.5", "-ERR an increment of \"visits\" in t must be a whole number");
-    ASK("HINCRBYFLOAT page:7 cost 0.004",
-        "-ERR an increment of \"cost\" in t must be a number with at most 2");
+    ASK("HINCRBYFLOAT page:7 visits 0.5", "$2\r\n42\r\n");
+    ASK("HINCRBYFLOAT page:7 cost 59.970000000000006", "$5\r\n59.97\r\n");
     ASK("HINCRBYFLOAT page:7 load 0x10", "-ERR an increment of \"load\"");
-    ASK("HINCRBYFLOAT page:7 load 1e20", "-ERR an increment of \"load\"");
+    ASK("HINCRBYFLOAT page:7 cost 1e20", "-ERR an increment of \"cost\"");
     ASK("HINCRBY page:7 visits 9223372036854775807", "-ERR increment or decrement would overflow");
-    assert_sums("page:7", "visits=1");
+    assert_sums("page:7", "visits=2 cost=59.97");
 }
 
 TEST_WITH(a_counter_has_the_digits_of_its_column, begin, end)

@@ -135,8 +135,8 @@ static void commit(struct table_bench *t, bool exact)
     struct fixture *f = &t->b.f;
     t->last_batch = f->sent[f->sent_n - 1].id;
     if (exact) {
-        group_flusher_events()->stored(
-            group_flusher_events_data(f->group), t->last_batch, bytes_of("\xff", 1));
+        group_flusher_events()->stored(group_flusher_events_data(f->group), t->last_batch,
+            (struct flush_outcome){.exact = bytes_of("\xff", 1)});
     }
     db_committed(f, t->last_batch);
     settle(t);
@@ -488,7 +488,16 @@ TEST_WITH(refused_rows_of_a_table_leave_room_for_other_keys, setup, teardown)
     redis_bench_send_args(&t->b, t->b.conn, args, 3);
     settle(t);
     assert_sends(t, "");
-    args[1] = bytes_from_text("user:2");
+    args[1] = bytes_from_text("user:2"); /* the table exceeds its share, but the budget is not short */
+    redis_bench_send_args(&t->b, t->b.conn, args, 3);
+    settle(t);
+    assert_sends(t, "");
+    assert_int_equal(group_state(t->b.f.group)->quarantined, 2);
+    args[1] = bytes_from_text("other:1");
+    args[2].len = 200 << 10;
+    redis_bench_send_args(&t->b, t->b.conn, args, 3);
+    settle(t);
+    args[1] = bytes_from_text("user:3");
     const struct redis_call_of_test *call = redis_bench_send_args(&t->b, t->b.conn, args, 3);
     ASK("SET other x", "+OK");
     assert_non_null(

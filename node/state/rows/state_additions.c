@@ -155,8 +155,9 @@ static struct list *first_due_link(const struct state_row *row)
     return link->next;
 }
 
-void state_row_add_due_sums(const struct state_row *row, bool has_batch, struct sums *sums)
+void state_row_due_sums(const struct state_row *row, bool has_batch, struct sums *sums)
 {
+    sums->counters = 0;
     for (struct list *link = first_due_link(row); link != &row->additions; link = link->next) {
         if (!has_batch || addition_at(row, link)->first_sent == 0) {
             CHECK(sums_add_encoded(sums, state_addition_sums(addition_at(row, link))));
@@ -166,8 +167,7 @@ void state_row_add_due_sums(const struct state_row *row, bool has_batch, struct 
 
 void state_row_sums(const struct state_row *row, struct sums *sums)
 {
-    sums->counters = 0;
-    state_row_add_due_sums(row, false, sums);
+    state_row_due_sums(row, false, sums);
     sums->counters &= ~(row->changed | row->batched);
 }
 
@@ -244,10 +244,27 @@ void state_additions_store(struct state *s, struct state_row *row)
             CHECK(a == newest_addition(row) && "only the newest addition is open");
         }
     }
-    state_additions_note_set(s, row, row->batched & row->map->counter_bits, batch);
+    uint64_t revival = state_row_guards_revival(s, row) ? CHANGED_MADE : 0;
+    state_additions_note_set(s, row, row->batched & (row->map->sum_bits | revival), batch);
 }
 
 /* ---- Rewinds ---- */
+
+/* Has @a only bounds, which a database may get twice? */
+static bool addition_may_repeat(const struct state_addition *a)
+{
+    const struct map *map = a->row->map;
+    struct sums sums;
+    sums.counters = 0;
+    CHECK(sums_add_encoded(&sums, state_addition_sums(a)));
+    uint64_t others = sums.counters;
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        if (merge_compares(map->fields[i].merge)) {
+            others &= ~map->fields[i].bit;
+        }
+    }
+    return !map->kind->appended && others == 0;
+}
 
 /* Store @a again if the database, whose last batch is @batch, has the undone batch that once stored it. */
 static bool addition_return(struct state *s, struct state_addition *a, uint64_t batch)
@@ -279,7 +296,7 @@ void state_additions_rewind(struct state *s, struct state_row *row, uint64_t bat
         if (a->len == 0 && !row->map->kind->appended) {
             addition_free(s, a);
         } else if (a->first_sent != 0 && a->first_sent <= batch && !is_ancestor &&
-                   !addition_return(s, a, batch)) {
+                   !addition_return(s, a, batch) && !addition_may_repeat(a)) {
             addition_free(s, a);
             state_count_lost(s, 1, LOSS_RETURNED);
         }
@@ -340,38 +357,61 @@ void state_additions_drop_counter(struct state *s, struct state_row *row, uint64
 
 /* ---- New mappings ---- */
 
-/* Give the counters of @a their @new_bits; @a may move. Returns the old bits of those that are dropped. */
-static uint64_t addition_convert(
-    struct state *s, struct state_addition *a, const uint64_t new_bits[SUMS_BITS])
+/* Add @sum to @sums as far as the new field of @change takes it. False: the sum is lost. */
+static bool sum_convert(
+    struct state_row *row, struct field_change change, struct sum sum, bool is_due, struct sums *sums)
+{
+    const struct map_field *field = change.to;
+    if (field == NULL || field->bit == 0) {
+        return false;
+    }
+    if (sum.bound_kind != BOUND_NONE && !merge_compares(change.from->merge)) {
+        if (!field->merge->adds || !sum_bound_fits(field, &sum)) {
+            sum = (struct sum){.added = sum.added}; /* the counter may fall below 0 now */
+        }
+    } else if (sum.bound_kind != BOUND_NONE && (field->merge->adds || !sum_bound_fits(field, &sum))) {
+        if (!is_due || merge_has_sums(field->merge)) {
+            return false;
+        }
+        row->changed |= field->bit; /* a column that is set from now on gets the merged text of the copy */
+        return true;
+    }
+    sums_add(sums, field->bit, &sum);
+    return true;
+}
+
+/* Move the sums of @a to their new fields; @a may move. Returns false if one is dropped. */
+static bool addition_convert(
+    struct state *s, struct state_addition *a, const struct field_change changes[SUMS_BITS])
 {
     struct sums before, after;
-    uint64_t set = 0, dropped = 0;
+    uint64_t set = a->set & CHANGED_FLAGS;
+    bool whole = true;
     before.counters = after.counters = 0;
     CHECK(sums_add_encoded(&before, state_addition_sums(a)));
-    for (uint64_t rest = before.counters | a->set; rest != 0; rest &= rest - 1) {
-        int position = __builtin_ctzll(rest);
-        uint64_t bit = UINT64_C(1) << position;
-        if ((a->set & bit) != 0) {
-            set |= new_bits[position];
+    for (uint64_t rest = before.counters | (a->set & ~CHANGED_FLAGS); rest != 0; rest &= rest - 1) {
+        struct field_change change = changes[__builtin_ctzll(rest)];
+        const struct sum *sum = sums_find(&before, rest & -rest);
+        if ((a->set & rest & -rest) != 0 && change.to != NULL) {
+            set |= change.to->bit;
         }
-        if ((before.counters & bit) != 0 && new_bits[position] != 0) {
-            sums_add(&after, new_bits[position], before.of[position]);
-        } else if ((before.counters & bit) != 0) {
-            dropped |= bit;
+        if (sum != NULL && !sum_convert(a->row, change, *sum, a->stored_in == 0, &after)) {
+            whole = false;
         }
     }
     a->set = set;
     addition_replace_sums(s, a, &after);
-    return dropped;
+    return whole;
 }
 
-void state_additions_convert(struct state *s, struct state_row *row, const uint64_t new_bits[SUMS_BITS])
+void state_additions_convert(
+    struct state *s, struct state_row *row, const struct field_change changes[SUMS_BITS])
 {
     uint64_t dropped_in = 0;
     bool due_dropped = false;
     list_for_each (link, tmp, &row->additions) {
         uint64_t stored_in = addition_at(row, link)->stored_in;
-        if (addition_convert(s, addition_at(row, link), new_bits) == 0) {
+        if (addition_convert(s, addition_at(row, link), changes)) {
             continue;
         }
         if (stored_in != 0) {
@@ -405,7 +445,7 @@ uint64_t state_describe_changes(const struct state_row *row, struct buf *out)
     const struct map *map = row->map;
     uint64_t changed = row->changed | row->batched;
     if ((changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
-        changed |= map->field_bits & ~map->counter_bits;
+        changed |= map->field_bits & ~map->sum_bits;
     }
     struct bytes texts[MAP_FIELDS_MAX];
     uint32_t count = 0;

@@ -1,5 +1,6 @@
 /* Additions: the parts of a mapped row's change that must reach the database exactly once. These are the sums
- * of its counters, and the insert of an event. Everything else that a flush writes may be repeated.
+ * of its merged columns (proto/maps/sums.h), and the insert of an event. Everything else that a flush writes
+ * may be repeated.
  *
  *   open      collects increments; only the newest addition of a row can be open
  *   sent      a batch has closed it. Each batch with the row carries all of its additions that are not stored
@@ -9,7 +10,7 @@
  *   - is stored if the database has the batch that stored it, also one that an earlier rewind has undone;
  *   - is due again if it was first sent after L, or if the present database descends from batch L;
  *   - is otherwise dropped, and counted in state.lost. A database has come back that was given up, and may
- *     have it.
+ *     have it. An addition that has only bounds is due again instead.
  *
  * A counter can also be set, like any field. Its bit is then among the row's changed columns, and the flush
  * sends the copy's text and ignores the sums. A stored addition remembers that bit instead of state_row.kept:
@@ -33,7 +34,7 @@ struct state_addition {
     uint64_t first_sent; /* the first batch that carried it; 0: it is open */
     uint64_t stored_in;  /* 0: it is not stored */
     uint64_t undone_in;  /* from level 6 on: the first batch that stored it and was undone; 0: none */
-    uint64_t set;        /* the counters that the batch stored_in has set */
+    uint64_t set;        /* the counters that the batch stored_in has set; CHANGED_MADE for a revival */
     uint32_t len;
     uint8_t sums[]; /* encoded (proto/maps/sums.h); none for an event */
 };
@@ -50,8 +51,8 @@ void state_apply_sums(struct state *s, struct bytes key, struct bytes sums, bool
 /* Does @row have an addition that is open; one that is not stored? */
 bool state_row_has_open_addition(const struct state_row *row);
 bool state_row_has_due_addition(const struct state_row *row);
-/* Add to @sums what the database lacks of @row. @has_batch: the database has the row's batch in flight. */
-void state_row_add_due_sums(const struct state_row *row, bool has_batch, struct sums *sums);
+/* Set @sums to what the database lacks of @row. @has_batch: the database has the row's batch in flight. */
+void state_row_due_sums(const struct state_row *row, bool has_batch, struct sums *sums);
 /* Set @sums to what a flush adds to @row: its due sums, without those of counters that the flush sets. */
 void state_row_sums(const struct state_row *row, struct sums *sums);
 

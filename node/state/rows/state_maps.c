@@ -97,7 +97,7 @@ static void row_spell_out_delete(const struct state_entry *e, uint64_t *changed_
     const struct map *map = e->pin->row->map;
     if (e->has_value && (*changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
         *changed_columns = (*changed_columns & ~(CHANGED_DELETED | CHANGED_EXPIRED)) |
-                           (map->field_bits & ~map->counter_bits) | CHANGED_EXPIRY;
+                           (map->field_bits & ~map->sum_bits) | CHANGED_EXPIRY;
     }
     if (map->def->sql_expires == NULL) {
         *changed_columns &= ~CHANGED_EXPIRY;
@@ -106,19 +106,19 @@ static void row_spell_out_delete(const struct state_entry *e, uint64_t *changed_
 
 /* Bring the counters of @row, whose masks are those of its new mapping, into the form of state_additions.h. A
  * column that was no counter before was set by each write, and by a delete. */
-static void row_convert_counters(struct state *s, struct state_row *row, const uint64_t *new_bits)
+static void row_convert_counters(struct state *s, struct state_row *row, const struct field_change *changes)
 {
-    uint64_t counter_bits = row->map->counter_bits;
-    state_additions_convert(s, row, new_bits);
+    uint64_t sum_bits = row->map->sum_bits;
+    state_additions_convert(s, row, changes);
     if ((row->changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
-        row->changed |= counter_bits;
+        row->changed |= sum_bits;
     }
     if ((row->kept & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
-        row->kept |= counter_bits;
+        row->kept |= sum_bits;
     }
-    if ((row->kept & counter_bits) != 0) {
-        state_additions_note_set(s, row, row->kept & counter_bits, row->entry->pin->flushed->id);
-        row->kept &= ~counter_bits;
+    if ((row->kept & sum_bits) != 0) {
+        state_additions_note_set(s, row, row->kept & sum_bits, row->entry->pin->flushed->id);
+        row->kept &= ~sum_bits;
     }
 }
 
@@ -138,7 +138,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     map_split_value(old.map, state_entry_key(e), value, before);
     CHECK(map_split_key(to, state_entry_key(e), texts));
     bool incomplete = old.incomplete;
-    uint64_t new_bits[SUMS_BITS] = {0};
+    struct field_change changes[SUMS_BITS] = {0};
     row->map = to;
     state_collection_remove_row(s, row);
     state_collection_add_row(s, row);
@@ -153,7 +153,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
         }
         texts[i] = before[field - old.map->fields];
         if (field->bit != 0) {
-            new_bits[__builtin_ctzll(field->bit)] = to->fields[i].bit;
+            changes[__builtin_ctzll(field->bit)] = (struct field_change){field, &to->fields[i]};
         }
         if ((old.changed & field->bit) != 0) {
             row->changed |= to->fields[i].bit;
@@ -162,7 +162,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
             row->kept |= to->fields[i].bit;
         }
     }
-    row_convert_counters(s, row, new_bits);
+    row_convert_counters(s, row, changes);
     if (e->has_value) {
         row_set_texts(s, row, texts);
     }
@@ -171,6 +171,14 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     } else {
         state_row_request_reload(s, row, incomplete);
     }
+}
+
+static char sum_mark(const struct map_field *field)
+{
+    if (!merge_compares(field->merge)) {
+        return '+';
+    }
+    return field->merge->bound == BOUND_AT_LEAST ? '>' : '<';
 }
 
 /* The dirty row @e is leaving its table. Make its value say what its additions would have done. The entry may
@@ -189,7 +197,7 @@ static struct state_entry *row_spell_out_additions(struct state *s, struct state
     struct sums sums;
     state_row_sums(row, &sums);
     /* The other fields of a blind copy are only defaults. */
-    uint64_t omitted = ((row->blind ? map->field_bits : map->counter_bits) & ~row->changed) | sums.counters;
+    uint64_t omitted = ((row->blind ? map->field_bits : map->sum_bits) & ~row->changed) | sums.counters;
     if (omitted == 0) {
         return e;
     }
@@ -204,8 +212,8 @@ static struct state_entry *row_spell_out_additions(struct state *s, struct state
         char room[SUM_TEXT_BYTES];
         if (sum != NULL) {
             buf_clear(&name);
-            buf_printf(&name, "+%s", field->def->name);
-            fields_add(&value, buf_bytes(&name), sum_print(*sum, room));
+            buf_printf(&name, "%c%s", sum_mark(field), field->def->name);
+            fields_add(&value, buf_bytes(&name), sum_print(field, sum, room));
             count++;
         } else if ((omitted & field->bit) == 0 && texts[i].data != NULL) {
             fields_add(&value, field->name, texts[i]);
@@ -346,12 +354,11 @@ void state_apply_maps(struct state *s, struct maps *maps)
         entry_remap(s, state_queue_entry(link));
     }
     memset(s->quarantined_rows, 0, sizeof s->quarantined_rows);
+    s->quarantined_to_discard = 0;
     list_for_each (link, tmp, &s->quarantine) {
         const struct state_pin *pin = list_entry(link, struct state_quarantine, link)->entry->pin;
         entry_remap(s, pin->entry);
-        if (pin->row != NULL) {
-            s->quarantined_rows[pin->row->map->index]++;
-        }
+        state_quarantine_count(s, pin->quarantine);
     }
     list_for_each (record, next_record, &s->flushed) {
         list_for_each (link, tmp, &list_entry(record, struct retained_batch, link)->places) {

@@ -95,10 +95,16 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         e->pin->created = false;
     }
     if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
-        changed_columns |= row->map->counter_bits; /* if the key is written again, its counters are set */
+        changed_columns |= row->map->sum_bits; /* if the key is written again, its counters are set */
     }
     if (row->map->kind->appended) {
         state_addition_append(s, row, bytes_of(NULL, 0), 0, 0);
+    }
+    if (!e->has_value) {
+        row->past.made_ms = 0;
+    } else if (row->map->def->sql_created != NULL && s->level >= LEVEL_ROW_BIRTHS && row->past.made_ms == 0 &&
+               (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0) {
+        row->past.made_ms = s->stamp_ms;
     }
     state_remake_written(s, row, changed_columns);
     state_order_written(s, row, changed_columns);
@@ -134,6 +140,13 @@ static uint64_t row_summed_counters(const struct state_row *row)
     return sums.counters;
 }
 
+/* The bits that a row which takes the place of a deleted one is sent with, whatever commands have named. */
+static uint64_t columns_of_new_life(const struct state_entry *e, uint64_t all)
+{
+    bool gets_default = e->pin->row->map->def->expires_by_default && state_entry_expires_at_ms(e) == 0;
+    return gets_default ? all & ~CHANGED_EXPIRY : all;
+}
+
 /* The mask with which the value of @e is sent, if the row is no remake. @all: the columns of its table. */
 static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
 {
@@ -143,7 +156,7 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
      * so that none keeps its old value. Counters have their bits already, unless the database has the
      * delete. */
     if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
-        changed_columns |= all & ~row->map->counter_bits;
+        changed_columns |= columns_of_new_life(e, all) & ~row->map->sum_bits;
     }
     if ((changed_columns & (CHANGED_BARE | CHANGED_MADE)) == CHANGED_BARE) {
         return (changed_columns & all) | CHANGED_BARE | CHANGED_MADE;
@@ -164,7 +177,8 @@ uint64_t state_row_to_send(const struct state_entry *e)
         bool only_expired = ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED ||
                                 e->pin->row->past.remake.expired_by_ms != 0) &&
                             !state_row_deletes_again(e->pin->row);
-        return all | CHANGED_MADE | (only_expired ? CHANGED_EXPIRED : CHANGED_DELETED);
+        return columns_of_new_life(e, all) | CHANGED_MADE |
+               (only_expired ? CHANGED_EXPIRED : CHANGED_DELETED);
     }
     if (e->has_value) {
         return value_to_send(e, all);
@@ -201,6 +215,22 @@ const char *state_row_misfit(const struct state_entry *e)
     return unknown ? "there is no column for one of the fields" : NULL;
 }
 
+/* Has @row a sum from the time when its column was a counter? */
+static bool row_adds_to_no_counter(const struct state_row *row)
+{
+    struct sums sums;
+    state_row_sums(row, &sums);
+    for (uint32_t i = row->map->n_keys; sums.counters != 0 && i < row->map->n_fields; i++) {
+        const struct map_field *field = &row->map->fields[i];
+        const struct sum *sum = sums_find(&sums, field->bit);
+        if (sum != NULL && !field->merge->adds &&
+            (sum->bound_kind == BOUND_NONE || amount_compare(sum->added, (struct amount){0}) != 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Why @e must not be sent with the mask @changed_columns, or NULL. Only a write from before the current
  * mapping can be refused here: the leader has checked all others. */
 static const char *row_refusal(const struct state_entry *e, uint64_t changed_columns)
@@ -213,7 +243,7 @@ static const char *row_refusal(const struct state_entry *e, uint64_t changed_col
     if (e->has_value && (e->pin->row->batched & CHANGED_REFUSED) != 0) {
         return "it meant another row, or has a field of reads; drop it from the quarantine";
     }
-    if (e->has_value && (row_summed_counters(e->pin->row) & ~e->pin->row->map->counter_bits) != 0) {
+    if (e->has_value && row_adds_to_no_counter(e->pin->row)) {
         return "it adds to a column that is no longer in adds; put the column back, or set the field";
     }
     if ((e->pin->row->batched & CHANGED_UNCHECKED) != 0) {
@@ -231,7 +261,7 @@ static void row_begin_flush(struct state *s, struct state_entry *e)
     e->pin->row->changed = 0;
     state_remake_begun(e->pin->row);
     if (state_row_is_remake(e->pin->row)) {
-        e->pin->row->batched |= e->pin->row->map->counter_bits; /* the row is made from the copy */
+        e->pin->row->batched |= e->pin->row->map->sum_bits; /* the row is made from the copy */
     }
     state_additions_close(s, e->pin->row);
     uint64_t changed_columns = state_row_to_send(e);
@@ -275,7 +305,7 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     state_additions_store(s, row);
     if (sent) {
         row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW |
-                                        CHANGED_BARE | row->map->counter_bits);
+                                        CHANGED_BARE | row->map->sum_bits);
     }
     row->batched = row->past.remake.batched = row->past.remake.expired_by_ms = 0;
     if (!exact && (!row->blind || keeps_others) && row->map->kind->read_back) {
@@ -288,7 +318,7 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     }
 }
 
-void state_row_rewound(struct state_entry *e, bool undone)
+void state_row_rewound(const struct state *s, struct state_entry *e, bool undone)
 {
     struct state_row *row = state_entry_row(e);
     if (row == NULL) {
@@ -299,7 +329,9 @@ void state_row_rewound(struct state_entry *e, bool undone)
         row->kept = 0;
     }
     if (e->has_value && row->map->def->creates) {
-        row->changed |= CHANGED_MADE; /* after a rewind, a missing row must be inserted again */
+        /* After a rewind, a missing row must be inserted again. A blind copy may be of a row that is marked
+         * as deleted; if a command has brought the row back, an addition says so. */
+        row->changed |= row->blind && state_row_guards_revival(s, row) ? CHANGED_BARE : CHANGED_MADE;
     }
 }
 

@@ -39,6 +39,7 @@ struct row_past {
     uint64_t since_us;    /* a lower bound of the time of its earliest undone flush */
     uint64_t flags;
     struct row_remake remake;
+    uint64_t made_ms; /* only with `created`: the log timestamp of the write that may have made the row */
 };
 
 /* What an entry of a mapped key has while it is dirty or retained. */
@@ -67,6 +68,13 @@ struct state_row {
 static inline bool state_entry_needs_reload(const struct state_entry *e)
 {
     return state_entry_row(e) != NULL && state_entry_row(e)->needs_reload;
+}
+
+/* Must a rewind know whether a command has brought @row back? Increments alone must not bring back a row
+ * that is marked as deleted. */
+static inline bool state_row_guards_revival(const struct state *s, const struct state_row *row)
+{
+    return s->level >= LEVEL_ROW_BIRTHS && row->map->def->sql_deleted != NULL;
 }
 
 /* Is @e (may be NULL) a blind copy? */

@@ -104,6 +104,8 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     s->lost = f->lost;
     s->lost_stamp_ms = f->lost_stamp_ms;
     s->lost_causes = f->lost_causes;
+    s->discarded.orphans = f->discarded_orphans;
+    s->discarded.duplicates = f->discarded_duplicates;
     s->retention_set = f->has_retention_ms;
     s->retention_ms = f->retention_ms;
     s->retention_bytes = f->retention_bytes;
@@ -157,6 +159,7 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
         .flushed_us = m->flushed_us,
         .since_us = m->since_us,
         .flags = m->flags,
+        .made_ms = m->made_ms,
         .remake = {.deleted = m->deleted,
             .batched = m->batched,
             .delete_round = m->delete_round,
@@ -175,8 +178,9 @@ static bool read_additions(struct state *s, struct state_row *row, const Wbsnap_
         struct sums sums;
         sums.counters = 0;
         if (!sums_add_encoded(&sums, pb_bytes(a->sums)) ||
-            ((sums.counters | a->set) & ~row->map->field_bits) != 0 || a->first_sent > s->newest_batch ||
-            a->stored_in > s->last_batch || (a->undone_in != 0 && a->undone_in < a->first_sent)) {
+            ((sums.counters | (a->set & ~CHANGED_MADE)) & ~row->map->field_bits) != 0 ||
+            a->first_sent > s->newest_batch || a->stored_in > s->last_batch ||
+            (a->undone_in != 0 && a->undone_in < a->first_sent)) {
             return false;
         }
         if (before != NULL &&

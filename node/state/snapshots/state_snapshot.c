@@ -68,8 +68,8 @@ static void fetch_value(const struct state_entry *e)
 }
 
 /* Encode wbsnap.Past, without the field's tag and length. */
-enum { PAST_FIELDS = 5, REMAKE_FIELDS = 5 };
-enum { PAST_BYTES_MAX = (PAST_FIELDS + ROW_LIVES_MAX + REMAKE_FIELDS) * (1 + VARINT_BYTES_MAX) };
+enum { PAST_FIELDS = 5, LATER_FIELDS = 6 };
+enum { PAST_BYTES_MAX = (PAST_FIELDS + ROW_LIVES_MAX + LATER_FIELDS) * (1 + VARINT_BYTES_MAX) };
 static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES_MAX])
 {
     const uint64_t fields[PAST_FIELDS] = {
@@ -83,11 +83,11 @@ static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES
     for (size_t i = 0; i < p->lives.n; i++) {
         at = put_field_varint(at, PAST_FIELDS + 1, p->lives.steps[i]);
     }
-    const uint64_t remake[REMAKE_FIELDS] = {p->remake.deleted, p->remake.batched, p->remake.delete_round,
-        p->remake.write_round, p->remake.expired_by_ms};
-    for (unsigned i = 0; i < REMAKE_FIELDS; i++) {
-        if (remake[i] != 0) {
-            at = put_field_varint(at, PAST_FIELDS + 2 + i, remake[i]);
+    const uint64_t later[LATER_FIELDS] = {p->remake.deleted, p->remake.batched, p->remake.delete_round,
+        p->remake.write_round, p->remake.expired_by_ms, p->made_ms};
+    for (unsigned i = 0; i < LATER_FIELDS; i++) {
+        if (later[i] != 0) {
+            at = put_field_varint(at, PAST_FIELDS + 2 + i, later[i]);
         }
     }
     return bytes_of(out, (size_t)(at - out));
@@ -314,6 +314,10 @@ void snapshot_put_scalars(const struct state *s, struct buf *out)
     f.lost_stamp_ms = s->lost_stamp_ms;
     f.has_lost_causes = s->lost_causes != 0;
     f.lost_causes = s->lost_causes;
+    f.has_discarded_orphans = s->discarded.orphans != 0;
+    f.discarded_orphans = s->discarded.orphans;
+    f.has_discarded_duplicates = s->discarded.duplicates != 0;
+    f.discarded_duplicates = s->discarded.duplicates;
     f.has_retention_ms = f.has_retention_bytes = s->retention_set;
     f.retention_ms = s->retention_ms;
     f.retention_bytes = s->retention_bytes;

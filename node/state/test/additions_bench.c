@@ -126,7 +126,8 @@ static void write_row(struct bench *b, unsigned key, const __int128 *values, uin
     assert_true(map_split_key(map, bench_key_bytes(key), texts));
     texts[map_find_field(map, bytes_from_text("title")) - map->fields] = bytes_from_text("t");
     for (unsigned c = 0; values != NULL && c < BENCH_COUNTERS; c++) {
-        texts[bench_field(b, c) - map->fields] = sum_print((struct sum){.whole = values[c]}, rooms[c]);
+        texts[bench_field(b, c) - map->fields] =
+            amount_print((struct amount){.whole = values[c]}, 0, rooms[c]);
     }
     map_join_value(map, texts, &hash);
     bench_next_entry(b);
@@ -149,7 +150,7 @@ void bench_add(struct bench *b, unsigned row, unsigned counter, __int128 amount,
     struct sums sums;
     uint8_t room[SUMS_BYTES_MAX];
     sums.counters = 0;
-    sums_add(&sums, bench_field(b, counter)->bit, (struct sum){.whole = amount});
+    sums_add(&sums, bench_field(b, counter)->bit, &(struct sum){.added.whole = amount});
     for (struct state *s = b->replicas; s < b->replicas + BENCH_REPLICAS; s++) {
         state_apply_sums(s, bench_key_bytes(row), sums_encode(&sums, room), blind);
     }
@@ -210,7 +211,7 @@ static void send_key(struct bench *b, unsigned key)
         sent->counters[c].sets = b->acknowledged[key][c].sets;
         if ((sent->changed_columns & bench_field(b, c)->bit) != 0) {
             sent->is_set[c] = sum == NULL;
-            sent->counters[c].value = sum != NULL ? sum->whole : copy_value(b, e, c);
+            sent->counters[c].value = sum != NULL ? sum->added.whole : copy_value(b, e, c);
         }
     }
     if (key < BENCH_ROWS && state_row_is_remake(state_entry_row(e))) {

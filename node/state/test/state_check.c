@@ -147,7 +147,7 @@ static void sum_retained(struct totals *totals, const struct state_entry *e)
 static void sum_additions(struct totals *totals, const struct state_row *row)
 {
     const struct state_addition *before = NULL;
-    CHECK((row->kept & row->map->counter_bits) == 0 && "a flushed set of a counter is in an addition");
+    CHECK((row->kept & row->map->sum_bits) == 0 && "a flushed set of a counter is in an addition");
     CHECK((!row->blind || row->incomplete) && "a blind copy is incomplete");
     CHECK((!map_allows(row->map, MAP_USE_EVENT) || (!row->needs_reload && list_empty(&row->reload))) &&
           "an event is never loaded");

@@ -171,13 +171,13 @@ static void make_addition(struct maker *m, Wblog__Write *w, const struct map *ma
 {
     uint8_t options = choose(m);
     struct sums sums = {0};
-    for (uint64_t rest = map->counter_bits & ~(options % 4 * CHANGED_FIRST_FIELD); rest != 0;
-         rest &= rest - 1) {
-        sums_add(&sums, rest & -rest, (struct sum){.whole = options - 100, .fraction = options / 128});
+    for (uint64_t rest = map->sum_bits & ~(options % 4 * CHANGED_FIRST_FIELD); rest != 0; rest &= rest - 1) {
+        sums_add(
+            &sums, rest & -rest, &(struct sum){.added = {.whole = options - 100, .fraction = options / 128}});
     }
     w->sums = pb_borrow(sums_encode(&sums, arena_alloc(m->arena, SUMS_BYTES_MAX)));
     w->has_sums = w->sums.len > 0;
-    w->changed_columns &= ~map->counter_bits;
+    w->changed_columns &= ~map->sum_bits;
     if (has_bit(options, 2)) {
         w->has_blind = w->blind = has_bit(options, 3);
         w->changed_columns = (w->changed_columns & map->field_bits) | (map->def->creates ? CHANGED_BARE : 0);
@@ -209,7 +209,7 @@ static void make_row_write(struct maker *m, Wblog__Write *w, enum write_kind kin
         w->has_expires_at_ms = true;
         w->expires_at_ms = options;
     }
-    if (map->counter_bits != 0 && kind == WRITE_SET && !has_bit(options, 5)) {
+    if (map->sum_bits != 0 && kind == WRITE_SET && !has_bit(options, 5)) {
         make_addition(m, w, map);
     }
 }
@@ -328,6 +328,14 @@ static void make_quarantine_drop(struct maker *m, Wblog__Entry *entry)
     drop->has_field = has_bit(choose(m), 0);
     drop->field = pb_borrow(bytes_from_text("x"));
     drop->version = choose_version(m, pb_bytes(drop->key));
+}
+
+static void make_discard(struct maker *m, Wblog__Entry *entry)
+{
+    entry->discard->n_keys = 1;
+    entry->discard->keys = new_messages(m, &wblog__forget_key__descriptor, 1);
+    entry->discard->keys[0]->key = pb_borrow(choose_key(m));
+    entry->discard->keys[0]->version = choose_version(m, pb_bytes(entry->discard->keys[0]->key));
 }
 
 static void make_set_aside(struct maker *m, Wblog__Entry *entry)
@@ -600,6 +608,7 @@ static const struct {
     {WBLOG__ENTRY__COMMAND_PRELOAD, make_preload},
     {WBLOG__ENTRY__COMMAND_SPLIT, make_split},
     {WBLOG__ENTRY__COMMAND_SERVERS, make_servers},
+    {WBLOG__ENTRY__COMMAND_DISCARD, make_discard},
 };
 
 size_t fuzz_command_count(void)

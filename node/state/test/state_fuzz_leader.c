@@ -29,8 +29,8 @@ static bool is_row_of(const struct map *map, struct bytes key, struct bytes valu
 static bool sums_are_valid(const Wblog__Write *w, const struct map *map)
 {
     struct sums sums = {0};
-    return w->has_value && map != NULL && map->counter_bits != 0 && map->def->writes &&
-           sums_add_encoded(&sums, pb_bytes(w->sums)) && (sums.counters & ~map->counter_bits) == 0;
+    return w->has_value && map_allows(map, MAP_USE_ADD) && map->def->writes &&
+           sums_add_encoded(&sums, pb_bytes(w->sums)) && (sums.counters & ~map->sum_bits) == 0;
 }
 
 /* An event is written once, under a new key. */
@@ -62,7 +62,7 @@ static bool row_write_is_valid(const Wblog__Write *w, const struct map *map, con
     }
     uint64_t allowed = map->field_bits | CHANGED_EXPIRY;
     if (map->def->creates) {
-        allowed |= map->counter_bits != 0 ? CHANGED_MADE | CHANGED_BARE : CHANGED_MADE;
+        allowed |= CHANGED_MADE | CHANGED_BARE;
     }
     if ((w->changed_columns & CHANGED_MADE) != 0 && !state_entry_present(e) &&
         s->level >= LEVEL_EXCLUSIVE_INSERTS) {
@@ -146,12 +146,18 @@ static bool genesis_is_valid(const Wblog__Genesis *genesis)
            genesis->version_base < VERSION_BASE_MAX && genesis->level <= level_max();
 }
 
-static bool maps_are_valid(struct bytes encoded, uint32_t level)
+static bool maps_are_valid(struct bytes encoded, const struct state *s)
 {
     struct maps *maps = maps_decode(encoded);
     bool valid = maps != NULL || encoded.len == 0;
-    for (uint32_t i = 0; i < maps_count(maps) && level < LEVEL_ADDITIONS; i++) {
+    for (uint32_t i = 0; i < maps_count(maps) && s->level < LEVEL_ADDITIONS; i++) {
         valid = valid && !map_has_additions(&maps->all[i]);
+    }
+    /* Only wb.map gives a mapping another pattern, and that raises the generation. */
+    bool is_alike =
+        maps_generation(maps) == maps_generation(s->maps) && maps_count(maps) == maps_count(s->maps);
+    for (uint32_t i = 0; is_alike && i < maps_count(maps); i++) {
+        valid = valid && bytes_equal(maps->all[i].prefix, s->maps->all[i].prefix);
     }
     maps_unref(maps);
     return valid;
@@ -201,10 +207,11 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
         return s->level >= LEVEL_STATE_CHECKS;
     case WBLOG__ENTRY__COMMAND_MAPS:
-        return s->level >= LEVEL_TABLES && s->batch_count == 0 &&
-               maps_are_valid(pb_bytes(entry->maps), s->level);
+        return s->level >= LEVEL_TABLES && s->batch_count == 0 && maps_are_valid(pb_bytes(entry->maps), s);
     case WBLOG__ENTRY__COMMAND_RELOAD:
         return reload_is_valid(entry->reload, s) && s->level >= LEVEL_TABLES;
+    case WBLOG__ENTRY__COMMAND_DISCARD:
+        return s->level >= LEVEL_MERGES;
     case WBLOG__ENTRY__COMMAND_TRIM:
         return s->level >= LEVEL_TABLES;
     case WBLOG__ENTRY__COMMAND_MEMBERS:

@@ -69,7 +69,7 @@ static void increment(struct state *s, struct bytes key)
     uint8_t room[SUMS_BYTES_MAX];
     assert_true(map_split_key(map, key, texts));
     map_join_value(map, texts, &row);
-    sums_add(&sums, map->counter_bits, (struct sum){.whole = 1});
+    sums_add(&sums, map->sum_bits, &(struct sum){.added.whole = 1});
     at(s, s->applied_index + 1);
     state_apply_write(s, 0, key, VALUE_HASH, value_create(buf_bytes(&row)), 0);
     state_apply_changed_columns(s, key, CHANGED_BARE);
@@ -99,7 +99,7 @@ static void store_key(struct database *db, unsigned key, const struct state_entr
     }
     state_row_sums(state_entry_row(e), &sums);
     if (sums.counters != 0) {
-        db->values[key] += (unsigned)sums_find(&sums, sums.counters)->whole;
+        db->values[key] += (unsigned)sums_find(&sums, sums.counters)->added.whole;
     }
 }
 

@@ -94,20 +94,39 @@ WRITE_TEST(a_bare_row_stays_bare_if_its_mapping_has_lost_its_counters)
     assert_rows(PAGE_ROWS " WHERE id = 3", "(3,new,1,,1900)");
 }
 
-WRITE_TEST(a_revived_row_counts_from_the_default)
+WRITE_TEST(increments_alone_revive_no_row_and_a_revived_row_counts_from_the_default)
 {
     write_open(PAGE_TABLE PAGE_MAP
-        ", deletes => 'gone'); INSERT INTO p VALUES (3, 'c', 30, 3, 3), (4, 'd', 40, 4, 4);"
-        "UPDATE p SET gone = now()");
+        ", deletes => 'gone'); INSERT INTO p VALUES (3, 'c', 30, 3, 3), (4, 'd', 40, 4, 4), (5, 'e', 50, 5, 5);"
+        "CREATE TABLE before AS TABLE p; UPDATE p SET gone = now()");
     write_sums(write_make("p:1", "~title=ours|~n=99999999999"), "cost=1");
-    write_bare("p:2", "~title=old|~n=21|~cost=1", "n=1");
+    write_bare("p:2", "title=late|~n=21|~cost=1", "n=1");
     write_make("p:3", "n=5");
     write_sums(write_update("p:4", "~n=41"), "n=1");
-    write_commit("0000");
-    write_bare("p:2", "~title=old", "n=1");
-    write_commit("0");
-    assert_rows(PAGE_ROWS " WHERE gone IS NULL", "(1,ours,100,1.00,1) (2,new,102,,2) (3,,5,,3)");
-    assert_rows("SELECT n FROM p WHERE id = 4", "(40)");
+    write_sums(write_make("p:5", "title=back|~n=101"), "n=1");
+    write_commit("00000");
+    assert_rows(PAGE_ROWS " WHERE gone IS NULL", "(3,,5,,3) (5,back,101,,5)");
+    assert_rows(
+        "SELECT count(*) FROM p JOIN before AS b USING (id, title, n) WHERE p.gone IS NOT NULL", "(3)");
+}
+
+WRITE_TEST(duplicate_events_are_skipped_and_counted_once_whatever_else_is_refused)
+{
+    write_open_as("node", NULL,
+        "CREATE TABLE ev (id int UNIQUE, n int CHECK (n > 0)); INSERT INTO ev VALUES (1, 1);"
+        "GRANT INSERT ON ev TO node;"
+        "SELECT wb.map('ev', 'ev', appends => '{id, n}', discards => '{duplicates}')");
+    write_event("ev", 1, "id=1|n=2");
+    write_event("ev", 2, "id=2|n=2");
+    write_event("ev", 3, "id=2|n=3");
+    write_commit(NULL);
+    assert_int_equal(writer.duplicates, 2);
+    for (uint64_t i = 1; i <= 9; i++) {
+        write_event("ev", 10 + i, i == 5 ? "id=9|n=0" : "id=3|n=4");
+    }
+    write_refuse(NULL);
+    assert_int_equal(writer.duplicates, 7);
+    assert_rows("TABLE ev", "(1,1) (2,2) (3,4)");
 }
 
 WRITE_TEST(only_the_result_must_fit_the_column)

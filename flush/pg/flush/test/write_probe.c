@@ -160,8 +160,12 @@ struct flush_table_row *write_sums(struct flush_table_row *row, const char *sums
         const struct map_field *field = map_find_field(map, bytes_of(at, name));
         struct sum sum;
         assert_non_null(field);
-        assert_true(sum_parse(bytes_of(at + name + 1, len - name - 1), SUM_DECIMALS, &sum));
-        sums_add(&all, field->bit, sum);
+        struct bytes text = bytes_of(at + name + 1, len - name - 1);
+        assert_true(sum_parse(field, text, true, &sum));
+        if (field->merge->adds) { /* unrounded, as if the column had had another type */
+            assert_true(amount_parse(text, AMOUNT_DIGITS_MAX, AMOUNT_DECIMALS, &sum.added));
+        }
+        sums_add(&all, field->bit, &sum);
         at += len;
     }
     uint8_t room[SUMS_BYTES_MAX];

@@ -1,22 +1,24 @@
 -- From the arguments of wb.map to a row of table mapping, and back. Refuses arguments that fit no table.
 
--- The columns that an argument names. An item of fields, reads, adds or appends is a column, field=column, or
--- *. For *, generated columns are only read, and events leave them out.
+-- The columns that an argument names. An item of fields, reads or appends is a column, field=column, or *.
+-- For *, generated columns are only read, and events leave them out. A merge, such as adds, takes no *.
 CREATE OR REPLACE FUNCTION wb.map_items(p_table oid, p_role text, p_items text[])
 RETURNS TABLE (role text, field text, name text, starred boolean)
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
+    is_merge boolean := p_role IN ('adds', 'nonnegative', 'highest', 'lowest', 'once');
     item text;
 BEGIN
-    IF p_role = 'adds' AND '*' = ANY (p_items) THEN
-        PERFORM wb.map_refuse('adds does not take *: name each counter');
+    IF is_merge AND '*' = ANY (p_items) THEN
+        PERFORM wb.map_refuse('%s does not take *: name each %s', p_role,
+            CASE p_role WHEN 'adds' THEN 'counter' ELSE 'column' END);
     END IF;
     FOREACH item IN ARRAY coalesce(p_items, '{}') LOOP
         IF item IS NULL OR octet_length(item) NOT BETWEEN 1 AND 256 THEN
             PERFORM wb.map_refuse('%s: each item must have 1 to 256 bytes, and not be NULL', p_role);
         ELSIF p_role IN ('key', 'value') THEN
             RETURN QUERY SELECT CASE p_role WHEN 'value' THEN 'fields' ELSE p_role END, item, item, false;
-        ELSIF p_role NOT IN ('fields', 'reads', 'adds', 'appends') THEN
+        ELSIF p_role NOT IN ('fields', 'reads', 'appends') AND NOT is_merge THEN
             RETURN QUERY SELECT p_role, NULL, item, false;
         ELSIF item = '*' THEN
             RETURN QUERY SELECT CASE WHEN attgenerated = '' AND attidentity = '' THEN p_role ELSE 'reads' END,
@@ -60,11 +62,9 @@ CREATE OR REPLACE FUNCTION wb.map_check_members(p_named jsonb, p_listed boolean,
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     PERFORM wb.map_refuse('members cannot be combined with %s: %s', argument, CASE
-                WHEN argument IN ('fields', 'reads') THEN 'a member has one column, named in score or value'
                 WHEN argument IN ('appends', 'stamps') THEN 'members are not events'
                 ELSE 'a collection has no row of its own for that column' END)
-       FROM jsonb_object_keys(p_named - '{members, score, value, adds, deletes, bumps, created}'::text[])
-            AS argument;
+       FROM unnest('{appends, stamps, expires, version}'::text[]) AS argument WHERE p_named ? argument;
     PERFORM wb.map_refuse('%s must name a column', key) FROM jsonb_each_text(p_named)
       WHERE key IN ('members', 'score') AND octet_length(value) NOT BETWEEN 1 AND 256;
     IF p_named ?& '{score, value}' THEN
@@ -97,13 +97,15 @@ BEGIN
 END
 $$;
 
--- Set the columns, roles, fields and adds of m. p_arguments has an item or an array of them for each role.
--- A counter that fields or value has named already keeps its place and the name of its field.
+-- Set the columns, roles, fields, adds and merges of m. p_arguments has an item or an array of them for each
+-- role. A merged column that fields or value has named already keeps its place and the name of its field.
 CREATE OR REPLACE FUNCTION wb.map_name_columns(m wb.mapping, p_table oid, p_arguments jsonb)
 RETURNS wb.mapping LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-    places text[] := '{key, value, fields, adds, appends, reads, expires, version, deletes, bumps, created, '
-        'stamps}';
+    merges text[] := '{adds, nonnegative, highest, lowest, once}';
+    places text[] := '{key, value, fields}' || merges
+        || '{appends, reads, expires, version, deletes, bumps, created, stamps}';
+    twice text;
 BEGIN
     WITH items AS (
         SELECT i.*, row_number() OVER (
@@ -113,28 +115,63 @@ BEGIN
                    SELECT item #>> '{}' FROM jsonb_path_query(a.value, 'strict $.**') AS item
                     WHERE jsonb_typeof(item) <> 'array')) WITH ORDINALITY AS i)
     SELECT array_agg(name ORDER BY n), array_agg(role ORDER BY n), array_agg(field ORDER BY n),
-           ARRAY(SELECT DISTINCT name FROM items WHERE role = 'adds' ORDER BY 1)
-      INTO m.columns, m.roles, m.fields, m.adds
+           ARRAY(SELECT DISTINCT name FROM items WHERE role IN ('adds', 'nonnegative') ORDER BY 1),
+           (SELECT coalesce(jsonb_object_agg(name, role), '{}') FROM items WHERE role = ANY (merges[2:])),
+           (SELECT format('"%s" is named twice (%s)', name, string_agg(role, ', ' ORDER BY n)) FROM items
+             WHERE role = ANY (merges) GROUP BY name
+            HAVING count(DISTINCT replace(role, 'nonnegative', 'adds')) > 1 LIMIT 1)
+      INTO m.columns, m.roles, m.fields, m.adds, m.merges, twice
       FROM items AS i
-     WHERE NOT EXISTS (SELECT FROM items AS o WHERE o.name = i.name AND NOT o.starred
-                          AND (i.starred OR i.role = 'adds' AND o.role = 'fields'
-                                            AND i.field IN (i.name, o.field)));
-    IF m.appends AND ('appends' = ANY (m.roles)) IS NOT TRUE THEN
+     WHERE NOT EXISTS (
+           SELECT FROM items AS o WHERE o.name = i.name AND NOT o.starred
+              AND (i.starred OR i.field IN (i.name, o.field) AND i.role = ANY (merges)
+                                AND (o.role = 'fields' OR (i.role, o.role) = ('nonnegative', 'adds'))));
+    IF twice IS NOT NULL THEN
+        PERFORM wb.map_refuse('column %s: name it once', twice);
+    ELSIF m.appends AND ('appends' = ANY (m.roles)) IS NOT TRUE THEN
         PERFORM wb.map_refuse('appends needs at least one column that events fill');
-    ELSIF m.is_string AND 'adds' = ANY (m.roles) THEN
-        PERFORM wb.map_refuse('with value, adds can only name that column: say fields for a hash');
-    ELSIF m.collection IS NOT NULL AND 'adds' = ANY (m.roles) THEN
-        PERFORM wb.map_refuse('with members, adds can only name the column of score or value');
+    ELSIF m.is_string AND m.roles && merges THEN
+        PERFORM wb.map_refuse('with value, %s can only name that column: say fields for a hash', role)
+           FROM unnest(m.roles) AS role WHERE role = ANY (merges);
     ELSIF cardinality(array_positions(m.roles, 'appends')) > 56 THEN
         PERFORM wb.map_refuse('appends has at most 56 columns: leave some out, or gather them in a jsonb');
-    ELSIF m.adds <> '{}'
-          AND (SELECT count(*) FROM unnest(m.roles) AS r WHERE r IN ('fields', 'adds')) > 56 THEN
+    ELSIF m.roles && merges
+          AND (SELECT count(*) FROM unnest(m.roles) AS r WHERE r = 'fields' OR r = ANY (merges)) > 56 THEN
         PERFORM wb.map_refuse('fields and adds have at most 56 columns together: name the others in reads');
     END IF;
     PERFORM wb.map_check_arguments(m);
-    m.roles := array_replace(array_replace(m.roles, 'adds', 'fields'), 'appends', 'fields');
+    m.roles := ARRAY(SELECT CASE WHEN role = ANY (merges) OR role = 'appends' THEN 'fields' ELSE role END
+                       FROM unnest(m.roles) AS role);
     RETURN m;
 END
+$$;
+
+-- For a mapping whose columns are named.
+CREATE OR REPLACE FUNCTION wb.map_check_merges(m wb.mapping) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    PERFORM wb.map_refuse('from_zero names "%s", which is no column of adds', name)
+       FROM unnest(m.from_zero) AS name WHERE (name = ANY (m.adds)) IS NOT TRUE;
+    PERFORM wb.map_refuse('discards takes orphans and duplicates, but not "%s"', word)
+       FROM unnest(m.discards) AS word WHERE (word IN ('orphans', 'duplicates')) IS NOT TRUE;
+    PERFORM wb.map_refuse('%s needs writes: to only show a column, name it in reads', value)
+       FROM jsonb_each_text(m.merges) WHERE NOT m.writes;
+    IF m.discards <> '{}' AND NOT m.writes THEN
+        PERFORM wb.map_refuse('discards needs writes');
+    ELSIF m.merges @? '$.* ? (@ == "once")' AND NOT m.creates THEN
+        PERFORM wb.map_refuse('once needs creates: only an insert sets such a column');
+    ELSIF (m.is_string OR m.collection <> 'set')
+          AND m.merges ->> m.columns[cardinality(m.key_types) + 1] = 'once' THEN
+        PERFORM wb.map_refuse('once cannot name the column of value or score: use SET NX, HSETNX or ZADD NX');
+    END IF;
+END
+$$;
+
+-- Has a member more columns than its score or value?
+CREATE OR REPLACE FUNCTION wb.map_has_member_fields(m wb.mapping) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT m.collection IS NOT NULL
+   AND cardinality(array_remove(m.fields, NULL)) > cardinality(m.key_types) + (m.collection <> 'set')::int
 $$;
 
 -- A mapping without its id, and without what it must remember of its columns. p_columns has the arguments
@@ -169,7 +206,7 @@ BEGIN
     ELSIF named ? 'stamps' THEN
         PERFORM wb.map_refuse('stamps needs appends: for the time at which a row is inserted, say created');
     ELSIF (CASE WHEN m.is_string THEN named ?| '{fields, reads}'
-                ELSE NOT named ?| '{fields, reads, adds}' END) THEN
+                ELSE NOT named ?| '{fields, reads, adds, nonnegative, highest, lowest, once}' END) THEN
         PERFORM wb.map_refuse('name the columns that clients may see: either fields and reads for a hash, '
             'or value for a string; or appends for a table of events; or members for a collection');
     END IF;
@@ -198,8 +235,8 @@ BEGIN
 END
 $$;
 
--- The call that creates the mapping, whether it exists or not. A counter appears in fields, too, which keeps
--- the order of the fields.
+-- The call that creates the mapping, whether it exists or not. A merged column appears in fields, too,
+-- which keeps the order of the fields.
 CREATE OR REPLACE FUNCTION wb.map_call(m wb.mapping) RETURNS text
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
@@ -207,19 +244,22 @@ BEGIN
         quote_literal(m.pattern), quote_literal(wb.map_table_name(m)),
         CASE WHEN m.collection IS NOT NULL THEN format('members => %L', m.columns[cardinality(m.key_types)])
              WHEN NOT m.roles && '{fields, reads}' THEN 'fields => ''{}''' END,
-        (SELECT string_agg(CASE WHEN role = 'fields' AND (m.is_string OR m.collection = 'hash')
-                                    THEN format('value => %L', name)
-                                WHEN role = 'fields' AND m.collection = 'zset'
-                                    THEN format('score => %L', name)
-                                WHEN role = 'fields' AND m.appends THEN format('appends => %L', items)
-                                WHEN role IN ('fields', 'reads', 'bumps') THEN format('%s => %L', role, items)
-                                ELSE format('%s => %L', role, name) END, ', ' ORDER BY place)
-           FROM (SELECT role, min(n) AS place, min(name) AS name,
+        (SELECT string_agg(format('%s => %L', argument,
+                    CASE WHEN argument IN ('fields', 'appends', 'reads', 'bumps') THEN items::text
+                         ELSE name END), ', ' ORDER BY place)
+           FROM (SELECT CASE WHEN role <> 'fields' THEN role WHEN m.appends THEN 'appends'
+                             WHEN n > cardinality(m.key_types) + 1 THEN role
+                             WHEN m.is_string OR m.collection = 'hash' THEN 'value'
+                             WHEN m.collection = 'zset' THEN 'score' ELSE role END AS argument,
+                        min(n) AS place, min(name) AS name,
                         array_agg(concat(CASE WHEN field <> name OR name = '*' THEN field || '=' END, name)
                                   ORDER BY n) AS items
                    FROM unnest(m.columns, m.roles, m.fields) WITH ORDINALITY AS c (name, role, field, n)
-                  WHERE role <> 'key' GROUP BY role) AS arguments),
+                  WHERE role <> 'key' GROUP BY 1) AS arguments),
         'adds => ' || quote_literal(nullif(array_replace(m.adds, '*', '*=*'), '{}')),
+        (SELECT string_agg(format('%s => %L', value, array_replace(names, '*', '*=*')), ', ' ORDER BY value)
+           FROM (SELECT value, array_agg(key) AS names FROM jsonb_each_text(m.merges) GROUP BY 1) AS merges),
+        'from_zero => ' || quote_literal(m.from_zero), 'discards => ' || quote_literal(m.discards),
         CASE WHEN NOT m.writes THEN 'writes => false' END,
         CASE WHEN m.writes AND NOT m.creates THEN 'creates => false' END,
         CASE WHEN m.writes AND NOT m.deletes AND NOT m.appends THEN 'deletes => false' END,

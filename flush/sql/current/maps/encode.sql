@@ -65,6 +65,8 @@ CREATE OR REPLACE FUNCTION wb.map_encode_column(m wb.mapping, t wb.map_table, i 
 RETURNS bytea LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     c wb.map_column := t.columns[i];
+    is_member_text boolean := (m.collection <> 'set' AND i = cardinality(m.key_types) + 1) IS TRUE;
+    from_zero boolean := (c.name = ANY (m.adds) AND (is_member_text OR c.name = ANY (m.from_zero))) IS TRUE;
     field bytea;
 BEGIN
     IF m.fields[i] IS NULL THEN
@@ -81,12 +83,16 @@ BEGIN
                '{text, int2, int4, int8, uuid, date, bpchar, enum, timestamptz, timestamp, inet, '
                'bytea, citext}',
                wb.map_key_type(m, c, i)) - 1)
-        || wb.map_put(5, m.literals[i + 1]) || wb.map_put(23, m.columns[i] = ANY (m.adds));
+        || wb.map_put(5, m.literals[i + 1]) || wb.map_put(23, m.columns[i] = ANY (m.adds))
+        || wb.map_put(24, array_position('{nonnegative, highest, lowest, once}', m.merges ->> m.columns[i]));
     IF NOT p_broken THEN
         field := field
-            || wb.map_put(6, CASE WHEN c.role = 'fields' AND m.collection IS NULL THEN wb.map_initial(c) END)
+            || wb.map_put(6, CASE WHEN c.role <> 'fields' THEN NULL
+                                  WHEN is_member_text AND NOT wb.map_has_member_fields(m) THEN NULL
+                                  WHEN from_zero THEN '0' ELSE wb.map_initial(c) END)
             || wb.map_put(7, quote_ident(c.name)) || wb.map_put(8, c.sql_type)
-            || wb.map_put(9, c.type::bigint) || wb.map_put(10, c.sql_default) || wb.map_put(11, c.not_null)
+            || wb.map_put(9, c.type::bigint) || wb.map_put(11, c.not_null)
+            || wb.map_put(10, CASE WHEN from_zero THEN '0' ELSE c.sql_default END)
             || wb.map_put(12, c.generated) || wb.map_put(13, c.identity)
             || wb.map_put(20, array_position(t.key_order, c.number::int2) - 1)
             || wb.map_put(21, CASE WHEN c.typmod >= 0 THEN c.typmod END)
@@ -111,6 +117,12 @@ SELECT NOT m.key_types <@ '{text, int2, int4, int8, uuid, date}' OR t.only_colum
     OR 'created' = ANY (m.roles) OR (m.time_zone <> 'UTC') IS TRUE OR m.row_security
     OR m.adds <> '{}' OR m.appends OR m.collection IS NOT NULL
     OR EXISTS (SELECT FROM unnest(t.columns) WHERE role = 'expires' AND type = 'int8'::regtype)
+$$;
+
+-- Nodes that know only version 7 would overwrite merged columns, and could not read the members' fields.
+CREATE OR REPLACE FUNCTION wb.map_needs_version_8(m wb.mapping) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT m.merges <> '{}' OR (m.discards <> '{}') IS TRUE OR wb.map_has_member_fields(m)
 $$;
 
 -- Message Map.
@@ -142,10 +154,18 @@ BEGIN
         || wb.map_put(22, t.has_after_triggers) || wb.map_put(30, t.cascades)
         || wb.map_put(31, t.cascades_itself) || wb.map_put(32, expires.not_null)
         || parents || wb.map_put(33, t.key_has_sequence) || wb.map_put(34, t.deletes_cascade)
-        || wb.map_put(36, CASE WHEN wb.map_needs_version_7(m, t) THEN 5 END)
+        || wb.map_put(36, CASE WHEN wb.map_needs_version_8(m) THEN 6
+                               WHEN wb.map_needs_version_7(m, t) THEN 5 END)
         || wb.map_put(37, expires.type::bigint) || wb.map_put(40, nullif(m.time_zone, 'UTC'))
         || wb.map_put(41, m.appends) || wb.map_put(43, stamps.type::bigint) || wb.map_put(44, m.row_security)
-        || wb.map_put(45, array_position('{hash, set, zset}', m.collection)) || wb.map_put(46, m.braced);
+        || wb.map_put(45, array_position('{hash, set, zset}', m.collection)) || wb.map_put(46, m.braced)
+        || wb.map_put(47, 'orphans' = ANY (m.discards)) || wb.map_put(48, 'duplicates' = ANY (m.discards))
+        || wb.map_put(49, m.appends AND 'duplicates' = ANY (m.discards)
+               AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = t.oid AND NOT indimmediate)
+               AND NOT EXISTS (SELECT FROM pg_inherits JOIN pg_index ON indrelid = inhrelid
+                                WHERE inhparent = t.oid AND (t.kind = 'r' OR NOT indimmediate)))
+        || wb.map_put(50, CASE WHEN p_problem IS NULL THEN expires.sql_default END)
+        || wb.map_put(51, expires.sql_default IS NOT NULL AND wb.map_initial(expires) IS NULL);
 END
 $$;
 

@@ -110,15 +110,15 @@ BEGIN
 END
 $$;
 
--- Correct the facts of a table of members. A collection is read in pages, in the order of the key's index. So
--- the member must be its last column, and the index must have the order that ORDER BY gives.
+-- Correct the facts of a table of members. A collection is read in pages, in the order of its members. So
+-- prefer an index that ends with the member, and has the order that ORDER BY gives.
 CREATE OR REPLACE FUNCTION wb.map_member_facts(t wb.map_table) RETURNS wb.map_table
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     keys int2[] := ARRAY(SELECT number FROM unnest(t.columns) WHERE role = 'key');
     n int := cardinality(keys);
 BEGIN
-    SELECT min((indkey::int2[])[:n - 1]) INTO t.key_order FROM pg_index
+    SELECT coalesce(min((indkey::int2[])[:n - 1]), t.key_order) INTO t.key_order FROM pg_index
      WHERE indrelid = t.oid AND indisunique AND indisvalid AND indpred IS NULL AND indnkeyatts = n
        AND keys <@ (indkey::int2[])[:n - 1] AND indkey[n - 1] = keys[n] AND 0 = ALL (indoption::int2[])
        AND NOT EXISTS (
@@ -126,7 +126,6 @@ BEGIN
             WHERE indcollation[i] <> (SELECT attcollation FROM pg_attribute
                                        WHERE attrelid = t.oid AND attnum = indkey[i])
                OR NOT (SELECT opcdefault FROM pg_opclass WHERE oid = indclass[i]));
-    t.has_unique_key := t.has_unique_key AND t.key_order IS NOT NULL;
     RETURN t;
 END
 $$;

@@ -86,6 +86,9 @@ BEGIN
     LOOP
         RAISE WARNING '%', words;
     END LOOP;
+    FOR words IN SELECT wb.map_advice(m, t) LOOP
+        RAISE NOTICE '%', words;
+    END LOOP;
     IF m.watch AND EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database()
                               AND application_name ~ '^wbcache node=[0-9]+ loads') THEN
         RAISE WARNING 'reads of % will be stale after changes in SQL: set watch = true on all nodes',
@@ -104,7 +107,9 @@ CREATE OR REPLACE FUNCTION wb.map(pattern text, "table" regclass, fields text[] 
     moves boolean DEFAULT false, listed boolean DEFAULT false, watch boolean DEFAULT true,
     created text DEFAULT NULL, time_zone text DEFAULT NULL, adds text[] DEFAULT NULL,
     appends text[] DEFAULT NULL, stamps text DEFAULT NULL, members text DEFAULT NULL,
-    score text DEFAULT NULL) RETURNS text
+    score text DEFAULT NULL, highest text[] DEFAULT NULL, lowest text[] DEFAULT NULL,
+    nonnegative text[] DEFAULT NULL, once text[] DEFAULT NULL, from_zero text[] DEFAULT NULL,
+    discards text[] DEFAULT NULL) RETURNS text
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
@@ -114,8 +119,12 @@ BEGIN
     m := wb.map_fit(wb.map_from_arguments(pattern, "table",
         pg_catalog.jsonb_build_object('fields', fields, 'reads', reads, 'value', value, 'adds', adds,
             'appends', appends, 'expires', expires, 'version', version, 'bumps', bumps, 'created', created,
-            'stamps', stamps, 'members', members, 'score', score),
+            'stamps', stamps, 'members', members, 'score', score, 'highest', highest, 'lowest', lowest,
+            'nonnegative', nonnegative, 'once', once),
         writes, creates, deletes::pg_catalog.text, listed, watch, moves));
+    m.from_zero := from_zero;
+    m.discards := discards;
+    PERFORM wb.map_check_merges(m);
     PERFORM wb.map_refuse_seconds(m);
     m.time_zone := wb.map_choose_zone(m, time_zone);
     PERFORM wb.map_warn_of_dropped_adds(m) WHERE replaces;
@@ -146,7 +155,9 @@ COMMENT ON FUNCTION wb.map IS
     'adds: numeric columns to which increments are added, beside those of others. appends: makes the keys '
     'streams, whose events are inserted with these columns. stamps: a column for the time of an event. '
     'members: makes the keys sets, with a row for each member in this column; with score, sorted sets; with '
-    'value, hashes.';
+    'value, hashes. highest, lowest: columns that only rise, or only fall. nonnegative: counters that stop '
+    'at 0. once: columns that only an insert sets. from_zero: counters whose DEFAULT new rows ignore. '
+    'discards: give up refused rows that are orphans or duplicates. suggest() proposes calls for a table.';
 
 CREATE OR REPLACE FUNCTION wb.unmap(pattern text) RETURNS text
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '2s' AS $$

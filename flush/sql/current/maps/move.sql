@@ -115,6 +115,9 @@ BEGIN
     ELSE
         updated := inserted;
     END IF;
+    updated := CASE m.merges ->> c.name WHEN 'highest' THEN format('greatest(%I, %s)', c.name, updated)
+                                        WHEN 'lowest' THEN format('least(%I, %s)', c.name, updated)
+                                        WHEN 'once' THEN NULL ELSE updated END;
 END
 $$;
 
@@ -143,7 +146,7 @@ BEGIN
       FROM unnest(t.columns) AS c
       LEFT JOIN wb.map_entry_columns(m, t, p_key) AS e ON quote_ident(c.name) = e.name AND c.role = e.role,
            wb.map_move_column(m, c, e.literal)
-     WHERE e.name IS NOT NULL OR c.role = 'expires' AND c.not_null;
+     WHERE e.name IS NOT NULL OR c.role = 'expires' AND c.not_null AND c.sql_default IS NULL;
 END
 $$;
 
@@ -159,6 +162,29 @@ BEGIN
     EXECUTE p_sql;
     GET DIAGNOSTICS n = ROW_COUNT;
     RETURN n;
+END
+$$;
+
+-- A stored number may be a total, or only the increments that a program has buffered. So it must neither
+-- replace a count nor be added to one.
+CREATE OR REPLACE FUNCTION wb.map_refuse_moved_counts(m wb.mapping, t wb.map_table, p_key bytea, p_path text)
+RETURNS void LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    matches text;
+    counted text;
+BEGIN
+    SELECT string_agg(moved.matches, ' AND '),
+           string_agg(e.name || ' OPERATOR(pg_catalog.<>) 0', ' OR ') FILTER (WHERE c.name = ANY (m.adds))
+      INTO matches, counted
+      FROM unnest(t.columns) AS c
+      JOIN wb.map_entry_columns(m, t, p_key) AS e ON quote_ident(c.name) = e.name AND c.role = e.role,
+           wb.map_move_column(m, c, e.literal) AS moved;
+    IF counted IS NOT NULL AND wb.map_execute(
+        format('SELECT FROM %s WHERE %s AND (%s)', wb.map_table_name(m), matches, counted), p_path) > 0 THEN
+        PERFORM wb.map_refuse('its row has a count already, which the key would replace: if the keys are '
+            'increments, add them to the table with SQL (see view entry_text), and delete them; if they are '
+            'totals, map with moves but without adds, and then again with adds and replaces');
+    END IF;
 END
 $$;
 
@@ -182,14 +208,15 @@ BEGIN
             'them by INSERT ... SELECT, and delete them', m.pattern, (wb.map_home()).schema::text);
     ELSIF n > 0 AND (p_moves AND m.writes) IS NOT TRUE THEN
         PERFORM wb.map_refuse('%s keys of %s are in %s.entry: delete them, or move them to %s with '
-            'moves => true, which needs writes', n::text, m.pattern, (wb.map_home()).schema::text,
-            wb.map_table_name(m));
+            'moves => true, which needs writes, and overwrites the rows. Buffered increments must be added '
+            'with SQL instead', n::text, m.pattern, (wb.map_home()).schema::text, wb.map_table_name(m));
     END IF;
     SELECT NULL::bytea AS key, false AS expired INTO e;
     BEGIN
         FOR e IN SELECT * FROM wb.map_entries(m, total::int) LOOP
             IF NOT e.expired THEN
                 statements := wb.map_move_sql(m, t, e.key);
+                PERFORM wb.map_refuse_moved_counts(m, t, e.key, p_path) WHERE m.adds <> '{}';
                 written := wb.map_execute(statements.updates, p_path, m.time_zone);
                 IF written = 0 AND m.creates THEN
                     written := wb.map_execute(statements.inserts, p_path, m.time_zone);

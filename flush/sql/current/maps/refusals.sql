@@ -86,7 +86,6 @@ BEGIN
              ELSE 'two spellings' END)
     WHEN NOT c.deterministic AND NOT m.appends THEN 'has a nondeterministic collation and cannot be part of '
         'a key: two spellings would be two keys of one row'
-    WHEN NOT c.not_null AND NOT m.appends THEN 'is part of the key: make it NOT NULL'
     WHEN c.generated AND m.creates THEN 'is generated, so a key cannot set it: say creates => false'
     WHEN key_type LIKE 'int_' AND m.literals[i + 1] ~ '^[0-9]' THEN
         'is an integer, and a digit follows it in the pattern: put a colon between them'
@@ -100,7 +99,7 @@ LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE
     WHEN c.role = 'key' AND c.type = 'inet'::regtype AND NOT m.braced AND m.literals[i + 1] ^@ ':' THEN
         'is an inet, whose colons could be taken for the one before the member: put it inside the hash tag'
-    WHEN c.role <> 'fields' OR m.collection <> 'zset' THEN NULL
+    WHEN i <> cardinality(m.key_types) + 1 OR m.collection <> 'zset' THEN NULL
     WHEN c.type <> ALL ('{int2, int4, int8, numeric, float4, float8}'::regtype[]) THEN
         format('is %s: score needs an integer, numeric or floating-point column', c.declared_type)
     WHEN NOT c.not_null THEN 'is the score: make it NOT NULL'
@@ -114,10 +113,11 @@ DECLARE
     of_member text := CASE WHEN m.collection IS NOT NULL THEN wb.map_member_problem(m, c, i) END;
     is_generated boolean := c.generated OR c.identity;
     is_counter boolean := c.name = ANY (m.adds);
+    merge text := CASE WHEN c.role = 'fields' THEN m.merges ->> c.name END;
 BEGIN
     RETURN CASE
     WHEN of_member IS NOT NULL THEN of_member
-    WHEN m.collection IS NOT NULL AND c.role = 'fields' AND m.writes AND is_generated THEN
+    WHEN m.collection <> 'set' AND i = cardinality(m.key_types) + 1 AND m.writes AND is_generated THEN
         'is generated: say writes => false'
     WHEN m.appends AND is_generated THEN 'is generated, so an event cannot set it: leave the column out'
     WHEN m.appends AND c.role = 'fields' AND c.cuts THEN
@@ -125,6 +125,10 @@ BEGIN
     WHEN is_counter AND is_generated THEN 'is generated, so nothing can be added to it: name it in reads'
     WHEN is_counter AND c.type <> ALL ('{int2, int4, int8, numeric, float4, float8}'::regtype[]) THEN
         format('is %s: adds needs an integer, numeric or floating-point column', c.declared_type)
+    WHEN merge IN ('highest', 'lowest')
+         AND c.type <> ALL ('{int2, int4, int8, numeric, float4, float8}'::regtype[])
+         AND c.type <> ALL ('{date, timestamp, timestamptz}'::regtype[])
+        THEN format('is %s: %s needs a number, a date or a timestamp', c.declared_type, merge)
     WHEN c.role = 'stamps' AND c.type <> ALL ('{timestamptz, timestamp, int8}'::regtype[]) THEN
         format('is %s: stamps needs a timestamptz or timestamp column, or a bigint for milliseconds '
             'since 1970', c.declared_type)
@@ -175,6 +179,7 @@ BEGIN
           FROM unnest(m.columns, m.roles) AS c (name, role)
           JOIN pg_attribute ON attrelid = p_table AND attname = c.name
          WHERE CASE needed WHEN 'UPDATE' THEN c.role NOT IN ('key', 'reads', 'created')
+                                              AND m.merges ->> c.name IS DISTINCT FROM 'once'
                            WHEN 'INSERT' THEN attgenerated = '' ELSE true END
            AND NOT has_column_privilege(p_role, p_table, attnum, needed);
         IF names IS NOT NULL THEN
@@ -258,12 +263,7 @@ BEGIN
             t.lacking_right := coalesce(t.lacking_right, 'USAGE on the schema of type ' || c.sql_type);
         END IF;
     END LOOP;
-    IF NOT t.has_unique_key AND m.collection IS NOT NULL THEN
-        RETURN ARRAY['42P10', format('%s has no unique index that ends with the member, by which to read a '
-            'collection: CREATE UNIQUE INDEX ON %1$s (%s); it must not be partial, DEFERRABLE, descending, '
-            'or of another collation or operator class',
-            name, array_to_string(ARRAY(SELECT quote_ident(unnest(keys))), ', '))];
-    ELSIF NOT t.has_unique_key THEN
+    IF NOT t.has_unique_key THEN
         RETURN ARRAY['42P10', format('%s has no unique index on (%s): a key must mean one row; the index '
             'must not be partial, DEFERRABLE or of another collation', name, array_to_string(keys, ', '))];
     ELSIF t.lacking_right IS NOT NULL THEN

@@ -10,7 +10,7 @@ $$;
 -- What wb.map returns.
 CREATE OR REPLACE FUNCTION wb.map_summary(m wb.mapping, p_moved bigint) RETURNS text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT CASE
+SELECT concat_ws('; ', CASE
     WHEN m.appends THEN concat_ws('; ',
         format('XADD %s inserts into %s (%s)', m.pattern, name, array_to_string(m.fields, ', ')),
         m.columns[array_position(m.roles, 'stamps')] || ' gets its time')
@@ -28,7 +28,11 @@ SELECT CASE
              WHEN 'deletes' = ANY (m.roles) THEN 'DEL marks the row as deleted'
              ELSE 'DEL deletes the row' END,
         nullif(p_moved, 0) || ' keys moved', 'increments add to ' || counters)
-    END
+    END,
+    (SELECT string_agg(key || CASE value WHEN 'highest' THEN ' only rises' WHEN 'lowest' THEN ' only falls'
+                                  WHEN 'once' THEN ' is set by the insert' ELSE ' stops at 0' END, '; ')
+       FROM jsonb_each_text(m.merges)),
+    nullif(array_to_string(m.discards, ' and '), '') || ' are given up')
   FROM wb.map_table_name(m) AS name, nullif(array_to_string(wb.map_counter_fields(m), ', '), '') AS counters
 $$;
 
@@ -71,7 +75,7 @@ COMMENT ON COLUMN wb.maps.call IS 'Creates this mapping again.';
 COMMENT ON COLUMN wb.maps.adds IS 'The fields that are counters.';
 COMMENT ON COLUMN wb.maps.appends IS 'The keys are streams, and each of their events is a new row.';
 COMMENT ON COLUMN wb.maps.collection IS 'hash, set or zset if each member of a key is a row; else NULL.';
-COMMENT ON COLUMN wb.maps.members IS 'The column with the members. That of the score or value ends fields.';
+COMMENT ON COLUMN wb.maps.members IS 'The column with the members. In fields, the score or value follows.';
 
 CREATE OR REPLACE FUNCTION wb.check_maps() RETURNS TABLE (pattern text, severity text, message text)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$

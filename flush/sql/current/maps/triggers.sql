@@ -17,7 +17,8 @@ SELECT EXISTS (SELECT FROM pg_attribute WHERE attrelid = (SELECT wb.map_table_oi
                   AND attname = ANY (m.columns) AND attgenerated = 'v')
 $$;
 
--- Expressions for the mapped columns and the key of p_row. The key is NULL if there is no such row.
+-- Expressions for the mapped columns and the key of p_row. The key is NULL if there is no such row, or if
+-- one of its columns is NULL.
 CREATE OR REPLACE FUNCTION wb.map_row_sql(m wb.mapping, p_row text, OUT columns text, OUT key text)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE WHEN wb.map_has_virtual_column(m) THEN p_row || '.*'
@@ -62,6 +63,9 @@ DECLARE
             BEGIN
                 old_key := %4$s;
                 new_key := %5$s;
+                IF coalesce(old_key, new_key) IS NULL AND pg_catalog.texteq(TG_LEVEL, 'ROW') THEN
+                    RETURN NULL;
+                END IF;
             EXCEPTION WHEN OTHERS THEN -- a column of the key was altered: report the table
                 old_key := NULL;
             END;

@@ -87,6 +87,22 @@ SELECT format('%s has no index on (%I): each search for expired rows reads the w
  WHERE c.role = 'expires'
    AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = t.oid AND indisvalid AND indkey[0] = c.number)
 UNION ALL
+SELECT format('%s.%I has DEFAULT %s, to which the increments of a new row are added: if that DEFAULT stands '
+           'for the first increment, say from_zero => %L; for an opening balance, say from_zero => ''{}''',
+           wb.map_table_name(m), c.name, c.sql_default, ARRAY[c.name])
+  FROM unnest(t.columns) WITH ORDINALITY AS c
+ WHERE m.creates AND m.from_zero IS NULL AND c.role = 'fields' AND c.name = ANY (m.adds)
+   AND (m.collection <> 'set' AND c.ordinality = cardinality(m.key_types) + 1) IS NOT TRUE
+   AND c.sql_default !~ '^[(''-]*(0+[.]?0*|NULL)[)'']*(::.*)?$'
+UNION ALL
+SELECT format('%s has no index on (%s): each load of a collection reads the whole table',
+           wb.map_table_name(m), string_agg(quote_ident(c.name), ', ' ORDER BY c.ordinality))
+  FROM unnest(t.columns[:cardinality(m.key_types) - 1]) WITH ORDINALITY AS c
+ WHERE m.collection IS NOT NULL
+HAVING NOT bool_or(EXISTS (
+           SELECT FROM pg_index WHERE indrelid = t.oid AND indisvalid AND indpred IS NULL
+              AND indkey[0] = c.number))
+UNION ALL
 SELECT format('%s.%I was widened, and the keys follow: map it again with replaces => true, which records '
            'that, and finds keys of the new range that were stored as ordinary ones',
            wb.map_table_name(m), m.columns[i])
@@ -97,6 +113,25 @@ SELECT format('%s has no time zone: the cache''s clock is UTC there, but this se
            'with time_zone => %2$L, or with ''UTC'' if the application stores that', columns, zone)
   FROM wb.map_local_columns(m, t) AS columns, wb.map_zone_name(current_setting('TimeZone')) AS zone
  WHERE m.time_zone IS NULL AND columns IS NOT NULL AND zone <> 'UTC'
+$$;
+
+-- Late counts and repeated events are normal, so wb.map names the discards that their table may need.
+CREATE OR REPLACE FUNCTION wb.map_advice(m wb.mapping, t wb.map_table) RETURNS SETOF text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT format('%s stay in quarantine until you drop them; to give them up, say discards => %L',
+           string_agg(rows, ', and '), array_agg(word))
+  FROM (SELECT 'orphans', 'rows whose parent was deleted'
+         WHERE EXISTS (SELECT FROM pg_constraint WHERE conrelid = t.oid AND contype = 'f')
+        UNION ALL
+        SELECT 'duplicates', 'events that repeat a unique key'
+         WHERE m.appends AND EXISTS (
+             SELECT FROM pg_index WHERE indrelid = t.oid AND indisunique
+                AND indkey::int2[] && ARRAY(
+                    SELECT number::int2 FROM unnest(t.columns) WHERE field IS NOT NULL)))
+       AS found (word, rows)
+ WHERE m.discards IS NULL AND m.creates
+   AND (m.appends OR m.collection IS NOT NULL OR m.adds <> '{}' OR m.merges <> '{}')
+HAVING count(*) > 0
 $$;
 
 -- Before m replaces a mapping: an older call of wb.map that runs again must not lose counts in silence.
@@ -111,6 +146,13 @@ BEGIN
     LOOP
         RAISE WARNING '%.% is no longer in adds: increments now overwrite what others add to it',
             wb.map_table_name(m), quote_ident(name);
+    END LOOP;
+    FOR name IN SELECT format('%I is no longer in %s', key, value)
+                  FROM wb.mapping AS o, jsonb_each_text(o.merges)
+                 WHERE wb.map_table_name(o) = wb.map_table_name(m) AND NOT m.merges ? key
+                   AND m.writes AND NOT m.appends AND m.roles[array_position(m.columns, key)] = 'fields'
+    LOOP
+        RAISE WARNING '%.%', wb.map_table_name(m), name;
     END LOOP;
 END
 $$;

@@ -7,6 +7,7 @@
 #include "flush/pg/test/test_database.h"
 #include "node/group/requests/column_text.h"
 #include "node/group/requests/key_spelling.h"
+#include "proto/maps/sums.h"
 #include "proto/test/maps_test_draft.h"
 #include "proto/test/seed.h"
 #include "proto/test/test.h"
@@ -298,14 +299,58 @@ TEST(a_whole_number_is_counted_on_in_any_form_that_the_server_reads)
     for (int row = 0; row < PQntuples(result); row++) {
         int64_t number;
         char printed[32] = "";
-        if (map_parse_integer(
-                maps->all, bytes_from_text("f1"), bytes_from_text(PQgetvalue(result, row, 0)), &number)) {
+        if (map_parse_integer(&maps->all->fields[1], bytes_from_text(PQgetvalue(result, row, 0)), &number)) {
             snprintf(printed, sizeof printed, "%lld", (long long)number);
         }
         assert_string_equal(printed, PQgetvalue(result, row, 1));
     }
     PQclear(result);
     maps_unref(maps);
+}
+
+/* ---- Sums ---- */
+
+#define NUMBERS "'{59.970000000000006,-0.005,1e-7,12749.99999999999998,-99.995}', '{\"\",0,5,9,.,-,e,e-}'"
+#define ISO_TIMES                                                                                            \
+    "'{2027-01-05T10:00:00Z,2028-02-29 23:59:59.99999951+05:30,0001-01-01 08:00-08,9999-12-31}', "           \
+    "'{\"\",0,1,2,3,6,9,.,-,+,:,\" \",T}'"
+
+/* A node may refuse a text that the server reads, but must not read it differently. */
+TEST(a_bound_is_the_value_that_its_column_would_store)
+{
+    static const char *const rows[][2] = {{"numeric(12,2)", NUMBERS}, {"numeric(30,20)", NUMBERS},
+        {"float8", NUMBERS}, {"real", NUMBERS}, {"timestamptz", ISO_TIMES}, {"timestamp", ISO_TIMES},
+        {"date", ISO_TIMES}};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        draft_init(&d, 1, 1, 0);
+        d.fields[1].has_merge = true;
+        d.fields[1].merge = WBMAP__FIELD__MERGE__HIGHEST;
+        use_type(&d.fields[1], rows[i][0], "s", "v::text");
+        struct maps *maps = maps_create(&d.message);
+        const struct map_field *field = &maps->all->fields[1];
+        /* The server rounds a tie between two microseconds in floating point. */
+        PGresult *result = run("SELECT s, stored(s) FROM mutants(%s, 600) s"
+                               " WHERE stored(s) IS NOT NULL AND s !~ ':\\d\\d\\.\\d{6}50*(\\D|$)'",
+            rows[i][1]);
+        int compared = 0;
+        for (int row = 0; row < PQntuples(result); row++) {
+            struct sum sum;
+            char room[SUM_TEXT_BYTES];
+            if (sum_parse(field, bytes_from_text(PQgetvalue(result, row, 0)), true, &sum)) {
+                PGresult *same = run("SELECT '%s'::%s = '%s'", sum_print(field, &sum, room).data, rows[i][0],
+                    PQgetvalue(result, row, 1));
+                if (PQgetvalue(same, 0, 0)[0] != 't') {
+                    fail_msg("%s as %s: %s", PQgetvalue(result, row, 0), rows[i][0],
+                        sum_print(field, &sum, room).data);
+                }
+                PQclear(same);
+                compared++;
+            }
+        }
+        assert_in_range(compared, PQntuples(result) / 3, PQntuples(result));
+        PQclear(result);
+        maps_unref(maps);
+    }
 }
 
 int main(void)

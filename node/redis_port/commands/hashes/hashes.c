@@ -122,7 +122,8 @@ void redis_hdel(struct redis_call *c)
     /* For a mapped row, the delete is written even if no field was removed here: the row in the database may
      * have fields that the cached copy lacks. */
     const struct map *map = transaction_map(c->t, c->args[1]);
-    if (removed == 0 && (hash.fields.len == 0 || map == NULL || map_allows(map, MAP_USE_MEMBERS))) {
+    if (removed == 0 &&
+        (hash.fields.len == 0 || map == NULL || maps_find_collection(map->owner, c->args[1]) != NULL)) {
         value_unref(value);
     } else if (!hash_write(c, &hash, value, 1, bytes_of(NULL, 0))) {
         return; /* a delete fails only if the hash was already too large */

@@ -11,9 +11,14 @@
 static bool find_number(const struct redis_call *c, const struct hash *hash, struct bytes *text)
 {
     if (hash->value == NULL) {
-        return map_initial_text(transaction_map(c->t, c->args[1]), c->args[2], text);
+        return map_initial_text(transaction_map(c->t, c->args[1]), c->args[1], c->args[2], text);
     }
     return value_hash_find(hash->value, c->args[2], text);
+}
+
+static const struct map_field *find_column(const struct redis_call *c)
+{
+    return map_find_column(transaction_map(c->t, c->args[1]), c->args[1], c->args[2]);
 }
 
 void redis_hincrby(struct redis_call *c)
@@ -28,8 +33,8 @@ void redis_hincrby(struct redis_call *c)
     if (!hash_read(c, &hash)) {
         return;
     }
-    if (find_number(c, &hash, &before) &&
-        !map_parse_integer(transaction_map(c->t, c->args[1]), c->args[2], before, &number)) {
+    const struct map_field *field = find_column(c);
+    if (find_number(c, &hash, &before) && !map_parse_integer(field, before, &number)) {
         resp_error(c->out, "ERR hash value is not an integer");
         return;
     }
@@ -37,10 +42,11 @@ void redis_hincrby(struct redis_call *c)
         resp_error(c->out, "ERR increment or decrement would overflow");
         return;
     }
+    number = map_bound_integer(field, number + by);
     char text[24];
-    int len = snprintf(text, sizeof text, "%lld", (long long)number + by);
+    int len = snprintf(text, sizeof text, "%lld", (long long)number);
     if (hash_write_field(c, &hash, bytes_of(text, (size_t)len), c->args[3])) {
-        resp_integer(c->out, number + by);
+        resp_integer(c->out, number);
     }
 }
 
@@ -70,7 +76,7 @@ void redis_hincrbyfloat(struct redis_call *c)
         resp_error(c->out, "ERR increment would produce NaN or Infinity");
         return;
     }
-    redis_format_counter(transaction_map(c->t, c->args[1]), c->args[2], before, c->args[3], text, &len);
+    redis_format_counter(find_column(c), before, c->args[3], text, &len);
     if (hash_write_field(c, &hash, bytes_of(text, len), c->args[3])) {
         resp_bulk(c->out, bytes_of(text, len));
     }

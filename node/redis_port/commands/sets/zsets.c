@@ -137,25 +137,25 @@ static bool zadd_allows(const struct zadd *z, double old, double score)
     return !z->nx && !(z->gt && score <= old) && !(z->lt && score >= old);
 }
 
-/* Return @old plus @by, whose text is @increment. If the score is a counter of @map (may be NULL), that is
- * the sum that the column gets: 0.1 + 0.2 is 0.3 in a numeric. */
-static double add_to_score(const struct map *map, double old, double by, struct bytes increment)
+/* Return @old, which may be SET_ABSENT, plus @by, whose text is @increment. If @column (may be NULL) is a
+ * counter, that is the sum that the column gets: 0.1 + 0.2 is 0.3 in a numeric. */
+static double add_to_score(const struct map_field *column, double old, double by, struct bytes increment)
 {
-    double score = old + by;
-    if (map == NULL || map->kind->columns != MAP_COLUMNS_SCORE || map->counter_bits == 0) {
+    double score = isnan(old) ? by : old + by;
+    if (column == NULL || !column->merge->adds) {
         return score;
     }
-    const Wbmap__Field *column = map->fields[map->n_keys].def;
-    bool exact =
-        score_is_exact_integer(old) && score_is_exact_integer(by) && column->type_oid != MAP_TYPE_FLOAT4;
+    uint32_t type = column->def->type_oid;
+    bool is_integer = type == MAP_TYPE_INT2 || type == MAP_TYPE_INT4 || type == MAP_TYPE_INT8;
     char old_room[SCORE_TEXT_BYTES], sum_room[SUM_TEXT_BYTES];
     struct sum sum;
     double stored;
-    if (exact || !sum_parse(increment, SUM_DECIMALS, &sum) ||
-        !score_parse(sum_add_to_text(column, score_print(old, old_room), sum, sum_room), &stored)) {
-        return score;
+    if (!is_integer && sum_parse(column, increment, true, &sum) &&
+        score_parse(
+            sum_apply(column, score_print(isnan(old) ? 0 : old, old_room), &sum, sum_room), &stored)) {
+        return stored;
     }
-    return stored;
+    return column->merge->bound != BOUND_NONE && score < 0 ? 0 : score;
 }
 
 static void zadd_increment(
@@ -164,8 +164,8 @@ static void zadd_increment(
     char room[SCORE_TEXT_BYTES];
     struct bytes increment = score_print(m.score, room);
     double old = set_find(set->value, m.name), by = m.score;
-    double score =
-        isnan(old) ? m.score : add_to_score(transaction_map(c->t, set->key), old, m.score, increment);
+    const struct map_field *column = map_find_column(transaction_map(c->t, set->key), set->key, m.name);
+    double score = add_to_score(column, old, by, increment);
     if (!zadd_allows(z, old, score)) {
         resp_null(c->out);
         return;
@@ -175,9 +175,8 @@ static void zadd_increment(
         return;
     }
     m.score = stored_score(score);
-    /* A counter's column may notice an increment that is too small for a double. */
-    const struct map *map = transaction_map(c->t, set->key);
-    bool changes = score != old || (by != 0 && map != NULL && map->counter_bits != 0);
+    /* A column may notice an increment that is too small for a double. */
+    bool changes = score != old || (by != 0 && column != NULL);
     if (!changes || container_change(c, set, &m, 1, increment)) {
         container_reply_score(c->out, score);
     }

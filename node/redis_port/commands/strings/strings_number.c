@@ -9,13 +9,16 @@
 #include "proto/maps/maps.h"
 
 /* Get the text to which the increment is added; its data is NULL if there is none. */
-static struct bytes find_number_text(const struct map *map, const struct transaction_value *now)
+static struct bytes find_number_text(
+    const struct map *map, struct bytes key, const struct transaction_value *now)
 {
     struct bytes text = {0};
     if (now->value != NULL) {
         return value_bytes(now->value);
     }
-    map_initial_string(map, &text);
+    if (!now->null_row) {
+        map_initial_text(map, key, (struct bytes){0}, &text);
+    }
     return text;
 }
 
@@ -36,8 +39,9 @@ static void add_to_integer(struct redis_call *c, int64_t delta, struct bytes inc
         return;
     }
     const struct map *map = transaction_map(c->t, c->args[1]);
-    struct bytes before = find_number_text(map, &now);
-    if (before.data != NULL && !map_parse_integer(map, (struct bytes){0}, before, &number)) {
+    struct bytes before = find_number_text(map, c->args[1], &now);
+    const struct map_field *field = map_find_column(map, c->args[1], (struct bytes){0});
+    if (before.data != NULL && !map_parse_integer(field, before, &number)) {
         resp_error(c->out, redis_error_integer);
         return;
     }
@@ -45,7 +49,7 @@ static void add_to_integer(struct redis_call *c, int64_t delta, struct bytes inc
         resp_error(c->out, "ERR increment or decrement would overflow");
         return;
     }
-    number += delta;
+    number = map_bound_integer(field, number + delta);
     char text[32];
     int len = snprintf(text, sizeof text, "%" PRId64, number);
     put_number_text(c, bytes_of(text, (size_t)len), &now, increment);
@@ -103,7 +107,7 @@ void redis_incrbyfloat(struct redis_call *c)
         return;
     }
     const struct map *map = transaction_map(c->t, c->args[1]);
-    struct bytes before = find_number_text(map, &now);
+    struct bytes before = find_number_text(map, c->args[1], &now);
     if ((before.data != NULL && !redis_parse_float(before, &number)) ||
         !redis_parse_float(c->args[2], &delta)) {
         resp_error(c->out, redis_error_float);
@@ -115,7 +119,7 @@ void redis_incrbyfloat(struct redis_call *c)
         resp_error(c->out, "ERR increment would produce NaN or Infinity");
         return;
     }
-    redis_format_counter(map, (struct bytes){0}, before, c->args[2], text, &len);
+    redis_format_counter(map_find_column(map, c->args[1], (struct bytes){0}), before, c->args[2], text, &len);
     put_number_text(c, bytes_of(text, len), &now, c->args[2]);
     resp_bulk(c->out, bytes_of(text, len));
 }

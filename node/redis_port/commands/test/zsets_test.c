@@ -100,7 +100,7 @@ TEST_WITH(a_counter_gets_the_sum_that_its_column_gets, begin, end)
     t->map = &map;
     assert_says(t, "ZADD z 0.1 a 0.1 b 16777216 c", ":3");
     assert_says(t, "ZINCRBY z 0.2 a", "$19 0.30000000000000004");
-    map.counter_bits = 1;
+    map.sum_bits = 1;
     assert_says(t, "ZINCRBY z 0.2 b", "$19 0.29999999999999999"); /* the double next to 0.3 */
     assert_says(t, "ZRANGEBYSCORE z 0.3 0.3", "*1 $1 b");
     column.type_oid = MAP_TYPE_FLOAT4;

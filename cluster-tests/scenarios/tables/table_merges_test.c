@@ -1,0 +1,263 @@
+/* What single commands do to merged columns, to rows that are marked as deleted, and to members with fields.
+ * The nodes do not watch, so that a copy stays as outdated as a test makes it. */
+#include "cluster-tests/harness/tables/app.h"
+
+#include <string.h>
+
+#define COMMANDS(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+APP_TEST(highest_and_lowest_are_merged_with_the_row_at_the_flush)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE e (id int PRIMARY KEY, times int NOT NULL DEFAULT 0, top numeric(6,2), "
+                  "first_seen timestamptz DEFAULT '2000-01-01', last_seen timestamptz); "
+                  "SELECT wb.map('e:<id>', 'e', adds => '{times}', highest => '{last_seen, top}', "
+                  "lowest => '{first_seen}')");
+    app_pause_flush(a, true);
+    cache(a, "WB.ADD e:1 times 1 last_seen 2027-01-05T10:00:00Z first_seen 2027-01-05T10:00:00Z", "OK");
+    cache(a, "WB.ADD e:1 times 1 last_seen 2027-01-05T10:30:00+01 first_seen 2027-01-05T10:30:00+01", "OK");
+    cache(a, "HSET e:1 top 9.999", "1");
+    cache(a, "HSET e:1 top 9", "0");
+    cache(a, "HMGET e:1 top first_seen last_seen", "10.00 2027-01-05 09:30:00+00 2027-01-05 10:00:00+00");
+    cache(a, "HSET e:1 last_seen now", "ERR *is in highest, and takes a time such as*");
+    cache(a, "HINCRBY e:1 top 1", "ERR *is in highest, and cannot be incremented");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "TABLE e", "1|2|10.00|2027-01-05 09:30:00+00|2027-01-05 10:00:00+00");
+
+    /* Neither a reset nor a later time by SQL is undone by the copy. */
+    sql(a, "UPDATE e SET top = 0, last_seen = '2028-01-01'", "");
+    cache(a, "HSET e:1 top 3 last_seen 2027-06-01", "0");
+    all_flushed(a);
+    sql(a, "SELECT top, last_seen FROM e", "3.00|2028-01-01 00:00:00+00");
+    cache(a, "HDEL e:1 top", "1");
+    cache(a, "WB.ADD e:1 top -1", "OK");
+    all_flushed(a);
+    sql(a, "SELECT top FROM e", "-1.00");
+    verified(a, "e:1", "");
+}
+
+APP_TEST(a_blind_set_does_not_show_a_time_that_the_row_is_past)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE u (id int PRIMARY KEY, seen date); INSERT INTO u VALUES (1, '2027-03-01'); "
+                  "SELECT wb.map('seen:<id>', 'u', value => 'seen', highest => '{seen}')");
+    app_pause_flush(a, true);
+    cache(a, "SET seen:1 2027-01-01", "OK");
+    cache(a, "WB.ADD seen:2 seen 2027-01-02", "OK");
+    cache(a, "SET seen:2 2027-01-01", "OK");
+    cache(a, "GET seen:1", "2027-03-01");
+    cache(a, "GET seen:2", "2027-01-02");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "TABLE u ORDER BY id", "1|2027-03-01 2|2027-01-02");
+}
+
+APP_TEST(each_increment_of_a_nonnegative_counter_stops_at_zero)
+{
+    struct app *a = *state;
+    int64_t count;
+    app_change(a,
+        "CREATE TABLE p (id int PRIMARY KEY, likes int NOT NULL DEFAULT 0 CHECK (likes >= 0)); "
+        "INSERT INTO p VALUES (1, 1), (2, 5); SELECT wb.map('p:<id>', 'p', nonnegative => '{likes}')");
+    app_pause_flush(a, true);
+    for (int id = 1; id <= 3; id++) {
+        cache(a, TEXT("WB.ADD p:%d likes -3", id), "OK");
+        cache(a, TEXT("WB.ADD p:%d likes 1", id), "OK");
+    }
+    cache(a, "HGET p:1 likes", "1");
+    cache(a, "HINCRBY p:4 likes -1", "0");
+    assert_int_equal(wbcache_hincr(a->library, "p:4", 3, "likes", 5, -2, &count, NULL), WBCACHE_OK);
+    assert_int_equal(count, 0);
+    cache(a, "HSET p:4 likes -1", "ERR *cannot be set below 0");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "TABLE p ORDER BY id", "1|1 2|3 3|1 4|0");
+}
+
+APP_TEST(once_is_given_by_the_write_that_inserts_the_row)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE v (id text PRIMARY KEY, path text UNIQUE, referrer text, used date); "
+                  "INSERT INTO v VALUES ('old', 'a', NULL); "
+                  "SELECT wb.map('v:<path>', 'v', fields => '{used}', once => '{id, referrer}'); "
+                  "INSERT INTO v VALUES ('no key', NULL)");
+    cache(a, "WB.ADD v:a id x referrer r used 2027-01-01", "OK");
+    cache(a, "WB.ADD v:b id y referrer first", "OK");
+    cache(a, "WB.ADD v:b id z referrer second used 2027-01-02", "OK");
+    cache(a, "HGETALL v:a", "id=old path=a used=2027-01-01");
+    cache(a, "HSET v:b referrer third", "0");
+    cache(a, "HGET v:b referrer", "first");
+    all_flushed(a);
+    sql(a, "TABLE v ORDER BY path", "old|a|NULL|2027-01-01 y|b|first|2027-01-02 no key|NULL|NULL|NULL");
+}
+
+APP_TEST(an_increment_leaves_a_row_that_is_marked_as_deleted)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE page (id int PRIMARY KEY, title text, views int NOT NULL DEFAULT 0, gone timestamptz); "
+        "INSERT INTO page SELECT i, 'Home', 500 FROM generate_series(1, 4) i; "
+        "SELECT wb.map('page:<id>', 'page', fields => '{title}', adds => '{views}', deletes => 'gone')");
+    cache(a, "EXISTS page:3", "1");
+    cache(a, "DEL page:4", "1");
+    sql(a, "UPDATE page SET gone = now() WHERE id < 4", "");
+    app_pause_flush(a, true);
+    for (int id = 1; id <= 5; id++) {
+        cache(a, id == 2 ? "HINCRBY page:2 views 1" : TEXT("WB.ADD page:%d views 1 title New", id),
+            id == 2 ? "ERR *marked as deleted*" : "OK");
+    }
+    cache(a, "EXISTS page:1", "0");
+    cache(a, "HINCRBY page:1 views 1", "ERR *marked as deleted*");
+    cache(a, "HINCRBY page:4 views 1", "ERR *marked as deleted*");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    cache(a, "EXISTS page:3", "0");
+    cache(a, "HSET page:2 title Back", "1");
+    all_flushed(a);
+    sql(a, "SELECT id, title, views, gone IS NULL FROM page ORDER BY id",
+        "1|Home|500|f 2|Back|0|t 3|Home|500|f 4|Home|500|f 5|New|1|t");
+}
+
+APP_TEST(a_new_row_counts_from_its_default_or_from_zero)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE h (id int PRIMARY KEY, n int NOT NULL DEFAULT 1, credits int DEFAULT 100); "
+                  "SELECT wb.map('h:<id>', 'h', adds => '{n, credits}')");
+    assert_non_null(strstr(a->warnings, "public.h.n has DEFAULT 1"));
+    app_change(a,
+        "SELECT wb.map('h:<id>', 'h', adds => '{n, credits}', from_zero => '{n}', replaces => true); "
+        "CREATE TABLE s (id int PRIMARY KEY, n int DEFAULT 10); INSERT INTO s VALUES (1, NULL); "
+        "SELECT wb.map('s:<id>', 's', value => 'n', adds => '{n}', from_zero => '{}')");
+    assert_null(strstr(a->warnings, "DEFAULT"));
+    cache(a, "WB.ADD h:1 n 1 credits -1", "OK");
+    cache(a, "HINCRBY h:2 n 1", "1");
+    cache(a, "INCR s:1", "1");
+    cache(a, "INCR s:2", "11");
+    all_flushed(a);
+    sql(a, "TABLE h ORDER BY id", "1|1|99 2|1|100");
+    sql(a, "TABLE s ORDER BY id", "1|1 2|11");
+}
+
+APP_TEST(moves_does_not_put_buffered_increments_in_the_place_of_a_total)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 9000), (2, 0)");
+    cache(a, "INCRBY n:1 3", "3");
+    cache(a, "INCRBY n:2 4", "4");
+    all_flushed(a);
+    const char *call = "SELECT wb.map('n:<id>', 't', value => 'n', adds => '{n}', moves => true)";
+    sql(a, call, "ERROR 22023 key n:1 cannot be moved*has a count already*");
+    cache(a, "DEL n:1", "1");
+    all_flushed(a);
+    app_change(a, call);
+    sql(a, "TABLE t ORDER BY id", "1|9000 2|4");
+}
+
+APP_TEST(a_key_without_an_expiry_gets_the_default_of_its_column)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE s (id int PRIMARY KEY, v text, ends timestamptz DEFAULT now() + '1 day'); "
+                  "CREATE TABLE z (id int PRIMARY KEY, v text, ends bigint NOT NULL DEFAULT 0); "
+                  "CREATE TABLE n (id int PRIMARY KEY, v text, ends timestamp DEFAULT now()); "
+                  "SELECT wb.map(t || ':<id>', t::regclass, value => 'v', expires => 'ends') "
+                  "FROM unnest('{s, z, n}'::text[]) AS t");
+    cache(a, "SET s:1 a", "OK");
+    cache(a, "SET s:2 a EX 100", "OK");
+    cache(a, "PERSIST s:2", "1");
+    cache(a, "SET z:1 a EX 100", "OK");
+    cache(a, "SET z:1 b", "OK");
+    cache(a, "SET n:1 a", "OK");
+    all_flushed(a);
+    cache(a, "SET s:1 b", "OK");
+    cache(a, "TTL s:1", "86???");
+    all_flushed(a);
+    sql(a, "SELECT id, v, ends > now() + '23 hours' FROM s ORDER BY id", "1|b|t 2|a|NULL");
+    sql(a, "TABLE z", "1|b|0");
+    sql(a, "TABLE n", "1|a|NULL"); /* that default would have deleted the row at once */
+}
+
+APP_TEST(a_like_is_created_at_the_time_of_its_command_whatever_the_order_of_the_index)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE likes (usr int, post int, at timestamptz NOT NULL DEFAULT now(), UNIQUE (usr, post)); "
+        "CREATE INDEX ON likes (post); "
+        "INSERT INTO likes SELECT i / 2, i % 2 FROM generate_series(0, 11999) i; "
+        "INSERT INTO likes VALUES (NULL, 1), (1, NULL); "
+        "SELECT wb.map('likes:<post>', 'likes', members => 'usr', created => 'at')");
+    app_pause_flush(a, true);
+    sql(a, "CREATE TABLE mark AS SELECT now() AS before", "");
+    cache(a, "SADD likes:1 7000", "1");
+    cache(a, "SCARD likes:1", "6001");
+    sql(a, "SELECT pg_sleep(1)", ""); /* the time that must not pass for the row */
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a,
+        "SELECT at BETWEEN before - interval '0.1 s' AND now() - interval '0.9 s' FROM likes, mark WHERE usr = 7000",
+        "t");
+}
+
+APP_TEST(a_score_is_never_stored_rounded)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE b (name text PRIMARY KEY, points bigint NOT NULL); "
+                  "INSERT INTO b VALUES ('a', 9007199254740993), ('b', 1152921504606846976); "
+                  "SELECT wb.map('board', 'b', members => 'name', score => 'points')");
+    cache(a, "ZINCRBY board -5 a", "ERR *below 2^53");
+    cache(a, "ZINCRBY board 1 b", "ERR *below 2^53");
+    cache(a, "ZADD board 9007199254740993 c", "ERR *below 2^53");
+    cache(a, "WB.ADD {board}:c points 9007199254740993", "OK");
+    cache(a, "ZCARD board", "3");
+    all_flushed(a);
+    sql(a, "SELECT points FROM b WHERE name <> 'b'", "9007199254740993 9007199254740993");
+}
+
+APP_TEST(a_member_has_fields_under_its_own_key)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE line (cart int, sku text, n int NOT NULL DEFAULT 1, price numeric(6,2), "
+        "note text DEFAULT '-', PRIMARY KEY (cart, sku)); INSERT INTO line VALUES (7, 'fig', 2, 1.5, 'x'); "
+        "SELECT wb.map('cart:<cart>', 'line', members => 'sku', value => 'n', fields => '{price, note}', "
+        "nonnegative => '{n}')");
+    app_pause_flush(a, true);
+    cache(a, "HSET {cart:7}:kiwi n 3 price 0.40", "2");
+    cache(a, "HINCRBY cart:7 fig 1", "3");
+    cache(a, "HINCRBY cart:7 kiwi -5", "0");
+    cache(a, "HGETALL {cart:7}:fig", "cart=7 n=3 note=x price=1.50 sku=fig");
+    cache(a, "HGETALL {cart:7}:kiwi", "cart=7 n=0 note=- price=0.40 sku=kiwi");
+    transaction(a, "cart:7",
+        COMMANDS("HSET cart:7 plum 1", "HSET {cart:7}:plum price 2", "HINCRBY {cart:7}:plum n 4",
+            "HGET cart:7 plum"),
+        "1 1 5 5");
+    cache(a, "WB.ADD {cart:7}:pear n 2 price 3", "OK");
+    cache(a, "DEL {cart:7}:kiwi", "1");
+    cache(a, "HGETALL cart:7", "fig=3 pear=2 plum=5");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "SELECT sku, n, price, note FROM line ORDER BY sku", "fig|3|1.50|x pear|2|3.00|- plum|5|2.00|-");
+    verified(a, "{cart:7}:plum", "");
+    sql(a, "SELECT call FROM wb.maps",
+        "*value => 'n', fields => '{price,note}', adds => '{n}', nonnegative => '{n}'*");
+}
+
+APP_TEST(a_board_keeps_the_highest_score_of_each_member)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE b (name text PRIMARY KEY, best int NOT NULL, games int NOT NULL DEFAULT 0); "
+                  "SELECT wb.map('board', 'b', members => 'name', score => 'best', highest => '{best}', "
+                  "adds => '{games}')");
+    cache(a, "ZADD board 10 a 5 b", "2");
+    cache(a, "ZADD board 7 a 6 b", "0");
+    cache(a, "WB.ADD {board}:b best 20 games 1", "OK");
+    cache(a, "ZRANGE board 0 -1 WITHSCORES", "a 10 b 20");
+    all_flushed(a);
+    sql(a, "TABLE b ORDER BY name", "a|10|0 b|20|1");
+}
+
+int main(int argc, char **argv)
+{
+    static struct app a = {.unwatched = true, .plain_role = true};
+    return app_main(&a, argc, argv);
+}
