@@ -310,7 +310,7 @@ TEST(a_whole_number_is_counted_on_in_any_form_that_the_server_reads)
 
 /* ---- Sums ---- */
 
-#define NUMBERS "'{59.970000000000006,-0.005,1e-7,12749.99999999999998,-99.995}', '{\"\",0,5,9,.,-,e,e-}'"
+#define PRICES "'{59.970000000000006,-0.005,1e-7,12749.99999999999998,-99.995}', '{\"\",0,5,9,.,-,e,e-}'"
 #define ISO_TIMES                                                                                            \
     "'{2027-01-05T10:00:00Z,2028-02-29 23:59:59.99999951+05:30,0001-01-01 08:00-08,9999-12-31}', "           \
     "'{\"\",0,1,2,3,6,9,.,-,+,:,\" \",T}'"
@@ -318,8 +318,8 @@ TEST(a_whole_number_is_counted_on_in_any_form_that_the_server_reads)
 /* A node may refuse a text that the server reads, but must not read it differently. */
 TEST(a_bound_is_the_value_that_its_column_would_store)
 {
-    static const char *const rows[][2] = {{"numeric(12,2)", NUMBERS}, {"numeric(30,20)", NUMBERS},
-        {"float8", NUMBERS}, {"real", NUMBERS}, {"timestamptz", ISO_TIMES}, {"timestamp", ISO_TIMES},
+    static const char *const rows[][2] = {{"numeric(12,2)", PRICES}, {"numeric(30,20)", PRICES},
+        {"float8", PRICES}, {"real", PRICES}, {"timestamptz", ISO_TIMES}, {"timestamp", ISO_TIMES},
         {"date", ISO_TIMES}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         draft_init(&d, 1, 1, 0);
