@@ -50,8 +50,8 @@ target_link_libraries(cluster_redis_callers PUBLIC cluster_redis_calls cluster_r
 
 # An application with mapped tables.
 add_library(cluster_tables STATIC
-            tables/app.c tables/counters.c tables/staleness.c tables/transcript.c tables/visitors.c
-            tables/watch_status.c)
+            tables/app.c tables/counters.c tables/shapes.c tables/staleness.c tables/transcript.c
+            tables/twins.c tables/visitors.c tables/watch_status.c)
 target_link_libraries(cluster_tables PUBLIC cluster_redis_callers cluster_operator)
 
 # Nodes that are wrong on purpose: one does not check its lease, the other's clock is an hour ahead.

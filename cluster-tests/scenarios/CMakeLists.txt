@@ -128,10 +128,11 @@ foreach(name columns constraints first_start large_members members merges option
 endforeach()
 wb_long(table_first_start_test)
 
-foreach(name additions_database additions_once additions_time_travel additions_upgrade events_memory)
+foreach(name additions_database additions_once additions_time_travel additions_upgrade events_memory shapes)
   wb_scenario(additions ${name} cluster_tables)
 endforeach()
 target_compile_definitions(additions_once_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
+target_compile_definitions(shapes_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
 target_compile_definitions(additions_time_travel_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
 foreach(name additions_upgrade watch_upgrade)
   target_compile_definitions(${name}_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>"
@@ -139,7 +140,7 @@ foreach(name additions_upgrade watch_upgrade)
                              WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
   set_tests_properties(${name}_test PROPERTIES SKIP_RETURN_CODE 77)
 endforeach()
-set_tests_properties(additions_database_test additions_once_test additions_time_travel_test
+set_tests_properties(additions_database_test additions_once_test additions_time_travel_test shapes_test
                      PROPERTIES COST 30)
 wb_long(events_memory_test)
 
@@ -151,6 +152,7 @@ wb_longer(failover --rounds 5)
 wb_longer(locks --seconds 15)
 wb_longer(promises --seed 9 --rounds 52) # the rounds after the usual 8
 wb_longer(retries --rounds 4)
+wb_longer(shapes --seed 2 --rounds 5)
 wb_longer(stale_leader --rounds 6)
 wb_longer(table_staleness --rounds 18)
 wb_longer(watch --rounds 8)

@@ -1,9 +1,11 @@
 #include "cluster-tests/harness/tables/app.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cluster-tests/harness/group_sums.h"
+#include "flush/pg/test/pg_proxy.h"
 #include "proto/slot.h"
 
 static struct app *program_app;
@@ -41,6 +43,22 @@ static void app_start_plain_database(struct cluster *c, char *dsn, size_t dsn_le
     PQfinish(conn);
 }
 
+/* Start PostgreSQL, then the proxy, and then the nodes. */
+static void app_start_proxied(struct app *a, struct cluster_options options)
+{
+    cluster_start(a->cluster, &(struct cluster_options){.wbnode = "true", .no_wait = true});
+    PGconn *conn = sql_connect_or_fail(a->cluster->database);
+    a->proxy = pg_proxy_start(NULL, (uint16_t)strtoul(PQport(conn), NULL, 10));
+    PQfinish(conn);
+    assert_non_null(a->proxy);
+    unsigned n = 0;
+    while (options.settings[n] != NULL) {
+        n++;
+    }
+    options.settings[n] = TEXT("database=%s port=%u", a->cluster->database, pg_proxy_port(a->proxy));
+    cluster_start_again(a->cluster, &options);
+}
+
 static void app_start(struct app *a)
 {
     void *state;
@@ -52,14 +70,18 @@ static void app_start(struct app *a)
         .settings = {"raft.election_timeout_ms=2000", "raft.spread_stable_ms=0",
             "redis.request_timeout_ms=14000", "flush.note_ms=100", "flush.retry_max_ms=500",
             a->unwatched ? "watch=false" : "watch=true", a->settings[0], a->settings[1], a->settings[2],
-            a->settings[3]}};
+            a->settings[3], a->settings[4], a->settings[5]}};
     char dsn[128];
     if (a->plain_role) {
         app_start_plain_database(a->cluster, dsn, sizeof dsn);
         options.database = dsn;
         a->cluster = &a->scenario->other;
     }
-    cluster_start(a->cluster, &options);
+    if (a->proxied) {
+        app_start_proxied(a, options);
+    } else {
+        cluster_start(a->cluster, &options);
+    }
     a->library = cluster_open_cache(a->cluster, APP_WAIT_MS);
 }
 
@@ -137,6 +159,7 @@ int app_main(struct app *a, int argc, char **argv)
         a->scenario->passed = code == 0;
         scenario_teardown(&state);
     }
+    pg_proxy_stop(a->proxy);
     return code;
 }
 

@@ -20,13 +20,15 @@ struct app {
     /* Set before app_main. */
     bool unwatched;
     bool plain_role;    /* nodes and application are no superusers; PostgreSQL cannot be stopped */
+    bool proxied;       /* the nodes reach PostgreSQL through `proxy`; needs `wbnode` */
     const char *wbnode; /* as in struct cluster_options; so is the next */
-    const char *settings[4];
+    const char *settings[6];
 
     struct scenario *scenario;
     struct cluster *cluster;
     struct redis_ask redis;
     struct wbcache *library;
+    struct pg_proxy *proxy;
     PGconn *conn;
     char answer[APP_TEXT_BYTES];   /* of the last command or statement */
     char warnings[APP_TEXT_BYTES]; /* of the last call of app_change */
