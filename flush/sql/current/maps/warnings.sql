@@ -42,7 +42,8 @@ SELECT format('%I is not DEFERRABLE: two keys that exchange values stay in quara
   FROM pg_index JOIN pg_class ON oid = indexrelid
  WHERE m.writes AND NOT m.appends AND indrelid = t.oid AND indisunique AND indimmediate
    AND (indkey::int2[])[:indnkeyatts - 1]
-       && ARRAY(SELECT number::int2 FROM unnest(t.columns) WHERE role = 'fields')
+       && ARRAY(SELECT number::int2 FROM unnest(t.columns)
+                 WHERE role = 'fields' AND m.merges ->> name IS DISTINCT FROM 'once')
 UNION ALL
 SELECT format('DEL %s... deletes rows of %s and, by ON DELETE CASCADE, of %s',
            (wb.map_as_written(m)).literals[1], wb.map_table_name(m),
