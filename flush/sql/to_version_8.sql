@@ -35,7 +35,9 @@ BEGIN
                             'change_add, change_source, change_read, change_trim, change_keep, '
                             'map_create_trigger_function, map_replace_old_functions, upgrade_triggers, map, '
                             'map_check_merges, map_has_member_fields, map_needs_version_8, map_advice, '
-                            'map_refuse_moved_counts}'))
+                            'map_refuse_moved_counts, '
+                            'suggest, map_suggestion, map_guess_columns, map_guess_shapes, map_guess_roles, '
+                            'map_quote_word, map_quote_literal}'))
                AS objects (kind, names), unnest(names) AS name
         UNION ALL
         SELECT format('GRANT EXECUTE ON FUNCTION %s.%s TO %s', home.schema, name,
@@ -44,7 +46,9 @@ BEGIN
                             'change_keep}'::text[]),
                        ('map_encode', '{map_has_member_fields, map_needs_version_8}'),
                        ('map_7', '{change_add, map_create_trigger_function, map_replace_old_functions, '
-                            'upgrade_triggers, map, map_check_merges, map_advice, map_refuse_moved_counts}'))
+                            'upgrade_triggers, map, map_check_merges, map_advice, map_refuse_moved_counts, '
+                            'suggest, map_suggestion, map_guess_columns, map_guess_shapes, map_guess_roles, '
+                            'map_quote_word, map_quote_literal}'))
                AS objects (model, names), unnest(names) AS name,
                pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) AS a
          WHERE pronamespace = home.schema AND proname = model
@@ -74,5 +78,11 @@ ALTER TABLE wb.mapping ADD COLUMN merges jsonb NOT NULL DEFAULT '{}', ADD COLUMN
 COMMENT ON COLUMN wb.mapping.merges IS 'By the name of a column: highest, lowest, once or nonnegative.';
 COMMENT ON COLUMN wb.mapping.from_zero IS 'The counters whose DEFAULT new rows ignore. NULL: not chosen.';
 COMMENT ON COLUMN wb.mapping.discards IS 'The refused rows that are given up. NULL: not chosen.';
-DROP FUNCTION wb.map_7;
+DO $$
+BEGIN
+    DROP FUNCTION wb.map_7;
+EXCEPTION WHEN dependent_objects_still_exist THEN
+    NULL; -- A user's view or function calls it, and it still works.
+END
+$$;
 UPDATE wb.meta SET schema_version = 8;

@@ -18,3 +18,4 @@
 \ir maps/move.sql
 \ir maps/status.sql
 \ir maps/map.sql
+\ir maps/suggest.sql

@@ -1,0 +1,134 @@
+/* Test wb.suggest in a real server: what it proposes for each shape of table, and that wb.map accepts every
+ * call that it prints. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/pg/test/catalog_probe.h"
+#include "flush/pg/test/test_database.h"
+#include "proto/test/test.h"
+
+#define SUGGEST(table) "SELECT string_agg(line, E'\\n') FROM wb.suggest(" table ") AS line"
+#define NEWEST         "(SELECT max(oid) FROM pg_class WHERE relkind IN ('r', 'p', 'v'))"
+#define STAMPS         "created_at timestamp NOT NULL, updated_at timestamp NOT NULL"
+
+/* What follows CREATE TABLE, and a part of the first suggestion. */
+static const char *const shapes[][2] = {
+    {"t (id int PRIMARY KEY, name text, lock_version int, " STAMPS ")",
+        "-- 1. Rows as hashes; DEL deletes the row\n"
+        "SELECT wb.map('t:<id>', 'public.t', fields => '{name}', created => 'created_at',"
+        " bumps => '{lock_version,updated_at}');\n"
+        "-- Try: HSET t:7 name x"},
+    {"t (id serial PRIMARY KEY, views int, deleted_at timestamptz, " STAMPS ")",
+        "adds => '{views}', deletes => 'deleted_at', creates => false);\n-- Try: WB.ADD t:7 views 1"},
+    {"t (id int PRIMARY KEY, message text NOT NULL, times int, last_seen timestamp, \"firstSeen\" date)",
+        "adds => '{times}', highest => '{last_seen}', lowest => '{firstSeen}', creates => false"},
+    {"t (id serial PRIMARY KEY, url text, usr int REFERENCES users, hits int DEFAULT 1, UNIQUE (url, usr))",
+        "'t:<usr>:<url>', 'public.t', adds => '{hits}', from_zero => '{hits}', discards => '{orphans}');"},
+    {"t (k int PRIMARY KEY, stock numeric DEFAULT 100 CHECK (stock >= 0), n int CHECK (n >= 1))",
+        "adds => '{n}', nonnegative => '{stock}', from_zero => '{}');"},
+    {"t (id text PRIMARY KEY, usr int, day date, total_tokens int, referrer text, UNIQUE (usr, day))",
+        "'t:<usr>:<day>', 'public.t', adds => '{total_tokens}', once => '{id,referrer}');"},
+    {"page_view (id serial, usr int REFERENCES users, event uuid UNIQUE, at timestamptz)",
+        "appends => '{usr,event}', stamps => 'at', discards => '{orphans,duplicates}');\n-- Try: XADD"},
+    {"readings (sensor int, at timestamptz, celsius real, PRIMARY KEY (sensor, at))",
+        "appends => '{sensor,at,celsius}', discards => '{duplicates}');"},
+    {"t (user_id int, post int, liked_at timestamptz NOT NULL, PRIMARY KEY (user_id, post))",
+        "'t:<post>', 'public.t', members => 'user_id', created => 'liked_at');\n-- Try: SADD t:7 7"},
+    {"t (player text, game int, points int NOT NULL, best_lap int, PRIMARY KEY (player, game))",
+        "score => 'points', adds => '{points}', highest => '{best_lap}');\n-- Try: ZINCRBY t:7 5 x"},
+    {"t (item text, user_id int, quantity int, price numeric NOT NULL, PRIMARY KEY (item, user_id))",
+        "value => 'quantity', fields => '{price}');\n-- Try: HSET {t:7}:x quantity 7 price 7"},
+    {"sessions (id text PRIMARY KEY, data jsonb, expires_at timestamp)",
+        "fields => '{data}', expires => 'expires_at', time_zone => 'UTC');"},
+    {"t (id int PRIMARY KEY, name text, \"passwordHash\" text NOT NULL, api_token text UNIQUE, salt bytea)",
+        "'t:<id>', 'public.t', fields => '{name}', creates => false);"},
+    {"t (id int PRIMARY KEY, m money, c \"char\", g int GENERATED ALWAYS AS (id) STORED, gone int, x text);"
+     "ALTER TABLE t DROP gone",
+        "fields => '{x}', reads => '{g}');"},
+    {"t (a numeric UNIQUE, b int UNIQUE, UNIQUE (b) DEFERRABLE, c int, d text, views int);"
+     "CREATE UNIQUE INDEX ON t (c) WHERE c > 0; CREATE UNIQUE INDEX ON t (d COLLATE \"POSIX\");"
+     "CREATE UNIQUE INDEX ON t (c, lower(d))",
+        "appends => '{a,b,c,d,views}'"},
+    {"t (id int PRIMARY KEY, views int);" REPEAT(60, "ALTER TABLE t ADD c%s text"), "adds => '{views}'"},
+    {"\"Users\" (id int PRIMARY KEY, x text); SELECT wb.map('users:<id>', 'users', '{}')", "'users_:<id>'"},
+    {"\"It's <a>\n{b}\" (\"K\n'=\" int PRIMARY KEY, \"a=b\" text, \"*\" int DEFAULT 0, \"hit\ncount\" int"
+     " DEFAULT 1, \"\\\"\",\" text NOT NULL, \"NULL\" int, \"a<b\" int UNIQUE)",
+        "-- Try: WB.ADD it_s_a_b_:7 \"*\" 1"},
+    {"t (a int, \"b<\nDROP\" int, PRIMARY KEY (a, \"b<\nDROP\"))", "members => E'b<\\nDROP'"},
+};
+
+/* SQL, and all that is said of the last table that it creates. */
+static const char *const refusals[][2] = {
+    {"CREATE VIEW \"v\n\" AS SELECT 1", "-- public.\"v \" is a view: map its table"},
+    {"CREATE TABLE p (k int) PARTITION BY LIST (k); CREATE TABLE t PARTITION OF p DEFAULT",
+        "-- public.t is a partition: map the partitioned table"},
+    {"CREATE TABLE t (x int, password text NOT NULL)",
+        "-- public.t has no unique key with a column to write, and no event could fill it: "
+        "secrets are left out"},
+    {"CREATE TABLE t (x int); SELECT wb.map('t', 't', appends => '{x}')",
+        "-- public.t is mapped already: see wb.maps"},
+};
+
+/* Each line is empty, a comment, or a call that wb.map accepts and that can fill a new row. */
+static void check_lines(char *lines)
+{
+    for (char *rest, *line = strtok_r(lines, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+        if (strncmp(line, "-- ", 3) == 0) {
+            continue;
+        }
+        catalog_run("SAVEPOINT unmapped");
+        const char *said = catalog_run(line);
+        if (strstr(said, "without a default") != NULL || strstr(said, "say from_zero") != NULL ||
+            strstr(said, "say discards") != NULL) {
+            fail_msg("%s: %s", line, said);
+        }
+        catalog_run("ROLLBACK TO unmapped");
+    }
+}
+
+TEST_WITH(the_likely_call_comes_first_and_each_call_is_accepted, catalog_reset, NULL)
+{
+    catalog_run("ALTER DEFAULT PRIVILEGES GRANT USAGE ON SEQUENCES TO nodes");
+    for (size_t i = 0; i < sizeof shapes / sizeof *shapes; i++) {
+        char sql[1024];
+        snprintf(sql, sizeof sql, "BEGIN; SET LOCAL TimeZone = 'Asia/Tokyo'; CREATE TABLE %s", shapes[i][0]);
+        catalog_run(sql);
+        char *lines = strdup(catalog_run(SUGGEST(NEWEST)));
+        const char *found = strstr(lines, shapes[i][1]), *second = strstr(lines, "\n\n");
+        if (found == NULL || (second != NULL && found > second)) {
+            fail_msg("%s: %s", shapes[i][0], lines);
+        }
+        check_lines(lines);
+        free(lines);
+        catalog_run("ROLLBACK");
+    }
+}
+
+TEST_WITH(one_line_says_why_a_table_has_no_suggestion, catalog_reset, NULL)
+{
+    for (size_t i = 0; i < sizeof refusals / sizeof *refusals; i++) {
+        catalog_run("BEGIN");
+        catalog_run(refusals[i][0]);
+        assert_string_equal(catalog_run(SUGGEST(NEWEST)), refusals[i][1]);
+        catalog_run("ROLLBACK");
+    }
+    assert_string_equal(catalog_run(SUGGEST("'wb.entry'")), "-- wb.entry is not a table of the application");
+}
+
+TEST_WITH(it_needs_no_right_on_any_table_no_lock_and_no_write, catalog_reset, NULL)
+{
+    catalog_run("CREATE TABLE t (id int PRIMARY KEY, likes int DEFAULT 0 CHECK (likes >= 0));"
+                "SELECT wb.map('u:<id>', 'users', '{}');"
+                "CREATE ROLE guest; GRANT USAGE ON SCHEMA wb, public TO guest");
+    catalog_run("BEGIN; LOCK t");
+    char *said = query("BEGIN READ ONLY; SET ROLE guest; SET lock_timeout = '1ms';" SUGGEST("'t'"));
+    assert_non_null(strstr(said, "nonnegative => '{likes}'"));
+    free(said);
+    assert_text("SET ROLE guest;" SUGGEST("'users'"), "-- public.users is mapped already: see wb.maps");
+}
+
+int main(void)
+{
+    return test_run_all(catalog_start, catalog_stop);
+}
