@@ -1,5 +1,5 @@
-wb_core(wbclient_core args.c suggest.c words.c transfer/cell.c transfer/record.c transfer/record_csv.c
-        transfer/record_json.c transfer/record_row.c transfer/table_row.c)
+wb_core(wbclient_core args.c suggest.c words.c transfer/cell.c transfer/key_sequence.c transfer/record.c
+        transfer/record_csv.c transfer/record_json.c transfer/record_row.c transfer/table_row.c)
 target_link_libraries(wbclient_core PUBLIC proto_json_core ${CSV_LIBRARY})
 
 wb_program(wbclient batch.c command_line.c commands.c lines.c main.c maps.c output.c pipe.c redis_probe.c

@@ -13,6 +13,7 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/transfer/import_writer.h"
+#include "tools/wbclient/transfer/key_sequence.h"
 #include "tools/wbclient/lines.h"
 #include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
@@ -279,6 +280,43 @@ static void import_print_notes(const struct import *im)
     }
 }
 
+/* The key columns whose sequences may lag behind the imported rows, each with the statement that mends it. */
+static json_t *import_sequences_json(const struct import *im)
+{
+    json_t *sequences = json_array();
+    for (uint32_t i = 0; i < maps_count(im->maps); i++) {
+        const struct map *map = &im->maps->all[i];
+        for (uint32_t k = 0; im->writer.written[i] && map->def->creates && k < map->n_keys; k++) {
+            const Wbmap__Field *column = map->fields[k].def;
+            struct buf sql = {0};
+            if (key_sequence_exists(column)) {
+                bool known = key_sequence_statement(map->def->sql_table, column, &sql);
+                json_array_append_new(
+                    sequences, json_pack("{s:s, s:s, s:s?}", "table", map->def->sql_table, "column",
+                                   column->sql_column, "sql", known ? (const char *)sql.data : NULL));
+            }
+            buf_deinit(&sql);
+        }
+    }
+    return sequences;
+}
+
+static void import_print_sequences(const struct import *im)
+{
+    json_t *sequences = import_sequences_json(im);
+    for (size_t i = 0; i < json_array_size(sequences); i++) {
+        const json_t *sequence = json_array_get(sequences, i);
+        const char *sql = json_string_value(json_object_get(sequence, "sql"));
+        output_labeled("The sequence of ", json_string_value(json_object_get(sequence, "table")));
+        output_labeled(".", json_string_value(json_object_get(sequence, "column")));
+        printf(" has not moved, so the next INSERT may collide with an imported row.\n"
+               "When the rows are in the table (`wbclient flush`), ");
+        output_labeled(sql != NULL ? "run:\n  " : "", sql != NULL ? sql : "move it past them with setval.");
+        putchar('\n');
+    }
+    json_decref(sequences);
+}
+
 static void import_print_json(const struct import *im)
 {
     const struct import_writer *w = &im->writer;
@@ -300,6 +338,7 @@ static void import_print_json(const struct import *im)
     json_set_u64(o, "not_flushed", w->not_flushed);
     json_set_u64(o, "ordinary", w->ordinary);
     json_set_u64(o, "missed", w->missed);
+    json_object_set_new(o, "sequences", import_sequences_json(im));
     session_print_json(o);
 }
 
@@ -335,6 +374,7 @@ static void import_print_counts(const struct import *im)
     }
     puts(w->named > IMPORT_LINES_SHOWN ? " (--json names them all)" : "");
     import_print_places(im);
+    import_print_sequences(im);
     if (w->stopped_at != 0) {
         printf("STOPPED at line %" PRIu64 ". The import can be repeated from the start.\n", w->stopped_at);
     }

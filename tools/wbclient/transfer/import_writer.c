@@ -134,6 +134,9 @@ void import_writer_run(struct import_writer *w)
     batch_run_patiently(&w->removals, w->s);
     for (size_t i = 0; i < w->sets.n; i++) {
         const struct key_call *set = &w->sets.calls[i];
+        if (w->writes[i].map != NULL && (call_is_done(set) || set->result.code == WBCACHE_UNKNOWN)) {
+            w->written[w->writes[i].map->index] = true;
+        }
         writer_count(w, &w->writes[i], write_last_call(&w->writes[i], set));
         if (w->writes[i].needs_row_first && call_is_done(set) && !call_has_reached_table(set)) {
             writer_name_line(w, set->line, WBCACHE_NOT_FLUSHED,

@@ -25,9 +25,10 @@ struct import_writer {
     uint64_t not_flushed;        /* rows not yet seen in PostgreSQL */
     uint64_t missed;             /* ordinary keys that were probably meant for a mapped table */
     uint64_t refused, quarantined;
-    uint64_t stopped_at; /* the line at which the import stopped, or 0; all earlier lines are done */
-    uint64_t named;      /* the number of failed lines, printed or not */
-    int worst;           /* the highest exit code so far */
+    bool written[MAPS_MAX]; /* by mapping: the cluster may have taken a row, which may yet reach the table */
+    uint64_t stopped_at;    /* the line at which the import stopped, or 0; all earlier lines are done */
+    uint64_t named;         /* the number of failed lines, printed or not */
+    int worst;              /* the highest exit code so far */
     /* private */
     /* A write has timed out waiting for PostgreSQL. Later writes do not wait, or each batch would take its
      * whole deadline. */
