@@ -57,7 +57,10 @@
     DETAIL(retention_ms, "group_retention_seconds", "flush.retention_s, as it is in force.")                 \
     DETAIL(retention_covers_ms, "group_retention_covers_seconds", "How much of it fits into its bytes now.") \
     DETAIL(clock_ahead_ms, "group_clock_ahead_seconds", "How far its time is ahead of most clocks.")         \
-    DETAIL(key_filter, "group_key_filter_ready", "1: this node knows new keys without asking PostgreSQL.")
+    DETAIL(key_filter, "group_key_filter_ready", "1: this node knows new keys without asking PostgreSQL.")   \
+    DETAIL(discarded_orphans, "group_discarded_orphans_total", "Rows given up: they had no parent.")         \
+    DETAIL(discarded_duplicates, "group_discarded_duplicates_total", "Rows given up: they were not unique.") \
+    DETAIL(quarantined_to_discard, "group_quarantined_to_discard_keys", "Refused keys that discards covers.")
 
 /* Pass this to GROUP_COUNTERS for a kind of row that is not wanted. */
 #define SKIP_COUNTER(field, metric, help)

@@ -47,6 +47,11 @@ static void fill_quarantined(const struct admin_key *from, Wbrpc__QuarantinedKey
     to->type = from->type;
     to->has_sums = from->sums.len > 0;
     to->sums = pb_borrow(buf_bytes(&from->sums));
+    to->has_at_least = from->at_least.len > 0;
+    to->at_least = pb_borrow(buf_bytes(&from->at_least));
+    to->has_at_most = from->at_most.len > 0;
+    to->at_most = pb_borrow(buf_bytes(&from->at_most));
+    to->has_to_discard = to->to_discard = from->to_discard;
     if (from->value != NULL) {
         to->has_value = 1;
         to->value = pb_borrow(value_bytes(from->value));
@@ -108,8 +113,8 @@ static void fill_key_status(struct pending_admin *p, Wbrpc__Response *response)
 
 static size_t row_bytes(const struct admin_key *row)
 {
-    return ROW_BYTES + row->key.len + row->sums.len + (row->message != NULL ? strlen(row->message) : 0) +
-           (row->value != NULL ? row->value->len : 0);
+    return ROW_BYTES + row->key.len + admin_key_sums_bytes(row) +
+           (row->message != NULL ? strlen(row->message) : 0) + (row->value != NULL ? row->value->len : 0);
 }
 
 /* Fill in as many rows as fit into a frame, but at least one. */

@@ -122,6 +122,7 @@ const struct metric_row metric_rows[] = {
     {GROUP(server), NULL, "wbcache_problem has servers-differ"},
     {GROUP(server_started_s), NULL, "wbcache_problem has servers-differ"},
     {GROUP(lost_causes), NULL, "for the text of the problem rows-lost"},
+    {GROUP(discards_would_help), NULL, "for the text of the problem quarantine"},
     {GROUP(moving_ms), NULL, "wbcache_problem has move-stuck"},
     {GROUP(incremented), NULL, "names of fields; see the problem not-in-adds"},
     {GROUP(flush_settings), NULL, "the SETTINGS rows"},

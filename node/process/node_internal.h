@@ -23,7 +23,10 @@
 
 /* The values of a group at the last call of node_log_events, which logs only changes. */
 struct logged_events {
-    uint64_t rewinds, lost, quarantined;
+    uint64_t rewinds, lost;
+    uint64_t quarantined;      /* without the rows that wait to be discarded */
+    uint64_t discarded;        /* orphans and duplicates together */
+    uint64_t discarded_at_ms;  /* when discarded rows may be logged next */
     uint64_t quarantine_at_ms; /* when the quarantine may be logged next */
     uint64_t aside_at_ms;      /* when set-aside rows are logged next; 0: there are none */
     uint64_t compared_index;

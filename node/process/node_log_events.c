@@ -1,5 +1,6 @@
 /* Logs what operators should know about a group: the database went back in time, rows were lost, rows are in
- * quarantine. Groups are pure and do not log, so their counters are compared after each turn. */
+ * quarantine or were discarded. Groups are pure and do not log, so their counters are compared after each
+ * turn. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -11,6 +12,7 @@
 
 /* The quarantine may change with every batch. It is logged at most this often. */
 enum { QUARANTINE_EVENT_MS = 1000 };
+enum { DISCARDED_EVENT_MS = 60000 }; /* the same limit for discards, which are routine */
 /* Short locks are routine. So set-aside rows are logged only once there have been some for
  * ASIDE_FIRST_EVENT_MS, and from then on every ASIDE_EVENT_MS. */
 enum { ASIDE_FIRST_EVENT_MS = 5000, ASIDE_EVENT_MS = 60000 };
@@ -44,27 +46,57 @@ static void log_loss(const struct node *n, const struct node_group *g, const str
     }
 }
 
+static uint64_t count_rows_to_repair(const struct state *s)
+{
+    return s->quarantined - s->quarantined_to_discard;
+}
+
+/* Of the rows that do not wait to be discarded, the one that was refused last. There must be one. */
+static const struct state_quarantine *newest_row_to_repair(const struct state *s)
+{
+    const struct list *it = s->quarantine.prev;
+    while (list_entry(it, struct state_quarantine, link)->discardable) {
+        it = it->prev;
+    }
+    return list_entry(it, struct state_quarantine, link);
+}
+
 static void log_quarantine(
     const struct node *n, struct node_group *g, const struct state *now, uint64_t now_ms)
 {
-    if (now->quarantined == g->logged.quarantined || now_ms < g->logged.quarantine_at_ms) {
+    uint64_t rows = count_rows_to_repair(now);
+    if (rows == g->logged.quarantined || now_ms < g->logged.quarantine_at_ms) {
         return;
     }
-    if (now->quarantined > g->logged.quarantined) {
-        const struct state_quarantine *newest =
-            list_entry(now->quarantine.prev, struct state_quarantine, link);
+    if (rows > g->logged.quarantined) {
+        const struct state_quarantine *newest = newest_row_to_repair(now);
         char key[SLOW_LOG_KEY_TEXT_BYTES], summary[FLUSH_SUMMARY_BYTES];
         slow_log_encode_key(state_entry_key(newest->entry), key);
         flush_error_summary_of(newest->sqlstate, newest->message, summary);
         log_warn(n->logger, "quarantine",
             "group=%" PRIu32 " rows=%" PRIu64 " sqlstate=%s message=\"%s\" detail=\"the database refuses "
             "these rows; see `wbclient quarantine list`\" key=\"%s\"",
-            g->index, now->quarantined, newest->sqlstate, summary, key);
+            g->index, rows, newest->sqlstate, summary, key);
     } else {
-        log_info(n->logger, "quarantine", "group=%" PRIu32 " rows=%" PRIu64, g->index, now->quarantined);
+        log_info(n->logger, "quarantine", "group=%" PRIu32 " rows=%" PRIu64, g->index, rows);
     }
-    g->logged.quarantined = now->quarantined;
+    g->logged.quarantined = rows;
     g->logged.quarantine_at_ms = now_ms + QUARANTINE_EVENT_MS;
+}
+
+static uint64_t count_discarded(const struct state *s)
+{
+    return s->discarded.orphans + s->discarded.duplicates;
+}
+
+static void log_discards(const struct node *n, struct node_group *g, const struct state *now, uint64_t now_ms)
+{
+    if (count_discarded(now) != g->logged.discarded && now_ms >= g->logged.discarded_at_ms) {
+        log_info(n->logger, "rows-discarded", "group=%" PRIu32 " orphans=%" PRIu64 " duplicates=%" PRIu64,
+            g->index, now->discarded.orphans, now->discarded.duplicates);
+        g->logged.discarded = count_discarded(now);
+        g->logged.discarded_at_ms = now_ms + DISCARDED_EVENT_MS;
+    }
 }
 
 static void log_aside(const struct node *n, struct node_group *g, const struct state *now, uint64_t now_ms)
@@ -157,9 +189,11 @@ void node_log_events(struct node_group *g, uint64_t now_ms)
     if (leads) {
         log_rewind(n, g, now);
         log_quarantine(n, g, now, now_ms);
+        log_discards(n, g, now, now_ms);
         log_aside(n, g, now, now_ms);
     } else {
-        g->logged.quarantined = now->quarantined;
+        g->logged.quarantined = count_rows_to_repair(now);
+        g->logged.discarded = count_discarded(now);
     }
     g->logged.rewinds = now->rewinds;
     g->logged.lost = now->lost;

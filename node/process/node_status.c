@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "node/process/node_internal.h"
+#include "node/state/rows/state_rows.h"
 #include "proto/base/clock.h"
 #include "proto/cluster/mode.h"
 #include "proto/group_counters.h"
@@ -15,6 +16,7 @@
 
 enum { REFUSALS_PERIOD_MS = 10 * 1000 }; /* see StatusReply.recent_refusals */
 enum { INCREMENTED_MAX = 8 };            /* of a group; the others appear when these are mended */
+enum { REFUSALS_EXAMINED = 100 };        /* of a group's quarantine, for each status */
 
 /* ---- The parts of the status ---- */
 
@@ -126,6 +128,19 @@ static void fill_scaling_status(const struct node_group *g, Wbrpc__GroupStatus *
     }
 }
 
+static bool quarantine_lacks_discards(const struct state *s)
+{
+    const struct list *it = s->quarantine.next;
+    for (unsigned n = 0; n < REFUSALS_EXAMINED && it != &s->quarantine; n++, it = it->next) {
+        const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        if (!q->discardable && state_entry_present(q->entry) && state_entry_row(q->entry) != NULL &&
+            (strcmp(q->sqlstate, SQLSTATE_ORPHAN) == 0 || strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct arena *arena)
 {
     struct replica_info raft;
@@ -157,6 +172,8 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     }
     out->has_lost_causes = info.lost > 0;
     out->lost_causes = group_state(g->group)->lost_causes;
+    out->has_discards_would_help = out->discards_would_help =
+        quarantine_lacks_discards(group_state(g->group));
     out->flush_settings =
         client_port_pack_flush_settings(arena, &info.settings, info.paused, info.rows_per_second);
     out->has_recovering = out->has_watched = out->has_level = 1;

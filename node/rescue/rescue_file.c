@@ -49,8 +49,8 @@ static void file_set_value(json_t *record, const char *name, uint8_t type, struc
     json_object_set_new(record, full_name, value_json(type, value, hex));
 }
 
-/* Is @e an event, or a row whose copy has a counter that no client has set? An import of the copy would then
- * overwrite the counter, and nobody could tell whether an addition is in the database already. */
+/* Is @e an event, a blind copy, or a row whose copy has a merged column that no client has set? An import of
+ * the copy would overwrite such columns, and nobody could tell whether the database has an addition. */
 static bool entry_needs_a_person(const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);
@@ -63,28 +63,60 @@ static bool entry_needs_a_person(const struct state_entry *e)
            (row->map->sum_bits & ~(row->changed | row->batched)) != 0 || sums.counters != 0;
 }
 
+/* Add what clients have set in @e to @record as @name: with @once the fields that only an insert sets, and
+ * else the key's columns and the other fields. */
+static void file_set_fields(json_t *record, const char *name, const struct state_entry *e, bool once)
+{
+    const struct map *map = state_entry_row(e)->map;
+    struct buf all = {0}, chosen = {0};
+    uint64_t changed = state_describe_changes(state_entry_row(e), &all);
+    json_t *nulls = json_object();
+    uint32_t count = 0;
+    fields_begin(&chosen);
+    for (const struct map_field *field = map->fields; field < map->fields + map->n_fields; field++) {
+        struct bytes text;
+        if (field->merge->only_inserted != once) {
+            continue;
+        }
+        if (fields_find(buf_bytes(&all), field->name, &text)) {
+            fields_add(&chosen, field->name, text);
+            count++;
+        } else if ((changed & field->bit) != 0 && !once) {
+            json_object_set_new(nulls, field->def->name, json_null());
+        }
+    }
+    fields_end(&chosen, count);
+    if (count > 0 || !once) {
+        file_set_value(record, name, VALUE_HASH, buf_bytes(&chosen));
+        json_object_update(json_object_get(record, name), nulls); /* NAME_hex gets none */
+    }
+    json_decref(nulls);
+    buf_deinit(&chosen);
+    buf_deinit(&all);
+}
+
+static void file_set_sums(json_t *record, const char *name, const struct state_entry *e, enum bound_kind part)
+{
+    struct buf hash = {0};
+    state_describe_sums(e, part, &hash);
+    if (hash.len > 0) {
+        file_set_value(record, name, VALUE_HASH, buf_bytes(&hash));
+    }
+    buf_deinit(&hash);
+}
+
 /* Describe the changes of such an entry, with an error that makes an import refuse the line. */
 static void file_set_changes(json_t *record, const struct state_entry *e)
 {
     const struct map *map = state_entry_row(e)->map;
-    struct buf hash = {0};
     const char *error = map->kind->appended ? "an event: see docs/operate/recovery.md"
-                                            : "has counters: see docs/operate/recovery.md";
+                                            : "only the changes of a row: see docs/operate/recovery.md";
     json_object_set_new(record, "error", json_string(error));
-    uint64_t changed = state_describe_changes(state_entry_row(e), &hash);
-    file_set_value(record, "fields", VALUE_HASH, buf_bytes(&hash));
-    json_t *fields = json_object_get(record, "fields");
-    for (uint32_t i = map->n_keys; fields != NULL && i < map->n_fields; i++) {
-        if ((changed & map->fields[i].bit) != 0 &&
-            json_object_get(fields, map->fields[i].def->name) == NULL) {
-            json_object_set_new(fields, map->fields[i].def->name, json_null());
-        }
-    }
-    state_describe_sums(e, &hash);
-    if (hash.len > 0) {
-        file_set_value(record, "sums", VALUE_HASH, buf_bytes(&hash));
-    }
-    buf_deinit(&hash);
+    file_set_fields(record, "fields", e, false);
+    file_set_fields(record, "once", e, true);
+    file_set_sums(record, "sums", e, BOUND_NONE);
+    file_set_sums(record, "at_least", e, BOUND_AT_LEAST);
+    file_set_sums(record, "at_most", e, BOUND_AT_MOST);
     struct bytes stream;
     uint64_t stamp_ms;
     if (map->kind->appended && map_split_event_key(map, state_entry_key(e), &stream, &stamp_ms)) {

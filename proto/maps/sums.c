@@ -150,10 +150,15 @@ struct bytes sum_print_bound(const struct map_field *field, const struct sum *su
     return column_add_to_text(def, bytes_from_text("0"), sum->bound, room);
 }
 
+static bool sum_only_bounds(const struct map_field *field, const struct sum *sum)
+{
+    return sum->bound_kind != BOUND_NONE && merge_compares(field->merge);
+}
+
 struct bytes sum_print(const struct map_field *field, const struct sum *sum, char room[SUM_TEXT_BYTES])
 {
-    bool only_bounds = sum->bound_kind != BOUND_NONE && merge_compares(field->merge);
-    return only_bounds ? sum_print_bound(field, sum, room) : amount_print(sum->added, 0, room);
+    return sum_only_bounds(field, sum) ? sum_print_bound(field, sum, room)
+                                       : amount_print(sum->added, 0, room);
 }
 
 /* Does a bound of @kind replace a value whose comparison with it has given @order? */
@@ -165,7 +170,7 @@ static bool bound_applies(enum bound_kind kind, int order)
 struct bytes sum_apply(
     const struct map_field *field, struct bytes text, const struct sum *sum, char room[SUM_TEXT_BYTES])
 {
-    if (sum->bound_kind == BOUND_NONE || !merge_compares(field->merge)) {
+    if (!sum_only_bounds(field, sum)) {
         text =
             column_add_to_text(field->def, text.data != NULL ? text : bytes_from_text("0"), sum->added, room);
     }
@@ -338,22 +343,26 @@ void sums_join(struct bytes *sums, struct bytes more, struct arena *arena)
     *sums = bytes_of(memcpy(memory, more.data, more.len), more.len);
 }
 
-void sums_to_fields(const struct sums *sums, const struct map *map, struct buf *out)
+void sums_to_fields(const struct sums *sums, const struct map *map, enum bound_kind part, struct buf *out)
 {
     uint32_t count = 0;
     buf_clear(out);
-    if ((sums->counters & map->field_bits) == 0) {
-        return;
-    }
     fields_begin(out);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        const struct sum *sum = sums_find(sums, map->fields[i].bit);
+        const struct map_field *field = &map->fields[i];
+        const struct sum *sum = sums_find(sums, field->bit);
         char room[SUM_TEXT_BYTES];
-        if (sum != NULL) {
-            fields_add(out, map->fields[i].name, sum_print(&map->fields[i], sum, room));
+        if (sum != NULL && part == BOUND_NONE && !sum_only_bounds(field, sum)) {
+            fields_add(out, field->name, amount_print(sum->added, 0, room));
+            count++;
+        } else if (sum != NULL && part != BOUND_NONE && sum->bound_kind == part) {
+            fields_add(out, field->name, sum_print_bound(field, sum, room));
             count++;
         }
     }
     fields_end(out, count);
     CHECK(!out->failed);
+    if (count == 0) {
+        buf_clear(out);
+    }
 }

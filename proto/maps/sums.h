@@ -77,8 +77,9 @@ void sums_add_earlier(struct sums *sums, struct bytes encoded);
 struct bytes sums_encode(const struct sums *sums, uint8_t room[SUMS_BYTES_MAX]);
 /* Join the encoded sums @more to *@sums, which are empty or were made by this function in @arena. */
 void sums_join(struct bytes *sums, struct bytes more, struct arena *arena);
-/* Replace the content of @out by a hash (proto/fields.h) with the name and the sum_print of each field of
- * @map that has a sum. @out becomes empty if there is none. */
-void sums_to_fields(const struct sums *sums, const struct map *map, struct buf *out);
+/* Replace the content of @out by a hash (proto/fields.h) with one @part of @sums, by the names of the
+ * fields of @map: the added amounts for BOUND_NONE, and else the bounds of that kind. @out becomes empty if
+ * no field has that part. */
+void sums_to_fields(const struct sums *sums, const struct map *map, enum bound_kind part, struct buf *out);
 
 #endif

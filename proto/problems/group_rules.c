@@ -23,7 +23,15 @@ struct finding {
     unsigned budget_percent; /* of the group with the fullest dirty budget */
     unsigned n, n_filtered;  /* the groups, and those whose leader has a key filter */
     bool ready;              /* at least one of the groups has a ready leader */
+    bool discards_would_help;
 };
+
+/* Rows that only wait to be discarded need no operator. */
+static uint64_t rows_to_repair(const Wbrpc__GroupStatus *status)
+{
+    uint64_t waiting = status->quarantined_to_discard;
+    return status->quarantined > waiting ? status->quarantined - waiting : 0;
+}
 
 static unsigned percent_of(uint64_t part, uint64_t whole)
 {
@@ -74,7 +82,8 @@ static void finding_add(struct finding *f, const struct survey *s, const struct 
     }
     f->lost += status->lost;
     f->lost_causes |= status->lost_causes;
-    f->quarantined += status->quarantined;
+    f->quarantined += rows_to_repair(status);
+    f->discards_would_help = f->discards_would_help || status->discards_would_help;
     f->set_aside += status->set_aside;
     f->ready = f->ready || status->ready;
 }
@@ -620,7 +629,7 @@ static bool is_recovering(const struct survey *s, const struct survey_group *g)
 
 static bool has_quarantine(const struct survey *s, const struct survey_group *g)
 {
-    return g->status->quarantined > 0;
+    return rows_to_repair(g->status) > 0;
 }
 
 static void rule_rows(const struct survey *s, struct problems *out)
@@ -647,6 +656,9 @@ static void rule_rows(const struct survey *s, struct problems *out)
         buf_printf(&f.problem->todo,
             "See `wbclient quarantine list`. Write a valid value, or repair the cause and "
             "run `wbclient quarantine retry --all`.");
+        if (f.discards_would_help) {
+            buf_printf(&f.problem->todo, " To give up orphans or duplicates, call `wb.map` with `discards`.");
+        }
     }
     if (find_groups(s, PROBLEM_GROUP_AWAITED, awaits_group, out, &f)) {
         buf_printf(&f.problem->title,

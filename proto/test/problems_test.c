@@ -393,6 +393,17 @@ TEST(a_late_flush_is_explained_by_its_cause)
     expect_everywhere("rows-lost, recovering, quarantine", "*7 rows*refuses 2 rows*");
 }
 
+TEST(rows_that_wait_to_be_discarded_are_no_problem)
+{
+    begin(3);
+    leader->quarantined = leader->quarantined_to_discard = 5;
+    expect_everywhere("", NULL);
+    leader->quarantined = 7;
+    expect_everywhere("quarantine", "*refuses 2 rows*--all`.\n");
+    leader->discards_would_help = 1;
+    expect_everywhere("quarantine", "*refuses 2 rows*`discards`*");
+}
+
 TEST(refusals_count_only_if_the_cluster_is_the_cause)
 {
     begin(3);

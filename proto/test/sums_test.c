@@ -212,12 +212,12 @@ TEST(sums_become_a_hash_with_the_names_of_their_fields)
     struct buf hash = {0};
     struct bytes text;
     sums_add(&sums, maps->all->fields[2].bit, sum_of("-1.5"));
-    sums_to_fields(&sums, maps->all, &hash);
+    sums_to_fields(&sums, maps->all, BOUND_NONE, &hash);
     assert_int_equal(fields_count(buf_bytes(&hash)), 1);
     assert_true(fields_find(buf_bytes(&hash), bytes_from_text("f2"), &text));
     assert_text(text, "-1.5");
     sums.counters = 0;
-    sums_to_fields(&sums, maps->all, &hash);
+    sums_to_fields(&sums, maps->all, BOUND_NONE, &hash);
     assert_int_equal(hash.len, 0);
     buf_deinit(&hash);
     maps_unref(maps);

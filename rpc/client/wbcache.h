@@ -367,10 +367,12 @@ WBCACHE_API double wbcache_field_score(const struct wbcache_field *member);
  * INVALID if the key's mapping does not allow the write, or if the node is too old. To wait for PostgreSQL,
  * use wbcache_do_fields; to pipeline, use wbcache_send_fields. */
 
-/* Add to the counters of the row @key, and set its other fields, atomically. A counter is a field of `adds`;
- * its value here is a decimal number, such as "1" or "-0.25". The row is not read, unless its mapping has
- * `expires`, so the call works while PostgreSQL is away. A missing row is inserted if the mapping creates
- * rows. @version may be NULL. */
+/* Write @fields to the row @key of any mapping, atomically. The value for a field of `adds` is a decimal
+ * number, such as "1" or "-0.25", which is rounded as the column rounds, and added. Other fields are set, as
+ * far as `highest`, `lowest` and `once` allow. A missing row is inserted if the mapping creates rows; a row
+ * that is marked as deleted stays as it is. The row is not read, unless its mapping has `expires`, so the
+ * call works while PostgreSQL is away. But the key of a member, such as "{cart:7}:apple", needs its
+ * collection loaded. @version may be NULL. */
 WBCACHE_API int wbcache_add(struct wbcache *cache, const void *key, size_t key_len,
     const struct wbcache_field *fields, size_t n, uint64_t *version);
 
@@ -575,6 +577,9 @@ struct wbcache_group_details {
     const char *split_waits_for; /* from the leader: a sentence that says why it cannot split; else "" */
     bool held;               /* false: the node has no replica of the group, and the other fields are empty */
     uint64_t clock_ahead_ms; /* how far the group's time is ahead of most nodes' clocks; 0 up to 5 s */
+    /* Rows that the `discards` of mappings have given up, since the group began. */
+    uint64_t discarded_orphans, discarded_duplicates;
+    uint64_t quarantined_to_discard; /* those of wbcache_group_status.quarantined that wait for that */
 };
 /* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
  * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the
@@ -698,6 +703,13 @@ WBCACHE_API int wbcache_quarantine_get(
  * make it the value of a wbcache_result for wbcache_next_field. It is valid as long as @row. */
 WBCACHE_API const void *wbcache_quarantined_sums(
     const struct wbcache *cache, const struct wbcache_quarantined *row, size_t *len);
+/* Likewise, the bounds that wait for columns of @row, and hold after the sums are added. A column is raised
+ * to its lower bound, which comes from `highest` or `nonnegative`. With @upper, get those of `lowest`. */
+WBCACHE_API const void *wbcache_quarantined_bounds(
+    const struct wbcache *cache, const struct wbcache_quarantined *row, bool upper, size_t *len);
+/* Is such a @row an orphan or a duplicate that the `discards` of its mapping give up, if it stays refused? */
+WBCACHE_API bool wbcache_quarantined_to_discard(
+    const struct wbcache *cache, const struct wbcache_quarantined *row);
 /* The type of the value of such a @row, as in wbcache_result. NULL for a delete, or from an older node. */
 WBCACHE_API const char *wbcache_quarantined_type(
     const struct wbcache *cache, const struct wbcache_quarantined *row);

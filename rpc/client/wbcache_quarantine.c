@@ -150,6 +150,24 @@ const void *wbcache_quarantined_sums(
     return from != NULL ? from->sums.data : NULL;
 }
 
+const void *wbcache_quarantined_bounds(
+    const struct wbcache *cache, const struct wbcache_quarantined *row, bool upper, size_t *len)
+{
+    const Wbrpc__QuarantinedKey *from = quarantine_find_row(cache, row);
+    ProtobufCBinaryData bounds = {0};
+    if (from != NULL) {
+        bounds = upper ? from->at_most : from->at_least;
+    }
+    *len = bounds.len;
+    return bounds.data;
+}
+
+bool wbcache_quarantined_to_discard(const struct wbcache *cache, const struct wbcache_quarantined *row)
+{
+    const Wbrpc__QuarantinedKey *from = quarantine_find_row(cache, row);
+    return from != NULL && from->to_discard;
+}
+
 const char *wbcache_quarantined_type(const struct wbcache *cache, const struct wbcache_quarantined *row)
 {
     const Wbrpc__QuarantinedKey *from = quarantine_find_row(cache, row);

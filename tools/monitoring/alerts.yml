@@ -99,8 +99,12 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of a dirty budget is used"
           description: Writes are refused when it is full. Let PostgreSQL catch up, or write less.
+      # Rows that wait to be discarded need nobody. Nodes of older releases do not report such rows.
       - alert: WbcacheQuarantine
-        expr: sum by (job) (max by (job, group) (wbcache_group_quarantined_keys)) > 0
+        expr: |
+          sum by (job) (max by (job, group) (
+            wbcache_group_quarantined_keys - wbcache_group_quarantined_to_discard_keys
+            or wbcache_group_quarantined_keys)) > 0
         for: 5m
         labels: {severity: warning, problem: quarantine}
         annotations:

@@ -140,9 +140,11 @@ static const struct command commands[] = {
         "One line per member, quoted as by hgetall; in a sorted set its score follows. Exit code 1 when\n"
         "there is no such key. The Redis port has the commands that change members.",
         1, 2, .plan = plan_members},
-    {"add", "KEY FIELD VALUE...", "add to the counters of a mapped row, without reading it",
-        "A field of `adds` in wb.map is added to: its VALUE is a number, such as 1 or -0.25. Other fields\n"
-        "are set. A missing row is inserted, unless it is mapped with creates => false. Prints OK.\n"
+    {"add", "KEY FIELD VALUE...", "write to a mapped row, without reading it",
+        "A field of `adds` in wb.map is added to: its VALUE is a number, such as 1 or -0.25, which is\n"
+        "rounded as the column rounds. Other fields are set, subject to `highest`, `lowest` and `once`.\n"
+        "A missing row is inserted, unless it is mapped with creates => false; a row that is marked as\n"
+        "deleted stays as it is. For a collection, KEY is that of a member: {cart:7}:apple. Prints OK.\n"
         "A field that begins with -- must be the first one. See docs/guides/counters.md.",
         3, WORDS_MAX, .plan = plan_add},
     {"xadd", "KEY FIELD VALUE...", "append a row to a mapped table; prints the event's id",
@@ -263,7 +265,7 @@ static const struct command commands[] = {
     {"quarantine", "ACTION [...]", "look at the rows that PostgreSQL refuses",
         "A refused row does not delay any other. Reads return its newest value. It is retried\n"
         "automatically with growing pauses, and a new write to the key replaces it. list and show also\n"
-        "give the sums that wait for counters. Actions:\n"
+        "give the sums and bounds that wait for columns. Actions:\n"
         "  list                   show all of them, the oldest first\n"
         "  show KEY               show one of them, with PostgreSQL's message and the value\n"
         "  retry KEY..., --all    retry now, and print the results; waits at most for the deadline or\n"

@@ -27,52 +27,70 @@ static const char *field_role_word(const Wbmap__Field *field)
     return field->role == WBMAP__FIELD__ROLE__WRITTEN ? "written" : "read";
 }
 
-/* The names of the fields in `appends` or in `adds`; NULL if the mapping has neither. */
-static json_t *map_names_json(const struct map *map)
+/* The argument of wb.map that says how @field is written, such as adds or highest. NULL if it is only set. */
+static const char *field_merge_word(const struct map *map, const struct map_field *field)
 {
-    const Wbmap__Map *def = map->def;
-    json_t *names = map->kind->appended ? json_array() : NULL;
-    for (size_t i = 0; i < def->n_fields; i++) {
-        const Wbmap__Field *f = def->fields[i];
-        if (f->adds || (map->kind->appended && f->role == WBMAP__FIELD__ROLE__WRITTEN)) {
-            names = names != NULL ? names : json_array();
-            json_array_append_new(names, json_string(f->name));
-        }
+    if (map->kind->appended && field->def->role == WBMAP__FIELD__ROLE__WRITTEN) {
+        return "appends";
     }
-    return names;
+    return merge_has_sums(field->merge) || field->merge->only_inserted ? field->merge->name : NULL;
 }
 
-/* The argument of wb.map that names field @i of a collection: members, score or value. NULL for a
- * placeholder, and in other mappings. */
-static const char *member_role_word(const struct map *map, size_t i)
+/* The argument of wb.map that names @field of a collection: members, score or value. NULL for a placeholder
+ * or a further field, and in other mappings. */
+static const char *member_role_word(const struct map *map, const struct map_field *field)
 {
-    const Wbmap__Map *def = map->def;
-    if (!map_allows(map, MAP_USE_MEMBERS) ||
-        (i + 1 < def->n_fields && def->fields[i + 1]->role == WBMAP__FIELD__ROLE__KEY)) {
+    if (!map_allows(map, MAP_USE_MEMBERS)) {
         return NULL;
     }
-    if (def->fields[i]->role == WBMAP__FIELD__ROLE__KEY) {
-        return "members";
+    if (field == map_value_field(map)) {
+        return map->kind->columns == MAP_COLUMNS_SCORE ? "score" : "value";
     }
-    return map->kind->columns == MAP_COLUMNS_SCORE ? "score" : "value";
+    return field == &map->fields[map->n_keys - 1] ? "members" : NULL;
+}
+
+/* Append @name to the array @option, which is created if @options lacks it. */
+static void options_append(json_t *options, const char *option, const char *name)
+{
+    if (json_object_get(options, option) == NULL) {
+        json_object_set_new(options, option, json_array());
+    }
+    json_array_append_new(json_object_get(options, option), json_string(name));
 }
 
 /* The mapping's options as JSON, named like the arguments of the SQL function wb.map. */
 static json_t *map_options_json(const struct map *map)
 {
     const Wbmap__Map *def = map->def;
-    json_t *bumps = def->n_sql_counters + def->n_sql_clocks > 0 ? json_array() : NULL;
+    json_t *deletes = def->sql_deleted != NULL ? json_string(def->sql_deleted) : json_boolean(def->deletes);
+    json_t *options = json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:s*, s:s*, s:o*, s:s*}", "writes",
+        def->writes, "creates", def->creates, "deletes", deletes, "listed", def->listed, "expires",
+        def->sql_expires, "version", def->sql_version, "created", def->sql_created, "time_zone",
+        def->time_zone, "appends", map->kind->appended ? json_array() : NULL, "stamps", def->sql_stamps);
     for (size_t i = 0; i < def->n_sql_counters; i++) {
-        json_array_append_new(bumps, json_string(def->sql_counters[i]));
+        options_append(options, "bumps", def->sql_counters[i]);
     }
     for (size_t i = 0; i < def->n_sql_clocks; i++) {
-        json_array_append_new(bumps, json_string(def->sql_clocks[i]));
+        options_append(options, "bumps", def->sql_clocks[i]);
     }
-    json_t *deletes = def->sql_deleted != NULL ? json_string(def->sql_deleted) : json_boolean(def->deletes);
-    return json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:o*, s:s*, s:s*, s:o*, s:s*}", "writes", def->writes,
-        "creates", def->creates, "deletes", deletes, "listed", def->listed, "expires", def->sql_expires,
-        "version", def->sql_version, "bumps", bumps, "created", def->sql_created, "time_zone", def->time_zone,
-        map->kind->appended ? "appends" : "adds", map_names_json(map), "stamps", def->sql_stamps);
+    for (const struct map_field *f = map->fields; f < map->fields + map->n_fields; f++) {
+        if (member_role_word(map, f) != NULL) {
+            json_object_set_new(options, member_role_word(map, f), json_string(f->def->name));
+        }
+        if (field_merge_word(map, f) != NULL) {
+            options_append(options, field_merge_word(map, f), f->def->name);
+        }
+        if (f->merge->adds && f->merge->bound != BOUND_NONE) {
+            options_append(options, "adds", f->def->name); /* "adds" lists all counters */
+        }
+    }
+    if (def->discards_orphans) {
+        options_append(options, "discards", "orphans");
+    }
+    if (def->discards_duplicates) {
+        options_append(options, "discards", "duplicates");
+    }
+    return options;
 }
 
 static json_t *map_json(const struct map *map)
@@ -83,9 +101,6 @@ static json_t *map_json(const struct map *map)
         const Wbmap__Field *f = def->fields[i];
         json_array_append_new(fields, json_pack("{s:s, s:s, s:s?, s:s?}", "name", f->name, "role",
                                           field_role_word(f), "column", f->sql_column, "type", f->sql_type));
-        if (member_role_word(map, i) != NULL) {
-            json_object_set_new(options, member_role_word(map, i), json_string(f->name));
-        }
     }
     return json_pack("{s:s, s:s, s:s, s:o, s:o, s:s?, s:s?, s:s?}", "pattern", def->pattern, "table",
         def->sql_table, "type", map->kind->json_name, "fields", fields, "options", options, "broken",
@@ -108,22 +123,18 @@ static void map_print(const struct map *map)
     map_print_column("\n  BROKEN   ", def->broken);
     for (size_t i = 0; i < def->n_fields; i++) {
         const Wbmap__Field *f = def->fields[i];
-        const char *role = field_role_word(f);
-        if (member_role_word(map, i) != NULL) {
-            role = member_role_word(map, i);
-        } else if (f->adds) {
-            role = "adds";
-        } else if (map->kind->appended && f->role == WBMAP__FIELD__ROLE__WRITTEN) {
-            role = "appends";
-        }
-        printf("\n  %-8s", role);
+        const char *member = member_role_word(map, &map->fields[i]);
+        const char *merge = field_merge_word(map, &map->fields[i]);
+        const char *role = merge != NULL ? merge : field_role_word(f);
+        printf("\n  %-8s", member != NULL ? member : role);
         output_labeled(" ", f->name);
         if (f->sql_column != NULL && strcmp(f->sql_column, f->name) != 0) {
             output_labeled(" = ", f->sql_column);
         }
         map_print_column(": ", f->sql_type);
-        if (f->adds && map_allows(map, MAP_USE_MEMBERS)) {
-            output_labeled("\n  adds     ", f->name);
+        if (member != NULL && merge != NULL) {
+            printf("\n  %-8s", merge);
+            output_labeled(" ", f->name);
         }
     }
     if (!map->kind->appended) {
@@ -141,6 +152,8 @@ static void map_print(const struct map *map)
         map_print_column("\n  bumps    ", def->sql_clocks[i]);
     }
     map_print_column("\n  created  ", def->sql_created);
+    map_print_column("\n  discards ", def->discards_orphans ? "orphans" : NULL);
+    map_print_column("\n  discards ", def->discards_duplicates ? "duplicates" : NULL);
     map_print_column("\n  zone     ", def->time_zone);
     putchar('\n');
 }

@@ -326,6 +326,14 @@ static void quarantined(void)
     wbcache_quarantined_sums(cache, &row, &sums_len);
     EXPECT(sums_len == 0);
 #endif
+#ifndef WITHOUT_wbcache_quarantined_bounds
+    size_t bounds_len = 1;
+    wbcache_quarantined_bounds(cache, &row, false, &bounds_len);
+    EXPECT(bounds_len == 0);
+#endif
+#ifndef WITHOUT_wbcache_quarantined_to_discard
+    EXPECT(!wbcache_quarantined_to_discard(cache, &row));
+#endif
 #ifndef WITHOUT_wbcache_quarantined_type
     EXPECT(strcmp(wbcache_quarantined_type(cache, &row), "string") == 0);
 #endif

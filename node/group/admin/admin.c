@@ -28,6 +28,8 @@ static void admin_key_deinit(struct admin_key *key)
     free(key->message);
     value_unref(key->value);
     buf_deinit(&key->sums);
+    buf_deinit(&key->at_least);
+    buf_deinit(&key->at_most);
 }
 
 void group_admin_deinit(struct group_admin *a)
@@ -62,7 +64,10 @@ static void describe_quarantined(
     out->attempts = q->attempts;
     memcpy(out->sqlstate, q->sqlstate, sizeof out->sqlstate);
     out->message = xstrdup(q->message);
-    state_describe_sums(q->entry, &out->sums);
+    out->to_discard = q->discardable;
+    state_describe_sums(q->entry, BOUND_NONE, &out->sums);
+    state_describe_sums(q->entry, BOUND_AT_LEAST, &out->at_least);
+    state_describe_sums(q->entry, BOUND_AT_MOST, &out->at_most);
 }
 
 /* Report in @out the oldest write of @e that the database lacks. It is recorded in the queue, in a batch, in
@@ -134,7 +139,8 @@ static void eval_key_status(struct admin *ad, struct group_request *r)
         describe_key(ad, state_find(&g->state, a->keys[i]), stamp_ms, a->keys[i], out);
         bytes += STATE_FRAMING_BYTES;
         if (out->quarantined) {
-            bytes += QUARANTINED_FRAMING_BYTES + out->key.len + strlen(out->message) + out->sums.len;
+            bytes +=
+                QUARANTINED_FRAMING_BYTES + out->key.len + strlen(out->message) + admin_key_sums_bytes(out);
         }
         if (bytes > ANSWER_BYTES) {
             request_finish(r, STATUS_TOO_BIG, "the answer is too big for one message; ask for fewer keys");
@@ -187,7 +193,7 @@ static bool listing_add(struct admin *ad, struct listing *l, const struct state_
     }
     struct admin_key *out = &a->results[a->n_results];
     describe_key(ad, e, l->stamp_ms, state_entry_key(e), out);
-    l->bytes += QUARANTINED_FRAMING_BYTES + e->key_len + strlen(q->message) + out->sums.len;
+    l->bytes += QUARANTINED_FRAMING_BYTES + e->key_len + strlen(q->message) + admin_key_sums_bytes(out);
     if (a->values && e->has_value) {
         out->value = refused_value(e);
         l->bytes += out->value->len;

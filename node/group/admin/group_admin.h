@@ -61,7 +61,14 @@ struct admin_key {
     char *message;       /* malloc'd; NULL unless quarantined */
     struct value *value; /* a reference, if requested; NULL: the refused write is a delete */
     struct buf sums;     /* a hash with what waits to be added to each counter; empty if nothing does */
+    struct buf at_least, at_most; /* likewise, the bounds that wait for columns */
+    bool to_discard;              /* the `discards` of its mapping cover its error */
 };
+
+static inline size_t admin_key_sums_bytes(const struct admin_key *key)
+{
+    return key->sums.len + key->at_least.len + key->at_most.len;
+}
 
 enum admin_difference_kind {
     DIFFERENCE_NONE,

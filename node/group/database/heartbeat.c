@@ -46,7 +46,7 @@ static struct bytes keep_in_arena(struct arena *arena, const struct buf *b)
 static void copy_additions(const struct state_entry *e, struct flush_quarantined *row, struct arena *arena)
 {
     struct buf hash = {0};
-    state_describe_sums(e, &hash);
+    state_describe_sums(e, BOUND_NONE, &hash);
     row->sums = keep_in_arena(arena, &hash);
     if (e->has_value && state_entry_blind(e)) {
         state_describe_changes(state_entry_row(e), &hash);

@@ -186,7 +186,7 @@ static void assert_sums(const char *key, const char *want)
     struct buf hash = {0};
     assert_non_null(e);
     state_row_sums(state_entry_row(e), &sums);
-    sums_to_fields(&sums, maps_find(maps, bytes_from_text(key)), &hash);
+    sums_to_fields(&sums, maps_find(maps, bytes_from_text(key)), BOUND_NONE, &hash);
     assert_fields(buf_bytes(&hash), want);
     buf_deinit(&hash);
 }

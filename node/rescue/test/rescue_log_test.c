@@ -8,6 +8,7 @@
 #include "node/rescue/rescue_file.h"
 #include "node/rescue/rescue_log.h"
 #include "proto/log_entry.h"
+#include "proto/maps/sums.h"
 #include "proto/pb.h"
 #include "proto/test/maps_test_draft.h"
 #include "proto/test/test.h"
@@ -36,17 +37,33 @@ static void append(Wblog__Entry entry)
         .command_case = WBLOG__ENTRY__COMMAND_##NAME,                                                        \
         .name = (command)})
 
+static void append_maps(const struct maps *maps, uint32_t at_level)
+{
+    Wblog__Level level = WBLOG__LEVEL__INIT;
+    level.level = at_level;
+    APPEND(level, LEVEL, &level);
+    Wblog__Entry entry = WBLOG__ENTRY__INIT;
+    entry.command_case = WBLOG__ENTRY__COMMAND_MAPS;
+    entry.maps = pb_borrow(maps->encoded);
+    append(entry);
+}
+
+static void append_one_write(Wblog__Write *write)
+{
+    Wblog__Writes writes = WBLOG__WRITES__INIT;
+    writes.n_writes = 1;
+    writes.writes = &write;
+    APPEND(writes, WRITES, &writes);
+}
+
 /* @value NULL deletes. */
 static void append_write(const char *key, const char *value)
 {
-    Wblog__Write write = WBLOG__WRITE__INIT, *list = &write;
+    Wblog__Write write = WBLOG__WRITE__INIT;
     write.key = pb_borrow(bytes_from_text(key));
     write.has_value = value != NULL;
     write.value = pb_borrow(bytes_from_text(value != NULL ? value : ""));
-    Wblog__Writes writes = WBLOG__WRITES__INIT;
-    writes.n_writes = 1;
-    writes.writes = &list;
-    APPEND(writes, WRITES, &writes);
+    append_one_write(&write);
 }
 
 static void append_begin(void)
@@ -240,6 +257,67 @@ TEST_WITH(the_file_has_each_dirty_key_once, write_log, NULL)
     rescue_log_destroy(log);
 }
 
+/* Append a blind write of the row k:1, with one of @texts for each field of @map. NULL removes a field. */
+static void append_row(const struct map *map, const char *const *texts)
+{
+    Wblog__Write write = WBLOG__WRITE__INIT;
+    struct bytes parts[MAP_FIELDS_MAX] = {0};
+    struct sums sums = {0};
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        struct sum sum;
+        parts[i] = texts[i] != NULL ? bytes_from_text(texts[i]) : bytes_of(NULL, 0);
+        if (merge_has_sums(map->fields[i].merge)) {
+            assert_true(sum_parse(&map->fields[i], parts[i], true, &sum));
+            sums_add(&sums, map->fields[i].bit, &sum);
+        } else {
+            write.changed_columns |= map->fields[i].bit;
+        }
+    }
+    struct buf value = {0};
+    uint8_t room[SUMS_BYTES_MAX];
+    map_join_value(map, parts, &value);
+    write.has_value = write.has_type = write.has_changed_columns = write.has_sums = 1;
+    write.has_blind = write.blind = 1;
+    write.key = pb_borrow(bytes_from_text("k:1"));
+    write.value = pb_borrow(buf_bytes(&value));
+    write.type = VALUE_HASH;
+    write.sums = pb_borrow(sums_encode(&sums, room));
+    append_one_write(&write);
+    buf_deinit(&value);
+}
+
+TEST(the_file_says_how_each_field_is_merged)
+{
+    static struct draft d;
+    draft_init(&d, 1, 6, 0);
+    d.map.has_writes = d.map.writes = d.fields[1].has_adds = d.fields[1].adds = true;
+    for (unsigned i = WBMAP__FIELD__MERGE__NONNEGATIVE; i <= WBMAP__FIELD__MERGE__ONCE; i++) {
+        d.fields[i].has_merge = true;
+        d.fields[i].merge = (Wbmap__Field__Merge)i;
+    }
+    struct maps *maps = maps_create(&d.message);
+    begin_log_at_level(LEVEL_MIN);
+    append_maps(maps, LEVEL_WIDE_SUMS);
+    append_row(maps->all, (const char *[]){"1", "-5", "7", "8", "first", "set", NULL});
+    append_row(maps->all, (const char *[]){"1", "2", "6", "4", "first", "set", NULL});
+    end_log(last_index);
+
+    struct rescue_log *log = rescue_log_load(".", &config, &survey, 1);
+    char *text;
+    size_t len;
+    FILE *out = open_memstream(&text, &len);
+    assert_int_equal(rescue_file_add_dirty_keys(out, group_state(log->group), "why"), 1);
+    assert_int_equal(fclose(out), 0);
+    assert_string_equal(text,
+        "{\"key\":\"k:1\",\"error\":\"only the changes of a row: see docs/operate/recovery.md\","
+        "\"fields\":{\"f0\":\"1\",\"f5\":\"set\",\"f6\":null},\"once\":{\"f4\":\"first\"},"
+        "\"sums\":{\"f1\":\"-3\"},\"at_least\":{\"f1\":\"2\",\"f2\":\"7\"},\"at_most\":{\"f3\":\"4\"},"
+        "\"reason\":\"why\"}\n");
+    free(text);
+    rescue_log_destroy(log);
+    maps_unref(maps);
+}
+
 TEST(a_key_that_is_written_during_its_retry_is_counted_once)
 {
     ProtobufCBinaryData key = pb_borrow(bytes_from_text("refused"));
@@ -280,13 +358,7 @@ TEST(behind_a_gap_no_batch_with_counters_is_believed)
     d.map.has_writes = d.map.writes = d.fields[1].has_adds = d.fields[1].adds = true;
     struct maps *maps = maps_create(&d.message);
     begin_log_at_level(LEVEL_MIN);
-    Wblog__Level level = WBLOG__LEVEL__INIT;
-    level.level = LEVEL_RELEASE_0_3;
-    APPEND(level, LEVEL, &level);
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    entry.command_case = WBLOG__ENTRY__COMMAND_MAPS;
-    entry.maps = pb_borrow(maps->encoded);
-    append(entry);
+    append_maps(maps, LEVEL_RELEASE_0_3);
     append_write("dirty", "1");
     append_begin();
     end_log(6);

@@ -430,13 +430,13 @@ void state_additions_convert(
 
 /* ---- For operators ---- */
 
-void state_describe_sums(const struct state_entry *e, struct buf *out)
+void state_describe_sums(const struct state_entry *e, enum bound_kind part, struct buf *out)
 {
     buf_clear(out);
     if (state_entry_row(e) != NULL) {
         struct sums sums;
         state_row_sums(state_entry_row(e), &sums);
-        sums_to_fields(&sums, state_entry_row(e)->map, out);
+        sums_to_fields(&sums, state_entry_row(e)->map, part, out);
     }
 }
 

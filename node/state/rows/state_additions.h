@@ -58,8 +58,8 @@ void state_row_sums(const struct state_row *row, struct sums *sums);
 
 /* ---- For operators. Both replace the content of @out by a hash (proto/fields.h). ---- */
 
-/* The state_row_sums of @e by the names of their counters. @out becomes empty if there are none. */
-void state_describe_sums(const struct state_entry *e, struct buf *out);
+/* One @part of the state_row_sums of @e, as by sums_to_fields. */
+void state_describe_sums(const struct state_entry *e, enum bound_kind part, struct buf *out);
 /* The key's columns, and the fields that unflushed writes have set; the result has the bits of these fields,
  * also of those that are now NULL. The value of @row must fit its mapping. */
 uint64_t state_describe_changes(const struct state_row *row, struct buf *out);

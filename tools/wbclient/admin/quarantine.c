@@ -15,13 +15,13 @@
 #include "tools/wbclient/output.h"
 #include "tools/wbclient/transfer/record.h"
 
-/* A copy of a refused row, which owns its key, message and sums. */
+/* A copy of a refused row, which owns its key, message and the lists in its details. */
 struct refused {
     uint8_t *key;
     size_t key_len;
     char sqlstate[8];
     char *message;
-    struct buf sums;
+    struct quarantine_details details;
     unsigned group;
     uint32_t attempts;
     uint64_t since_ms, refused_ms, retry_in_ms, version, refused_version;
@@ -36,30 +36,42 @@ struct refused_list {
 
 /* ---- Printing ---- */
 
-struct bytes quarantine_sums(const struct wbcache *cache, const struct wbcache_quarantined *row)
+struct quarantine_details quarantine_details(
+    const struct wbcache *cache, const struct wbcache_quarantined *row)
 {
-    struct bytes sums;
-    sums.data = wbcache_quarantined_sums(cache, row, &sums.len);
-    return sums;
+    struct quarantine_details details = {.to_discard = wbcache_quarantined_to_discard(cache, row)};
+    details.sums.data = wbcache_quarantined_sums(cache, row, &details.sums.len);
+    details.at_least.data = wbcache_quarantined_bounds(cache, row, false, &details.at_least.len);
+    details.at_most.data = wbcache_quarantined_bounds(cache, row, true, &details.at_most.len);
+    return details;
 }
 
-/* Print @sums, unless there are none, as "visits +3, cost -0.25" between @before and @after. */
-static void print_sums(const char *before, struct bytes sums, const char *after)
+/* Print the fields of @list, unless there are none, as "visits +3, cost -0.25" between @before and @after.
+ * @sign comes before each value that is not negative. */
+static void print_amounts(const char *before, struct bytes list, const char *sign, const char *after)
 {
-    struct field sum;
+    struct field amount;
     const char *separator = before;
-    for (size_t at = 0; fields_next(sums, &at, &sum); separator = ", ") {
+    for (size_t at = 0; fields_next(list, &at, &amount); separator = ", ") {
         fputs(separator, stdout);
-        output_for_terminal(sum.name);
-        fputs(bytes_begin_with(sum.value, bytes_from_text("-")) ? " " : " +", stdout);
-        output_for_terminal(sum.value);
+        output_for_terminal(amount.name);
+        printf(" %s", bytes_begin_with(amount.value, bytes_from_text("-")) ? "" : sign);
+        output_for_terminal(amount.value);
     }
-    if (sums.len > 0) {
+    if (list.len > 0) {
         fputs(after, stdout);
     }
 }
 
-void quarantine_print(const struct wbcache_quarantined *row, struct bytes sums)
+static void json_set_amounts(json_t *object, const char *name, struct bytes list)
+{
+    if (list.len > 0) {
+        json_object_set_new(object, name,
+            value_json(VALUE_HASH, list, record_fields_need_hex(VALUE_HASH, list, RECORD_JSON)));
+    }
+}
+
+void quarantine_print(const struct wbcache_quarantined *row, const struct quarantine_details *details)
 {
     output_labeled("  refused       ", row->message);
     putchar('\n');
@@ -73,10 +85,15 @@ void quarantine_print(const struct wbcache_quarantined *row, struct bytes sums)
     if (row->refused_version != row->version) {
         printf("  was refused   version %" PRIu64 "; the key was written since\n", row->refused_version);
     }
-    print_sums("  to be added   ", sums, "\n");
+    print_amounts("  to be added   ", details->sums, "+", "\n");
+    print_amounts("  at least      ", details->at_least, "", "\n");
+    print_amounts("  at most       ", details->at_most, "", "\n");
+    if (details->to_discard) {
+        puts("  to discard    its mapping gives it up if PostgreSQL goes on refusing it");
+    }
 }
 
-json_t *quarantine_json(const struct wbcache_quarantined *row, struct bytes sums)
+json_t *quarantine_json(const struct wbcache_quarantined *row, const struct quarantine_details *details)
 {
     json_t *o = json_pack("{s:s, s:b}", "sqlstate", row->sqlstate, "deleted", row->deleted);
     output_set_bytes(o, "key", bytes_of(row->key, row->key_len));
@@ -94,20 +111,28 @@ json_t *quarantine_json(const struct wbcache_quarantined *row, struct bytes sums
     if (row->value != NULL) {
         output_set_bytes(o, "value", bytes_of(row->value, row->value_len));
     }
-    if (sums.len > 0) {
-        json_object_set_new(
-            o, "sums", value_json(VALUE_HASH, sums, record_fields_need_hex(VALUE_HASH, sums, RECORD_JSON)));
-    }
+    json_set_amounts(o, "sums", details->sums);
+    json_set_amounts(o, "at_least", details->at_least);
+    json_set_amounts(o, "at_most", details->at_most);
+    json_object_set_new(o, "to_discard", json_boolean(details->to_discard));
     return o;
 }
 
 /* ---- Loading the list ---- */
 
-static struct refused refused_copy(const struct wbcache_quarantined *row, struct bytes sums)
+static struct bytes list_copy(struct bytes list)
+{
+    return list.len == 0 ? bytes_of(NULL, 0)
+                         : bytes_of(memcpy(xmalloc(list.len), list.data, list.len), list.len);
+}
+
+static struct refused refused_copy(const struct wbcache_quarantined *row, struct quarantine_details details)
 {
     struct refused r = {.key = xmalloc(row->key_len + 1),
         .key_len = row->key_len,
         .message = xstrdup(row->message),
+        .details = {list_copy(details.sums), list_copy(details.at_least), list_copy(details.at_most),
+            details.to_discard},
         .group = row->group,
         .attempts = row->attempts,
         .since_ms = row->since_ms,
@@ -119,7 +144,6 @@ static struct refused refused_copy(const struct wbcache_quarantined *row, struct
         .length = row->length};
     memcpy(r.key, row->key, row->key_len);
     snprintf(r.sqlstate, sizeof r.sqlstate, "%s", row->sqlstate);
-    buf_append(&r.sums, sums.data, sums.len);
     return r;
 }
 
@@ -127,7 +151,9 @@ static void refused_deinit(struct refused *r)
 {
     free(r->key);
     free(r->message);
-    buf_deinit(&r->sums);
+    free((void *)(uintptr_t)r->details.sums.data);
+    free((void *)(uintptr_t)r->details.at_least.data);
+    free((void *)(uintptr_t)r->details.at_most.data);
 }
 
 static void refused_list_free(struct refused_list *list)
@@ -177,7 +203,7 @@ static int refused_list_load(struct session *s, struct refused_list *out)
                 cap = cap == 0 ? 64 : 2 * cap;
                 out->rows = xrealloc(out->rows, cap * sizeof *out->rows);
             }
-            out->rows[out->n++] = refused_copy(&list.rows[i], quarantine_sums(s->cache, &list.rows[i]));
+            out->rows[out->n++] = refused_copy(&list.rows[i], quarantine_details(s->cache, &list.rows[i]));
         }
     }
     if (out->n > 1) {
@@ -212,7 +238,7 @@ static json_t *refused_json(const struct refused *r)
         .retry_in_ms = r->retry_in_ms,
         .deleted = r->deleted,
         .length = r->length};
-    return quarantine_json(&row, buf_bytes(&r->sums));
+    return quarantine_json(&row, &r->details);
 }
 
 static int quarantine_list(struct session *s)
@@ -241,7 +267,10 @@ static int quarantine_list(struct session *s)
                 "%5u %9s %5" PRIu32 " %-8s  ", r->group, human_age(r->since_ms).s, r->attempts, r->sqlstate);
             output_quoted(bytes_of(r->key, r->key_len));
             fputs(": ", stdout);
-            print_sums("(", buf_bytes(&r->sums), ") ");
+            fputs(r->details.to_discard ? "(to discard) " : "", stdout);
+            print_amounts("(", r->details.sums, "+", ") ");
+            print_amounts("(at least: ", r->details.at_least, "", ") ");
+            print_amounts("(at most: ", r->details.at_most, "", ") ");
             output_labeled(r->deleted ? "(a delete) " : "", r->message);
             putchar('\n');
         }
@@ -257,14 +286,15 @@ static int quarantine_show(struct session *s, struct bytes key)
     if (code != WBCACHE_OK) {
         return output_failure(s, code);
     }
-    struct bytes value = bytes_of(row.value, row.value_len), sums = quarantine_sums(s->cache, &row);
+    struct bytes value = bytes_of(row.value, row.value_len);
+    struct quarantine_details details = quarantine_details(s->cache, &row);
     /* An older node does not tell the type. Then guess: a string that happens to be a valid encoded hash is
      * shown as a hash. --json also has the raw bytes. */
     const char *type_name = wbcache_quarantined_type(s->cache, &row);
     uint8_t type = record_fields_type(type_name);
     bool has_fields = (type_name == NULL || strcmp(type_name, "string") != 0) && fields_valid_as(type, value);
     if (s->json) {
-        json_t *o = quarantine_json(&row, sums);
+        json_t *o = quarantine_json(&row, &details);
         if (has_fields) {
             output_set_fields(o, type, value);
         }
@@ -274,7 +304,7 @@ static int quarantine_show(struct session *s, struct bytes key)
     output_quoted(key);
     printf(" is in quarantine, in group %u, for %s\n", row.group, human_age(row.since_ms).s);
     printf("  version       %" PRIu64 "\n", row.version);
-    quarantine_print(&row, sums);
+    quarantine_print(&row, &details);
     if (row.deleted) {
         puts("  value         none: what is refused is a delete");
     } else if (has_fields) {
@@ -297,7 +327,7 @@ enum { POLL_MIN_MS = 50, POLL_MAX_MS = 1000 };
 static void print_retry_outcome(
     struct session *s, const struct refused *was, const struct refused *now, bool tried)
 {
-    const char *outcome = "flushed";
+    const char *outcome = was->details.to_discard ? "flushed-or-discarded" : "flushed";
     if (now != NULL) {
         outcome = tried ? "refused" : "not-tried";
     }
@@ -315,7 +345,8 @@ static void print_retry_outcome(
     }
     output_quoted(key);
     if (now == NULL) {
-        puts(" flushed: PostgreSQL has it now");
+        puts(was->details.to_discard ? " flushed, or discarded by its mapping"
+                                     : " flushed: PostgreSQL has it now");
     } else if (tried) {
         output_labeled(" refused again: ", now->message);
         printf(" (%s)\n", now->sqlstate);

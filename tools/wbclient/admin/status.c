@@ -233,6 +233,26 @@ static void print_common_freshness(const struct wbcache_status *status)
     }
 }
 
+/* Print what the `discards` of mappings have given up in all groups, if anything. */
+static void print_discards(const struct wbcache_status *status)
+{
+    uint64_t orphans = 0, duplicates = 0, waiting = 0;
+    for (uint32_t group = 0; group < status_group_count(status); group++) {
+        const struct wbcache_node_status *leader = status_leader(status, group).node;
+        if (leader != NULL) {
+            const struct wbcache_group_details *g =
+                status_replica(status, (size_t)(leader - status->nodes), group);
+            orphans += g->discarded_orphans;
+            duplicates += g->discarded_duplicates;
+            waiting += g->quarantined_to_discard;
+        }
+    }
+    if (orphans + duplicates + waiting > 0) {
+        printf("discarded orphans: %s  duplicates: %s  waiting in quarantine: %s\n", human_count(orphans).s,
+            human_count(duplicates).s, human_count(waiting).s);
+    }
+}
+
 static void print_briefly(const struct wbcache_status *status)
 {
     struct problems problems;
@@ -269,6 +289,7 @@ static void print_briefly(const struct wbcache_status *status)
     fputs((const char *)sums.data, stdout);
     buf_deinit(&sums);
     print_common_freshness(status);
+    print_discards(status);
     puts("`wbclient status --all` lists every node and group");
 }
 
@@ -307,6 +328,7 @@ int command_status(struct session *s, const struct bytes *args, size_t n)
         print_nodes(status, &nothing_hidden);
         print_groups(status, &nothing_hidden, all);
         print_freshness(status);
+        print_discards(status);
         tls_print_status(status);
         advice_print(status);
     }

@@ -27,7 +27,8 @@ static const char *key_state_word(const struct wbcache_key_state *key)
     return key->present ? "clean" : "absent";
 }
 
-static json_t *key_status_json(struct bytes name, const struct wbcache_key_state *key, struct bytes sums)
+static json_t *key_status_json(
+    struct bytes name, const struct wbcache_key_state *key, const struct quarantine_details *details)
 {
     json_t *o = json_pack("{s:s, s:i, s:b}", "state", key_state_word(key), "group", (int)key->group,
         "in_memory", key->in_memory);
@@ -50,12 +51,12 @@ static json_t *key_status_json(struct bytes name, const struct wbcache_key_state
 #undef BOOLEAN
 #undef NUMBER
     if (key->quarantined != NULL) {
-        json_object_set_new(o, "quarantined", quarantine_json(key->quarantined, sums));
+        json_object_set_new(o, "quarantined", quarantine_json(key->quarantined, details));
     }
     return o;
 }
 
-static void print_key_progress(const struct wbcache_key_state *key, struct bytes sums)
+static void print_key_progress(const struct wbcache_key_state *key, const struct quarantine_details *details)
 {
     if (key->dirty_index != 0) {
         printf("  dirty since   %s (log index %" PRIu64 "): PostgreSQL does not have it\n",
@@ -73,11 +74,11 @@ static void print_key_progress(const struct wbcache_key_state *key, struct bytes
             key->flushed_in);
     }
     if (key->quarantined != NULL) {
-        quarantine_print(key->quarantined, sums);
+        quarantine_print(key->quarantined, details);
     }
 }
 
-static void print_key_status(const struct wbcache_key_state *key, struct bytes sums)
+static void print_key_status(const struct wbcache_key_state *key, const struct quarantine_details *details)
 {
     printf("%s\n  group         %u\n", key_state_word(key), key->group);
     if (!key->in_memory) {
@@ -94,7 +95,7 @@ static void print_key_status(const struct wbcache_key_state *key, struct bytes s
     if (key->expires_at_ms != 0) {
         printf("  expires       %s\n", human_time(key->expires_at_ms).s);
     }
-    print_key_progress(key, sums);
+    print_key_progress(key, details);
     printf("  evictable     %s\n", key->evictable ? "yes: it may leave memory" : "no: it stays in memory");
 }
 
@@ -151,13 +152,15 @@ int command_key_status(struct session *s, const struct bytes *args, size_t n)
     if (code != WBCACHE_OK) {
         return output_failure(s, code);
     }
-    struct bytes sums =
-        key.quarantined != NULL ? quarantine_sums(s->cache, key.quarantined) : bytes_of(NULL, 0);
+    struct quarantine_details details = {0};
+    if (key.quarantined != NULL) {
+        details = quarantine_details(s->cache, key.quarantined);
+    }
     json_t *o = NULL;
     if (s->json) {
-        o = key_status_json(args[0], &key, sums);
+        o = key_status_json(args[0], &key, &details);
     } else {
-        print_key_status(&key, sums);
+        print_key_status(&key, &details);
     }
     /* wbcache_status frees the memory that `key` points to, so only its plain fields are used below. */
     bool waits = key.in_memory && key.dirty_index != 0;

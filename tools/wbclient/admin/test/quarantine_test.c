@@ -1,4 +1,4 @@
-/* wbclient's `quarantine drop` against fake nodes, whose quarantine changes after the first listing. */
+/* wbclient's `quarantine` against fake nodes, whose quarantine changes after the first listing. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -78,4 +78,30 @@ TEST(a_row_that_was_not_listed_is_dropped_only_if_its_value_was_refused_before)
     expect_dropped("--all", "ab");
     expect_dropped("--sqlstate 23514", "ab");
     expect_dropped("a", "a");
+}
+
+/* The first listing has one row that waits to be discarded, and later listings have none. */
+static enum fake_action script_of_discard(
+    struct fake_node *node, const Wbrpc__Request *request, Wbrpc__Response *response)
+{
+    enum fake_action action = script(node, request, response);
+    const struct seen *seen = node->cluster->data;
+    Wbrpc__QuarantineReply *reply = response->quarantine;
+    reply->keys[0]->has_to_discard = reply->keys[0]->to_discard = 1;
+    reply->total = reply->n_keys = seen->listings == 1 ? 1 : 0;
+    return action;
+}
+
+TEST(a_retried_row_that_may_have_been_discarded_is_not_called_flushed)
+{
+    struct fake_cluster cluster;
+    struct seen seen = {0};
+    char command[4096];
+    fake_cluster_start(&cluster, 1, script_of_discard, &seen);
+    snprintf(command, sizeof command,
+        "'%s' --cluster %s --json quarantine retry a | grep flushed-or-discarded", WBCLIENT,
+        cluster.nodes[0].address);
+    int ended = system(command);
+    fake_cluster_stop(&cluster);
+    assert_int_equal(ended, 0);
 }
