@@ -329,9 +329,10 @@ void state_row_rewound(const struct state *s, struct state_entry *e, bool undone
         row->kept = 0;
     }
     if (e->has_value && row->map->def->creates) {
-        /* After a rewind, a missing row must be inserted again. A blind copy may be of a row that is marked
-         * as deleted; if a command has brought the row back, an addition says so. */
-        row->changed |= row->blind && state_row_guards_revival(s, row) ? CHANGED_BARE : CHANGED_MADE;
+        /* After a rewind, a missing row must be inserted again. But increments must not bring back a row
+         * that this database has marked as deleted; if a command has done so, an addition says so. */
+        bool may_only_add = row->blind || row->map->sum_bits != 0;
+        row->changed |= may_only_add && state_row_guards_revival(s, row) ? CHANGED_BARE : CHANGED_MADE;
     }
 }
 
