@@ -102,12 +102,13 @@ static bool request_only_adds(const struct group_request *r, uint32_t i, const s
            (map->kind->row_type == VALUE_HASH || (map->def->sql_expires != NULL && map->sum_bits != 0));
 }
 
-/* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if no row
- * may be inserted, and @k has a delete that an addition would undo. */
+/* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if @k has
+ * a delete that an addition would undo, although no row may be inserted, or the delete is a soft one. */
 static bool addition_needs_row(const struct map *map, const struct key_lookup *k)
 {
     bool deleted = k->pending == NULL && k->entry != NULL && !k->entry->has_value;
-    return map->def->sql_expires != NULL || (!map->def->creates && deleted);
+    return map->def->sql_expires != NULL ||
+           (deleted && (!map->def->creates || map->def->sql_deleted != NULL));
 }
 
 /* Should an addition wait for the load that a reader of its blind copy waits for? Without `creates`, a load
