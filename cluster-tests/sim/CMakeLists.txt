@@ -6,7 +6,7 @@ target_link_libraries(sim_io PUBLIC raft_core wb_raft)
 add_library(fake_db STATIC
             fakes/fake_backend.c fakes/fake_client.c fakes/fake_content.c fakes/fake_counters.c
             fakes/fake_db.c fakes/fake_fields.c fakes/fake_collections.c fakes/fake_loader.c fakes/fake_shop.c
-            fakes/fake_table.c fakes/fake_transaction.c fakes/fake_changes.c)
+            fakes/fake_table.c fakes/fake_transaction.c fakes/fake_changes.c fakes/fake_merges.c)
 target_link_libraries(fake_db PUBLIC sim_io flush_core PRIVATE PkgConfig::JANSSON)
 
 add_library(sim_cluster STATIC
@@ -17,13 +17,13 @@ add_library(sim_cluster STATIC
             checks/sim_check_members.c checks/sim_check_relay.c checks/sim_check_results.c
             checks/sim_check_scale.c checks/sim_check_shop.c checks/sim_check_table.c
             checks/sim_check_transaction.c checks/sim_check_watch.c checks/sim_fault_free.c
-            checks/sim_history.c checks/sim_recover_check.c
+            checks/sim_history.c checks/sim_recover_check.c checks/sim_check_merges.c
             workloads/sim_collections.c workloads/sim_collections_client.c workloads/sim_counters.c
             workloads/sim_counters_client.c workloads/sim_filter.c workloads/sim_members.c
             workloads/sim_recover.c workloads/sim_recover_defects.c workloads/sim_relay.c
             workloads/sim_relay_client.c workloads/sim_relay_defects.c workloads/sim_relay_links.c
             workloads/sim_scale.c workloads/sim_script.c workloads/sim_shop.c workloads/sim_table.c
-            workloads/sim_table_client.c workloads/sim_watch.c)
+            workloads/sim_table_client.c workloads/sim_watch.c workloads/sim_merges.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber redis_port
                       state_check)
@@ -71,6 +71,7 @@ if(BUILD_TESTING)
   wb_sim_seeds(wbsim_counter_seeds --counters --seeds 1..3)
   wb_sim_seeds(wbsim_filter_seeds --filter --seeds 1..2)
   wb_sim_seeds(wbsim_member_seeds --members --seed 1)
+  wb_sim_seeds(wbsim_merge_seeds --merges --seeds 1..3)
   wb_sim_seeds(wbsim_recover_seeds --recover --seed 1)
   wb_sim_seeds(wbsim_relay_seeds --relay --lean --seeds 1..3)
   wb_sim_seeds(wbsim_scale_seeds --scale --lean --seed 2)

@@ -27,6 +27,7 @@ struct sim_config {
     bool shop;                  /* instead, with tables that the application uses, too: see sim_shop.h */
     bool forks;                 /* servers have ids, and an old primary may answer beside its successor */
     bool counters;              /* instead, with counters and events: see sim_counters.h */
+    bool merges;                /* with counters: the pages have merged columns, see sim_merges.h */
     bool collections;           /* instead, with mapped collections: see sim_collections.h */
     bool members;               /* with member changes: see sim_members.h */
     bool scale;                 /* with member changes, a placement and splits: see sim_scale.h */
@@ -174,6 +175,14 @@ struct sim_config {
     X(additions_lost, "pages and events that were lost, and counted")                                        \
     X(exact_after_rewinds, "groups with several rewinds and no loss")
 
+/* The same for merges. */
+#define SIM_MERGE_COUNTS(X)                                                                                  \
+    X(merged_rows, "merged rows that were as single statements make them")                                   \
+    X(merged_rows_expired, "merged rows that had expired instead")                                           \
+    X(merged_answers, "reads, refusals and writes without effect that the model explains")                   \
+    X(foreign_removals, "deletes and restores of merged rows by the application")                            \
+    X(orphans_discarded, "orphans discarded")
+
 /* The same for mapped collections. */
 #define SIM_COLLECTION_COUNTS(X)                                                                             \
     X(collection_writes, "transactions on collections in the log")                                           \
@@ -273,6 +282,7 @@ struct sim_config {
     SIM_SHOP_COUNTS(X)                                                                                       \
     SIM_SERVER_COUNTS(X)                                                                                     \
     SIM_COUNTER_COUNTS(X)                                                                                    \
+    SIM_MERGE_COUNTS(X)                                                                                      \
     SIM_COLLECTION_COUNTS(X)                                                                                 \
     SIM_MEMBER_COUNTS(X)                                                                                     \
     SIM_SCALE_COUNTS(X)                                                                                      \

@@ -81,6 +81,8 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_SET_KEPT] = "set-kept",
         [SIM_LOAD_ADDS_AGAIN] = "load-adds-again",
         [SIM_IDS_REPEATED] = "ids-repeated",
+        [SIM_REWIND_REVIVES] = "rewind-revives",
+        [SIM_FLOOR_ONCE] = "floor-once",
         [SIM_DIRTY_NOT_PATCHED] = "dirty-not-patched",
         [SIM_STALE_IGNORED] = "stale-ignored",
         [SIM_COPIES_REWOUND] = "copies-rewound",
@@ -337,6 +339,10 @@ void __wrap_state_row_rewound(const struct state *s, struct state_entry *e, bool
         state_entry_row(e)->kept = 0;
     }
     __real_state_row_rewound(s, e, undone);
+    if (active == SIM_REWIND_REVIVES && state_entry_row(e) != NULL &&
+        (state_entry_row(e)->changed & CHANGED_BARE) != 0) {
+        state_entry_row(e)->changed |= CHANGED_MADE;
+    }
 }
 
 __typeof__(loads_key_flushed) __real_loads_key_flushed, __wrap_loads_key_flushed;
@@ -509,6 +515,20 @@ void __wrap_group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BY
     }
     __real_group_next_event_id(g, id);
     g->term = term;
+}
+
+/* ---- Merges ---- */
+
+__typeof__(state_row_sums) __real_state_row_sums, __wrap_state_row_sums;
+void __wrap_state_row_sums(const struct state_row *row, struct sums *sums)
+{
+    __real_state_row_sums(row, sums);
+    for (uint32_t i = 0; active == SIM_FLOOR_ONCE && i < row->map->n_fields; i++) {
+        const struct map_field *field = &row->map->fields[i];
+        if (field->merge->adds && sums_find(sums, field->bit) != NULL) {
+            sums->of[__builtin_ctzll(field->bit)].bound = (struct amount){0};
+        }
+    }
 }
 
 /* ---- Collections ---- */

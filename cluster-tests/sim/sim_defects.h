@@ -59,6 +59,9 @@ enum sim_defect {
     SIM_SET_KEPT,         /* any time travel repeats a set of a counter */
     SIM_LOAD_ADDS_AGAIN,  /* a load gets the sums of a batch in flight, although it has seen that batch */
     SIM_IDS_REPEATED,     /* a new leader may give an event the id of an earlier one */
+    /* only in runs with merges */
+    SIM_REWIND_REVIVES, /* increments that a rewind repeats bring back a row that is marked as deleted */
+    SIM_FLOOR_ONCE,     /* the increments of a flush are bounded by 0 together, and not one by one */
     /* only in runs with collections */
     SIM_DIRTY_NOT_PATCHED, /* the rows that are dirty when a load begins are not laid over its pages */
     SIM_STALE_IGNORED,     /* rows that change without a command are not brought into the copies */

@@ -11,9 +11,9 @@
 
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
-    "             [--tables | --shop | --counters | --collections] [--members] [--scripts] [--forks]\n"
+    "             [--tables | --shop | --counters | --merges | --collections] [--members] [--scripts]\n"
     "             [--scale] [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
-    "             [--watch] [--relay] [--recover] [--slow-connects]\n"
+    "             [--forks] [--watch] [--relay] [--recover] [--slow-connects]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
     "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters or --collections)\n"
@@ -23,6 +23,7 @@ static const char usage[] =
     "  --shop         with mapped tables that cascade, and into which the application inserts\n"
     "  --forks        with servers that tell their ids, and old primaries that come back\n"
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
+    "  --merges       like --counters, with highest, lowest, nonnegative, once and decimal columns\n"
     "  --collections  with mapped sets, sorted sets and hashes, whose rows other programs write too\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
     "  --scale        like --members, with groups that move between nodes and split\n"
@@ -129,6 +130,7 @@ static const struct option options[] = {
     {"shop", no_argument, NULL, 'p'},
     {"forks", no_argument, NULL, 'f'},
     {"counters", no_argument, NULL, 'C'},
+    {"merges", no_argument, NULL, 'M'},
     {"collections", no_argument, NULL, 'S'},
     {"scripts", no_argument, NULL, 'L'},
     {"members", no_argument, NULL, 'm'},
@@ -197,6 +199,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
             break;
         case 'C':
             a->config.counters = true;
+            break;
+        case 'M':
+            a->config.merges = a->config.counters = true;
             break;
         case 'S':
             a->config.collections = true;
@@ -267,7 +272,7 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
         printf(" --forks");
     }
     if (a->config.counters) {
-        printf(" --counters");
+        printf(" --%s", a->config.merges ? "merges" : "counters");
     }
     if (a->config.collections) {
         printf(" --collections");

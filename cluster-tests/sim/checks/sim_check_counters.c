@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_merges.h"
 #include "node/group/group_private.h"
 #include "proto/pb.h"
 
@@ -285,6 +285,10 @@ void sim_counters_check_commit(struct sim *sim, const struct fake_commit *commit
     if (sim->counters == NULL) {
         return;
     }
+    if (sim->counters->merges) {
+        sim_merges_check_commit(sim->counters, commit);
+        return;
+    }
     for (size_t i = 0; i < commit->n_counter_writes; i++) {
         const struct counter_write *w = &commit->counter_writes[i];
         sim_trace(sim, "%s: the batch adds %" PRId64 "%s%s%s; the copy has %" PRId64 ", mark %u", w->key,
@@ -318,11 +322,15 @@ static const char *find_unsettled_key(struct sim_counters *c, unsigned id)
     struct fake_text key = counter_key(id);
     struct key_lookup k;
     key_lookup(&leader->group->context, bytes_from_text(key.chars), VIEW_APPLIED, 0, &k);
-    struct fake_page copy = {0};
-    if (k.state == KEY_PRESENT) {
-        copy = fake_page_of_hash(value_bytes(k.now.value));
+    const struct fake_counters *table = &c->sim->db.content.counters;
+    struct bytes hash = k.state == KEY_PRESENT ? value_bytes(k.now.value) : bytes_of(NULL, 0);
+    bool equal;
+    if (c->merges) {
+        struct merged_row copy = merged_row_of_hash(hash, k.now.expires_at_ms);
+        equal = merged_rows_look_equal(&copy, &table->merged[id]);
+    } else {
+        equal = fake_pages_equal(fake_page_of_hash(hash), table->pages[id]);
     }
-    bool equal = fake_pages_equal(copy, c->sim->db.content.counters.pages[id]);
     return equal || k.state == KEY_NOT_LOADED ? NULL : "differs from its copy";
 }
 
@@ -378,6 +386,10 @@ void sim_counters_compare(struct sim *sim)
 {
     struct sim_counters *c = sim->counters;
     if (c == NULL) {
+        return;
+    }
+    if (c->merges) {
+        sim_merges_compare(c);
         return;
     }
     uint64_t missing[SIM_GROUPS_MAX] = {0};

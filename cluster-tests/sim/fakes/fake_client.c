@@ -298,7 +298,7 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
         } else if (f->catalog.has_collections) {
             st->counter_writes[st->n_counter_writes++] = member_write_of(&batch->table_rows[i]);
         } else if (f->catalog.has_counters) {
-            st->counter_writes[st->n_counter_writes++] = counter_write_of(&batch->table_rows[i]);
+            st->counter_writes[st->n_counter_writes++] = counter_write_of(&f->catalog, &batch->table_rows[i]);
         } else {
             st->users[st->n_users++] = fake_user_write_of(&batch->table_rows[i]);
         }

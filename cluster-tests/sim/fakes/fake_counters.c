@@ -86,6 +86,9 @@ void fake_page_load(unsigned id, struct fake_page page, struct buf *out)
 
 struct maps *fake_counters_maps(const struct fake_catalog *catalog)
 {
+    if (catalog->has_merges) {
+        return fake_merges_maps(catalog);
+    }
     Wbmap__Field fields[PAGE_FIELDS], *list[PAGE_FIELDS];
     for (unsigned f = 0; f < PAGE_FIELDS; f++) {
         list[f] = &fields[f];
@@ -128,27 +131,29 @@ struct maps *fake_counters_maps(const struct fake_catalog *catalog)
 
 /* ---- Writes ---- */
 
-struct counter_write counter_write_of(const struct flush_table_row *row)
+struct counter_write counter_write_of(const struct fake_catalog *catalog, const struct flush_table_row *row)
 {
     uint64_t changed = row->changed_columns;
     int id = counter_id(row->row.key);
+    struct counter_write w = {.id = (unsigned)id, .version = row->row.version, .place = row->place};
+    CHECK(id >= 0 && row->row.key.len < sizeof w.key);
+    memcpy(w.key, row->row.key.data, row->row.key.len);
+    if (catalog->has_merges) {
+        w.merged = merged_write_of(row);
+        return w;
+    }
     struct sums sums;
     sums.counters = 0;
-    CHECK(id >= 0 && changed != 0 && sums_add_encoded(&sums, row->sums));
+    CHECK(changed != 0 && sums_add_encoded(&sums, row->sums));
     CHECK((changed & ~(CHANGED_MARK | CHANGED_VISITS | CHANGED_MADE | CHANGED_BARE | CHANGED_DELETED)) == 0);
     CHECK((sums.counters & ~(changed & CHANGED_VISITS)) == 0);
     CHECK(!map_allows(row->map, MAP_USE_EVENT) || changed == CHANGED_MADE);
     CHECK(!row->row.deleted || changed == CHANGED_DELETED);
-    struct counter_write w = {.id = (unsigned)id,
-        .sets_visits = (changed & ~sums.counters & CHANGED_VISITS) != 0,
-        .sets_mark = (changed & CHANGED_MARK) != 0,
-        .deletes = (changed & CHANGED_DELETED) != 0,
-        .inserts = (changed & CHANGED_MADE) != 0,
-        .bare = (changed & CHANGED_BARE) != 0,
-        .version = row->row.version,
-        .place = row->place};
-    CHECK(row->row.key.len < sizeof w.key);
-    memcpy(w.key, row->row.key.data, row->row.key.len);
+    w.sets_visits = (changed & ~sums.counters & CHANGED_VISITS) != 0;
+    w.sets_mark = (changed & CHANGED_MARK) != 0;
+    w.deletes = (changed & CHANGED_DELETED) != 0;
+    w.inserts = (changed & CHANGED_MADE) != 0;
+    w.bare = (changed & CHANGED_BARE) != 0;
     if (!row->row.deleted) {
         w.sent = fake_page_of_hash(row->row.value);
     }

@@ -7,7 +7,7 @@
 #ifndef WB_SIM_FAKE_COUNTERS_H
 #define WB_SIM_FAKE_COUNTERS_H
 
-#include "cluster-tests/sim/fakes/fake_table.h"
+#include "cluster-tests/sim/fakes/fake_merges.h"
 
 enum {
     COUNTER_PAGES = 12,
@@ -29,6 +29,9 @@ struct fake_counters {
     struct fake_page pages[COUNTER_PAGES];
     /* By the number of a command: the tables have its effect. Only sim_check_counters.c sets this. */
     bool has[COUNTER_COMMANDS_MAX];
+    struct merged_row merged[COUNTER_PAGES]; /* the pages in runs with merges */
+    /* The newest command of each that was flushed, by its position. Only sim_check_merges.c sets this. */
+    uint32_t positions[COUNTER_PAGES];
 };
 
 /* A flush_table_row that borrows nothing. The members of fake_collections.h use it, too: their score or
@@ -41,6 +44,7 @@ struct counter_write {
     int64_t sum; /* 0: none */
     uint64_t version;
     uint32_t place;
+    struct merged_write merged; /* in runs with merges, instead of the copy, the flags and the sum */
 };
 
 static inline bool counter_is_stream(unsigned id)
@@ -65,7 +69,7 @@ void fake_page_load(unsigned id, struct fake_page page, struct buf *out);
 struct maps *fake_counters_maps(const struct fake_catalog *catalog);
 
 /* Aborts if @row breaks the contract of flush.h. */
-struct counter_write counter_write_of(const struct flush_table_row *row);
+struct counter_write counter_write_of(const struct fake_catalog *catalog, const struct flush_table_row *row);
 /* Sort @writes into the order in which events are inserted. */
 void counter_writes_sort(struct counter_write *writes, size_t n);
 void fake_page_apply(struct fake_page *page, const struct counter_write *w);

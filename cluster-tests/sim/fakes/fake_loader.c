@@ -25,6 +25,8 @@ struct load {
     size_t value_bytes;
     struct bytes *later; /* borrowed from keys */
     uint32_t later_n;
+    struct load_row hidden[COUNTER_PAGES]; /* the rows that are marked as deleted */
+    uint32_t hidden_n;
     uint32_t list_max; /* of list_keys, whose first key is `keys` */
     bool lists;
     uint64_t last_batches[SIM_GROUPS_MAX];
@@ -80,6 +82,8 @@ static void load_answered(struct sim_event *event)
             .n = load->n,
             .later = load->later,
             .later_n = load->later_n,
+            .null_rows = load->hidden,
+            .null_rows_n = load->hidden_n,
             .fence_found = load->fence_found,
             .in_recovery = load->in_recovery,
             .last_batch = load->last_batch,
@@ -159,6 +163,21 @@ static void load_read_page(struct load *load, struct bytes key)
     }
 }
 
+static void load_read_merged_row(struct load *load, struct bytes key)
+{
+    int id = counter_id(key);
+    CHECK(id >= 0);
+    const struct merged_row *row = &load->loader->db->content.counters.merged[id];
+    if (row->hidden) {
+        load->hidden[load->hidden_n++] = (struct load_row){.key = key, .hidden = true};
+    } else if (row->exists) {
+        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
+        merged_row_load((unsigned)id, row, value);
+        load->rows[load->n++] = (struct load_row){
+            .key = key, .value = buf_bytes(value), .type = VALUE_HASH, .expires_at_ms = row->expires_ms};
+    }
+}
+
 static void load_read_member(struct load *load, struct bytes key)
 {
     const struct fake_collection *all = load->loader->db->content.collections;
@@ -205,6 +224,8 @@ static void load_read_key(struct load *load, struct bytes key)
         load_read_member(load, key);
     } else if (load->loader->db->content.table.catalog.is_shop) {
         load_read_shop_row(load, key);
+    } else if (load->loader->db->content.table.catalog.has_merges) {
+        load_read_merged_row(load, key);
     } else if (load->loader->db->content.table.catalog.has_counters) {
         load_read_page(load, key);
     } else {

@@ -28,6 +28,12 @@ struct fake_user {
     uint64_t inserted_in; /* for the checks: the batch that has inserted it, or 0 */
 };
 
+/* The options of the mapping of fake_merges.h. */
+struct merged_mapping {
+    bool creates, expires, discards;
+    bool hides; /* deletes are soft */
+};
+
 struct fake_catalog {
     uint64_t generation; /* 0: the table is not mapped */
     uint64_t facts;
@@ -39,6 +45,8 @@ struct fake_catalog {
     bool has_sequence;    /* it numbers their orders */
     bool has_counters;    /* the tables of fake_counters.h are mapped instead */
     bool has_collections; /* those of fake_collections.h, in the order from first_column on */
+    bool has_merges;      /* with has_counters: the pages are those of fake_merges.h */
+    struct merged_mapping merged;
 };
 
 struct fake_table {

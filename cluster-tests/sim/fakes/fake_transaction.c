@@ -388,6 +388,8 @@ static void write_rows(struct backend *b)
         const struct counter_write *w = &st->counter_writes[i];
         if (st->catalog.has_collections) {
             fake_member_apply(db->content.collections, w);
+        } else if (st->catalog.has_merges) {
+            merged_write_apply(&w->merged, st->catalog.merged, &db->content.counters.merged[w->id]);
         } else if (!counter_is_stream(w->id)) {
             fake_page_apply(&db->content.counters.pages[w->id], w);
         }
@@ -423,6 +425,9 @@ static void send_committed(struct backend *b)
         }
         if (b->current->catalog.has_collections) {
             note_exact(&committed, w->place, fake_member_is_exact(b->db->content.collections, w));
+        } else if (b->current->catalog.has_merges) {
+            note_exact(&committed, w->place,
+                merged_rows_look_equal(&b->db->content.counters.merged[w->id], &w->merged.sent));
         } else if (!counter_is_stream(w->id)) {
             note_exact(&committed, w->place, fake_pages_equal(b->db->content.counters.pages[w->id], w->sent));
         }

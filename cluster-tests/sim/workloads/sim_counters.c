@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/sim/workloads/sim_merges.h"
 #include "node/state/state_aside.h"
 #include "node/state/rows/state_rows.h"
 #include "proto/base/alloc.h"
@@ -41,6 +42,12 @@ static void deliver_page_notifications(struct sim_counters *c, struct sim_node *
 static void add_in_sql(struct sim_counters *c, unsigned id)
 {
     struct sim *sim = c->sim;
+    if (c->merges) {
+        if (sim_merges_write_in_sql(c, id)) {
+            notify_of_page(c, id);
+        }
+        return;
+    }
     struct fake_page *page = &sim->db.content.counters.pages[id];
     bool may_insert = id >= (sim->travels ? PAGES_READ : PAGES_RESET);
     if (!fake_db_table_is_free(&sim->db) || (!page->exists && !may_insert)) {
@@ -60,6 +67,10 @@ bool sim_counters_refused(struct sim *sim, const struct fake_write *w, struct fa
         return false;
     }
     *out = (struct fake_refusal){FAKE_AT_STATEMENT, "23514", "new row violates check constraint"};
+    if (sim->counters->merges && id >= PAGES_UNSHARED) {
+        *out = (struct fake_refusal){
+            FAKE_AT_STATEMENT, SQLSTATE_ORPHAN, "insert violates foreign key constraint"};
+    }
     return !counter_is_stream((unsigned)id) || bytes_hash(w->key, 0) % 2 == 0;
 }
 
@@ -70,6 +81,9 @@ void sim_counters_replacing_database(struct sim *sim, const struct fake_content 
         return;
     }
     memset(c->unnotified, true, sizeof c->unnotified); /* the watchers connect again */
+    for (unsigned id = 0; c->merges && id < COUNTER_PAGES; id++) {
+        sim_merges_note_return(c, id);
+    }
     for (uint32_t g = 0; sim->servers.abandoned_return && g < sim->n_groups; g++) {
         const struct flush_identity id = {.group = g, .group_count = sim->n_born};
         uint64_t batch = fake_content_describing_fence(content, &id)->last_batch;
@@ -112,7 +126,7 @@ void sim_counters_leader_ready(struct sim_replica *s)
         return;
     }
     group_doubt_copies(s->group); /* as node/process/node_group.c does */
-    if (c->logs[c->last_stream].group == s->index) {
+    if (!c->merges && c->logs[c->last_stream].group == s->index) {
         counter_client_append(&c->clients[0], c->last_stream);
     }
 }
@@ -166,18 +180,29 @@ void sim_counters_applied(const struct sim_replica *s, uint64_t index, const Wbl
             c->proposals[kept++] = p;
         } else if (p.index == index && p.term == entry->term &&
                    entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
-            sim_counters_log(c, p.command, index);
+            if (c->merges) {
+                sim_merges_log(c, &p);
+            } else {
+                sim_counters_log(c, p.command, index);
+            }
             if (command->act == COUNTER_EVENT) {
                 note_last_event(c, command->id);
             }
         }
     }
     c->n_proposals = kept;
+    for (unsigned id = 0; id < COUNTER_PAGES; id++) {
+        if (c->logs[id].group == s->index) {
+            c->logs[id].stamp_ms = group_state(s->group)->stamp_ms;
+        }
+    }
     note_delayed_rows(c, group_state(s->group));
     if (entry->command_case == WBLOG__ENTRY__COMMAND_FLUSH_BEGIN) {
         note_batched_pages(c, group_state(s->group), index);
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
         sim_counters_check_ids(c, entry->writes);
+    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_DISCARD) {
+        sim_merges_note_discard(c, entry->discard);
     }
 }
 
@@ -263,8 +288,9 @@ void sim_counters_start(struct sim *sim)
     struct sim_clock *clock = &sim->clock;
     struct sim_counters *c = sim->counters = xcalloc(1, sizeof *c);
     c->sim = sim;
+    c->merges = sim->config->merges;
     c->forks = sim_chance(clock, 500);
-    c->retains_all = sim_chance(clock, 600);
+    c->retains_all = sim_chance(clock, c->merges ? 850 : 600);
     c->notify_permille = sim_chance(clock, 500) ? 1000 : 50;
     c->tick_max_us = sim_chance(clock, 300) ? 8 * 1000 : 30 * 1000;
     c->last_stream = COUNTER_PAGES;
@@ -282,6 +308,9 @@ void sim_counters_start(struct sim *sim)
         c->clients[i].counters = c;
     }
     configure_for_counters(sim);
+    if (c->merges) {
+        sim_merges_start(c);
+    }
     sim_trace(sim, "the retention %s", c->retains_all ? "never ends" : "ends");
     sim_schedule(clock, &c->tick, NULL, c->tick_max_us, on_counters_tick);
 }

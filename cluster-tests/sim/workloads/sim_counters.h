@@ -17,7 +17,17 @@ enum {
     COUNTER_CLIENTS = 13, /* the first one only appends an event whenever a leader is new */
 };
 
-enum counter_act { COUNTER_READ, COUNTER_ADD, COUNTER_INCREMENT, COUNTER_SET, COUNTER_DELETE, COUNTER_EVENT };
+enum counter_act {
+    COUNTER_READ,
+    COUNTER_ADD,
+    COUNTER_INCREMENT,
+    COUNTER_SET,
+    COUNTER_DELETE,
+    COUNTER_EVENT,
+    /* only in runs with merges */
+    COUNTER_UNSET,
+    COUNTER_EXPIRE,
+};
 
 /* A write of one page or stream. Its number is its place in sim_counters.commands. */
 struct counter_command {
@@ -32,6 +42,11 @@ struct counter_command {
     struct fake_page after;      /* without the counts of others */
     bool ends_batch;             /* it was the newest command of its page when a batch took the page */
     bool was_refused, was_aside; /* it is an event that was in quarantine; that was set aside */
+    /* in runs with merges */
+    int64_t values[MERGED_COLUMNS]; /* MERGED_NULL: it does not name the column */
+    uint64_t stamp_ms;              /* when it was evaluated */
+    struct merged_row row;          /* like `after` */
+    bool may_vanish;                /* its row may have been deleted or discarded before the flush */
 };
 
 struct counter_log {
@@ -42,6 +57,7 @@ struct counter_log {
     uint64_t id_ms, id_number; /* of a stream: the id of its newest event */
     bool was_quarantined;
     uint64_t refused_until_us;
+    uint64_t stamp_ms; /* the time of its group's log */
 };
 
 struct counter_client {
@@ -69,7 +85,7 @@ struct counter_client {
 /* A command in an entry that was proposed. */
 struct counter_proposal {
     uint32_t command, group;
-    uint64_t index, term;
+    uint64_t index, term, stamp_ms;
 };
 
 struct sim_counters {
@@ -87,6 +103,8 @@ struct sim_counters {
     bool unnotified[SIM_NODES_MAX][COUNTER_PAGES];
     bool forks;       /* as sim_config.forks */
     bool retains_all; /* the retention never ends */
+    bool merges;      /* as sim_config.merges */
+    bool removes;     /* with merges: the application deletes and restores pages */
     /* The newest batch of any abandoned database that has returned; 0: none has. Nobody can know whether it
      * has the commands before that batch. */
     uint64_t doubted[SIM_GROUPS_MAX];

@@ -3,7 +3,7 @@
  *
  * The checks must know each command in the log, also if its client gets no answer. So commands are noted when
  * their entry is proposed. Requests have no deadline, which would take them out of their entry's list. */
-#include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_merges.h"
 #include "node/group/group_private.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -104,7 +104,9 @@ static void on_counter_request_done(struct group_request *request)
 {
     struct counter_client *client = list_entry(request, struct counter_client, request);
     client->step = CLIENT_ANSWERED;
-    if (request->status == STATUS_INVALID || request->status == STATUS_INTERNAL) {
+    /* With merges, the checks decide whether a refusal is right. */
+    if ((request->status == STATUS_INVALID && !client->counters->merges) ||
+        request->status == STATUS_INTERNAL) {
         sim_history_fail(&client->counters->sim->history, "%s: a request is refused: %s",
             client->names[0].chars, request->message != NULL ? request->message : "");
     }
@@ -130,6 +132,7 @@ void sim_counters_proposed(const struct sim_replica *s, uint64_t index)
                 .command = list_entry(r, struct counter_client, request)->command + i,
                 .group = s->index,
                 .index = index,
+                .stamp_ms = r->stamp_ms,
                 .term = s->group->context.term};
         }
     }
@@ -191,7 +194,9 @@ static void handle_counter_answer(struct counter_client *client)
         }
         return;
     }
-    if (r->status == STATUS_OK) {
+    if (client->counters->merges && (r->status == STATUS_OK || r->status == STATUS_INVALID)) {
+        sim_merges_check_answer(client);
+    } else if (r->status == STATUS_OK) {
         sim_counters_check_answer(client);
     }
     if (r->status == STATUS_SESSION_EXPIRED) {
@@ -242,7 +247,12 @@ static void begin_counter_request(
     client->attempts = 0;
     client->command = 0;
     name_key(client, 0, id, act);
-    if (act != COUNTER_READ) {
+    if (act != COUNTER_READ && c->merges) { /* any write */
+        c->commands[c->n_commands] = sim_merges_draw_command(c, id);
+        c->commands[c->n_commands].id = id;
+        client->command = c->n_commands++;
+        sim_merges_prepare_operation(client);
+    } else if (act != COUNTER_READ) {
         client->command = draw_counter_command(c, id, act);
         prepare_operation(client);
     }
@@ -269,7 +279,11 @@ static void draw_counter_request(struct counter_client *client)
     unsigned stream = COUNTER_PAGES + (unsigned)sim_random(clock, COUNTER_STREAMS);
     enum group_op op = sim_chance(clock, 500) ? GROUP_UPDATE : GROUP_TRANSACTION;
     uint64_t die = sim_random(clock, 100);
-    if (die < 15) {
+    if (c->merges) {
+        bool reads = die < 30 && page < PAGES_READ;
+        begin_counter_request(
+            client, reads ? GROUP_READ : GROUP_UPDATE, page, reads ? COUNTER_READ : COUNTER_ADD);
+    } else if (die < 15) {
         begin_counter_request(client, op, stream, COUNTER_EVENT);
     } else if (die < 40 && page < PAGES_READ) {
         begin_counter_request(client, GROUP_READ, page, COUNTER_READ);
