@@ -80,6 +80,12 @@ void table_search_refuse(
     *s->refusals[row] = (struct table_refusal){*error, dependent};
 }
 
+void table_search_repeat(struct table_search *s)
+{
+    s->tries++;
+    search_select_range(s);
+}
+
 /* Count the refusal of @row, and give up on its table if the streak has become too long. */
 static void search_count_streak(struct table_search *s, uint32_t row)
 {

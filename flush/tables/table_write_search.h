@@ -56,6 +56,8 @@ void table_search_deinit(struct table_search *s);
 /* Record that @row is refused, without a try. */
 void table_search_refuse(
     struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent);
+/* The first try has failed. Choose it again, without the rows that were refused since. */
+void table_search_repeat(struct table_search *s);
 /* Record the result of the current try, and choose the next try. @error is NULL if the try was accepted;
  * @deferred says that a deferred constraint raised the error. Returns false when the search has ended. */
 bool table_search_next(struct table_search *s, const struct flush_error *error, bool deferred);

@@ -869,15 +869,29 @@ char *table_write_delete_sql(const struct map *map)
     return put_result_end(out);
 }
 
-/* ---- Locks ---- */
+/* ---- Probes ---- */
+
+/* Append a statement up to the WHERE clause that chooses among rows with their first @n fields. */
+static void put_probe_begin(struct buf *out, const struct map *map, uint32_t n)
+{
+    buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n");
+    put_field_arrays(out, map, n, 2);
+    buf_printf(out, ")");
+    put_result_begin(out, NULL, "SELECT n FROM r");
+}
+
+char *table_write_orphans_sql(const struct map *map)
+{
+    struct buf sql = {0}, *out = &sql;
+    put_probe_begin(out, map, map->kind->appended ? map->n_fields : map->n_keys);
+    buf_printf(out, " WHERE %s", map->def->sql_is_orphan);
+    return put_result_end(out);
+}
 
 char *table_write_lock_sql(const struct map *map, bool deletes)
 {
     struct buf sql = {0}, *out = &sql;
-    buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n");
-    put_field_arrays(out, map, map->n_keys, 2);
-    buf_printf(out, ")");
-    put_result_begin(out, NULL, "SELECT n FROM r");
+    put_probe_begin(out, map, map->n_keys);
     buf_printf(out, " WHERE CASE WHEN EXISTS (SELECT FROM %s AS t WHERE ", map->def->sql_table);
     put_key_matches(out, map);
     buf_printf(out, " FOR %s SKIP LOCKED) THEN false ELSE EXISTS (SELECT FROM %s AS t WHERE ",

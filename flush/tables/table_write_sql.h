@@ -52,6 +52,11 @@ char *table_write_append_sql(const struct map *map, const char *schema);
  * must follow SCHEMA_TABLE_SETTINGS. */
 char *table_write_lock_sql(const struct map *map, bool deletes);
 
+/* A statement that returns the places of the rows whose parents are missing, for a mapping with
+ * sql_is_orphan. The parameters are place and each field of the key, or each field of an event. Each
+ * execution must follow SCHEMA_TABLE_SETTINGS. */
+char *table_write_orphans_sql(const struct map *map);
+
 /* Whether rows of @map must be found by a bitmap scan: the parameter of SCHEMA_TABLE_SETTINGS. */
 bool table_write_needs_bitmap_scan(const struct map *map);
 

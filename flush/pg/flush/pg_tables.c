@@ -5,7 +5,8 @@
  *   wb_try    before the current try, to undo that try if it fails.
  *
  * A contended batch begins with probes: statements that lock its rows without waiting, and return the rows
- * that other transactions hold. */
+ * that other transactions hold. If a foreign key refuses the first try, one statement finds the orphans of
+ * each table that discards them: they come by the thousand, and bisection takes more than a try for each. */
 #include "flush/pg/flush/pg_tables.h"
 
 #include <inttypes.h>
@@ -35,6 +36,7 @@ struct step {
         STEP_DEFERRED, /* checks the deferred constraints of a try */
         STEP_TABLES,   /* locks the tables */
         STEP_PROBE,    /* locks the table or the rows of `part` */
+        STEP_ORPHANS,  /* finds the orphans of `part` */
     } kind;
     const struct table_part *part;
     bool returns;   /* the result is an array of places */
@@ -50,8 +52,9 @@ struct pg_table_batch {
     struct buf steps;           /* of struct step, oldest first */
     /* A bit for each place: the row is stored exactly as it was sent. */
     uint8_t *exact;
-    uint8_t *row_tables; /* the table number of each row, for table_search.tables */
-    bool probing;        /* the rows are being locked, and no try has begun */
+    uint8_t *row_tables;             /* the table number of each row, for table_search.tables */
+    bool probing;                    /* the rows are being locked, and no try has begun */
+    const struct table_part *sought; /* the part whose orphans are being looked for, or NULL */
     bool lock_met;
     uint32_t duplicates; /* the events that the accepted tries have skipped */
     /* The current try. */
@@ -216,14 +219,17 @@ static void batch_send_lock_timeout(struct pg_table_batch *b, unsigned ms)
     batch_expect(b, (struct step){.kind = STEP_PLAIN});
 }
 
-/* The number of the statement that writes the rows of @part, or that @locks them. */
-static uint32_t part_statement(const struct table_part *part, bool locks)
+/* The number of the statement that a step of @kind executes for the rows of @part. */
+static uint32_t part_statement(const struct table_part *part, enum step_kind kind)
 {
     uint32_t first = SCHEMA_SQL_COUNT + PG_TABLES_STATEMENTS * part->map->index;
-    if (part->deletes) {
-        return first + (locks ? PG_TABLES_LOCK_TO_DELETE : PG_TABLES_DELETE);
+    if (kind == STEP_ORPHANS) {
+        return first + PG_TABLES_FIND_ORPHANS;
     }
-    if (locks) {
+    if (part->deletes) {
+        return first + (kind == STEP_PROBE ? PG_TABLES_LOCK_TO_DELETE : PG_TABLES_DELETE);
+    }
+    if (kind == STEP_PROBE) {
         return first + PG_TABLES_LOCK_TO_WRITE;
     }
     if (part->all_new) {
@@ -237,7 +243,10 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
     if (number < SCHEMA_SQL_COUNT) {
         return xstrdup(t->fence->sql[number]);
     }
-    if (number == part_statement(part, true)) {
+    if (number == part_statement(part, STEP_ORPHANS)) {
+        return table_write_orphans_sql(part->map);
+    }
+    if (number == part_statement(part, STEP_PROBE)) {
         return table_write_lock_sql(part->map, part->deletes);
     }
     if (part->deletes) {
@@ -280,7 +289,7 @@ static void batch_execute_on_table(struct pg_table_batch *b, struct step step, c
     struct pg_params settings = {.n = 0};
     pg_params_bool(&settings, table_write_needs_bitmap_scan(step.part->map));
     batch_execute(b, SCHEMA_TABLE_SETTINGS, (struct step){.kind = STEP_PLAIN}, &settings);
-    batch_execute(b, part_statement(step.part, step.kind == STEP_PROBE), step, ps);
+    batch_execute(b, part_statement(step.part, step.kind), step, ps);
 }
 
 static void free_arrays(struct buf *arrays, uint32_t n)
@@ -356,6 +365,32 @@ static void batch_end_try(struct pg_table_batch *b)
     batch_send_text(b, "ROLLBACK TO wb_try");
 }
 
+/* Send the statement of @step, which returns some of the @n @rows. It takes their first @n_fields fields. */
+static void batch_send_choice(
+    struct pg_table_batch *b, struct step step, const uint32_t *rows, uint32_t n, uint32_t n_fields)
+{
+    struct buf *arrays = xcalloc(1 + n_fields, sizeof *arrays);
+    struct pg_params ps = {.n = 0};
+    pg_array_begin(&arrays[0], PG_OID_INT4, n, false);
+    for (uint32_t i = 0; i < n; i++) {
+        pg_array_int4(&arrays[0], rows[i]);
+    }
+    CHECK(!arrays[0].failed);
+    for (uint32_t i = 0; i <= n_fields; i++) {
+        if (i > 0) {
+            table_write_param(&b->write, rows, n, table_part_first_key(step.part) + i - 1, &arrays[i]);
+        }
+        pg_params_bytes(&ps, InvalidOid, buf_bytes(&arrays[i]));
+    }
+    step.returns = true;
+    if (step.part->map == NULL) {
+        batch_execute(b, SCHEMA_LOCK_ENTRIES, step, &ps);
+    } else {
+        batch_execute_on_table(b, step, &ps);
+    }
+    free_arrays(arrays, 1 + n_fields);
+}
+
 /* Lock the table of one part, and those of its @n rows that no other transaction holds. */
 static void batch_send_probe(struct pg_table_batch *b, const uint32_t *rows, uint32_t n)
 {
@@ -363,41 +398,31 @@ static void batch_send_probe(struct pg_table_batch *b, const uint32_t *rows, uin
     struct step step = {.kind = STEP_PROBE, .part = part};
     tables_send_lock_of(b->tables, &part->map, 1);
     batch_expect(b, step);
-    if (part->map != NULL && part->map->kind->appended) { /* events have no rows yet */
-        batch_end_try(b);
-        return;
+    if (part->map == NULL || !part->map->kind->appended) { /* events have no rows yet */
+        batch_send_choice(b, step, rows, n, part->map != NULL ? part->map->n_keys : 1);
     }
-    uint32_t n_params = 1 + (part->map != NULL ? part->map->n_keys : 1);
-    struct buf *arrays = xcalloc(n_params, sizeof *arrays);
-    struct pg_params ps = {.n = 0};
-    pg_array_begin(&arrays[0], PG_OID_INT4, n, false);
-    for (uint32_t i = 0; i < n; i++) {
-        pg_array_int4(&arrays[0], rows[i]);
-    }
-    CHECK(!arrays[0].failed);
-    for (uint32_t i = 0; i < n_params; i++) {
-        if (i > 0) {
-            table_write_param(&b->write, rows, n, table_part_first_key(part) + i - 1, &arrays[i]);
-        }
-        pg_params_bytes(&ps, InvalidOid, buf_bytes(&arrays[i]));
-    }
-    step.returns = true;
-    if (part->map == NULL) {
-        batch_execute(b, SCHEMA_LOCK_ENTRIES, step, &ps);
-    } else {
-        batch_execute_on_table(b, step, &ps);
-    }
-    free_arrays(arrays, n_params);
     batch_end_try(b);
 }
 
-/* Call @send for the rows of each part in the current try. */
+/* If this fails, as without a right to read the parents, the tries find the orphans. */
+static void batch_send_orphan_search(struct pg_table_batch *b, const uint32_t *rows, uint32_t n)
+{
+    const struct map *map = b->sought->map;
+    batch_send_choice(b, (struct step){.kind = STEP_ORPHANS, .part = b->sought}, rows, n,
+        map->kind->appended ? map->n_fields : map->n_keys);
+}
+
+/* Call @send for the rows of each part in the current try, up to the part whose orphans are looked for. */
 static void batch_each_part(
     struct pg_table_batch *b, void (*send)(struct pg_table_batch *b, const uint32_t *rows, uint32_t n))
 {
     const uint32_t *rows = b->search.rows;
     for (uint32_t first = 0, i = 1; i <= b->search.n; i++) {
         if (i == b->search.n || b->write.rows[rows[i]].part != b->write.rows[rows[first]].part) {
+            if (b->write.rows[rows[first]].part == b->sought) {
+                batch_send_orphan_search(b, &rows[first], i - first);
+                return;
+            }
             send(b, &rows[first], i - first);
             first = i;
         }
@@ -487,7 +512,16 @@ static void batch_set_locked(struct pg_table_batch *b, uint32_t row)
     b->lock_met = true;
 }
 
-/* Read an int4[] result. A probe returns the indexes of the rows that others have locked; a write returns the
+static void batch_set_orphan(struct pg_table_batch *b, uint32_t row)
+{
+    struct flush_error error;
+    flush_error_set(&error, FLUSH_ERROR_ROW, SQLSTATE_ORPHAN,
+        "the row of %s violates a foreign key: its parent is missing",
+        b->write.rows[row].part->map->def->sql_table);
+    table_search_refuse(&b->search, row, &error, false);
+}
+
+/* Read an int4[] result. A probe or a search for orphans returns indexes of rows; a write returns the
  * places of the rows that are stored exactly. */
 static void batch_read_places(struct pg_table_batch *b, const struct step *step, const PGresult *result)
 {
@@ -499,6 +533,8 @@ static void batch_read_places(struct pg_table_batch *b, const struct step *step,
         uint32_t place = load_be32(array.data + at + 4);
         if (step->kind == STEP_PROBE && place < b->write.n_rows) {
             batch_set_locked(b, place);
+        } else if (step->kind == STEP_ORPHANS && place < b->write.n_rows) {
+            batch_set_orphan(b, place);
         } else if (place == TABLE_WRITE_DUPLICATE) {
             b->try_duplicates++;
         } else if (step->kind == STEP_ROWS && place < b->write.places) {
@@ -546,20 +582,46 @@ static bool batch_on_error(
     return false;
 }
 
+/* Look for the orphans of the next part that allows it. The parts before it are written, because they may
+ * have its parents, and are undone again. False: no such part is left. */
+static bool batch_seek_orphans(struct pg_table_batch *b)
+{
+    const struct table_part *part = b->sought != NULL ? b->sought + 1 : b->write.parts;
+    const struct table_part *end = b->write.parts + b->write.n_parts;
+    while (part < end && (part->map == NULL || part->map->def->sql_is_orphan == NULL || part->deletes)) {
+        part++;
+    }
+    b->sought = part < end ? part : NULL;
+    if (b->sought != NULL) {
+        batch_send_parts(b);
+        pg_connection_sync(b->tables->conn);
+        batch_send_text(b, "ROLLBACK TO wb_try");
+    }
+    return b->sought != NULL;
+}
+
 /* Send the next try of an isolating batch, if one is needed. Call when all statements so far are answered. */
 static void batch_continue(struct pg_table_batch *b)
 {
+    bool first_try_has_orphan =
+        b->search.tries == 0 && b->refused && strcmp(b->refusal.sqlstate, SQLSTATE_ORPHAN) == 0;
     if (b->probing) {
         b->probing = false;
         if (b->lock_met) {
             return; /* the owner reports the locked rows, and sends the batch again without them */
         }
         batch_send_writes(b);
-    } else if (b->write.n_rows > 0 &&
-               table_search_next(&b->search, b->refused ? &b->refusal : NULL, b->refused_deferred)) {
+    } else if (b->sought != NULL) {
+        table_search_repeat(&b->search);
+        if (!batch_seek_orphans(b)) {
+            batch_send_try(b);
+        }
+    } else if (!first_try_has_orphan || !batch_seek_orphans(b)) {
+        if (b->write.n_rows == 0 ||
+            !table_search_next(&b->search, b->refused ? &b->refusal : NULL, b->refused_deferred)) {
+            return;
+        }
         batch_send_try(b);
-    } else {
-        return;
     }
     pg_connection_sync(b->tables->conn);
 }

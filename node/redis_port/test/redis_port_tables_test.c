@@ -488,6 +488,7 @@ TEST_WITH(refused_rows_of_a_table_leave_room_for_other_keys, setup, teardown)
     redis_bench_send_args(&t->b, t->b.conn, args, 3);
     settle(t);
     assert_sends(t, "");
+    commit(t, false);
     args[1] = bytes_from_text("user:2"); /* the table exceeds its share, but the budget is not short */
     redis_bench_send_args(&t->b, t->b.conn, args, 3);
     settle(t);

@@ -129,6 +129,48 @@ WRITE_TEST(duplicate_events_are_skipped_and_counted_once_whatever_else_is_refuse
     assert_rows("TABLE ev", "(1,1) (2,2) (3,4)");
 }
 
+/* In the second round the role may not read the parents, and in the third a policy hides one of them. */
+WRITE_TEST(orphans_are_found_by_one_statement_if_that_can_see_their_parents)
+{
+    static const char *const changes[] = {"SELECT", "REVOKE SELECT ON post FROM node",
+        "GRANT SELECT ON post TO node; ALTER TABLE post ENABLE ROW LEVEL SECURITY"};
+    write_open_as("node", NULL,
+        "CREATE TABLE post (id int PRIMARY KEY); INSERT INTO post VALUES (1);"
+        "CREATE TABLE stat (post int PRIMARY KEY REFERENCES post, n int);"
+        "CREATE TABLE ev (post int REFERENCES post, n int); GRANT ALL ON post, stat, ev TO node;"
+        "SELECT wb.map('s:<post>', 'stat', adds => '{n}', discards => '{orphans}');"
+        "SELECT wb.map('ev', 'ev', appends => '{post, n}', discards => '{orphans}')");
+    for (uint64_t round = 0; round < 3; round++) {
+        execute(changes[round]);
+        write_bare("s:1", "", "n=1");
+        write_bare("s:2", "", "n=1");
+        write_event("ev", 1, "post=1");
+        write_event("ev", 2, "post=3");
+        write_event("ev", 3, "n=1");
+        write_refuse("{ev}:" WRITE_STAMP_MS "-2 23503,s:2 23503");
+        assert_int_equal(strstr(writer.faults[0].message, "its parent is missing") != NULL, round == 0);
+    }
+    assert_rows("TABLE stat", "(1,3)");
+    assert_rows("SELECT count(*), count(post) FROM ev", "(6,3)");
+}
+
+WRITE_TEST(a_row_whose_parent_is_in_its_batch_is_not_taken_for_an_orphan)
+{
+    write_open("CREATE TABLE site (id int PRIMARY KEY);"
+               "CREATE TABLE post (site int PRIMARY KEY REFERENCES site DEFERRABLE INITIALLY DEFERRED);"
+               "CREATE TABLE stat (post int PRIMARY KEY REFERENCES post);"
+               "SELECT wb.map(t || ':<' || k || '>', t::regclass, '{}', discards => '{orphans}')"
+               "  FROM (VALUES ('site', 'id'), ('post', 'site'), ('stat', 'post')) AS v (t, k)");
+    write_make("site:1", "");
+    write_make("post:1", "");
+    write_make("post:2", "");
+    write_make("stat:1", "");
+    write_make("stat:2", "");
+    write_refuse("post:2 23503,stat:2 23503");
+    assert_non_null(strstr(writer.faults[1].message, "its parent is missing"));
+    assert_rows("TABLE stat", "(1)");
+}
+
 WRITE_TEST(only_the_result_must_fit_the_column)
 {
     write_open("CREATE DOMAIN small AS int2;"
