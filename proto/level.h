@@ -85,7 +85,8 @@ enum {
     LEVEL_GROUP_VOTES = 6,
     /* All nodes read the record of changes by others, so triggers need not notify (change_watch.h). */
     LEVEL_CHANGE_RECORD = 6,
-    /* A mapping can have merges, discards, and members with fields. The mapping itself names the level. */
+    /* A mapping can have merges, discards, and members with fields. The mapping itself names the level.
+     * WB.ADD can write any mapped row. */
     LEVEL_MERGES = 6,
     /* A sum can have more than 18 decimals, or any size in a floating-point column (sums.h). */
     LEVEL_WIDE_SUMS = 6,

@@ -242,6 +242,28 @@ APP_TEST(a_member_has_fields_under_its_own_key)
         "*value => 'n', fields => '{price,note}', adds => '{n}', nonnegative => '{n}'*");
 }
 
+/* Each script begins with a collection that is not loaded. The long one runs as a draft. */
+APP_TEST(a_script_sees_a_member_alike_under_both_keys)
+{
+    struct app *a = *state;
+    static const char *const pauses[] = {"0", "3e6"};
+    app_change(a,
+        "CREATE TABLE b (game int, name text, points int NOT NULL, team text, PRIMARY KEY (game, name)); "
+        "INSERT INTO b SELECT g, 'ann', 5, 'red' FROM generate_series(0, 1) g; "
+        "SELECT wb.map('b:<game>', 'b', members => 'name', score => 'points', fields => '{team}')");
+    for (int i = 0; i < 2; i++) {
+        cache(a,
+            TEXT(
+                "EVAL for\ti=1,%s\tdo\tend;local\tr,k=redis.call,KEYS[1];r('HSET',k..':bob','points',1,'team','blue');"
+                "r('ZINCRBY','b:%d',2,'ann');return{r('HGET',k..':ann','team'),r('HGET',k..':ann','points'),"
+                "r('ZCARD','b:%d')} 1 {b:%d}",
+                pauses[i], i, i, i),
+            "red 7 2");
+    }
+    all_flushed(a);
+    sql(a, "SELECT DISTINCT name, points, team FROM b ORDER BY 1", "ann|7|red bob|1|blue");
+}
+
 APP_TEST(a_board_keeps_the_highest_score_of_each_member)
 {
     struct app *a = *state;

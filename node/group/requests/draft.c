@@ -45,10 +45,10 @@ void transaction_draft_destroy(struct transaction *draft)
 static bool draft_read_holds(struct transaction *t, const struct transaction_write *read)
 {
     struct transaction_value now;
-    if (read->is_copy) {
-        transaction_find_copy(t, read->key, &now);
-    } else {
+    if (!read->is_copy) {
         transaction_get(t, read->key, &now);
+    } else if (transaction_find_copy(t, read->key, &now) == read->blind) {
+        return false;
     }
     if (now.value == NULL || read->value == NULL) {
         return now.value == read->value;

@@ -52,7 +52,10 @@ static bool find_member_fields(
     bool known = transaction_find_copy(t, key, &now);
     if (t->reads != NULL && !now.own && write_set_find(t->reads, key) == NULL) {
         struct value *value = now.value != NULL ? value_ref(now.value) : NULL;
-        write_set_put(t->reads, write_set_copy_key(t->reads, key), value, now.type, 0)->is_copy = true;
+        struct transaction_write *read =
+            write_set_put(t->reads, write_set_copy_key(t->reads, key), value, now.type, 0);
+        read->is_copy = true;
+        read->blind = !known;
     }
     *copy = now.type == VALUE_HASH ? now.value : NULL;
     if (known) {
@@ -324,17 +327,19 @@ bool transaction_update_collection(struct transaction *t, const struct map *map,
 
 /* ---- The keys of members ---- */
 
-/* The loaded collection of the row @key (request_order.c), or NULL if it is empty. Sets its key, and the name
- * of the row's member. */
+/* The collection of the row @key, or NULL if it is empty. Sets its key, and the name of the row's member. If
+ * the collection is not loaded, the request waits for it (request_order.c), and runs again. */
 static struct value *find_collection_of_row(struct transaction *t, const struct map *map, struct bytes key,
     struct bytes *collection, struct bytes *name)
 {
     CHECK(map_split_member_key(map, key, collection, name));
     struct key_lookup k;
+    t->request->progress.writes_member = true;
     if (t->reads != NULL || write_set_find(&t->collections, *collection) != NULL) {
         transaction_get(t, *collection, &k.now);
     } else {
         key_lookup(t->context, *collection, VIEW_NEWEST, t->stamp_ms, &k);
+        t->lacks_keys = t->lacks_keys || k.state == KEY_NOT_LOADED;
     }
     return k.now.value;
 }

@@ -102,22 +102,28 @@ static bool request_only_adds(const struct group_request *r, uint32_t i, const s
            (map->kind->row_type == VALUE_HASH || (map->def->sql_expires != NULL && map->sum_bits != 0));
 }
 
+/* Can an addition to a key of @map that does not exist be without effect? */
+static bool addition_may_miss(const struct map *map)
+{
+    return !map->def->creates || map->def->sql_deleted != NULL;
+}
+
 /* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if @k has
- * a delete that an addition would undo, although no row may be inserted, or the delete is a soft one. */
+ * a delete that an addition would undo, although it must not. */
 static bool addition_needs_row(const struct map *map, const struct key_lookup *k)
 {
     bool deleted = k->pending == NULL && k->entry != NULL && !k->entry->has_value;
-    return map->def->sql_expires != NULL ||
-           (deleted && (!map->def->creates || map->def->sql_deleted != NULL));
+    return map->def->sql_expires != NULL || (addition_may_miss(map) && deleted);
 }
 
-/* Should an addition wait for the load that a reader of its blind copy waits for? Without `creates`, a load
- * that finds no row is believed only if the key was not written meanwhile, so the reader could starve. */
+/* Should an addition wait for the load that a reader of its blind copy waits for? If additions may miss, a
+ * load that finds no row is believed only if the key was not written meanwhile, so the reader could
+ * starve. */
 static bool addition_yields_to_reader(
     const struct group_context *g, const struct map *map, struct bytes key, const struct key_lookup *k)
 {
     bool blind = k->pending != NULL ? k->pending->blind : state_entry_blind(k->entry);
-    const struct load *load = blind && !map->def->creates ? loads_find(&g->loads, key) : NULL;
+    const struct load *load = blind && addition_may_miss(map) ? loads_find(&g->loads, key) : NULL;
     return load != NULL && !list_empty(&load->waits);
 }
 
@@ -222,7 +228,7 @@ static enum load_need find_collection_need(
         return LOAD_NOT_NEEDED;
     }
     const struct collection *c = collections_find(&g->collections, *collection);
-    if (!request_is_read_only(r) && (c == NULL || c->state != COLLECTION_READY)) {
+    if (r->progress.writes_member && (c == NULL || c->state != COLLECTION_READY)) {
         return LOAD_REQUIRED;
     }
     return earlier_request_waits_for_load(g, *collection, r) ? LOAD_OPTIONAL : LOAD_NOT_NEEDED;

@@ -235,8 +235,8 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
         *text = old;
     }
     struct decimal number;
-    if (merge->adds && merge->bound != BOUND_NONE && decimal_parse(*text, &number) && number.negative &&
-        number.n > 0) {
+    if (merge->adds && merge->bound != BOUND_NONE && text->data != NULL && decimal_parse(*text, &number) &&
+        number.negative && number.n > 0) {
         return row_refuse(w, "the field \"%s\" of %s is in nonnegative, and cannot be set below 0",
             field->def->name, w->map->def->sql_table);
     }

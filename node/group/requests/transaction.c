@@ -242,6 +242,9 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
     const struct transaction_write *own = write_set_find(&t->writes, row->key);
     struct key_lookup k = *transaction_lookup(t, row->key);
+    if (t->reads != NULL && row->map->needs_old_texts) {
+        transaction_use_key(t, &row->key, false); /* a draft is checked by what it has read */
+    }
     if (t->reads != NULL) {
         read_in_draft(t, row->key, &k.now);
     } else {
@@ -464,6 +467,25 @@ static bool transaction_write_addition(
            transaction_follow_member(t, row->map, row->key, row->value);
 }
 
+/* Why @key, whose mapping is @map (may be NULL), takes no addition; or NULL. */
+static const char *addition_refusal(const struct transaction *t, const struct map *map, struct bytes key)
+{
+    if (map == NULL) {
+        return "the key is not a row with counters or fields: wb.map needs adds or fields";
+    }
+    if (!map_allows(map, MAP_USE_ADD)) {
+        return "the key is not a row with counters or fields, but a stream: use XADD";
+    }
+    bool has_members = map_allows(map, MAP_USE_MEMBERS);
+    if (has_members && !key_is_member(map, key)) {
+        return "the key is a collection: use ZINCRBY or HINCRBY, or the key of a member";
+    }
+    if ((has_members || map->sum_bits == 0) && t->context->state.level < LEVEL_MERGES) {
+        return "below feature level 6, WB.ADD needs a row with counters: see `wbclient upgrade`";
+    }
+    return NULL;
+}
+
 bool transaction_add(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n)
 {
     CHECK(!request_is_read_only(t->request));
@@ -473,15 +495,9 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
         .key = key,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
         .sums = &sums};
-    bool is_member = map_allows(row.map, MAP_USE_MEMBERS);
-    if (is_member && !key_is_member(row.map, key)) {
-        transaction_refuse(t, "the key is a collection in %s: use the key of a member, ZINCRBY or HINCRBY",
-            row.map->def->sql_table);
-        return false;
-    }
-    if (!map_allows(row.map, MAP_USE_ADD)) {
-        transaction_refuse_unmapped(
-            t, key, "the key is not a row with counters or fields: wb.map needs adds or fields");
+    const char *refusal = addition_refusal(t, row.map, key);
+    if (refusal != NULL) {
+        transaction_refuse_unmapped(t, key, refusal);
         return false;
     }
     if (t->reads != NULL) {
@@ -496,7 +512,7 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
         return false;
     }
     struct value *member = NULL;
-    if (is_member && row.blind) {
+    if (map_allows(row.map, MAP_USE_MEMBERS) && row.blind) {
         row.old = member = transaction_member_row(t, row.map, row.key, row.old);
         row.blind =
             map_has_member_fields(row.map) && (member != NULL || (row.map->def->creates && !row.hidden));

@@ -97,8 +97,8 @@ WRITE_TEST(a_bare_row_stays_bare_if_its_mapping_has_lost_its_counters)
 WRITE_TEST(increments_alone_revive_no_row_and_a_revived_row_counts_from_the_default)
 {
     write_open(PAGE_TABLE PAGE_MAP
-        ", deletes => 'gone'); INSERT INTO p VALUES (3, 'c', 30, 3, 3), (4, 'd', 40, 4, 4), (5, 'e', 50, 5, 5);"
-        "CREATE TABLE before AS TABLE p; UPDATE p SET gone = now()");
+        ", deletes => 'gone'); INSERT INTO p VALUES (3, 'c', 30, 3, 3), (4, 'd', 40, 4, 4),"
+        " (5, 'e', 50, 5, 5); CREATE TABLE before AS TABLE p; UPDATE p SET gone = now()");
     write_sums(write_make("p:1", "~title=ours|~n=99999999999"), "cost=1");
     write_bare("p:2", "title=late|~n=21|~cost=1", "n=1");
     write_make("p:3", "n=5");
