@@ -237,6 +237,17 @@ static bool lookup_shows_hidden_row(
     return (lookup_marks(t, k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != CHANGED_EXPIRED;
 }
 
+/* The same for the key of @row, after the writes that @t has made so far. */
+static bool row_is_hidden(
+    const struct transaction *t, const struct row_write *row, const struct key_lookup *k)
+{
+    const struct transaction_write *own = write_set_find(&t->writes, row->key);
+    if (own != NULL && !own->blind) {
+        return own->value == NULL && row->map->def->sql_deleted != NULL;
+    }
+    return lookup_shows_hidden_row(t, row->map, k);
+}
+
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -257,8 +268,8 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     if (own == NULL && k.state != KEY_NOT_LOADED) {
         row->absent = row->old == NULL && t->context->state.level >= LEVEL_EXCLUSIVE_INSERTS;
         row->null_row = k.now.null_row;
-        row->hidden = row->old == NULL && lookup_shows_hidden_row(t, row->map, &k);
     }
+    row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
     if (row->map->needs_old_texts && row->old == NULL && t->reads == NULL && !row_write_is_partial(row)) {
         struct transaction_value copy;
@@ -434,7 +445,7 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     row->old = now.value;
     row->type = now.value != NULL ? now.type : row->map->kind->row_type;
     row->null_row = now.null_row;
-    row->hidden = !own && now.value == NULL && lookup_shows_hidden_row(t, row->map, &k);
+    row->hidden = now.value == NULL && row_is_hidden(t, row, &k);
     *expires_at_ms = now.expires_at_ms;
     if (!known || row->old != NULL || row->null_row || (row->map->def->creates && !row->hidden)) {
         return known;
