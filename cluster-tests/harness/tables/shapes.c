@@ -1,6 +1,6 @@
 #include "cluster-tests/harness/tables/shapes.h"
 
-enum { ROWS = 3 };
+enum { ROWS = 3, TRANSACTION_WRITES = 5 };
 
 /* The random choices of one write. */
 struct choice {
@@ -11,6 +11,14 @@ struct choice {
     const char *time;
     const char *item;
 };
+
+/* A delete ends its transaction. A later write of the key in the same one would update the row instead, so
+ * the columns of `once` and `created` would keep their values. */
+static void delete_for_good(struct twins *t, const char *command, const char *statement)
+{
+    twins_by_cache(t, command, statement);
+    twins_use_transactions(t, false);
+}
 
 /* ---- Soft-deleted rows ---- */
 
@@ -119,7 +127,7 @@ static void write_likes(struct twins *t, struct choice c)
     if (c.way < 6) {
         twins_by_cache(t, TEXT("SADD likes:%u %d", c.id, c.n % 4), TEXT(like, c.n % 4, c.id));
     } else if (c.way < 9) {
-        twins_by_cache(t, TEXT("SREM likes:%u %d", c.id, c.n % 4), TEXT(unlike, c.n % 4, c.id));
+        delete_for_good(t, TEXT("SREM likes:%u %d", c.id, c.n % 4), TEXT(unlike, c.n % 4, c.id));
     } else {
         twins_by_sql(t, TEXT(c.way < 11 ? like : unlike, 10 + c.n % 2, c.id));
     }
@@ -265,7 +273,7 @@ static void write_visitor(struct twins *t, struct choice c)
         twins_by_cache(t, TEXT("HSET visitor:%u referrer %s", c.own, c.item),
             TEXT("INSERT INTO visitor VALUES (%u, '%s', 0, now()) ON CONFLICT DO NOTHING", c.own, c.item));
     } else {
-        twins_by_cache(t, TEXT("DEL visitor:%u", c.own), TEXT("DELETE FROM visitor WHERE id = %u", c.own));
+        delete_for_good(t, TEXT("DEL visitor:%u", c.own), TEXT("DELETE FROM visitor WHERE id = %u", c.own));
     }
 }
 
@@ -369,8 +377,12 @@ void shapes_init(struct shapes *s, struct app *a)
     twins_init(&s->twins, a);
     for (unsigned i = 0; i < SHAPES; i++) {
         twins_by_sql(&s->twins, shapes[i].create);
+    }
+    sql_run_or_fail(a->conn, "BEGIN"); /* so the nodes read the mappings only once */
+    for (unsigned i = 0; i < SHAPES; i++) {
         sql_run_or_fail(a->conn, "SELECT wb.map(%s)", shapes[i].map);
     }
+    sql_run_or_fail(a->conn, "COMMIT");
     app_settle(a);
 }
 
@@ -387,21 +399,31 @@ static unsigned pick_id(struct shapes *s)
     return 10 * ten + scenario_random(scenario, ROWS);
 }
 
-void shapes_write(struct shapes *s, unsigned n)
+static void write_once(struct shapes *s, const struct shape *shape, unsigned id)
 {
     static const char *const items[] = {"apple", "fig", "pear"};
     struct scenario *scenario = s->twins.app->scenario;
+    struct choice c = {.id = id, .own = SHAPES_OWN + id};
+    c.way = scenario_random(scenario, 12);
+    c.n = 1 + (int)scenario_random(scenario, 9);
+    c.item = items[scenario_random(scenario, 3)];
+    c.time = TEXT("2027-01-%02uT10:00:0%d.25+0%u:00", 1 + scenario_random(scenario, 28), c.n, c.way % 3);
+    shape->write(&s->twins, c);
+}
+
+void shapes_write(struct shapes *s, unsigned n)
+{
     s->calls++;
-    say("%u writes to each table; the new rows have ids from %u", n, 10 * s->calls);
+    say("%u turns of writes to each table; the new rows have ids from %u", n, 10 * s->calls);
     for (unsigned i = 0; i < n * SHAPES; i++) {
-        struct choice c = {.id = pick_id(s)};
-        c.own = SHAPES_OWN + c.id;
-        c.way = scenario_random(scenario, 12);
-        c.n = 1 + (int)scenario_random(scenario, 9);
-        c.item = items[scenario_random(scenario, 3)];
-        c.time = TEXT("2027-01-%02uT10:00:0%d.25+0%u:00", 1 + scenario_random(scenario, 28), c.n, c.way % 3);
-        shapes[i % SHAPES].write(&s->twins, c);
+        unsigned id = pick_id(s);
+        unsigned writes = scenario_random(s->twins.app->scenario, 4) == 0 ? TRANSACTION_WRITES : 1;
+        twins_use_transactions(&s->twins, writes > 1);
+        while (writes-- > 0) {
+            write_once(s, &shapes[i % SHAPES], id);
+        }
     }
+    twins_use_transactions(&s->twins, false);
 }
 
 void shapes_expect_rows(struct shapes *s)

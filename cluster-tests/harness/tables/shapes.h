@@ -17,7 +17,8 @@ struct shapes {
 /* Create, fill and map the tables. */
 void shapes_init(struct shapes *s, struct app *a);
 void shapes_deinit(struct shapes *s);
-/* Make @n writes to each table: to a few old rows, the new rows of the last call, and new ones. */
+/* Write to each table @n times, with one write or a few in a MULTI. The rows are a few old ones, the new
+ * ones of the last call, and new ones. */
 void shapes_write(struct shapes *s, unsigned n);
 /* Expect that each table has the rows of its twin. */
 void shapes_expect_rows(struct shapes *s);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "proto/base/clock.h"
+#include "proto/slot.h"
 
 enum { WORDS_MAX = 24, RETRY_MS = 20, NO_SUCH_CALL = -1000 };
 
@@ -15,7 +16,6 @@ void twins_init(struct twins *t, struct app *a)
     *t = (struct twins){.app = a};
     redis_ask_plain_addresses(a->cluster, addresses);
     redis_client_init(&t->plain, addresses, false);
-    buf_init(&t->journal);
     sql_run_or_fail(a->conn, "CREATE SCHEMA twin; CREATE TABLE twin.replayed AS SELECT 0 AS bytes");
 }
 
@@ -23,6 +23,8 @@ void twins_deinit(struct twins *t)
 {
     redis_client_deinit(&t->plain);
     buf_deinit(&t->journal);
+    buf_deinit(&t->queued_commands);
+    buf_deinit(&t->queued_statements);
 }
 
 /* ---- Writes ---- */
@@ -31,6 +33,9 @@ void twins_deinit(struct twins *t)
 static int call_library(struct wbcache *cache, const char *const *words)
 {
     const char *name = words[0], *key = words[1];
+    if (key == NULL) {
+        return NO_SUCH_CALL;
+    }
     struct wbcache_field fields[WORDS_MAX / 2];
     size_t n = 0;
     for (const char *const *pair = words + (strcmp(name, "XADD") == 0 ? 3 : 2);
@@ -49,11 +54,11 @@ static int call_library(struct wbcache *cache, const char *const *words)
     if (strcmp(name, "HSET") == 0) {
         return wbcache_hset(cache, key, strlen(key), fields, n, NULL, NULL);
     }
-    if (strcmp(name, "HINCRBY") == 0) {
-        return wbcache_hincr(
-            cache, key, strlen(key), words[2], strlen(words[2]), strtoll(words[3], NULL, 10), NULL, NULL);
+    if (strcmp(name, "HINCRBY") == 0 && n == 1) {
+        return wbcache_hincr(cache, key, strlen(key), fields[0].name, fields[0].name_len,
+            strtoll(fields[0].value, NULL, 10), NULL, NULL);
     }
-    if (strcmp(name, "INCRBY") == 0) {
+    if (strcmp(name, "INCRBY") == 0 && words[2] != NULL) {
         return wbcache_incr(cache, key, strlen(key), strtoll(words[2], NULL, 10), NULL, NULL);
     }
     if (strcmp(name, "DEL") == 0) {
@@ -73,18 +78,44 @@ static unsigned pick_node(struct app *a)
     }
 }
 
-static struct reply ask_plain_port(struct twins *t, unsigned node, const char *command)
+/* Send @lines, and return the reply to the last one. */
+static struct reply ask_plain_port(struct twins *t, const char *lines)
 {
     struct reply reply = {0};
-    if (!redis_client_connect(&t->plain, node) ||
-        !redis_client_send(&t->plain, node, bytes_from_text(TEXT("%s\r\n", command))) ||
-        !redis_client_receive(&t->plain, node, APP_WAIT_MS, &reply)) {
-        fail_msg("%s: no reply", command);
+    unsigned node = pick_node(t->app);
+    bool ok =
+        redis_client_connect(&t->plain, node) && redis_client_send(&t->plain, node, bytes_from_text(lines));
+    for (const char *end = strchr(lines, '\n'); ok && end != NULL; end = strchr(end + 1, '\n')) {
+        ok = redis_client_receive(&t->plain, node, APP_WAIT_MS, &reply);
+    }
+    if (!ok) {
+        fail_msg("%s: no reply", lines);
     }
     return reply;
 }
 
 /* False: nothing was done, because PostgreSQL is away. */
+static bool is_accepted(struct reply reply, const char *command)
+{
+    if (reply_is_error_of(&reply, "DATABASEDOWN")) {
+        return false;
+    }
+    bool refused = reply_is_error(&reply);
+    for (uint32_t i = 0; i < reply.children; i++) {
+        struct reply part = reply_next(&reply.inside);
+        refused = refused || reply_is_error(&part);
+    }
+    if (refused) {
+        fail_msg("%s: %.*s", command, (int)reply.whole.len, (const char *)reply.whole.data);
+    }
+    return true;
+}
+
+static bool try_transaction(struct twins *t, const char *commands)
+{
+    return is_accepted(ask_plain_port(t, TEXT("MULTI\r\n%sEXEC\r\n", commands)), commands);
+}
+
 static bool try_command(struct twins *t, const char *command)
 {
     struct app *a = t->app;
@@ -94,7 +125,7 @@ static bool try_command(struct twins *t, const char *command)
     for (unsigned n = 0; rest != NULL && n < WORDS_MAX; n++) {
         words[n] = strsep(&rest, " ");
     }
-    unsigned way = scenario_random(a->scenario, 3), node = pick_node(a);
+    unsigned way = scenario_random(a->scenario, 3);
     int code = way == 0 ? call_library(a->library, words) : NO_SUCH_CALL;
     if (code != NO_SUCH_CALL) {
         if (code != WBCACHE_OK && code != WBCACHE_DATABASE_DOWN) {
@@ -104,22 +135,55 @@ static bool try_command(struct twins *t, const char *command)
     }
     /* While a node is dead, the cluster port may redirect to it. */
     bool all_run = a->cluster->pids[1] != 0 && a->cluster->pids[2] != 0 && a->cluster->pids[3] != 0;
-    struct reply reply = way == 1 && all_run ? redis_ask(&a->redis, words) : ask_plain_port(t, node, command);
-    if (reply_is_error(&reply) && !reply_is_error_of(&reply, "DATABASEDOWN")) {
-        fail_msg("%s: %.*s", command, (int)reply.whole.len, (const char *)reply.whole.data);
+    return is_accepted(
+        way == 1 && all_run ? redis_ask(&a->redis, words) : ask_plain_port(t, TEXT("%s\r\n", command)),
+        command);
+}
+
+/* Repeat @attempt with @commands until they are accepted. Then add @statements to the journal. */
+static void send_commands(struct twins *t, bool (*attempt)(struct twins *t, const char *commands),
+    const char *commands, const char *statements)
+{
+    uint64_t sent_ms = clock_wall_ms();
+    while (!attempt(t, commands)) {
+        assert_true(clock_wall_ms() < sent_ms + APP_WAIT_MS);
+        pass_ms(RETRY_MS);
     }
-    return !reply_is_error(&reply);
+    buf_printf(&t->journal, "SET LOCAL twin.during = '[%" PRIu64 ",%" PRIu64 "]'; %s", sent_ms,
+        clock_wall_ms(), statements);
+}
+
+static void send_queued(struct twins *t)
+{
+    if (t->queued_commands.len > 0) {
+        send_commands(t, try_transaction, (const char *)t->queued_commands.data,
+            (const char *)t->queued_statements.data);
+    }
+    buf_clear(&t->queued_commands);
+    buf_clear(&t->queued_statements);
+}
+
+void twins_use_transactions(struct twins *t, bool on)
+{
+    send_queued(t);
+    t->queues = on;
 }
 
 void twins_by_cache(struct twins *t, const char *command, const char *statement)
 {
-    uint64_t sent_ms = clock_wall_ms();
-    while (!try_command(t, command)) {
-        assert_true(clock_wall_ms() < sent_ms + APP_WAIT_MS);
-        pass_ms(RETRY_MS);
+    if (!t->queues) {
+        send_commands(t, try_command, command, TEXT("%s; -- %s\n", statement, command));
+        return;
     }
-    buf_printf(&t->journal, "SET LOCAL twin.during = '[%" PRIu64 ",%" PRIu64 "]'; %s; -- %s\n", sent_ms,
-        clock_wall_ms(), statement, command);
+    const char *key = command + strcspn(command, " ") + 1;
+    unsigned slot = slot_of(bytes_of(key, strcspn(key, " ")));
+    if (slot != t->queued_slot) {
+        send_queued(t);
+    }
+    t->queued_slot = slot;
+    buf_printf(&t->queued_statements, "%s; -- %s: %s\n", statement,
+        t->queued_commands.len == 0 ? "MULTI" : "the same MULTI", command);
+    buf_printf(&t->queued_commands, "%s\r\n", command);
 }
 
 void twins_by_sql(struct twins *t, const char *statement)
@@ -127,6 +191,7 @@ void twins_by_sql(struct twins *t, const char *statement)
     if (t->sql == TWINS_SQL_RESTS) {
         return;
     }
+    send_queued(t);
     PGresult *result = PQexec(t->app->conn, statement);
     if (PQresultStatus(result) == PGRES_FATAL_ERROR) {
         fail_msg("%s: %s", statement, PQresultErrorMessage(result));

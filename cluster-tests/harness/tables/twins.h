@@ -21,6 +21,9 @@ struct twins {
     enum twins_sql sql;
     struct redis_client plain;
     struct buf journal;
+    bool queues; /* commands wait for their transaction */
+    struct buf queued_commands, queued_statements;
+    unsigned queued_slot;
 };
 
 /* Create the tables with twins_by_sql. */
@@ -33,6 +36,8 @@ void twins_by_cache(struct twins *t, const char *command, const char *statement)
 void twins_by_sql(struct twins *t, const char *statement);
 /* One of the two, at random. */
 void twins_by_either(struct twins *t, const char *command, const char *statement);
+/* While @on, consecutive commands for one slot are sent as one MULTI. */
+void twins_use_transactions(struct twins *t, bool on);
 
 /* Run the statements that the twins lack. */
 void twins_replay(struct twins *t);

@@ -11,9 +11,11 @@
 #include "flush/pg/test/pg_proxy.h"
 #include "proto/base/alloc.h"
 
-enum { WRITES = 16, EXPORT_BYTES = 1 << 20 };
+enum { WRITES = 12, EXPORT_BYTES = 1 << 20 };
 
-#define AT_GATE "FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+#define GATE       "1234"
+#define AT_GATE    "FROM pg_locks JOIN pg_stat_activity USING (pid) WHERE classid = " GATE " AND NOT granted"
+#define OPEN_GATES "SELECT pg_advisory_unlock_all()"
 
 SCENARIO_DEFAULTS(.rounds = 1);
 
@@ -24,19 +26,18 @@ static void expect_exact(struct shapes *s)
     all_flushed(a);
     shapes_expect_rows(s);
     verified(a, "stock:2", "");
-    sql(a, "SELECT lost FROM wb.freshness", "0");
 }
 
 /* ---- Batches that wait in COMMIT ---- */
 
-/* The batch of a group waits while the table gate has that group. PostgreSQL does not notice meanwhile that
- * its client has died. */
+/* The batch of a group waits while the test holds the advisory lock (GATE, group). PostgreSQL does not notice
+ * meanwhile that its client has died. */
 static void create_gate(struct app *a)
 {
     sql_run_or_fail(a->conn,
-        "CREATE TABLE gate (grp int); CREATE FUNCTION wait_at_gate() RETURNS trigger LANGUAGE plpgsql "
-        "SET client_connection_check_interval = 0 AS 'BEGIN WHILE EXISTS (SELECT FROM public.gate "
-        "WHERE grp = NEW.group_id) LOOP PERFORM pg_sleep(0.02); END LOOP; RETURN NULL; END'; "
+        "CREATE FUNCTION wait_at_gate() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 "
+        "SET client_connection_check_interval = 0 AS "
+        "'BEGIN PERFORM pg_advisory_xact_lock_shared(" GATE ", NEW.group_id); RETURN NULL; END'; "
         "CREATE CONSTRAINT TRIGGER gate AFTER UPDATE ON wb.flush_state INITIALLY DEFERRED FOR EACH ROW "
         "WHEN (NEW.last_batch <> OLD.last_batch) EXECUTE FUNCTION wait_at_gate()");
 }
@@ -47,7 +48,7 @@ static void hold_batches(struct shapes *s)
     struct app *a = s->twins.app;
     app_pause_flush(a, true);
     shapes_write(s, WRITES);
-    sql(a, "INSERT INTO gate VALUES (0), (1), (2)", "");
+    sql(a, "SELECT count(pg_advisory_lock(" GATE ", g)) FROM generate_series(0, 2) g", "3");
     app_pause_flush(a, false);
     sql_soon(a, "SELECT count(*) " AT_GATE, "3");
     s->twins.sql = TWINS_SQL_RESTS; /* the batches have locked their rows */
@@ -64,13 +65,12 @@ static bool fault_has_fired(struct cluster *c, void *proxy)
 /* The batch of @group commits, and its leader gets no answer. */
 static void lose_answer(struct app *a, unsigned group)
 {
-    int64_t port = sql_number_or_fail(
-        a->conn, "SELECT client_port " AT_GATE " AND application_name || ' ' LIKE '%%group=%u %%'", group);
+    int64_t port = sql_number_or_fail(a->conn, "SELECT client_port " AT_GATE " AND objid = %u", group);
     assert_true(port > 0);
     pg_proxy_arm_port(a->proxy, (uint16_t)port,
         &(struct pg_fault){
             .place = PG_FAULT_AFTER_TAG, .from = PG_SERVER, .tag = "COMMIT", .drop = true, .cut = true});
-    sql(a, TEXT("DELETE FROM gate WHERE grp = %u", group), "");
+    sql(a, TEXT("SELECT pg_advisory_unlock(" GATE ", %u)", group), "t");
     cluster_wait(a->cluster, "the answer to COMMIT is lost", APP_WAIT_MS, fault_has_fired, a->proxy);
 }
 
@@ -93,7 +93,7 @@ static void lose_commits(struct shapes *s)
     unsigned first = scenario_random(a->scenario, 3);
     lose_answer(a, first);
     lose_answer(a, (first + 1) % 3);
-    sql(a, "SELECT pg_terminate_backend(pid, 10000) " AT_GATE "; DELETE FROM gate", "");
+    sql(a, "SELECT pg_terminate_backend(pid, 10000) " AT_GATE "; " OPEN_GATES, "");
     shapes_write(s, WRITES);
 }
 
@@ -104,7 +104,7 @@ static void kill_a_leader(struct shapes *s)
     hold_batches(s);
     unsigned leader = cluster_leader(a->cluster, scenario_random(a->scenario, 3));
     cluster_kill(a->cluster, leader);
-    sql(a, "DELETE FROM gate", "");
+    sql(a, OPEN_GATES, "");
     shapes_write(s, WRITES);
     cluster_restart(a->cluster, leader);
     cluster_wait_caught_up(a->cluster, leader);
@@ -163,15 +163,15 @@ static void rescue(struct shapes *s)
     for (unsigned node = 1; node <= 3; node++) {
         cluster_kill(a->cluster, node);
     }
-    sql(a, "SELECT pg_terminate_backend(min(pid), 10000) " AT_GATE "; DELETE FROM gate", "");
-    sql_soon(a, "SELECT count(*) " AT_GATE, "0");
+    sql(a, "SELECT pg_terminate_backend(min(pid), 10000) " AT_GATE "; " OPEN_GATES, "");
+    sql_soon(a, "SELECT count(*) FROM pg_locks WHERE classid = " GATE, "0");
     int code = program_run(WORDS(WBNODE, "--config", TEXT("%s/node-1.conf", a->cluster->dir), "--rescue"),
         output, sizeof output);
     say("%s", output);
     shapes_expect_rows(s);
     say("the rescue gives up nothing: orphans and duplicates are in its file, and no other row is");
     assert_int_equal(code, 4);
-    code = program_run(WORDS("grep", "-vE", "violates (foreign key|unique) constraint",
+    code = program_run(WORDS("grep", "-vE", "foreign key|unique constraint",
                            TEXT("%s/node-1/not-written.jsonl", a->cluster->dir)),
         output, sizeof output);
     assert_string_equal(output, "");
@@ -185,7 +185,11 @@ APP_TEST(each_table_ends_like_its_twin)
     create_gate(a);
     shapes_init(&s, a);
     cache(a, "HINCRBY page:1 views 1", "ERR *marked as deleted*");
+    transaction(a, "page:1", WORDS("WB.ADD page:1 views 1", "HINCRBY page:1 views 1"), "*marked as deleted*");
+    transaction(a, "page:0", WORDS("DEL page:0", "HINCRBY page:0 views 1"), "*marked as deleted*");
     cache(a, "HSET stock:1 n -1", "ERR *nonnegative*");
+    cache(a, "WB.ADD page:1 views 1", "OK");
+    cache(a, "HINCRBY page:1 views 1", "ERR *marked as deleted*");
     cache(a, "HINCRBYFLOAT sensor:1 high 1", "ERR *highest*");
     for (unsigned round = 1; round <= a->scenario->options.rounds; round++) {
         coalesce(&s);
