@@ -235,7 +235,8 @@ static void disturb_counters(struct sim_counters *c)
     if (sim_chance(clock, 100)) {
         add_in_sql(c, sim_chance(clock, 400) ? c->hot_page : (unsigned)sim_random(clock, COUNTER_PAGES));
     }
-    if (!c->sim->fault_free && sim_chance(clock, 4)) {
+    bool discards = c->sim->db.content.table.catalog.merged.discards;
+    if (!c->sim->fault_free && sim_chance(clock, discards ? 25 : 4)) {
         unsigned id = sim_chance(clock, 400) ? c->hot_page : (unsigned)sim_random(clock, COUNTER_KEYS);
         c->logs[id].refused_until_us = clock->now_us + sim_random(clock, REFUSED_MAX_US);
         sim_trace(c->sim, "database: refuses rows of %s", counter_key(id).chars);
