@@ -207,6 +207,12 @@ const struct map_field *map_find_column(const struct map *map, struct bytes key,
                                                                   : map_find_field(map, name);
 }
 
+bool map_compares_value(const struct map *map)
+{
+    const struct map_field *field = map != NULL ? map_value_field(map) : NULL;
+    return field != NULL && merge_compares(field->merge);
+}
+
 bool map_initial_text(const struct map *map, struct bytes key, struct bytes name, struct bytes *text)
 {
     const struct map_field *field = map_find_column(map, key, name);

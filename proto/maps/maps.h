@@ -177,6 +177,9 @@ const struct map_field *map_find_field(const struct map *map, struct bytes name)
 /* The field whose column gets what a command on @key writes under @name: the field @name of a row, but the
  * value field of a string or a collection. NULL: there is none, or @map is NULL. */
 const struct map_field *map_find_column(const struct map *map, struct bytes key, struct bytes name);
+/* Is the score or value of @map (may be NULL) in highest or lowest? Then a write must reach the table even if
+ * it equals the copy: the row may have another value by then. */
+bool map_compares_value(const struct map *map);
 /* Get the text from which an increment of that column counts if @key has no row. Returns false if there is
  * none. Without `creates` there is none: the increment then needs a row whose value is NULL. */
 bool map_initial_text(const struct map *map, struct bytes key, struct bytes name, struct bytes *text);

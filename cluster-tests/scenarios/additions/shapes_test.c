@@ -28,6 +28,33 @@ static void expect_exact(struct shapes *s)
     verified(a, "stock:2", "");
 }
 
+/* ---- Cases that random writes do not make ---- */
+
+static void expect_refusals(struct app *a)
+{
+    cache(a, "HINCRBY page:1 views 1", "ERR *marked as deleted*");
+    transaction(a, "page:1", WORDS("WB.ADD page:1 views 1", "HINCRBY page:1 views 1"), "*marked as deleted*");
+    transaction(a, "page:0", WORDS("DEL page:0", "HINCRBY page:0 views 1"), "*marked as deleted*");
+    cache(a, "HSET stock:1 n -1", "ERR *nonnegative*");
+    cache(a, "WB.ADD page:1 views 1", "OK");
+    cache(a, "HINCRBY page:1 views 1", "ERR *marked as deleted*");
+    cache(a, "HINCRBYFLOAT sensor:1 high 1", "ERR *highest*");
+}
+
+/* SQL lowers a score after the command, and before its flush. */
+static void repeat_a_best_score(struct app *a)
+{
+    cache(a, "ZADD board:5 70 ann", "1");
+    flushed(a, "board:5");
+    app_pause_flush(a, true);
+    cache(a, "ZADD board:5 70 ann", "0");
+    sql(a, "UPDATE board SET points = 0 WHERE game = 5", "");
+    app_pause_flush(a, false);
+    flushed(a, "board:5");
+    sql(a, "SELECT points FROM board WHERE game = 5", "70");
+    cache(a, "DEL board:5", "1");
+}
+
 /* ---- Batches that wait in COMMIT ---- */
 
 /* The batch of a group waits while the test holds the advisory lock (GATE, group). PostgreSQL does not notice
@@ -184,13 +211,8 @@ APP_TEST(each_table_ends_like_its_twin)
     struct shapes s;
     create_gate(a);
     shapes_init(&s, a);
-    cache(a, "HINCRBY page:1 views 1", "ERR *marked as deleted*");
-    transaction(a, "page:1", WORDS("WB.ADD page:1 views 1", "HINCRBY page:1 views 1"), "*marked as deleted*");
-    transaction(a, "page:0", WORDS("DEL page:0", "HINCRBY page:0 views 1"), "*marked as deleted*");
-    cache(a, "HSET stock:1 n -1", "ERR *nonnegative*");
-    cache(a, "WB.ADD page:1 views 1", "OK");
-    cache(a, "HINCRBY page:1 views 1", "ERR *marked as deleted*");
-    cache(a, "HINCRBYFLOAT sensor:1 high 1", "ERR *highest*");
+    expect_refusals(a);
+    repeat_a_best_score(a);
     for (unsigned round = 1; round <= a->scenario->options.rounds; round++) {
         coalesce(&s);
         shapes_write(&s, WRITES);

@@ -151,7 +151,8 @@ static bool score_is_rounded(const struct member_write *w, double before, double
 
 static bool write_set_member(struct member_write *w, struct bytes name, double before, double score)
 {
-    if ((before == score && w->increment.data == NULL) || (isnan(before) && isnan(score))) {
+    bool writes_equal = w->increment.data != NULL || map_compares_value(w->map);
+    if ((before == score && !writes_equal) || (isnan(before) && isnan(score))) {
         return true;
     }
     if (!isnan(score) && w->map->kind->columns == MAP_COLUMNS_SCORE && score_is_rounded(w, before, score)) {
@@ -188,7 +189,8 @@ static bool write_hash_members(struct member_write *w, const struct bytes *names
     bool accepted = true;
     for (uint32_t i = 0; accepted && i < n; i++) {
         if ((before[i].data != NULL) != (texts[i].data != NULL) || !bytes_equal(before[i], texts[i]) ||
-            (w->increment.data != NULL && w->map->sum_bits != 0)) {
+            (w->increment.data != NULL && w->map->sum_bits != 0) ||
+            (texts[i].data != NULL && map_compares_value(w->map))) {
             accepted = write_member_row(w, names[i], before[i], texts[i]);
         }
     }

@@ -164,7 +164,8 @@ static void zadd_increment(
     char room[SCORE_TEXT_BYTES];
     struct bytes increment = score_print(m.score, room);
     double old = set_find(set->value, m.name), by = m.score;
-    const struct map_field *column = map_find_column(transaction_map(c->t, set->key), set->key, m.name);
+    const struct map *map = transaction_map(c->t, set->key);
+    const struct map_field *column = map != NULL ? map_value_field(map) : NULL;
     double score = add_to_score(column, old, by, increment);
     if (!zadd_allows(z, old, score)) {
         resp_null(c->out);
@@ -199,8 +200,9 @@ static void zadd_members(
             *now = score;
         }
     }
+    bool writes_equal = !z->nx && !z->gt && !z->lt && map_compares_value(transaction_map(c->t, set->key));
     for (uint32_t i = 0; i < z->n; i++) {
-        if (!isnan(members[i].score) && members[i].score != old[i]) {
+        if (!isnan(members[i].score) && (members[i].score != old[i] || (writes_equal && first[i] == i))) {
             members[n_changes++] = members[i];
         }
     }

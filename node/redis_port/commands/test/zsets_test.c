@@ -95,12 +95,13 @@ TEST_WITH(a_counter_gets_the_sum_that_its_column_gets, begin, end)
     struct transaction *t = *state;
     Wbmap__Field column = {.type_oid = MAP_TYPE_NUMERIC, .adds = true};
     Wbmap__Map def = {.collection = VALUE_ZSET};
-    struct map_field fields[] = {{0}, {.def = &column}};
+    struct map_merge merge = {0};
+    struct map_field fields[] = {{0}, {.def = &column, .merge = &merge}};
     struct map map = {.def = &def, .kind = map_kind_of(&def), .fields = fields, .n_keys = 1};
     t->map = &map;
     assert_says(t, "ZADD z 0.1 a 0.1 b 16777216 c", ":3");
     assert_says(t, "ZINCRBY z 0.2 a", "$19 0.30000000000000004");
-    map.sum_bits = 1;
+    merge.adds = true;
     assert_says(t, "ZINCRBY z 0.2 b", "$19 0.29999999999999999"); /* the double next to 0.3 */
     assert_says(t, "ZRANGEBYSCORE z 0.3 0.3", "*1 $1 b");
     column.type_oid = MAP_TYPE_FLOAT4;
