@@ -37,6 +37,21 @@ APP_TEST(highest_and_lowest_are_merged_with_the_row_at_the_flush)
     verified(a, "e:1", "");
 }
 
+APP_TEST(the_default_of_a_new_row_is_compared_although_it_is_not_flushed_yet)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE lap (id int PRIMARY KEY, name text, best int DEFAULT 500); "
+                  "SELECT wb.map('lap:<id>', 'lap', fields => '{name}', lowest => '{best}')");
+    app_pause_flush(a, true);
+    cache(a, "HSET lap:1 name a", "1");
+    cache(a, "HSET lap:1 best 840", "0");
+    cache(a, "HSET lap:2 best 840", "1");
+    cache(a, "HGET lap:1 best", "500");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "TABLE lap ORDER BY id", "1|a|500 2|NULL|840");
+}
+
 APP_TEST(a_blind_set_does_not_show_a_time_that_the_row_is_past)
 {
     struct app *a = *state;

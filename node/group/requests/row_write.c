@@ -262,6 +262,16 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
     return true;
 }
 
+/* A new row gets the DEFAULT of @field. Later values are compared with it, even if they share its flush. */
+static void row_bound_by_default(struct row_write *w, const struct map_field *field)
+{
+    struct sum sum;
+    if (w->absent && !w->hidden && field->bit != 0 && merge_compares(field->merge) &&
+        field->initial.data != NULL && sum_parse(field, field->initial, w->wide_sums, &sum)) {
+        sums_add(w->sums, field->bit, &sum);
+    }
+}
+
 /* Make w->value of @texts, which may point into it. */
 static bool row_make_value(struct row_write *w, const struct bytes *texts)
 {
@@ -293,6 +303,7 @@ static bool row_complete_value(struct row_write *w)
         const struct map_field *field = &map->fields[i];
         if (is_partial && w->old == NULL && texts[i].data == NULL) {
             texts[i] = field->initial;
+            row_bound_by_default(w, field);
         } else if (!is_partial && field->bit == 0 &&
                    (w->old == NULL || !fields_find(value_bytes(w->old), field->name, &texts[i]))) {
             /* Ignore a read-only field that the client sent, so that a hash can be written back as read. */
