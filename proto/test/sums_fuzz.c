@@ -1,7 +1,7 @@
 /* A libFuzzer target for the sums of counters. Build and run with tools/fuzz.
  *
- * The input is read as encoded sums, as an increment or a bound, and as the text of a column. What is accepted must stay
- * the same when it is written and read again. */
+ * The input is read as encoded sums, as an increment or a bound, and as the text of a column. What is
+ * accepted must stay the same when it is written and read again. */
 #include "proto/base/check.h"
 #include "proto/maps/map_types.h"
 #include "proto/maps/sums.h"

@@ -221,6 +221,9 @@ APP_TEST(each_table_ends_like_its_twin)
         expect_exact(&s);
         kill_a_leader(&s);
         expect_exact(&s);
+        if (round == 1) { /* a rewind also counts each WB.ADD that has found its row hidden */
+            sql(a, "SELECT lost FROM wb.freshness", "0");
+        }
         rewind_database(&s, round);
         expect_exact(&s);
         shapes_expect_reads(&s);

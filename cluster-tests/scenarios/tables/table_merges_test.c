@@ -209,7 +209,8 @@ APP_TEST(a_like_is_created_at_the_time_of_its_command_whatever_the_order_of_the_
     app_pause_flush(a, false);
     all_flushed(a);
     sql(a,
-        "SELECT at BETWEEN before - interval '0.1 s' AND now() - interval '0.9 s' FROM likes, mark WHERE usr = 7000",
+        "SELECT at BETWEEN before - interval '0.1 s' AND now() - interval '0.9 s' "
+        "FROM likes, mark WHERE usr = 7000",
         "t");
 }
 
@@ -268,10 +269,10 @@ APP_TEST(a_script_sees_a_member_alike_under_both_keys)
         "SELECT wb.map('b:<game>', 'b', members => 'name', score => 'points', fields => '{team}')");
     for (int i = 0; i < 2; i++) {
         cache(a,
-            TEXT(
-                "EVAL for\ti=1,%s\tdo\tend;local\tr,k=redis.call,KEYS[1];r('HSET',k..':bob','points',1,'team','blue');"
-                "r('ZINCRBY','b:%d',2,'ann');return{r('HGET',k..':ann','team'),r('HGET',k..':ann','points'),"
-                "r('ZCARD','b:%d')} 1 {b:%d}",
+            TEXT("EVAL for\ti=1,%s\tdo\tend;local\tr,k=redis.call,KEYS[1];"
+                 "r('HSET',k..':bob','points',1,'team','blue');"
+                 "r('ZINCRBY','b:%d',2,'ann');return{r('HGET',k..':ann','team'),r('HGET',k..':ann','points'),"
+                 "r('ZCARD','b:%d')} 1 {b:%d}",
                 pauses[i], i, i, i),
             "red 7 2");
     }
