@@ -1,5 +1,5 @@
-/* What the function of a request can do: read keys, write keys, and add keys. Writes are only
- * collected here. evaluator.c runs the function, and puts its writes into the log. */
+/* What the function of a request can do beside reading (transaction_read.c): write keys, and add keys.
+ * Writes are only collected here. evaluator.c runs the function, and puts its writes into the log. */
 #include "node/group/requests/added_keys.h"
 #include "node/group/requests/key_spelling.h"
 #include "node/group/requests/row_write.h"
@@ -53,126 +53,6 @@ void transaction_add_work(struct transaction *t, uint64_t bytes)
 uint64_t transaction_written_bytes(const struct transaction *t)
 {
     return t->writes.value_bytes;
-}
-
-/* ---- Reads ---- */
-
-const struct key_lookup *transaction_lookup(struct transaction *t, struct bytes key)
-{
-    if (!t->lookup_cached) {
-        key_lookup(t->context, key, t->request->stale ? VIEW_STALE : VIEW_NEWEST, t->stamp_ms, &t->lookup);
-        t->lookup_cached = t->has_one_key;
-    }
-    return &t->lookup;
-}
-
-static void note_seen_proposal(struct transaction *t, struct proposal *p)
-{
-    if (p != NULL && (t->seen == NULL || p->seq > t->seen->seq)) {
-        t->seen = p;
-    }
-}
-
-void transaction_note_read(struct transaction *t, struct pending_write *w)
-{
-    if (w != NULL) {
-        pending_write_show(w, t->request->conn_id);
-        note_seen_proposal(t, w->proposal);
-    }
-}
-
-/* A write that is not acknowledged yet need not be visible, except to a connection that has made it or seen
- * it. A read that leaves it out can be answered at once, instead of after the write has applied. */
-bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
-    const struct pending_write *w, struct transaction_value *applied)
-{
-    if (w->conn_id == t->request->conn_id || w->shared) {
-        return false;
-    }
-    struct key_lookup k;
-    key_lookup(t->context, key, VIEW_APPLIED, t->stamp_ms, &k);
-    *applied = k.now;
-    return k.state != KEY_NOT_LOADED && !state_entry_expired(k.entry, t->stamp_ms);
-}
-
-/* Read @key from the group: from its newest pending write, or from the applied state. */
-static void read_from_group(struct transaction *t, struct bytes key, struct transaction_value *out)
-{
-    const struct key_lookup *k = transaction_lookup(t, key);
-    if (k->collection != NULL && t->request->op != GROUP_TRANSACTION && value_type_is_set(k->now.type)) {
-        transaction_refuse(t, "the key is a %s whose members are rows of %s: use Redis commands, or SQL",
-            value_type_name(k->now.type), k->collection->map->def->sql_table);
-        *out = (struct transaction_value){.version_known = true};
-    } else if (k->collection != NULL) {
-        note_seen_proposal(t, overlay_newest_upto(&t->context->overlay, k->collection->seq));
-        *out = k->now;
-    } else if (k->state == KEY_NOT_LOADED && k->entry != NULL) {
-        /* Either the key is only written, or a script has just found it and will run again after the load.
-         * Until then the outdated copy is the best guess. */
-        struct key_lookup outdated;
-        key_lookup(t->context, key, VIEW_STALE, t->stamp_ms, &outdated);
-        *out = outdated.now;
-    } else if (k->pending == NULL || t->sees_all_pending ||
-               !transaction_may_skip_pending(t, key, k->pending, out)) {
-        transaction_note_read(t, k->pending);
-        *out = k->now;
-    }
-}
-
-static struct transaction_value value_of_write(const struct transaction_write *w)
-{
-    return (struct transaction_value){
-        .value = w->value, .type = w->type, .expires_at_ms = w->expires_at_ms, .null_row = w->null_row};
-}
-
-/* Read @key as it was when the draft @t first read it. */
-static void read_in_draft(struct transaction *t, struct bytes key, struct transaction_value *out)
-{
-    struct transaction_write *read = write_set_find(t->reads, key);
-    if (read == NULL) {
-        read_from_group(t, key, out);
-        t->seen = NULL; /* keep no pointer to the proposal: it may be freed before the draft ends */
-        struct value *value = out->value != NULL ? value_ref(out->value) : NULL;
-        read = write_set_put(t->reads, key, value, out->type, out->expires_at_ms);
-        read->null_row = out->null_row;
-    }
-    *out = value_of_write(read);
-}
-
-void transaction_get(struct transaction *t, struct bytes key, struct transaction_value *out)
-{
-    /* To walk over a hash takes several times longer than to copy a string. */
-    enum { COPIES_PER_WALK = 4 };
-    const struct transaction_write *own = write_set_find(&t->writes, key);
-    if (own == NULL && t->collections.n > 0) {
-        own = write_set_find(&t->collections, key);
-    }
-    if (own != NULL) {
-        /* A key that is read was loaded. So a blind write of it adds to a row that the load has not found. */
-        *out = own->blind ? (struct transaction_value){0} : value_of_write(own);
-        out->own = true;
-    } else if (t->reads != NULL) {
-        read_in_draft(t, key, out);
-    } else {
-        read_from_group(t, key, out);
-    }
-    if (out->value != NULL) {
-        t->work += out->type != VALUE_STRING ? out->value->len : out->value->len / COPIES_PER_WALK;
-    }
-}
-
-uint32_t transaction_pin_version(struct transaction *t, struct bytes key)
-{
-    const struct proposal *open = t->context->overlay.open;
-    struct transaction_write *own = write_set_find(&t->writes, key);
-    if (own != NULL) {
-        own->pinned = true;
-        return (open != NULL ? open->n_writes : 0) + (uint32_t)(own - t->writes.all);
-    }
-    struct pending_write *w = transaction_lookup(t, key)->pending;
-    CHECK(w != NULL && w->proposal == open);
-    w->replaceable = false;
-    return w->ordinal;
 }
 
 /* ---- Writes ---- */
@@ -257,7 +137,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         transaction_use_key(t, &row->key, false); /* a draft is checked by what it has read */
     }
     if (t->reads != NULL) {
-        read_in_draft(t, row->key, &k.now);
+        transaction_read_in_draft(t, row->key, &k.now);
     } else {
         transaction_note_read(t, k.pending);
     }

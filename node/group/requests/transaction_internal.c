@@ -17,28 +17,6 @@ void transaction_refuse(struct transaction *t, const char *format, ...)
     t->refused = true;
 }
 
-bool transaction_find_copy(struct transaction *t, struct bytes key, struct transaction_value *out)
-{
-    const struct transaction_write *own = write_set_find(&t->writes, key);
-    if (own != NULL) {
-        *out = (struct transaction_value){
-            .value = own->value, .type = own->type, .expires_at_ms = own->expires_at_ms, .own = true};
-        return !own->blind;
-    }
-    const struct key_lookup *k = transaction_lookup(t, key);
-    *out = k->now;
-    if (k->state != KEY_NOT_LOADED) {
-        return true;
-    }
-    if (k->pending != NULL) {
-        *out = (struct transaction_value){.value = k->pending->value, .type = k->pending->type};
-    } else if (k->entry != NULL && state_entry_row(k->entry) != NULL) {
-        /* An outdated copy still has the fields that the flush, or a rewind, must write. */
-        *out = (struct transaction_value){.value = state_entry_value(k->entry), .type = k->entry->type};
-    }
-    return false;
-}
-
 /* Is a delete of @parent retained that was flushed after the last known flush of its @child (may be NULL)? */
 static bool parent_was_deleted(
     const struct group_context *g, struct bytes parent, const struct state_entry *child)

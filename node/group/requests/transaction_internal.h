@@ -33,6 +33,8 @@ void transaction_note_read(struct transaction *t, struct pending_write *w);
 /* May a read leave out the pending write of @key? Then *@applied is what it sees instead. */
 bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     const struct pending_write *w, struct transaction_value *applied);
+/* Read @key as it was when the draft @t first read it. */
+void transaction_read_in_draft(struct transaction *t, struct bytes key, struct transaction_value *out);
 /* Get the newest copy of the mapped row @key, for a write that builds on it without reading the key. Returns
  * whether the row is known. If not, the copy is blind or outdated, or there is none. */
 bool transaction_find_copy(struct transaction *t, struct bytes key, struct transaction_value *out);
