@@ -96,6 +96,8 @@ const struct wbcache_group_status *cluster_leader_of(
 
 /* Wait until @group has a ready leader, and return its number. */
 unsigned cluster_leader(struct cluster *c, unsigned group);
+/* A condition for cluster_wait: does each of the nodes 1 to 3 lead a group? */
+bool cluster_each_node_leads(struct cluster *c, void *data);
 /* The same for a leader that is not @not_node. */
 unsigned cluster_other_leader(struct cluster *c, unsigned group, unsigned not_node);
 /* Wait until every group has a ready leader. */

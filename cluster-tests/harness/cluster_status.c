@@ -161,6 +161,16 @@ unsigned cluster_leader(struct cluster *c, unsigned group)
     return cluster_other_leader(c, group, 0);
 }
 
+bool cluster_each_node_leads(struct cluster *c, void *data)
+{
+    (void)data;
+    unsigned leaders = 0;
+    for (unsigned group = 0; group < c->groups; group++) {
+        leaders |= 1U << cluster_leader(c, group);
+    }
+    return leaders == (1U << 1 | 1U << 2 | 1U << 3);
+}
+
 unsigned cluster_other_leader(struct cluster *c, unsigned group, unsigned not_node)
 {
     struct leader_condition wanted = {.group = (int)group, .not_node = not_node};

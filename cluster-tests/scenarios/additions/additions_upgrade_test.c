@@ -39,16 +39,6 @@ static void upgrade_node(struct app *a, unsigned node)
     say("node %u is upgraded", node);
 }
 
-static bool each_node_leads(struct cluster *c, void *data)
-{
-    (void)data;
-    unsigned leaders = 0;
-    for (unsigned group = 0; group < c->groups; group++) {
-        leaders |= 1U << cluster_leader(c, group);
-    }
-    return leaders == (1U << 1 | 1U << 2 | 1U << 3);
-}
-
 static bool no_group_flushes(struct cluster *c, void *data)
 {
     (void)data;
@@ -96,7 +86,7 @@ static void map_too_early(struct app *a)
 {
     sql(a, MAP_COUNTERS, "ERROR 42883 *"); /* the old schema has no such argument */
     say("the owner migrates the schema, and maps counters and events, while node 3 has the old release");
-    cluster_wait(a->cluster, "each node leads a group", VISITORS_WAIT_MS, each_node_leads, NULL);
+    cluster_wait(a->cluster, "each node leads a group", VISITORS_WAIT_MS, cluster_each_node_leads, NULL);
     const char *config = TEXT("%s/node-1.conf", a->cluster->dir);
     assert_int_equal(
         program_run(WORDS(WBNODE, "--config", config, "--migration", "6"), output, sizeof output), 0);

@@ -74,16 +74,6 @@ struct upgrade {
     unsigned steps;
 };
 
-static bool each_node_leads(struct cluster *c, void *data)
-{
-    (void)data;
-    unsigned leaders = 0;
-    for (unsigned group = 0; group < c->groups; group++) {
-        leaders |= 1U << cluster_leader(c, group);
-    }
-    return leaders == (1U << 1 | 1U << 2 | 1U << 3);
-}
-
 static bool changes_are_seen(struct cluster *c, void *data)
 {
     (void)c;
@@ -101,7 +91,7 @@ static void begin_step(struct upgrade *u, const char *what)
 static void end_step(struct upgrade *u)
 {
     struct app *a = u->app;
-    cluster_wait(a->cluster, "each node leads a group", APP_WAIT_MS, each_node_leads, NULL);
+    cluster_wait(a->cluster, "each node leads a group", APP_WAIT_MS, cluster_each_node_leads, NULL);
     u->wanted = u->changer.seen + CHANGES;
     cluster_wait(a->cluster, "the cache shows each change", APP_WAIT_MS, changes_are_seen, u);
     cache_soon(a, "GET ours:0", TEXT("%u", u->steps));
