@@ -673,9 +673,13 @@ static void put_keep_skipped(struct buf *out, const struct map *map, const char 
 {
     buf_printf(out, " WHEN ");
     put_has_update_trigger(out, map);
-    buf_printf(out, " AND m & %" PRIu64 " = 0 AND (SELECT %sr.m & %" PRIu64 " <> 0 OR ", TABLE_WRITE_ADDS,
-        map->needs_old_texts ? "true OR " : "", TABLE_WRITE_BARE);
-    put_exact(out, map, schema, false);
+    buf_printf(out, " AND m & %" PRIu64 " = 0 AND (SELECT ", TABLE_WRITE_ADDS);
+    if (map->needs_old_texts) {
+        buf_printf(out, "true");
+    } else {
+        buf_printf(out, "r.m & %" PRIu64 " <> 0 OR ", TABLE_WRITE_BARE);
+        put_exact(out, map, schema, false);
+    }
     buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
     put_live_row_matches(out, map);
     buf_printf(out, ") THEN false");
