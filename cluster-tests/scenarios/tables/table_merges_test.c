@@ -294,6 +294,19 @@ APP_TEST(a_board_keeps_the_highest_score_of_each_member)
     sql(a, "TABLE b ORDER BY name", "a|10|0 b|20|1");
 }
 
+APP_TEST(a_member_that_equals_its_copy_still_raises_the_row)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE b (name text PRIMARY KEY, best int NOT NULL); "
+                  "SELECT wb.map('best', 'b', members => 'name', value => 'best', highest => '{best}')");
+    cache(a, "HSET best ann 70", "1");
+    all_flushed(a);
+    sql(a, "UPDATE b SET best = 0", "");
+    cache(a, "HSET best ann 70", "0");
+    all_flushed(a);
+    sql(a, "TABLE b", "ann|70");
+}
+
 int main(int argc, char **argv)
 {
     static struct app a = {.unwatched = true, .plain_role = true};
