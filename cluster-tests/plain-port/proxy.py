@@ -109,6 +109,10 @@ class Proxy:
                 pipe.sources[direction].setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
                 spawn(pipe.pump, direction)
 
+    def lasting_pipes(self):
+        """The open links and relay connections. A greeting has only a hello, and ends by itself."""
+        return [pipe for pipe in self.pipes if len(pipe.recorded) > 1 and not any(pipe.ended)]
+
     def isolate(self, *nodes):
         """Pass nothing to or from these nodes, and report no error, like a broken cable. No nodes: heal."""
         with self.changed:

@@ -100,9 +100,9 @@ def a_bad_message_closes_only_its_connection(site):
     for direction in (UP, DOWN):
         for message in (b"\xff\xff\xff\xff", struct.pack(">I", 1 << 30), frame(b"\xff" * 40),
                         frame(b"\x0a\x7fshort"), b"*1\r\n$4\r\nPING\r\n"):
-            site.relay(other)
-            pipe = site.relay(front)
-            others = [each for each in site.proxy.pipes if each is not pipe and not any(each.ended)]
+            other_relay, pipe = site.relay(other), site.relay(front)
+            others = [each for each in site.proxy.lasting_pipes() if each is not pipe]
+            assert other_relay in others and len(others) > 1
             pipe.inject(direction, message)
             until("%r closes the connection" % message, lambda: pipe.ended[1 - direction])
             count += 1
