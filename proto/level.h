@@ -92,6 +92,10 @@ enum {
     LEVEL_WIDE_SUMS = 6,
     /* A row remembers when a command has made it, and whether one may bring it back (state_rows.h). */
     LEVEL_ROW_BIRTHS = 6,
+    /* A log entry, and so a value or a transaction, can have more than 1 MiB (limits.h). */
+    LEVEL_LARGE_WRITES = 6,
+    /* A hash, a set, a sorted set or a list above 1 MiB is stored in buckets (large_value.h). */
+    LEVEL_LARGE_VALUES = 6,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */
