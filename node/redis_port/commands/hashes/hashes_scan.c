@@ -63,7 +63,9 @@ void redis_hscan(struct redis_call *c)
         uint32_t bucket = whole ? from : hscan_bucket(field.name);
         if ((whole || (bucket >= from && bucket < end)) && member_scan_matches(&scan, field.name)) {
             member_scan_add(&scan, field.name);
-            member_scan_add(&scan, field.value);
+            if (!scan.no_values) {
+                member_scan_add(&scan, field.value);
+            }
         }
     }
     member_scan_end(c, &scan, end == HSCAN_BUCKETS ? 0 : end);

@@ -24,10 +24,10 @@ bool member_scan_begin(struct redis_call *c, struct member_scan *scan)
 
 bool member_scan_parse(struct redis_call *c, struct member_scan *scan)
 {
-    for (uint32_t i = 3; i < c->n; i += 2) {
+    for (uint32_t i = 3; i < c->n; i++) {
         bool has_value = i + 1 < c->n;
         if (has_value && redis_word_is(c->args[i], "count")) {
-            if (!redis_parse_integer(c->args[i + 1], &scan->count)) {
+            if (!redis_parse_integer(c->args[++i], &scan->count)) {
                 resp_error(c->out, redis_error_integer);
                 return false;
             }
@@ -36,8 +36,10 @@ bool member_scan_parse(struct redis_call *c, struct member_scan *scan)
                 return false;
             }
         } else if (has_value && redis_word_is(c->args[i], "match")) {
-            scan->pattern = c->args[i + 1];
+            scan->pattern = c->args[++i];
             scan->all = bytes_equal(scan->pattern, bytes_from_text("*"));
+        } else if (redis_word_is(c->args[i], "novalues") && redis_word_is(c->args[0], "hscan")) {
+            scan->no_values = true;
         } else {
             resp_error(c->out, redis_error_syntax);
             return false;

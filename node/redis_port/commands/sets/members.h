@@ -10,7 +10,8 @@ struct member_scan {
     uint64_t cursor;
     int64_t count;
     struct bytes pattern;
-    bool all; /* no pattern, or "*" */
+    bool all;       /* no pattern, or "*" */
+    bool no_values; /* HSCAN's NOVALUES */
     uint64_t glob_steps;
     struct buf found; /* the matches are collected first, because the reply begins with their number */
     size_t n_found;

@@ -36,6 +36,9 @@ TEST_WITH(small_hash_is_scanned_in_one_step, begin, end)
     assert_says(t, "HSCAN h 0 match a* count 100", "*2 $1 0 *4 $2 a1 $1 1 $2 a2 $1 3");
     assert_says(t, "HSCAN h 0 MATCH a* MATCH b", "*2 $1 0 *2 $1 b $1 2");
     assert_says(t, "HSCAN h 0 MATCH x", "*2 $1 0 *0");
+    assert_says(t, "HSCAN h 0 NOVALUES", "*2 $1 0 *3 $2 a1 $1 b $2 a2");
+    assert_says(t, "HSCAN h 0 COUNT 5 novalues MATCH a*", "*2 $1 0 *2 $2 a1 $2 a2");
+    assert_says(t, "HSCAN h 0 MATCH novalues", "*2 $1 0 *0");
     assert_says(t, "HSET h \"\" 4", ":1");
     assert_says(t, "HSCAN h 0 MATCH ** COUNT 1", "*2 $1 0 *6 $2 a1 $1 1 $1 b $1 2 $2 a2 $1 3");
     assert_says(t, "HSCAN h 0 MATCH *", "*2 $1 0 *8 $2 a1 $1 1 $1 b $1 2 $2 a2 $1 3 $0  $1 4");
