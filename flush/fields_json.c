@@ -178,7 +178,8 @@ bool fields_json_read(uint8_t type, const struct bytes *texts, uint32_t n, struc
         if (name.data == rooms[0]) {
             may_repeat = true;
         }
-        good = json_add_field(type, name, texts[2 * i + 1], rooms[1], out) && out->len <= LIMIT_VALUE_BYTES;
+        good = json_add_field(type, name, texts[2 * i + 1], rooms[1], out) &&
+               out->len <= LIMIT_LARGE_VALUE_BYTES;
     }
     fields_end(out, n);
     free(rooms[0]);

@@ -27,7 +27,7 @@ void fields_json_append(uint8_t type, struct bytes encoded, struct buf *out);
  *
  * Returns false, and leaves @out undefined, if this cache cannot have written the value: it has no field, has
  * one name twice (such as "a" and "\x61") and is no list, has a score that is no number, or is longer than
- * LIMIT_VALUE_BYTES when encoded. Sets @out->failed if there is no memory. */
+ * LIMIT_LARGE_VALUE_BYTES when encoded. Sets @out->failed if there is no memory. */
 bool fields_json_read(uint8_t type, const struct bytes *texts, uint32_t n, struct buf *out);
 
 #endif

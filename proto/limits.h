@@ -4,15 +4,26 @@
 
 enum {
     LIMIT_KEY_BYTES = 1024,
+    /* A mapped row, and the flat form of a hash, set, sorted set or list. Below LEVEL_LARGE_WRITES, any
+     * value. */
     LIMIT_VALUE_BYTES = 1024 * 1024,
+    /* A string without a mapping. No value in the log, a snapshot or wb.entry is larger, whatever its type. */
+    LIMIT_LARGE_VALUE_BYTES = 16 * 1024 * 1024,
     /* The hash of an event. LIMIT_VALUE_BYTES are for the values of its fields; the rest is for names. */
     LIMIT_EVENT_BYTES = LIMIT_VALUE_BYTES + 2048,
-    /* A log entry has room for the largest value, its key and a header. libraft recommends about 1 MB at
-     * most. */
-    LIMIT_ENTRY_BYTES = LIMIT_VALUE_BYTES + LIMIT_KEY_BYTES + 4096,
+    /* The keys that one transaction uses, and its writes. A version has 16 bits for a write's position in
+     * its log entry. */
+    LIMIT_TRANSACTION_KEYS = 65536,
+    /* What one transaction writes: 16 MiB of values, and 64 bytes for each key and its framing. */
+    LIMIT_TRANSACTION_BYTES = LIMIT_LARGE_VALUE_BYTES + 64 * LIMIT_TRANSACTION_KEYS,
+    /* A log entry has room for the largest transaction and a header. */
+    LIMIT_ENTRY_BYTES = LIMIT_TRANSACTION_BYTES + 1024,
+    /* The two limits of a transaction below LEVEL_LARGE_WRITES. Older nodes refuse a larger log entry. */
+    LIMIT_SMALL_TRANSACTION_WRITES = 16384,
+    LIMIT_SMALL_TRANSACTION_BYTES = LIMIT_VALUE_BYTES + LIMIT_KEY_BYTES + 3072,
     /* Group commit closes an entry at this size, far below the limit. */
     LIMIT_ENTRY_TARGET_BYTES = 64 * 1024,
-    /* Writes in one log entry. A version has only 16 bits for the write's position in its entry. */
+    /* Group commit also closes an entry at this many writes. A larger transaction has an entry of its own. */
     LIMIT_ENTRY_WRITES = 16384,
     /* A frame of the client protocol has room for the largest write, or for an answer with many values. */
     LIMIT_FRAME_BYTES = 4 * 1024 * 1024,

@@ -22,11 +22,14 @@
 
 enum {
     LINK_HEAD_BYTES = 7,
-    LINK_BODY_BYTES_MAX = 33 * LIMIT_ENTRY_BYTES, /* libraft puts up to 32 entries in a message */
-    LINK_PIECE_BYTES = 64 * 1024,                 /* what is sent in one PIECE or PART */
+    /* A message has one large entry (link_queue.h), or from older nodes up to 32 small ones. */
+    LINK_BODY_BYTES_MAX = 34 * LIMIT_SMALL_TRANSACTION_BYTES,
+    LINK_PIECE_BYTES = 64 * 1024, /* what is sent in one PIECE or PART */
     LINK_PARTS_BYTES_MAX = LIMIT_ENTRY_BYTES + 64,
     LINK_STATUS_BYTES_MAX = 512 * 1024,
 };
+
+_Static_assert(LINK_PARTS_BYTES_MAX <= LINK_BODY_BYTES_MAX, "the largest entry must fit into a message");
 
 enum link_kind {
     LINK_MESSAGE,

@@ -94,7 +94,7 @@ static bool read_string_row(
     struct pg_load_answer *a, const PGresult *result, int i, uint32_t bytes_max, struct load_row *row)
 {
     int32_t bytes;
-    if (!pg_result_int4(result, i, LOAD_VALUE_BYTES, &bytes) || bytes > LIMIT_VALUE_BYTES) {
+    if (!pg_result_int4(result, i, LOAD_VALUE_BYTES, &bytes) || bytes > LIMIT_LARGE_VALUE_BYTES) {
         add_bad_row(a, row->key);
         return true;
     }

@@ -10,7 +10,7 @@
 /* The most bytes that the server sends for valid fields: the names and values, each with a length of 4 bytes.
  * The worst case is a name or value of one byte that is not text: 2 bytes in our format, and 8 from the
  * server (the length, \x and two digits). A score has 9 bytes in our format, and at most 28. */
-enum { PG_LOAD_FIELDS_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
+enum { PG_LOAD_FIELDS_BYTES_MAX = 4 * LIMIT_LARGE_VALUE_BYTES };
 
 struct pg_load_answer {
     struct load_result result; /* borrows from the PGresult and from the arrays below */

@@ -16,9 +16,7 @@
 #define STATEMENT_EXPIRED "wb_find_expired"
 #define STATEMENT_TABLE   "wb_begin_table_read"
 
-/* These two conditions guarantee that a load of a single key never leaves its value out. */
-_Static_assert((int)PG_LOAD_ANSWER_BYTES >= (int)LIMIT_VALUE_BYTES, "one key's value must fit");
-_Static_assert((int)PG_LOAD_ANSWER_BYTES >= (int)PG_LOAD_FIELDS_BYTES_MAX, "one key's fields must fit");
+_Static_assert((int)PG_LOAD_ANSWER_BYTES >= (int)LIMIT_VALUE_BYTES, "one mapped row must fit");
 
 /* Offsets in an array of keys: the number of elements, and the first element, which follows the header. */
 enum { ARRAY_COUNT = 12, ARRAY_KEYS = PG_ARRAY_HEADER_BYTES };
@@ -159,8 +157,10 @@ void pg_load_request_begin_table(struct pg_connection *c, unsigned timeout_ms)
 void pg_load_request_ask_for(struct pg_load_request *r, uint32_t keys_max)
 {
     r->asked = r->n < keys_max ? r->n : keys_max;
-    uint32_t share = PG_LOAD_ANSWER_BYTES / (r->asked == 0 ? 1 : r->asked);
-    r->value_bytes_max = share < LIMIT_VALUE_BYTES ? share : LIMIT_VALUE_BYTES;
+    /* A load of a single key never leaves its value out. */
+    uint32_t share = r->asked <= 1 ? UINT32_MAX : PG_LOAD_ANSWER_BYTES / r->asked;
+    uint32_t largest = r->map != NULL ? LIMIT_VALUE_BYTES : LIMIT_LARGE_VALUE_BYTES;
+    r->value_bytes_max = share < largest ? share : largest;
     r->fields_bytes_max = share < PG_LOAD_FIELDS_BYTES_MAX ? share : PG_LOAD_FIELDS_BYTES_MAX;
 }
 
@@ -231,7 +231,7 @@ void pg_load_request_send_search(const struct pg_load_request *r, struct pg_conn
     pg_params_time(&ps, pg_time_from_unix_ms(r->before_ms));
     pg_params_int8(&ps, r->keys_max);
     pg_params_int4(&ps, LIMIT_KEY_BYTES);
-    pg_params_int4(&ps, LIMIT_VALUE_BYTES);
+    pg_params_int4(&ps, LIMIT_LARGE_VALUE_BYTES);
     pg_params_int4(&ps, PG_LOAD_FIELDS_BYTES_MAX);
     pg_load_request_add_place(r, last, &ps);
     pg_connection_execute(c, STATEMENT_LIMIT, &time_limit);

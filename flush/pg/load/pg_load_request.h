@@ -10,8 +10,8 @@
 
 /* The most bytes of values in one answer. Each of the n keys of a load may use 1/n of this limit, which is
  * cheaper to enforce in SQL than a running sum. A key with a longer value is reported in `later`, to be
- * loaded again among fewer keys. (A database whose encoding is not UTF-8 measures the fields in its own
- * encoding, so an answer can be somewhat longer.) */
+ * loaded again among fewer keys, or alone: a single key may exceed the limit. (A database whose encoding is
+ * not UTF-8 measures the fields in its own encoding, so an answer can be somewhat longer.) */
 enum { PG_LOAD_ANSWER_BYTES = 8 * 1024 * 1024 };
 
 enum pg_load_kind {

@@ -251,7 +251,7 @@ static void loader_log_bad_rows(struct pg_loader *l, const struct load_result *r
         " key=%s key_bytes=%zu message=\"this row of table entry cannot be read (no value, one above %d"
         " bytes, fields that are empty or do not fit the type, or no version above 0):"
         " somebody wrote it by hand; correct or delete it\"",
-        l->bad_rows, text, result->bad[0].len, LIMIT_VALUE_BYTES);
+        l->bad_rows, text, result->bad[0].len, LIMIT_LARGE_VALUE_BYTES);
     l->bad_rows = 0;
     l->bad_rows_logged_ms = now_ms;
 }

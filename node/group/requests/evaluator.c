@@ -205,12 +205,12 @@ static enum evaluated answer_question(struct evaluator *e, struct group_request 
 
 /* Add the outcome of the try @once to @need, and return how many bytes of its reply are kept: all, or none.
  * The reply is left out rather than make the writes too large for a log entry. */
-static size_t add_need_of_once(const struct group_once *once, struct entry_need *need)
+static size_t add_need_of_once(const struct group_once *once, size_t bytes_max, struct entry_need *need)
 {
     size_t len = once->reply->len;
     need->items++;
     need->bytes += OUTCOME_RESULT_BYTES;
-    if (len > GROUP_KEPT_REPLY_BYTES_MAX || need->bytes + len > ENTRY_NEED_BYTES_MAX) {
+    if (len > GROUP_KEPT_REPLY_BYTES_MAX || need->bytes + len > bytes_max) {
         return 0;
     }
     need->bytes += len;
@@ -244,6 +244,24 @@ static bool refuse_if_table_is_full(struct transaction *t, const struct transact
     return true;
 }
 
+/* Refuse the request of @t with TOO_BIG if it is large, and its @bytes or @entries alone exceed the dirty
+ * budget: no retry would help. */
+static bool refuse_if_budget_is_too_small(struct transaction *t, uint64_t bytes, uint64_t entries)
+{
+    const struct group_config *config = &t->context->config;
+    if (bytes > config->dirty_bytes_max && bytes > LIMIT_SMALL_TRANSACTION_BYTES) {
+        transaction_refuse_size(t, "the command or transaction writes too many bytes", bytes,
+            config->dirty_bytes_max, ": raise limits.dirty_bytes");
+    } else if (entries > config->dirty_entries_max && entries > LIMIT_REQUEST_KEYS) {
+        transaction_refuse_size(t, "the command or transaction writes too many keys", entries,
+            config->dirty_entries_max, ": raise limits.dirty_entries");
+    } else {
+        return false;
+    }
+    request_finish(t->request, STATUS_TOO_BIG, t->too_big);
+    return true;
+}
+
 /* Refuse the request of @t with OVERLOADED if its writes do not fit into the dirty budget. A write of a key
  * that is dirty already counts only as far as the value grows, or if it opens an addition. */
 static bool refuse_if_over_budget(struct transaction *t)
@@ -268,6 +286,9 @@ static bool refuse_if_over_budget(struct transaction *t)
     }
     if (more_bytes + more_entries == 0 || !group_over_budget(t->context, more_bytes, more_entries)) {
         return false;
+    }
+    if (refuse_if_budget_is_too_small(t, more_bytes, more_entries)) {
+        return true;
     }
     request_finish(t->request, STATUS_OVERLOADED, group_flush_error(t->context));
     return true;
@@ -305,6 +326,23 @@ static struct entry_need measure_need(const struct transaction *t)
         need.bytes += outcome_bytes_max(t->request);
     }
     return need;
+}
+
+/* Does @need, that of @t, fit into one log entry? If not, @t is refused. */
+static bool need_is_within_limits(struct transaction *t, struct entry_need need)
+{
+    uint32_t writes_max =
+        transaction_may_be_large(t) ? LIMIT_TRANSACTION_KEYS : LIMIT_SMALL_TRANSACTION_WRITES;
+    if (t->writes.n > writes_max) {
+        transaction_refuse_size(t, "the command or transaction writes too many keys and members", t->writes.n,
+            writes_max, transaction_level_cause(t));
+    } else if (need.bytes > transaction_bytes_max(t)) {
+        transaction_refuse_size(t, "the command or transaction writes too many bytes", need.bytes,
+            transaction_bytes_max(t), transaction_level_cause(t));
+    } else {
+        return true;
+    }
+    return false;
 }
 
 /* If @w changes a part of a large value, it will probably be logged as a small change (log_change.h).
@@ -455,14 +493,10 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
         need = measure_need(t);
     }
     const struct group_once *once = request_once(r);
-    size_t kept_bytes = once != NULL ? add_need_of_once(once, &need) : 0;
-    if (need.bytes > ENTRY_NEED_BYTES_MAX || need.items > LIMIT_ENTRY_WRITES) {
+    size_t kept_bytes = once != NULL ? add_need_of_once(once, transaction_bytes_max(t), &need) : 0;
+    if (!need_is_within_limits(t, need)) {
         status = STATUS_TOO_BIG;
-        if (t->collections.n > 0) {
-            r->message =
-                "the rows that one command or transaction writes can have at most 1 MiB: change fewer "
-                "members at a time";
-        }
+        r->message = t->too_big;
         discard_writes(t, status);
         need = measure_need(t);
     }

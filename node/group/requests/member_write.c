@@ -9,7 +9,10 @@
 #include "proto/base/check.h"
 #include "proto/maps/map_types.h"
 
-enum { CHANGED_MEMBERS_MAX = 4000, ROW_WORK_BYTES = 2048 /* see transaction_work */ };
+enum {
+    SMALL_CHANGED_MEMBERS_MAX = 4000, /* below LEVEL_LARGE_WRITES */
+    ROW_WORK_BYTES = 1024,            /* see transaction_work */
+};
 
 /* One command's change of a collection. */
 struct member_write {
@@ -227,6 +230,18 @@ static bool refuse_as_too_big(struct transaction *t, const char *message)
     return false;
 }
 
+bool transaction_check_members(struct transaction *t, uint64_t n)
+{
+    uint32_t most = transaction_may_be_large(t) ? LIMIT_TRANSACTION_KEYS : SMALL_CHANGED_MEMBERS_MAX;
+    if (n > most) {
+        transaction_refuse_size(t,
+            "the command or transaction changes too many members of mapped collections (change them in "
+            "steps, or with SQL)",
+            n, most, transaction_level_cause(t));
+    }
+    return n <= most;
+}
+
 static bool write_members(struct member_write *w, const struct transaction_change *change)
 {
     bool is_hash = w->map->kind->key_type == VALUE_HASH;
@@ -236,10 +251,8 @@ static bool write_members(struct member_write *w, const struct transaction_chang
     } else if (w->old != NULL) {
         n = is_hash ? fields_count(value_bytes(w->old)) : set_count(w->old);
     }
-    if (n + w->t->writes.n > CHANGED_MEMBERS_MAX) {
-        return refuse_as_too_big(w->t,
-            "a command or a transaction can change at most 4,000 members of mapped "
-            "collections: change them in steps, or with SQL");
+    if (!transaction_check_members(w->t, n + w->t->writes.n)) {
+        return false;
     }
     if (n == 0) {
         return true;

@@ -166,7 +166,7 @@ static enum status execute_operation(struct group_request *r, uint32_t i, struct
     }
     if (status == STATUS_OK && effect.kind != EFFECT_NONE) {
         if (!write_effect(t, &op, &effect)) {
-            return STATUS_INVALID;
+            return STATUS_INVALID; /* the evaluator knows the cause */
         }
         report_future_version(t, op.key, result);
     } else if (result->found && !now.version_known) {
@@ -179,8 +179,9 @@ enum status native_update(struct group_request *r, struct transaction *t)
 {
     for (uint32_t i = 0; i < r->n; i++) {
         enum status status = execute_operation(r, i, t);
-        if (status == STATUS_OK && transaction_written_bytes(t) > LIMIT_ENTRY_BYTES) {
-            status = STATUS_TOO_BIG; /* stop early: thousands of operations could each copy a large value */
+        /* Stop early: thousands of operations could each copy a large value. */
+        if (status == STATUS_OK && !transaction_check_written_bytes(t)) {
+            status = STATUS_TOO_BIG;
         }
         if (status == STATUS_OK) {
             continue;

@@ -23,9 +23,6 @@ struct entry_need {
     size_t spared_bytes; /* the part of `bytes` that changes (log_change.h) will probably leave out */
 };
 
-/* The most that one request may need. The rest is for the header of the log entry. */
-enum { ENTRY_NEED_BYTES_MAX = LIMIT_ENTRY_BYTES - 1024 };
-
 /* Make room for @need, if necessary by proposing the open entry. False: too many entries are in flight, or
  * the log has refused the open entry. The caller must then discard what it has read: those pending writes may
  * have been undone. */

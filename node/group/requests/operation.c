@@ -247,9 +247,6 @@ static enum status evaluate_append(const struct evaluation *e)
     if (now->value != NULL && now->type != VALUE_STRING) {
         return refuse_operation(e, STATUS_WRONG_TYPE);
     }
-    if (head.len > LIMIT_VALUE_BYTES || tail.len > LIMIT_VALUE_BYTES - head.len) {
-        return refuse_operation(e, STATUS_TOO_BIG);
-    }
     e->result->found = true;
     e->result->has_length = true;
     e->result->type = VALUE_STRING;

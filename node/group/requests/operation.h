@@ -54,7 +54,7 @@ struct operation {
     enum operation_hash hash;
     uint32_t members_type; /* HASH_REPLACE_MEMBERS: an enum value_type */
     struct bytes key;
-    struct bytes value;                 /* set, append, hash; at most LIMIT_VALUE_BYTES */
+    struct bytes value;                 /* set, append, hash; at most LIMIT_LARGE_VALUE_BYTES */
     int64_t delta;                      /* incr */
     enum operation_condition condition; /* set, del */
     uint64_t if_version;                /* CONDITION_VERSION */

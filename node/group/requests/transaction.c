@@ -55,7 +55,43 @@ uint64_t transaction_written_bytes(const struct transaction *t)
     return t->writes.value_bytes;
 }
 
+bool transaction_check_written_bytes(struct transaction *t)
+{
+    if (t->writes.value_bytes <= transaction_bytes_max(t)) {
+        return true;
+    }
+    transaction_refuse_size(t, "the command or transaction writes too many bytes", t->writes.value_bytes,
+        transaction_bytes_max(t), transaction_level_cause(t));
+    return false;
+}
+
 /* ---- Writes ---- */
+
+size_t transaction_string_bytes_max(const struct transaction *t, struct bytes key)
+{
+    bool large = transaction_may_be_large(t) && transaction_map(t, key) == NULL;
+    return large ? LIMIT_LARGE_VALUE_BYTES : LIMIT_VALUE_BYTES;
+}
+
+const char *transaction_string_limit_cause(const struct transaction *t, struct bytes key)
+{
+    return transaction_map(t, key) != NULL ? " for a mapped row" : transaction_level_cause(t);
+}
+
+static bool transaction_check_string(struct transaction *t, struct bytes key, size_t bytes)
+{
+    if (bytes <= LIMIT_VALUE_BYTES || bytes <= transaction_string_bytes_max(t, key)) {
+        return true;
+    }
+    transaction_refuse_size(t, "the string has too many bytes", bytes, transaction_string_bytes_max(t, key),
+        transaction_string_limit_cause(t, key));
+    return false;
+}
+
+bool transaction_is_refused(const struct transaction *t)
+{
+    return t->refused || t->too_big != NULL;
+}
 
 /* May @key, which has no mapping, get a value? A key like user:007 must not be created beside the rows
  * user:7, but may be written if it exists. */
@@ -208,7 +244,11 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
             return false;
         }
     }
-    if (value != NULL && value->len > LIMIT_VALUE_BYTES) { /* only a former event can be that large */
+    if (value != NULL && type == VALUE_STRING && !transaction_check_string(t, key, value->len)) {
+        value_unref(value);
+        return false;
+    }
+    if (value != NULL && type != VALUE_STRING && value->len > LIMIT_VALUE_BYTES) { /* a former event */
         value_unref(value);
         transaction_refuse(t, "the value is larger than 1 MiB");
         return false;

@@ -40,8 +40,16 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
 uint32_t transaction_pin_version(struct transaction *t, struct bytes key);
 /* The memory that @key takes in the cache with @value, which may be NULL, as counted for memory_max. */
 uint64_t transaction_entry_bytes(struct bytes key, const struct value *value);
-/* Write @key, one of the request's keys. Takes over the reference to @value, which has at most
- * LIMIT_VALUE_BYTES. An expiry that is not after transaction_now_ms makes it a delete. Only the last write of
+/* The longest string that @key may get now. It depends on the key's mapping, and on the feature level. */
+size_t transaction_string_bytes_max(const struct transaction *t, struct bytes key);
+/* Why that limit is below LIMIT_LARGE_VALUE_BYTES, as words to follow the number; else "". */
+const char *transaction_string_limit_cause(const struct transaction *t, struct bytes key);
+/* May the transaction change @n members of mapped collections in all? If not, none of its writes is done, and
+ * the request ends with TOO_BIG. */
+bool transaction_check_members(struct transaction *t, uint64_t n);
+/* Has a write of @t been refused? Then none is done, and the function should return at once. */
+bool transaction_is_refused(const struct transaction *t);
+/* Write @key, one of the request's keys. Takes over the reference to @value. An expiry that is not after transaction_now_ms makes it a delete. Only the last write of
  * a key is logged, unless transaction_pin_version was called for an earlier one. Not allowed in a stale or
  * read-only request. */
 void transaction_put(
@@ -93,6 +101,9 @@ uint64_t transaction_work(const struct transaction *t);
 void transaction_add_work(struct transaction *t, uint64_t bytes);
 /* The size of the values that the transaction has written so far. */
 uint64_t transaction_written_bytes(const struct transaction *t);
+/* Do these values fit into a log entry? Otherwise like transaction_check_members. A function need not ask, but
+ * can stop early if it does. */
+bool transaction_check_written_bytes(struct transaction *t);
 
 /* ---- For requests with open_keys ---- */
 

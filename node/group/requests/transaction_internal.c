@@ -1,6 +1,7 @@
 /* What the writes of transaction.c and of member_write.c share. */
 #include "node/group/requests/transaction_internal.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -15,6 +16,22 @@ void transaction_refuse(struct transaction *t, const char *format, ...)
         group_explain_refusal(t->request, "%s", why);
     }
     t->refused = true;
+}
+
+void transaction_refuse_size(
+    struct transaction *t, const char *what, uint64_t size, uint64_t limit, const char *cause)
+{
+    if (t->refused || t->too_big != NULL) {
+        return;
+    }
+    group_explain_refusal(
+        t->request, "%s: %" PRIu64 ", and the limit is %" PRIu64 "%s", what, size, limit, cause);
+    t->too_big = t->request->progress.refusal;
+}
+
+size_t transaction_bytes_max(const struct transaction *t)
+{
+    return transaction_may_be_large(t) ? LIMIT_TRANSACTION_BYTES : LIMIT_SMALL_TRANSACTION_BYTES;
 }
 
 /* Is a delete of @parent retained that was flushed after the last known flush of its @child (may be NULL)? */

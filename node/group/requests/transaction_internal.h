@@ -40,6 +40,20 @@ void transaction_read_in_draft(struct transaction *t, struct bytes key, struct t
 bool transaction_find_copy(struct transaction *t, struct bytes key, struct transaction_value *out);
 /* Refuse all writes of @t. The first reason is told to the client. */
 void transaction_refuse(struct transaction *t, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Refuse all writes of @t with TOO_BIG, in the words "@what: @size, and the limit is @limit@cause". */
+void transaction_refuse_size(
+    struct transaction *t, const char *what, uint64_t size, uint64_t limit, const char *cause);
+/* The present limit of all that @t writes: keys, values, and their framing in the log entry. */
+size_t transaction_bytes_max(const struct transaction *t);
+static inline bool transaction_may_be_large(const struct transaction *t)
+{
+    return t->context->state.level >= LEVEL_LARGE_WRITES;
+}
+/* The cause for transaction_refuse_size of a limit that LEVEL_LARGE_WRITES raises. */
+static inline const char *transaction_level_cause(const struct transaction *t)
+{
+    return transaction_may_be_large(t) ? "" : " below feature level 6: see `wbclient upgrade`";
+}
 /* Add the changes of one command to @w, a write of a mapped row. */
 void transaction_join_changes(
     struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums);

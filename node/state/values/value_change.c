@@ -12,12 +12,12 @@
 
 enum {
     CHANGE_HEADER_BYTES = 16,
-    SPLICE_HEADER_BYTES_MAX = 9, /* three varints below 2^21 */
+    SPLICE_HEADER_BYTES_MAX = 12, /* three varints below 2^28 */
     CHECKED_MARGIN_BYTES = 32,
     STRING_STEP_BYTES = 32, /* strings are compared in pieces of this size */
     ALLOWED_BYTES = 64,     /* a change may have half the size of the value, plus this */
 };
-_Static_assert(LIMIT_VALUE_BYTES < 1 << 21, "SPLICE_HEADER_BYTES_MAX is too small");
+_Static_assert(LIMIT_LARGE_VALUE_BYTES < 1 << 28, "SPLICE_HEADER_BYTES_MAX is too small");
 
 static size_t smaller(size_t a, size_t b)
 {
@@ -339,5 +339,5 @@ bool value_change_decode(struct value_base base, struct bytes encoded, struct va
         passed += kept + removed;
         len = len - removed + inserted;
     }
-    return len <= LIMIT_VALUE_BYTES && load_le64(encoded.data + 8) == change_checksum(out, base.value);
+    return len <= LIMIT_LARGE_VALUE_BYTES && load_le64(encoded.data + 8) == change_checksum(out, base.value);
 }

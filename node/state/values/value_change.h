@@ -32,7 +32,7 @@ struct value_change {
 };
 
 /* *@out borrows from @encoded. False: it is damaged, it is not a change of @base, or its result would exceed
- * LIMIT_VALUE_BYTES. */
+ * LIMIT_LARGE_VALUE_BYTES. */
 bool value_change_decode(struct value_base base, struct bytes encoded, struct value_change *out);
 
 #endif
