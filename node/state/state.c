@@ -170,7 +170,7 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
 {
     CHECK(s->applied_index > 0 && ordinal <= UINT16_MAX);
     /* The leader rejects larger ones before it proposes them; state_restore would reject them, too. */
-    CHECK(key.len <= LIMIT_KEY_BYTES && (value == NULL || value->len <= LIMIT_EVENT_BYTES));
+    CHECK(key.len <= LIMIT_KEY_BYTES && (value == NULL || value->len <= LIMIT_LARGE_VALUE_BYTES));
     struct state_entry *e = state_find(s, key);
     if (e == NULL) {
         /* Add an entry even for a delete: the database may have the row although this replica has no copy. */

@@ -206,7 +206,7 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
     if (!state_owns_key(s, key) || (m->past != NULL && m->past->n_lives > ROW_LIVES_MAX)) {
         return NULL;
     }
-    if ((m->has_value && m->value.len > LIMIT_EVENT_BYTES) || (!m->has_value && m->has_expires_at_ms)) {
+    if ((m->has_value && m->value.len > LIMIT_LARGE_VALUE_BYTES) || (!m->has_value && m->has_expires_at_ms)) {
         return NULL;
     }
     if (m->has_value && m->type > VALUE_HASH && !fields_valid_as((uint8_t)m->type, pb_bytes(m->value))) {
