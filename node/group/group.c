@@ -163,6 +163,9 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
 /* The writes up to this index are flushed at once, because something waits for them. */
 static uint64_t find_urgent_index(const struct group *group)
 {
+    if (!list_empty(&group->queue.over_budget)) {
+        return group->context.state.applied_index;
+    }
     uint64_t index = group->flush_waiters.upto_index;
     if (group->splitter.urgent_index > index) {
         index = group->splitter.urgent_index;
@@ -218,6 +221,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     propose_limits(group);
     invalidation_drop_outdated(&group->invalidation);
 
+    budget_wait_turn(&group->evaluator.budget_wait);
     ready_queue_run(&queue->ready, g, evaluate_request, group);
     if (!g->config.flush_only && !group_requests_are_held(g)) {
         expiry_turn(&group->expiry);

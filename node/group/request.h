@@ -10,6 +10,7 @@
  *   WAIT_LEASE    a barrier that proves that this node still leads      READY
  *   WAIT_FLUSH    the flushed index                                     DONE
  *   WAIT_CASCADE  the flush of a delete: see requests/cascade_wait.h    READY
+ *   WAIT_BUDGET   room in the dirty budget: see requests/budget_wait.h  READY
  *   WAIT_ADMIN    see admin/group_admin.h                               READY
  *   PAUSED        group_resume: see transaction_pause                   READY
  *
@@ -58,6 +59,7 @@ enum request_state {
     REQUEST_WAIT_LEASE,
     REQUEST_WAIT_FLUSH,
     REQUEST_WAIT_CASCADE,
+    REQUEST_WAIT_BUDGET,
     REQUEST_WAIT_ADMIN,
     REQUEST_PAUSED,
     REQUEST_DONE,
@@ -182,6 +184,10 @@ struct group_request {
     enum group_durability durability;
     uint64_t conn_id;     /* a connection's reads see its writes, in the order submitted */
     uint64_t deadline_ms; /* boot time; 0: none */
+    /* Not 0: the request's time does not run while the group works through earlier requests. When one of them
+     * succeeds, the deadline is renewed to this long from then. The request also waits for the dirty
+     * budget. */
+    uint32_t patience_ms;
     /* read, transaction, scan: answer from this replica's memory, leader or not. The group clears this if
      * only the leader can know a key's value. */
     bool stale;
@@ -198,6 +204,7 @@ struct group_request {
         struct group_admin *admin;
     };
     void (*done)(struct group_request *request);
+    void (*renewed)(struct group_request *request); /* `deadline_ms` has moved; needed with `patience_ms` */
 
     /* The answer. */
     enum status status;  /* `results` are set with OK, NOT_FLUSHED, CONDITION_FAILED and QUARANTINED */
@@ -250,6 +257,13 @@ static inline bool request_is_read_only(const struct group_request *r)
 static inline bool request_has_open_keys(const struct group_request *r)
 {
     return r->op == GROUP_TRANSACTION && r->transaction.open_keys;
+}
+
+/* Is it worth renewing @deadline_ms at @now_ms? Only after an eighth of @patience_ms, so that most requests are
+ * never renewed, and the others seldom. */
+static inline bool deadline_wants_renewal(uint64_t deadline_ms, uint64_t patience_ms, uint64_t now_ms)
+{
+    return patience_ms != 0 && deadline_ms + patience_ms / 8 < now_ms + patience_ms;
 }
 
 /* Make the paused @r ready again, together with the later requests of its connection. */

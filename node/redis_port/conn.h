@@ -55,8 +55,9 @@ struct redis_conn {
     bool resume;      /* try the held commands again in the next turn */
     bool refused;     /* the server refused a command that arrived behind held commands */
 
-    bool script_failed;   /* the last long script failed */
-    uint64_t walk_end_ms; /* when the last walk ended; timeouts of the commands behind it start then */
+    bool script_failed; /* the last long script failed */
+    uint64_t
+        served_ms; /* when a walk last ended, or a command succeeded: a held command's time starts then */
     uint64_t watch_epoch; /* rises whenever the watched keys are dropped */
     size_t multi_bytes;   /* this connection's share of redis_conns.multi_bytes */
 };

@@ -623,11 +623,27 @@ void redis_dispatcher_on_close(struct redis_dispatcher *dispatcher, struct redis
     redis_conn_unref(c);
 }
 
+/* The time of the held commands of the relayed @c does not run while earlier commands are served. */
+static void renew_held_requests(struct redis_conn *c)
+{
+    list_for_each (it, next, &c->held) {
+        struct redis_envelope *e =
+            list_entry(list_entry(it, struct held_request, link)->request, struct redis_envelope, request);
+        if (!deadline_wants_renewal(e->deadline_ms, e->patience_ms, c->served_ms)) {
+            return; /* nor do the younger ones */
+        }
+        e->renew(e, c->served_ms + e->patience_ms);
+    }
+}
+
 /* Run the held commands of @c until one must wait again. */
 static void dispatch_held_requests(struct redis_dispatcher *dispatcher, struct redis_conn *c)
 {
     c->resume = false;
     c->refs++; /* a command may close the connection, and this loop still needs it */
+    if (c->client->relayed) {
+        renew_held_requests(c);
+    }
     while (!list_empty(&c->held)) {
         struct list *node = c->held.next;
         struct resp_request *request = list_entry(node, struct held_request, link)->request;

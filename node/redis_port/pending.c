@@ -60,6 +60,9 @@ static void finish_pending(struct redis_pending *p)
     pending_move(p, REDIS_PENDING_IN_PORT, REDIS_PENDING_DONE);
     list_remove(&p->conn_link);
     p->all->reply_bytes -= p->reply_bytes;
+    if (p->r.status == STATUS_OK) {
+        c->served_ms = p->d.context->now_ms;
+    }
     redis_conn_resume(c);
     struct redis_answered answered = {.request = p->d.request,
         .command = p->d.command,
@@ -365,8 +368,20 @@ uint64_t redis_deadline_ms(const struct redis_dispatch *d)
     if (d->conn->client->relayed) {
         return redis_envelope_of(d)->deadline_ms;
     }
-    uint64_t received_ms = d->request->received_ms, walk_end_ms = d->conn->walk_end_ms;
-    return (received_ms > walk_end_ms ? received_ms : walk_end_ms) + d->context->config.request_timeout_ms;
+    uint64_t received_ms = d->request->received_ms, served_ms = d->conn->served_ms;
+    return (received_ms > served_ms ? received_ms : served_ms) + d->context->config.request_timeout_ms;
+}
+
+/* Tell the front of a relayed command. The dispatcher then renews the commands that are held behind it. */
+static void redis_request_renewed(struct group_request *r)
+{
+    const struct redis_dispatch *d = &redis_pending_of(r)->d;
+    struct redis_envelope *envelope = redis_envelope_of(d);
+    if (envelope != NULL) {
+        envelope->renew(envelope, r->deadline_ms);
+        d->conn->served_ms = d->context->now_ms;
+        redis_conn_resume(d->conn);
+    }
 }
 
 static struct redis_pending *create_pending(
@@ -416,8 +431,11 @@ struct redis_pending *redis_pending_create_transaction(struct redis_pendings *al
     struct redis_pending *p = create_pending(all, d, slot, GROUP_TRANSACTION);
     p->r.transaction.evaluate = evaluate;
     p->r.transaction.read_only = read_only;
+    p->r.patience_ms = d->context->config.request_timeout_ms;
+    p->r.renewed = redis_request_renewed;
     const struct redis_envelope *envelope = redis_envelope_of(d);
     if (envelope != NULL) {
+        p->r.patience_ms = envelope->patience_ms;
         p->evaluate = evaluate;
         p->r.transaction.evaluate = evaluate_relayed;
     }

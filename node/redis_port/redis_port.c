@@ -53,7 +53,7 @@ bool redis_port_on_relay_frame(void *data, uint64_t node_id, enum relay_side sid
 {
     struct redis_port *port = data;
     struct relay_message m;
-    if (!relay_message_decode(frame, &m) || (m.kind < RELAY_RUN) != (side == RELAY_FRONT)) {
+    if (!relay_message_decode(frame, &m) || relay_message_is_for_front(&m) != (side == RELAY_FRONT)) {
         return false;
     }
     if (side == RELAY_FRONT) {

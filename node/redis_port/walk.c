@@ -29,7 +29,7 @@ void redis_walk_reply(struct redis_walk *w)
     buf_deinit(&w->found.keys);
     buf_deinit(&w->scan.keys);
     c->walking = false;
-    c->walk_end_ms = w->d.context->now_ms;
+    c->served_ms = w->d.context->now_ms;
     redis_conn_resume(c);
     struct redis_answered answered = {
         .request = w->d.request, .command = w->d.command, .client = c->client, .waits = &w->r.waits};

@@ -12,6 +12,7 @@ enum { OUTCOME_RESULT_BYTES = 48 };
 void evaluator_init(struct evaluator *e, struct open_entry *entry)
 {
     *e = (struct evaluator){.context = entry->context, .order = entry->order, .entry = entry};
+    e->budget_wait.order = entry->order;
     buf_init(&e->outcome_buf);
 }
 
@@ -262,9 +263,9 @@ static bool refuse_if_budget_is_too_small(struct transaction *t, uint64_t bytes,
     return true;
 }
 
-/* Refuse the request of @t with OVERLOADED if its writes do not fit into the dirty budget. A write of a key
+/* Let the request of @t wait, or refuse it, if its writes do not fit into the dirty budget. A write of a key
  * that is dirty already counts only as far as the value grows, or if it opens an addition. */
-static bool refuse_if_over_budget(struct transaction *t)
+static bool stop_if_over_budget(struct evaluator *e, struct transaction *t)
 {
     uint64_t more_bytes = 0, more_entries = 0;
     for (uint32_t i = 0; i < t->writes.n; i++) {
@@ -290,7 +291,9 @@ static bool refuse_if_over_budget(struct transaction *t)
     if (refuse_if_budget_is_too_small(t, more_bytes, more_entries)) {
         return true;
     }
-    request_finish(t->request, STATUS_OVERLOADED, group_flush_error(t->context));
+    if (!budget_wait_begin(&e->budget_wait, t->request)) {
+        request_finish(t->request, STATUS_OVERLOADED, group_flush_error(t->context));
+    }
     return true;
 }
 
@@ -504,7 +507,7 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
         request_answer(r, status, t->seen);
         return EVALUATED;
     }
-    if (cascade_wait_if_needed(e->order, t) || refuse_if_over_budget(t)) {
+    if (cascade_wait_if_needed(e->order, t) || stop_if_over_budget(e, t)) {
         return EVALUATED;
     }
     if (!make_room_in_log(e, t, need)) {

@@ -13,12 +13,14 @@
 #ifndef WB_NODE_EVALUATOR_H
 #define WB_NODE_EVALUATOR_H
 
+#include "node/group/requests/budget_wait.h"
 #include "node/group/requests/open_entry.h"
 
 struct evaluator {
     struct group_context *context;
     struct request_order *order;
     struct open_entry *entry;
+    struct budget_wait budget_wait;
     struct buf outcome_buf;
     uint64_t hits; /* reads that were answered without a load */
 };

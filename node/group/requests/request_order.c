@@ -67,6 +67,7 @@ static void wait_behind(struct request_order *o, struct group_request *r, struct
         break;
     case REQUEST_WAIT_OVERLAY:
     case REQUEST_WAIT_CASCADE:
+    case REQUEST_WAIT_BUDGET:
         request_move_behind(r, find_last_blocker(o, r, blocker)); /* so one turn can run them all */
         break;
     case REQUEST_PAUSED:

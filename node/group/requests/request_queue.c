@@ -15,7 +15,7 @@ const char group_paused_too_long[] = "a long script of this connection did not f
 
 void request_queue_init(struct request_queue *q, struct group_context *g)
 {
-    *q = (struct request_queue){.context = g, .stopwatches.env = &g->env};
+    *q = (struct request_queue){.context = g, .stopwatches.env = &g->env, .first_served = UINT64_MAX};
     list_init(&q->live);
     ready_queue_init(&q->ready);
     list_init(&q->loading);
@@ -23,6 +23,7 @@ void request_queue_init(struct request_queue *q, struct group_context *g)
     list_init(&q->paused);
     list_init(&q->admin);
     list_init(&q->cascades);
+    list_init(&q->over_budget);
     list_init(&q->held);
     list_init(&q->barrier.next);
     list_init(&q->barrier.current);
@@ -65,6 +66,7 @@ static bool request_may_move(enum request_state from, enum request_state to)
     case REQUEST_WAIT_OVERLAY:
     case REQUEST_WAIT_LEASE:
     case REQUEST_WAIT_CASCADE:
+    case REQUEST_WAIT_BUDGET:
     case REQUEST_WAIT_ADMIN:
     case REQUEST_PAUSED:
         return to == REQUEST_READY || to == REQUEST_DONE;
@@ -144,6 +146,9 @@ void request_finish(struct group_request *r, enum status status, const char *mes
     if (status != STATUS_OK && status != STATUS_NOT_FLUSHED && status != STATUS_CONDITION_FAILED &&
         status != STATUS_QUARANTINED) {
         request_clear_results(r);
+    }
+    if (status == STATUS_OK && !r->stale && r->op != GROUP_WAIT && r->progress.number < q->first_served) {
+        q->first_served = r->progress.number;
     }
     char *refusal = r->progress.refusal; /* `done` may free @r */
     r->status = status;
@@ -311,6 +316,8 @@ static void request_time_out(struct group_request *r)
         request_finish(r, STATUS_TIMEOUT,
             "a key is written again after a delete that cascades, and the database did not finish that "
             "delete in time");
+    } else if (state == REQUEST_WAIT_BUDGET && !request_is_read_only(r)) {
+        request_finish(r, STATUS_OVERLOADED, NULL);
     } else if (state == REQUEST_PAUSED) {
         group_resume(r); /* release the later requests of its connection */
         request_finish(r, STATUS_TIMEOUT, group_paused_too_long);
@@ -323,16 +330,22 @@ static void check_deadlines(struct request_queue *q)
 {
     struct group_context *g = q->context;
     if (list_empty(&q->live)) {
+        q->first_served = UINT64_MAX;
         return;
     }
     if (g->now_ms >= q->deadline_check_at_ms) {
         q->deadline_check_at_ms = g->now_ms + DEADLINE_CHECK_MS;
         list_for_each (it, next, &q->live) {
             struct group_request *r = list_entry(it, struct group_request, live);
-            if (r->deadline_ms != 0 && r->deadline_ms <= g->now_ms) {
+            if (r->progress.number > q->first_served &&
+                deadline_wants_renewal(r->deadline_ms, r->patience_ms, g->now_ms)) {
+                r->deadline_ms = g->now_ms + r->patience_ms;
+                r->renewed(r);
+            } else if (r->deadline_ms != 0 && r->deadline_ms <= g->now_ms) {
                 request_time_out(r);
             }
         }
+        q->first_served = UINT64_MAX;
     }
     group_wake_at(g, q->deadline_check_at_ms);
 }

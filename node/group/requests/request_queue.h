@@ -29,12 +29,14 @@ struct request_queue {
     struct list admin;       /* WAIT_ADMIN */
     struct list cascades;    /* WAIT_CASCADE */
     uint64_t cascades_index; /* the writes up to this index are due at once, for those requests */
+    struct list over_budget; /* WAIT_BUDGET */
     struct list held;        /* READY, but submitted during a hand-over */
     uint64_t held_from;      /* the number of the first request to be held; 0: none are */
     struct lease_barrier barrier;
     struct stopwatches stopwatches;
     uint64_t last_number;
     uint64_t deadline_check_at_ms;
+    uint64_t first_served;   /* the lowest number that has succeeded since the last check; UINT64_MAX: none */
     size_t added_keys_bytes; /* see added_keys.h */
 };
 
@@ -77,7 +79,7 @@ void request_queue_on_barrier(struct request_queue *q, uint64_t token);
 
 /* ---- Loads ---- */
 
-/* Make @requests ready, whose loads have finished. */
+/* Make @requests ready, in the order of ready_queue_merge. */
 void request_queue_end_loads(struct request_queue *q, struct list *requests);
 /* @load has failed. Fail its requests, except those that can go on without a row (load_for_order): these
  * become ready. */
@@ -90,7 +92,8 @@ void request_queue_cancel_loads(struct request_queue *q);
 
 /* Make the requests in WAIT_CASCADE ready: their deletes may have been flushed, or refused. */
 void request_queue_review_cascades(struct request_queue *q);
-/* Fail the requests whose deadline has passed, and schedule the next turn if requests are left. */
+/* Renew deadlines, fail the requests whose deadline has passed, and schedule the next turn if requests are
+ * left. */
 void request_queue_end_turn(struct request_queue *q);
 /* See group_finish_requests. */
 bool request_queue_finish_begun(struct request_queue *q, bool give_up);

@@ -30,7 +30,7 @@ static struct latency_waits read_stopwatches(
         stopwatches_advance(s);
     }
     if (state == REQUEST_WAIT_LOAD || state == REQUEST_WAIT_FLUSH || state == REQUEST_WAIT_CASCADE ||
-        (state == REQUEST_WAIT_ADMIN && r->admin->kind == ADMIN_VERIFY)) {
+        state == REQUEST_WAIT_BUDGET || (state == REQUEST_WAIT_ADMIN && r->admin->kind == ADMIN_VERIFY)) {
         return (struct latency_waits){.database_us = s->elapsed.database_us};
     }
     return (struct latency_waits){.disk_us = s->elapsed.disk_us, .quorum_us = s->elapsed.quorum_us};

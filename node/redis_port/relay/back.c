@@ -119,6 +119,16 @@ static void queue_back_answer(struct resp_request *request)
     list_push_back(b->envelope.wrote ? &b->back->written : &b->back->answered, &b->link);
 }
 
+static void renew_back_request(struct redis_envelope *envelope, uint64_t deadline_ms)
+{
+    const struct back_request *b = list_entry(envelope, struct back_request, envelope);
+    envelope->deadline_ms = deadline_ms;
+    if (b->node_id != 0) {
+        b->back->answer(
+            b->back->data, b->node_id, &(struct relay_message){.kind = RELAY_RENEWED, .id = b->id});
+    }
+}
+
 static struct back_request *create_back_request(
     struct redis_back *back, uint64_t node_id, const struct relay_message *m)
 {
@@ -142,6 +152,8 @@ static struct back_request *create_back_request(
         .groups = (uint32_t)m->groups,
         .deadline_ms = now_us / 1000 + m->timeout_ms,
         .waited_ms = m->waited_ms,
+        .patience_ms = (uint32_t)m->patience_ms,
+        .renew = renew_back_request,
         .once = {m->session, m->sequence, m->first_awaited, &e->request.reply, m->kind == RELAY_QUESTION}};
     b->back = back;
     b->kind = (enum relay_kind)m->kind;
@@ -397,7 +409,7 @@ bool redis_back_receive(struct redis_back *back, uint64_t node_id, const struct 
     }
     const struct redis_context *context = back_context(back);
     if (m->groups < context->map.born || m->groups > LIMIT_GROUPS || m->group >= m->groups ||
-        m->timeout_ms > TIMEOUT_MS_MAX) {
+        m->timeout_ms > TIMEOUT_MS_MAX || m->patience_ms > TIMEOUT_MS_MAX) {
         return false;
     }
     struct back_request *b = create_back_request(back, node_id, m);

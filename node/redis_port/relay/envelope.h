@@ -16,7 +16,10 @@ struct redis_envelope {
     unsigned protocol;
     uint32_t group, groups;
     uint64_t deadline_ms, waited_ms;
+    uint32_t patience_ms;   /* see struct group_request */
     struct group_once once; /* session 0: none */
+    /* Move the deadline, here and at the front. Only with `patience_ms`. */
+    void (*renew)(struct redis_envelope *envelope, uint64_t deadline_ms);
 
     /* What the answer says beside the reply; see struct relay_message. */
     enum status status; /* STATUS_OK unless `decided` */

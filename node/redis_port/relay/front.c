@@ -90,8 +90,9 @@ static void finish_relay(struct redis_relay *relay, const struct relay_message *
     if (relay->runs_alone) {
         c->run_alone--;
     }
-    if (relay->runs_alone && relay->part.kind != REDIS_PART_READ && relay->part.n_keys == 0) {
-        c->walk_end_ms = d.context->now_ms;
+    bool walked = relay->runs_alone && relay->part.kind != REDIS_PART_READ && relay->part.n_keys == 0;
+    if (walked || (d.request->reply.len > 0 && d.request->reply.data[0] != '-')) {
+        c->served_ms = d.context->now_ms;
     }
     if (relay->awaited) {
         c->relays--;

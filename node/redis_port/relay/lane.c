@@ -41,6 +41,8 @@ struct redis_lane {
     enum relay_state route;                  /* to the leader; CLOSED also while no leader is known */
     uint64_t retry_ms;                       /* nothing is sent before this time */
     bool due;                                /* an answer may have allowed the lane to go on */
+    bool congested;                          /* the UNSENT parts wait only for those that were sent */
+    uint64_t served_ms;                      /* when the leader last served or renewed a part */
     bool doubted;                            /* parts were returned, and settle_lane has not run since */
 
     uint64_t session;       /* 0: none */
@@ -196,12 +198,21 @@ static void fail_late_part(struct redis_lane *lane, struct redis_part *p)
     }
 }
 
+/* Let the time of @p start again at @from_ms, unless it has started later. */
+static void renew_part(const struct redis_lane *lane, struct redis_part *p, uint64_t from_ms)
+{
+    uint64_t deadline_ms = from_ms + lane->all->context->config.request_timeout_ms;
+    if (deadline_ms > p->deadline_ms) {
+        p->deadline_ms = deadline_ms;
+    }
+}
+
 /* @p has not run. */
 static void return_part(struct redis_lane *lane, struct redis_part *p)
 {
     const struct redis_context *context = lane->all->context;
     if (part_is_long(p) && p->state == REDIS_PART_SENT && p->deadline_ms <= context->now_ms) {
-        p->deadline_ms = context->now_ms + context->config.request_timeout_ms;
+        renew_part(lane, p, context->now_ms);
     }
     part_move(lane, p, REDIS_PART_UNSENT);
     list_remove(&p->numbered);
@@ -215,6 +226,12 @@ static bool lane_has_doubts(const struct redis_lane *lane)
     return lane->in_state[REDIS_PART_DOUBTFUL] + lane->in_state[REDIS_PART_ASKED] > 0;
 }
 
+/* Return the time that the back gets if a part has @left_ms. */
+static uint64_t time_of_back_ms(uint64_t left_ms)
+{
+    return left_ms - (left_ms / 10 < ANSWER_MARGIN_MS ? left_ms / 10 : ANSWER_MARGIN_MS);
+}
+
 /* Return a request of @kind about @p. */
 static struct relay_message part_request(
     const struct redis_lanes *all, const struct redis_part *p, enum relay_kind kind, uint64_t now_ms)
@@ -224,7 +241,7 @@ static struct relay_message part_request(
         .id = p->id,
         .group = p->group,
         .groups = all->map.groups,
-        .timeout_ms = left_ms - (left_ms / 10 < ANSWER_MARGIN_MS ? left_ms / 10 : ANSWER_MARGIN_MS),
+        .timeout_ms = time_of_back_ms(left_ms),
         .client = p->conn->client->id};
 }
 
@@ -250,6 +267,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
 
     struct relay_message m = part_request(all, p, RELAY_RUN, now_ms);
     m.protocol = p->protocol;
+    m.patience_ms = time_of_back_ms(all->context->config.request_timeout_ms);
     m.waited_ms = now_ms > p->added_ms ? now_ms - p->added_ms : 0;
     const struct user *user = redis_user(all->context, p->conn->client);
     if (user != NULL && access_has_users(all->context->config.access)) {
@@ -456,6 +474,7 @@ static void send_unsent(struct redis_lane *lane)
                 "-TRYAGAIN the leader was lost, and a later command of this connection has used the key "
                 "already; nothing was done\r\n");
         } else if (lane_is_congested(lane)) {
+            lane->congested = true;
             return;
         } else if (p->kind == REDIS_PART_WRITE && !lane_has_session(lane)) {
             open_lane_session(lane, p);
@@ -469,6 +488,7 @@ static void send_unsent(struct redis_lane *lane)
 static void advance_lane(struct redis_lane *lane)
 {
     follow_leader(lane);
+    lane->congested = false;
     if (lane->doubted && !lane_has_doubts(lane)) {
         settle_lane(lane);
     }
@@ -591,6 +611,16 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
 static void on_part_answer(
     struct redis_lane *lane, struct redis_part *p, uint64_t node_id, const struct relay_message *answer)
 {
+    if (answer->kind == RELAY_RENEWED) {
+        if (p->state == REDIS_PART_SENT) {
+            lane->served_ms = lane->all->context->now_ms;
+            renew_part(lane, p, lane->served_ms);
+        }
+        return;
+    }
+    if (answer->kind == RELAY_DONE && answer->decided && answer->status == STATUS_OK) {
+        lane->served_ms = lane->all->context->now_ms;
+    }
     if (answer->status == STATUS_SESSION_EXPIRED && p->session == lane->session) {
         drop_lane_session(lane);
     }
@@ -675,6 +705,9 @@ static void sweep_lane(struct redis_lane *lane)
     const struct redis_context *context = lane->all->context;
     list_for_each (it, next, &lane->parts) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
+        if (p->state == REDIS_PART_UNSENT && lane->congested) {
+            renew_part(lane, p, lane->served_ms);
+        }
         if (p->conn->closed && (context->closing || part_is_long(p))) {
             abandon_part(lane, p);
         } else if (lanes_have_ended(lane->all) ||

@@ -14,6 +14,9 @@
  * any write is DOUBTFUL or ASKED, so that the parts that have not run are sent again in their order. A write
  * that is sent again has a new sequence number.
  *
+ * A part's time does not run while the leader serves earlier commands. For a SENT part the back says so, with
+ * RELAY_RENEWED. An UNSENT part in a congested lane is renewed whenever another part of the lane is served.
+ *
  * A part is not sent again if it was *overtaken*: a later part of its client with a common key has run.
  * With SET k 1, GET k, SET k 2, a repeated GET would read 2. A write that has changed nothing is not in the
  * log, and so is like a read: repeated, the first of DEL k, SET k 1 would delete the value. Such a part fails

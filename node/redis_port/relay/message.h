@@ -25,6 +25,8 @@ enum relay_kind {
     RELAY_CLIENT_GONE,  /* end the walks and the waits for the flush of this client */
     RELAY_SCRIPT,       /* store the script in the body */
     RELAY_SCRIPT_FLUSH, /* drop all scripts */
+    /* From the back, before the answer, and only about a RELAY_RUN with `patience_ms`. */
+    RELAY_RENEWED, /* the command waits behind others that are being served, and its time starts again */
     RELAY_KINDS,
 };
 
@@ -55,6 +57,7 @@ struct relay_message {
     uint64_t waited_ms;    /* since the front took the command */
     uint64_t cross_slot;   /* RELAY_DONE: a script has used keys that it could not use with several groups */
     uint64_t adds_keys;    /* RELAY_DONE: see redis_conn.adds_keys */
+    uint64_t patience_ms;  /* RELAY_RUN: see struct group_request; 0 from a front of release 0.4 or earlier */
     struct bytes user;     /* empty: the client has not logged in, or the front has no users */
     struct bytes versions; /* an answer to WATCH: 8 bytes, little endian, for each key in sorted order */
     struct bytes body;
@@ -62,6 +65,11 @@ struct relay_message {
      * has decided has the status NOT_LEADER. */
     bool decided;
 };
+
+static inline bool relay_message_is_for_front(const struct relay_message *m)
+{
+    return m->kind < RELAY_RUN || m->kind == RELAY_RENEWED;
+}
 
 /* Append all of @m but its body, which must follow. */
 void relay_message_encode_head(const struct relay_message *m, struct buf *out);

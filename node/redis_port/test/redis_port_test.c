@@ -149,6 +149,7 @@ TEST(write_over_the_dirty_limit_is_oom)
     args[1] = bytes_from_text("b");
     set = redis_bench_send_args(&b, b.conn, args, 3);
     redis_bench_settle(&b);
+    redis_bench_pass(&b, TIMEOUT_MS); /* the database is silent */
     assert_begins((const char *)set->reply.data, "-OOM command not allowed");
     assert_asked(&b, "STRLEN a", ":614400\r\n");
     redis_bench_deinit(&b);

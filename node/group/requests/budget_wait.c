@@ -1,0 +1,45 @@
+#include "node/group/requests/budget_wait.h"
+
+static bool flush_will_make_room(const struct budget_wait *w, uint64_t within_ms)
+{
+    struct group_context *g = w->order->context;
+    if (within_ms == 0 || group_flush_error(g) != NULL || g->state.control.paused) {
+        return false;
+    }
+    if (state_unflushed_entries(&g->state) == 0) {
+        return g->overlay.newest_writes.links > 0; /* else the quarantine has taken the budget */
+    }
+    return g->now_ms < w->moved_ms + within_ms ||
+           group_stamp(g) < state_oldest_dirty_stamp_ms(&g->state) + within_ms;
+}
+
+bool budget_wait_begin(struct budget_wait *w, struct group_request *r)
+{
+    if (!flush_will_make_room(w, r->patience_ms)) {
+        return false;
+    }
+    request_order_postpone(w->order, r, REQUEST_WAIT_BUDGET, &w->order->queue->over_budget);
+    return true;
+}
+
+void budget_wait_turn(struct budget_wait *w)
+{
+    const struct group_context *g = w->order->context;
+    struct list *waiting = &w->order->queue->over_budget;
+    bool moved = w->last_batch != g->state.last_batch || w->term != g->term;
+    if (moved) {
+        w->last_batch = g->state.last_batch;
+        w->term = g->term;
+        w->moved_ms = g->now_ms;
+    }
+    if (list_empty(waiting) ||
+        (!moved &&
+            flush_will_make_room(w, list_entry(waiting->next, struct group_request, link)->patience_ms))) {
+        return;
+    }
+    /* The requests return to their places by age, so they need not be blockers, and no client starves. */
+    list_for_each (it, next, waiting) {
+        list_remove(&list_entry(it, struct group_request, link)->blocking);
+    }
+    request_queue_end_loads(w->order->queue, waiting);
+}

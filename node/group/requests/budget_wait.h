@@ -1,0 +1,20 @@
+/* Slows clients down to the pace of the flush. A write with group_request.patience_ms that finds the dirty
+ * budget full waits for the next flushed batch, and the later requests of its connection wait behind it. No
+ * write waits while the flush has an error, is paused, or has not moved for that long. Pure. */
+#ifndef WB_NODE_BUDGET_WAIT_H
+#define WB_NODE_BUDGET_WAIT_H
+
+#include "node/group/requests/request_order.h"
+
+struct budget_wait {
+    struct request_order *order;
+    /* The flush counts as moving when a batch is flushed, and when a term begins. */
+    uint64_t last_batch, term, moved_ms;
+};
+
+/* Let @r, for which the dirty budget has no room, wait. False: @r must be refused. */
+bool budget_wait_begin(struct budget_wait *w, struct group_request *r);
+/* Make the waiting requests ready if the flush has moved or stopped. Call this before the evaluations. */
+void budget_wait_turn(struct budget_wait *w);
+
+#endif
