@@ -28,6 +28,7 @@ static const char *const script_names[] = {
     "strings.resp",
     "numbers.resp",
     "bits.resp",
+    "hyperloglog.resp",
     "lists.resp",
     "hashes.resp",
     "sets.resp",

@@ -9,8 +9,9 @@ wb_core(redis_core
   local/local_info.c local/local_keyspace.c local/local_absent.c local/local_acl.c local/local_latency.c
   local/local_server.c local/local_util.c local/local_script.c local/script_store.c sets/members.c sets/sets.c
   sets/sets_combine.c sets/sets_random.c sets/sets_scan.c strings/strings.c strings/strings_number.c
-  strings/strings_range.c strings/strings_set.c sets/zsets.c sets/zsets_combine.c sets/zsets_range.c)
-target_link_libraries(redis_core PUBLIC access_core group_core rpc_core PkgConfig::SSL)
+  strings/strings_range.c strings/strings_set.c sets/zsets.c sets/zsets_combine.c sets/zsets_range.c
+  strings/hyperloglog.c strings/strings_sketch.c)
+target_link_libraries(redis_core PUBLIC access_core group_core rpc_core PkgConfig::SSL m)
 
 if(BUILD_TESTING)
   add_library(redis_transaction_fake STATIC test/transaction_fake.c)
@@ -18,6 +19,7 @@ if(BUILD_TESTING)
 endif()
 wb_test(redis_number_test SOURCES test/number_test.c LIBS redis_core)
 wb_test(redis_strings_test SOURCES test/strings_test.c LIBS redis_transaction_fake)
+wb_test(redis_conditions_test SOURCES test/conditions_test.c LIBS redis_transaction_fake)
 wb_test(redis_keys_test SOURCES test/keys_test.c LIBS redis_transaction_fake)
 wb_test(redis_hashes_test SOURCES test/hashes_test.c LIBS redis_transaction_fake)
 wb_test(redis_hashes_scan_test SOURCES test/hashes_scan_test.c LIBS redis_transaction_fake)
@@ -32,6 +34,7 @@ wb_test(redis_command_table_test SOURCES test/command_table_test.c LIBS redis_co
 wb_test(redis_local_test SOURCES test/local_test.c LIBS redis_core)
 wb_test(redis_cluster_view_test SOURCES test/cluster_view_test.c LIBS redis_core)
 wb_fuzz(test/additions_fuzz.c CORES redis_core)
+wb_fuzz(test/hyperloglog_fuzz.c CORES redis_core)
 
 if(BUILD_TESTING)
   # Checks that docs/reference/commands.md has the table made from the rows.

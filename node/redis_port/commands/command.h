@@ -195,8 +195,12 @@ void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES]);
 /* strings.c, strings_set.c, strings_number.c, strings_range.c */
 redis_keyed_function redis_get, redis_set, redis_mget, redis_mset, redis_msetnx, redis_getdel, redis_getex,
     redis_setex, redis_psetex, redis_setnx, redis_getset, redis_incr, redis_decr, redis_incrby, redis_decrby,
-    redis_incrbyfloat, redis_append, redis_strlen, redis_getrange, redis_setrange, redis_substr;
+    redis_incrbyfloat, redis_append, redis_strlen, redis_getrange, redis_setrange, redis_substr, redis_msetex,
+    redis_delex, redis_delifeq;
+/* Has this SET an option with which its reply tells of the old string? */
+bool redis_set_reads(const struct bytes *args, uint32_t n);
 bool redis_set_blind(const struct bytes *args, uint32_t n);
+bool redis_msetex_blind(const struct bytes *args, uint32_t n);
 bool redis_always_blind(const struct bytes *args, uint32_t n);
 /* keys.c, keys_expire.c, keys_object.c */
 redis_keyed_function redis_del, redis_exists, redis_type, redis_expire, redis_pexpire, redis_expireat,
@@ -227,6 +231,8 @@ redis_keyed_function redis_lpush, redis_rpush, redis_lpushx, redis_rpushx, redis
     redis_ltrim, redis_linsert, redis_lrem, redis_lpos;
 /* bits.c, bits_field.c */
 redis_keyed_function redis_bitcount, redis_bitpos, redis_bitop, redis_getbit, redis_setbit, redis_bitfield;
+/* strings_sketch.c */
+redis_keyed_function redis_pfadd, redis_pfcount, redis_pfmerge;
 /* additions.c */
 redis_keyed_function redis_wb_add, redis_xadd;
 /* local.h has the local commands. */

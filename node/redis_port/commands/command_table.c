@@ -86,7 +86,7 @@ uint32_t redis_command_stated_keys(const struct redis_command *command, const st
 {
     int64_t count;
     if (n < (uint32_t)command->first_key || !redis_parse_integer(args[command->first_key - 1], &count) ||
-        count < 0 || count > n - (uint32_t)command->first_key) {
+        count < 0 || count > (n - (uint32_t)command->first_key) / (uint32_t)command->key_step) {
         return 0;
     }
     return (uint32_t)count;
@@ -211,9 +211,7 @@ static const struct refused refused[] = {
     {"geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch "
      "geosearchstore",
         "there are no geospatial indexes; use PostGIS or earthdistance on a mapped table"},
-    {"pfadd pfcount pfdebug pfmerge pfselftest",
-        "SQL could not read a HyperLogLog; a set counts exactly, with SADD and SCARD"},
-    {"lcs", "compare the strings in the client"},
+    {"digest lcs", "compare the strings in the client"},
     {"hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat hpexpiretime hpttl hsetex "
      "httl",
         "only keys can expire, not fields of hashes"},
@@ -227,7 +225,7 @@ static const struct refused refused[] = {
     {"failover replicaof slaveof replconf psync sync",
         "leaders are elected; see CLUSTER NODES and INFO replication"},
     {"bgrewriteaof bgsave save", "every acknowledged write is already on the disks of a quorum"},
-    {"debug lolwut monitor shutdown",
+    {"debug lolwut monitor pfdebug pfselftest shutdown",
         "it is for operators of Redis; see docs/operate/operations.md for those of this cluster"},
 };
 

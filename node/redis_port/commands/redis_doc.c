@@ -22,6 +22,7 @@ static const struct {
 } groups[] = {
     {"string", "Strings"},
     {"bitmap", "Bits of strings"},
+    {"hyperloglog", "HyperLogLogs"},
     {"hash", "Hashes"},
     {"list", "Lists"},
     {"set", "Sets"},

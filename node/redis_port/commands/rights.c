@@ -1,7 +1,5 @@
 #include "node/redis_port/commands/rights.h"
 
-#include "node/redis_port/commands/number.h"
-
 const char redis_error_noauth[] = "NOAUTH Authentication required.";
 const char redis_error_wrongpass[] = "WRONGPASS invalid username-password pair or user is disabled.";
 
@@ -9,13 +7,8 @@ bool redis_may_run(
     const struct user *user, const struct redis_command *command, const struct bytes *args, uint32_t n)
 {
     unsigned rights = command->rights;
-    /* SET with the option GET also reads the key. */
-    for (uint32_t i = 3; command->run == redis_set && i < n; i++) {
-        if (redis_word_is(args[i], "get")) {
-            rights |= RIGHT_READ;
-        }
-    }
-    if (command->run == redis_zadd && redis_zadd_increments(args, n)) {
+    if ((command->run == redis_set && redis_set_reads(args, n)) || (command->run == redis_delex && n > 2) ||
+        (command->run == redis_zadd && redis_zadd_increments(args, n))) {
         rights |= RIGHT_READ;
     }
     return user_may(user, rights);

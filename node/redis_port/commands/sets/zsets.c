@@ -320,10 +320,23 @@ void redis_zmscore(struct redis_call *c)
 static void reply_rank(struct redis_call *c, bool reverse)
 {
     struct container set;
+    bool with_score = c->n == 4;
+    if (c->n > 4) {
+        redis_error_arity(c->out, c->command);
+        return;
+    }
+    if (with_score && !redis_word_is(c->args[3], "withscore")) {
+        resp_error(c->out, redis_error_syntax);
+        return;
+    }
     if (!container_read(c, c->args[1], VALUE_ZSET, &set)) {
         return;
     }
     struct set_member m = {.name = c->args[2], .score = set_find(set.value, c->args[2])};
+    if (isnan(m.score) && with_score) {
+        resp_null_array(c->out);
+        return;
+    }
     if (isnan(m.score)) {
         resp_null(c->out);
         return;
@@ -332,7 +345,13 @@ static void reply_rank(struct redis_call *c, bool reverse)
         m.name = bytes_from_text(""); /* for set_rank, data NULL is no name */
     }
     uint32_t rank = set_rank(set.value, m, false);
+    if (with_score) {
+        resp_array(c->out, 2);
+    }
     resp_integer(c->out, reverse ? set_count(set.value) - 1 - rank : rank);
+    if (with_score) {
+        container_reply_score(c->out, m.score);
+    }
 }
 
 void redis_zrank(struct redis_call *c)

@@ -91,7 +91,7 @@ static uint32_t rank_of_bound(struct value *set, enum range_kind kind, struct ra
         if (bound.name.data == NULL) {
             return bound.score < 0 ? 0 : (uint32_t)count;
         }
-        set_range(set, 0, 1, &m); /* a range by name presumes that all members have one score */
+        set_range(set, 0, 1, &m); /* all members have one score; else see find_names_among_scores */
         m.name = bound.name;
     }
     return set_rank(set, m, is_end != bound.exclusive);
@@ -108,6 +108,105 @@ static void limit_range(struct range *range, int64_t offset, int64_t count)
     range->n = count >= 0 && count < left ? (uint32_t)count : left;
     range->first += range->reverse ? left - range->n : (uint32_t)offset;
 }
+
+/* ---- Ranges by name, if the scores differ ----
+ *
+ * Redis compares only names then, in the order of the scores: the range begins at the first member that has
+ * reached its near bound, and ends before the next one that is beyond its far bound. In a set of more than
+ * WALKED_MEMBERS_MAX, Redis skips members at random when it seeks the beginning, and a binary search does so
+ * here. Both find the same if the names are in order. */
+
+enum { WALKED_MEMBERS_MAX = 128, NAME_WORK_BYTES = 64 };
+
+/* A search in one direction, from which its positions count. */
+struct name_search {
+    struct redis_call *c;
+    struct value *set;
+    uint32_t count;
+    bool reverse;
+};
+
+/* Does @name lie behind @bound in the search's direction? @is_end as in rank_of_bound. */
+static bool name_is_past(
+    const struct name_search *s, struct bytes name, struct range_bound bound, bool is_end)
+{
+    if (bound.name.data == NULL) {
+        return (bound.score < 0) != s->reverse;
+    }
+    int order = bytes_compare(name, bound.name);
+    return order == 0 ? is_end == bound.exclusive : (order > 0) != s->reverse;
+}
+
+/* Return the first position in [@from, @to) whose name is past @bound, or @to. */
+static uint32_t walk_names(
+    const struct name_search *s, uint32_t from, uint32_t to, struct range_bound bound, bool is_end)
+{
+    struct set_member members[WALKED_MEMBERS_MAX];
+    while (from < to) {
+        uint32_t n = to - from < WALKED_MEMBERS_MAX ? to - from : WALKED_MEMBERS_MAX;
+        set_range(s->set, s->reverse ? s->count - from - n : from, n, members);
+        transaction_add_work(s->c->t, (uint64_t)n * NAME_WORK_BYTES);
+        for (uint32_t i = 0; i < n; i++, from++) {
+            if (name_is_past(s, members[s->reverse ? n - 1 - i : i].name, bound, is_end)) {
+                return from;
+            }
+        }
+    }
+    return to;
+}
+
+static bool position_is_past(const struct name_search *s, uint32_t at, struct range_bound bound, bool is_end)
+{
+    return walk_names(s, at, at + 1, bound, is_end) == at;
+}
+
+/* Like walk_names up to the end of the set, but in a large set only right if the names are in order. */
+static uint32_t seek_name(const struct name_search *s, uint32_t from, struct range_bound bound, bool is_end)
+{
+    uint32_t to = s->count;
+    while (to - from > WALKED_MEMBERS_MAX) {
+        uint32_t middle = from + (to - from) / 2;
+        if (position_is_past(s, middle, bound, is_end)) {
+            to = middle;
+        } else {
+            from = middle + 1;
+        }
+    }
+    return walk_names(s, from, to, bound, is_end);
+}
+
+static bool scores_differ(struct value *set)
+{
+    struct set_member lowest;
+    set_range(set, 0, 1, &lowest);
+    return set_rank(set, (struct set_member){.score = lowest.score}, true) < set_count(set);
+}
+
+static void find_names_among_scores(struct redis_call *c, const struct range_query *q,
+    struct range_bound near, struct range_bound far, struct range *out)
+{
+    const struct name_search s = {
+        .c = c, .set = out->set.value, .count = set_count(out->set.value), .reverse = q->reverse};
+    if (!position_is_past(&s, s.count - 1, near, false) || position_is_past(&s, 0, far, true)) {
+        return;
+    }
+    uint32_t first = seek_name(&s, 0, near, false);
+    if (position_is_past(&s, first, far, true) || q->offset < 0 || q->offset >= s.count - first) {
+        return;
+    }
+    first += (uint32_t)q->offset;
+    uint32_t end = seek_name(&s, first, far, true);
+    if (q->count >= 0 && q->count < end - first) {
+        end = first + (uint32_t)q->count;
+    }
+    if (end - first <= COLLECTION_MEMBERS_MAX) { /* a longer range can only be counted */
+        end = walk_names(&s, first, end, far, true);
+    }
+    out->first = q->reverse ? s.count - end : first;
+    out->n = end - first;
+}
+
+/* ---- Finding and reading a range ---- */
 
 /* Find the range of @args, which are a key and two bounds. Returns false after replying with an error. */
 static bool find_range(
@@ -129,6 +228,10 @@ static bool find_range(
     }
     struct value *set = out->set.value;
     if (set == NULL) {
+        return true;
+    }
+    if (q->kind == RANGE_BY_NAME && scores_differ(set)) {
+        find_names_among_scores(c, q, q->reverse ? max : min, q->reverse ? min : max, out);
         return true;
     }
     uint32_t first = rank_of_bound(set, q->kind, min, false), end = rank_of_bound(set, q->kind, max, true);

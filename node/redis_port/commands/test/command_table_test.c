@@ -276,9 +276,11 @@ TEST(command_docs_describes_the_arguments)
         "*4|$4|name|$5|value|$4|type|$6|string|");
     /* A choice, a token alone, and values behind tokens. */
     assert_non_null(strstr(ask(3, "command docs set"),
-        "|%4|$4|name|$6|choice|$4|type|$5|oneof|$5|flags|~1|+optional|$9|arguments|*2|"
+        "|%4|$4|name|$6|choice|$4|type|$5|oneof|$5|flags|~1|+optional|$9|arguments|*4|"
         "%3|$4|name|$2|nx|$4|type|$10|pure-token|$5|token|$2|NX|"
         "%3|$4|name|$2|xx|$4|type|$10|pure-token|$5|token|$2|XX|"
+        "%3|$4|name|$10|ifeq-value|$4|type|$6|string|$5|token|$4|IFEQ|"
+        "%3|$4|name|$10|ifne-value|$4|type|$6|string|$5|token|$4|IFNE|"
         "%4|$4|name|$3|get|$4|type|$10|pure-token|$5|token|$3|GET|$5|flags|~1|+optional|"
         "%4|$4|name|$6|choice|$4|type|$5|oneof|$5|flags|~1|+optional|$9|arguments|*5|"
         "%3|$4|name|$7|seconds|$4|type|$7|integer|$5|token|$2|EX|"));

@@ -244,6 +244,17 @@ TEST_WITH(a_range_of_names_is_found_in_a_tree, begin, end)
     assert_says(t, "ZREVRANGEBYLEX z (17 - LIMIT 1 2", "*2 $4 1698 $4 1697");
 }
 
+TEST_WITH(a_range_of_names_is_found_among_scores_in_the_same_order, begin, end)
+{
+    struct transaction *t = *state;
+    put_tree(t, "z", 2000, 4);
+    assert_says(t, "ZLEXCOUNT z (0100 [1500", ":1400");
+    assert_says(t, "ZREVRANGEBYLEX z (17 - LIMIT 1 2", "*2 $4 1698 $4 1697");
+    assert_says(t, "ZADD z 300.5 out-of-order", ":1");
+    assert_says(t, "ZREMRANGEBYLEX z [0001 [1500", ":300");
+    assert_says(t, "ZRANGE z 0 2", "*3 $4 0000 $12 out-of-order $4 0301");
+}
+
 TEST_WITH(the_largest_flat_value_can_be_read_and_trimmed, begin, end)
 {
     enum { SHORTEST_MEMBER_BYTES = 2 + 2 + SCORE_BYTES }; /* only 257 names are shorter than 2 bytes */
