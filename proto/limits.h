@@ -25,8 +25,11 @@ enum {
     LIMIT_ENTRY_TARGET_BYTES = 64 * 1024,
     /* Group commit also closes an entry at this many writes. A larger transaction has an entry of its own. */
     LIMIT_ENTRY_WRITES = 16384,
-    /* A frame of the client protocol has room for the largest write, or for an answer with many values. */
+    /* A frame of the client protocol that every release accepts: an answer with many values, for example. */
     LIMIT_FRAME_BYTES = 4 * 1024 * 1024,
+    /* A frame with a large write, or with a large value for a client that accepts it (Request.large_answer). */
+    LIMIT_LARGE_FRAME_BYTES = LIMIT_TRANSACTION_BYTES,
+    /* The keys of a native request, and of a load. */
     LIMIT_REQUEST_KEYS = 4096,
     /* Keys that one step of a scan examines: an answer must have room for all of them. */
     LIMIT_SCAN_LOOKS = 3000,

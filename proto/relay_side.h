@@ -16,6 +16,6 @@ enum relay_state {
 
 /* The largest frames that a front sends (a transaction with its watched keys), and that a back sends (a
  * reply). A larger frame closes the connection. */
-enum { RELAY_FRONT_FRAME_BYTES_MAX = 16 * 1024 * 1024, RELAY_BACK_FRAME_BYTES_MAX = 64 * 1024 * 1024 };
+enum { RELAY_FRONT_FRAME_BYTES_MAX = 40 * 1024 * 1024, RELAY_BACK_FRAME_BYTES_MAX = 64 * 1024 * 1024 };
 
 #endif

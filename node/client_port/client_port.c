@@ -3,6 +3,7 @@
  * at client_port_on_request, at the end of this file. */
 #include "node/client_port/client_port_internal.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "node/client_port/client_port_admin.h"
@@ -379,6 +380,22 @@ static void submit_update(struct client_port *port, struct rpc_request *rpc, enu
     submit_client_request(p, group);
 }
 
+/* If the value of @op is too long whatever its key and the feature level are, answer the request and return
+ * false. */
+static bool check_value_size(struct rpc_request *rpc, const struct operation *op)
+{
+    bool is_string = op->kind == OPERATION_SET || op->kind == OPERATION_APPEND;
+    size_t most = is_string ? LIMIT_LARGE_VALUE_BYTES : LIMIT_VALUE_BYTES;
+    if (op->value.len <= most) {
+        return true;
+    }
+    char words[LIMIT_REFUSAL_BYTES];
+    snprintf(words, sizeof words, "the %s has too many bytes: %zu, and the limit is %zu",
+        is_string ? "string" : "list of fields", op->value.len, most);
+    client_port_answer(rpc, STATUS_TOO_BIG, words);
+    return false;
+}
+
 static void handle_set(struct client_port *port, struct rpc_request *rpc, const Wbrpc__Set *msg)
 {
     if (!client_port_check_count(rpc, msg->n_entries) ||
@@ -398,8 +415,7 @@ static void handle_set(struct client_port *port, struct rpc_request *rpc, const 
             .keep_expiry = msg->keep_expiry};
         set_expiry(&ops[i], msg->has_expire_after_ms, msg->expire_after_ms, msg->has_expire_at_ms,
             msg->expire_at_ms);
-        if (ops[i].value.len > LIMIT_VALUE_BYTES) {
-            client_port_answer(rpc, STATUS_TOO_BIG, "a value has at most 1 MiB");
+        if (!check_value_size(rpc, &ops[i])) {
             return;
         }
     }
@@ -465,9 +481,7 @@ static void submit_single_update(
     *op = *operation;
     if (op->kind == OPERATION_APPEND_ROW && !event_fits(op->value)) {
         client_port_answer(rpc, STATUS_TOO_BIG, "an event has at most 1 MiB of values, and 2 KiB of names");
-    } else if (op->kind != OPERATION_APPEND_ROW && op->value.len > LIMIT_VALUE_BYTES) {
-        client_port_answer(rpc, STATUS_TOO_BIG, "a value has at most 1 MiB");
-    } else {
+    } else if (op->kind == OPERATION_APPEND_ROW || check_value_size(rpc, op)) {
         submit_update(port, rpc, REQUEST_UPDATE, op, 1);
     }
 }

@@ -129,7 +129,7 @@ static void fill_quarantine(struct pending_admin *p, Wbrpc__Response *response)
     size_t bytes = FRAME_REST_BYTES;
     for (uint32_t i = 0; i < a->n_results; i++) {
         bytes += row_bytes(&a->results[i]);
-        if (bytes > LIMIT_FRAME_BYTES) {
+        if (bytes > LIMIT_FRAME_BYTES && i > 0) {
             break;
         }
         reply->keys[reply->n_keys++] = make_quarantined(arena, &a->results[i]);

@@ -125,6 +125,27 @@ void group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BYTES])
 
 /* ---- Proposing ---- */
 
+/* libraft counts entries, not bytes: it keeps 64 of them in memory behind a snapshot, and sends 32 at a time.
+ * So a large entry, of @bytes, is preceded by empty entries, about one for each MiB. */
+static enum status propose_fillers(struct group_context *g, size_t bytes, enum log_priority priority)
+{
+    enum { FILLERS_MAX = 15 }; /* fewer than 32 entries may be in flight */
+    Wblog__Writes nothing = WBLOG__WRITES__INIT;
+    Wblog__Entry *filler = LOG_COMMAND(WRITES, writes, &nothing);
+    filler->node_id = g->config.node_id;
+    filler->term = g->term;
+    filler->stamp_ms = group_stamp(g);
+    struct buf encoded = {0};
+    log_entry_encode(filler, &encoded);
+    enum status status = STATUS_OK;
+    uint64_t index;
+    for (size_t i = 0; i < bytes / LIMIT_VALUE_BYTES && i < FILLERS_MAX && status == STATUS_OK; i++) {
+        status = g->env.propose(g->env.data, buf_bytes(&encoded), priority == LOG_ESSENTIAL, &index);
+    }
+    buf_deinit(&encoded);
+    return status;
+}
+
 enum status group_propose(
     struct group_context *g, Wblog__Entry *entry, enum log_priority priority, struct log_mark *mark)
 {
@@ -134,8 +155,11 @@ enum status group_propose(
     buf_clear(&g->encode_buf);
     log_entry_encode(entry, &g->encode_buf);
     uint64_t index;
-    enum status status =
-        g->env.propose(g->env.data, buf_bytes(&g->encode_buf), priority == LOG_ESSENTIAL, &index);
+    bool is_large = g->encode_buf.len >= 2 * LIMIT_VALUE_BYTES;
+    enum status status = is_large ? propose_fillers(g, g->encode_buf.len, priority) : STATUS_OK;
+    if (status == STATUS_OK) {
+        status = g->env.propose(g->env.data, buf_bytes(&g->encode_buf), priority == LOG_ESSENTIAL, &index);
+    }
     if (g->encode_buf.cap > 4 * LIMIT_ENTRY_TARGET_BYTES) {
         buf_deinit(&g->encode_buf);
     }
@@ -143,6 +167,9 @@ enum status group_propose(
         return status;
     }
     log_changes_note_proposed(&g->changes, entry, index);
+    if (is_large) {
+        g->large = (struct log_mark){.index = index, .term = g->term};
+    }
     if (mark != NULL) {
         *mark = (struct log_mark){.index = index, .term = g->term};
     }

@@ -48,7 +48,9 @@ struct group_context {
     bool doubts_copies;    /* the sweeps of a new leader have not ended: see database/invalidation.h */
     bool drains;           /* the leader holds requests, and flushes the rest before a split */
     struct log_mark split; /* the last Split */
-    struct log_mark hold;  /* see group_requests_are_held */
+    struct log_mark
+        large;            /* the last entry that needed fillers; no writes are proposed behind it in flight */
+    struct log_mark hold; /* see group_requests_are_held */
     uint64_t table_away_until_ms[MAPS_MAX]; /* see group_table_is_away */
     /* For each mapping, the bits of the fields that clients have incremented on this leader although they are
      * not in `adds`. */

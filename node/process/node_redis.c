@@ -423,6 +423,13 @@ enum config_port node_redis_config_port(enum redis_listener listener)
     return listener == REDIS_PLAIN_LISTENER ? CONFIG_REDIS_PLAIN : CONFIG_REDIS;
 }
 
+/* The buffer for a command can have twice its size, and must fit into limits.client_bytes. */
+static size_t redis_command_bytes_max(uint64_t client_bytes)
+{
+    size_t fits = client_bytes / 3 > LIMIT_FRAME_BYTES ? client_bytes / 3 : LIMIT_FRAME_BYTES;
+    return fits < LIMIT_TRANSACTION_BYTES ? fits : LIMIT_TRANSACTION_BYTES;
+}
+
 static enum status start_redis_listener(
     struct node *n, enum redis_listener listener, char *errmsg, size_t len)
 {
@@ -438,7 +445,7 @@ static enum status start_redis_listener(
         .requests_max = config->limits.requests_per_connection,
         .output_max = config->limits.output_bytes,
         .client_bytes_max = config->limits.client_bytes,
-        .command_bytes_max = LIMIT_FRAME_BYTES,
+        .command_bytes_max = redis_command_bytes_max(config->limits.client_bytes),
         .idle_timeout_ms = config->limits.idle_timeout_ms,
         .frame_timeout_ms = config->limits.frame_timeout_ms,
         .tls = &n->tls,

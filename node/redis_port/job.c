@@ -206,10 +206,10 @@ static const char *explain_job_end(const struct redis_job *job)
                    ? "ERR Script killed by user with SCRIPT KILL; nothing was done"
                    : "ERR the script ran for longer than redis.script_ms allows; nothing was done";
     case SCRIPT_NO_MEMORY:
-        return "ERR the script needs too much memory: at most 32 MiB are possible, 4 MiB in one string, "
+        return "ERR the script needs too much memory: at most 64 MiB are possible, 16 MiB in one string, "
                "table or command; nothing was done";
     case SCRIPT_TOO_MANY_KEYS:
-        return "ERR the script uses too many keys: at most 4096 are possible, and 32 MiB of keys outside "
+        return "ERR the script uses too many keys: at most 65536 are possible, and 32 MiB of keys outside "
                "KEYS in all scripts of a group; nothing was done";
     default:
         return NULL;

@@ -62,8 +62,8 @@ uint32_t redis_find_keys(
         redis_reject_command(d, redis_error_syntax);
         return 0;
     }
-    if (n > LIMIT_REQUEST_KEYS) {
-        redis_reject_command(d, redis_error_many_keys);
+    if (n > LIMIT_TRANSACTION_KEYS) {
+        redis_reject_command(d, redis_error_with_size(&d->request->arena, redis_error_many_keys, n));
         return 0;
     }
     if (n > REDIS_FEW_KEYS) {

@@ -92,11 +92,17 @@ static bool queue_has_room(struct redis_dispatch *d)
     for (uint32_t i = 0; i < d->request->n; i++) {
         bytes += d->request->args[i].len;
     }
-    if (d->conn->client->multi_arena.bytes + bytes > REDIS_MULTI_BYTES_MAX) {
-        redis_reject_command(d, "ERR the transaction is too big: at most 4 MiB of commands are possible");
-        return false;
+    const struct redis_client *client = d->conn->client;
+    size_t size = client->multi_arena.bytes + bytes;
+    const char *error = "ERR the transaction is too big: at most 33554432 bytes of commands are possible";
+    if (client->queued == REDIS_MULTI_COMMANDS_MAX) {
+        error = "ERR the transaction is too big: at most 131072 commands are possible";
+        size = client->queued + 1;
+    } else if (size <= REDIS_MULTI_BYTES_MAX) {
+        return multi_memory_fits(d, bytes);
     }
-    return multi_memory_fits(d, bytes);
+    redis_reject_command(d, redis_error_with_size(&d->request->arena, error, size));
+    return false;
 }
 
 void redis_queue_command(struct redis_dispatch *d)
@@ -211,6 +217,32 @@ static bool watched_key_changed(const struct exec *e, struct transaction *t)
     return changed;
 }
 
+/* The number of members that @q names by their ranks in a mapped sorted set, if they all exist now. */
+static uint64_t ranks_to_remove(const struct redis_queued *q, struct transaction *t)
+{
+    int64_t first, last;
+    if (q->command->run != redis_zremrangebyrank || transaction_map(t, q->args[1]) == NULL ||
+        !redis_parse_integer(q->args[2], &first) || !redis_parse_integer(q->args[3], &last) || first < 0 ||
+        last < first) {
+        return 0;
+    }
+    struct transaction_value set;
+    transaction_get(t, q->args[1], &set);
+    bool exist = set.value != NULL && set.type == VALUE_ZSET && last < set_count(set.value);
+    return exist ? (uint64_t)(last - first + 1) : 0;
+}
+
+/* A few short commands can remove very many members by rank. Count these members beforehand, each command for
+ * the set as it is before the transaction, so that the refusal does not come after all the work. */
+static bool exec_ranks_fit(const struct exec *e, struct transaction *t)
+{
+    uint64_t members = 0;
+    for (const struct redis_queued *q = e->queue; q != NULL; q = q->next) {
+        members += ranks_to_remove(q, t);
+    }
+    return transaction_check_members(t, members);
+}
+
 /* Run all queued commands. @t is NULL if the transaction has no keys. */
 static enum status exec_all(struct redis_pending *p, struct transaction *t)
 {
@@ -219,6 +251,9 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
     enum status status = STATUS_OK;
     uint64_t local_work = 0;
     buf_clear(w.out);
+    if (t != NULL && !exec_ranks_fit(e, t)) {
+        return STATUS_TOO_BIG;
+    }
     resp_array(&w, e->queued);
     for (struct redis_queued *q = e->queue; q != NULL && status == STATUS_OK; q = q->next) {
         q->reply_at = w.out->len;
@@ -229,6 +264,9 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
         }
         uint64_t before = p->d.context->local_work;
         status = exec_command(p, q, t, &w);
+        if (status == STATUS_OK && t != NULL && transaction_is_refused(t)) {
+            status = STATUS_TOO_BIG; /* the group replaces it by the status of the refusal */
+        }
         if (q->command->local != NULL) {
             local_work += p->d.context->local_work - before;
         }
@@ -417,8 +455,9 @@ void redis_dispatch_exec(struct redis_pendings *pendings, struct redis_jobs *job
     uint32_t n = exec_keys(d, e, &uses, &slot, &error);
     if (error == NULL && failed) {
         error = "EXECABORT Transaction discarded because of previous errors.";
-    } else if (error == NULL && n > LIMIT_REQUEST_KEYS) {
-        error = "ERR too many keys: at most 4096 are possible in one transaction";
+    } else if (error == NULL && n > LIMIT_TRANSACTION_KEYS) {
+        error = redis_error_with_size(
+            &d->request->arena, "ERR too many keys: at most 65536 are possible in one transaction", n);
     } else if (error == NULL && client->relayed && n == 0 && !group_leads(redis_group_at(d->context, 0))) {
         d->request->not_run = true; /* without keys no group would notice that this node does not lead */
         error = redis_error_cluster_down;

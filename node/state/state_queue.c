@@ -171,7 +171,7 @@ uint64_t state_entry_reach(const struct state *s, const struct state_entry *e)
 static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
     uint32_t rows = 0, whole = 0;
-    uint64_t bytes = 0, reach = 0;
+    uint64_t bytes = 0, reach = 0, times = s->level >= LEVEL_LARGE_WRITES ? 2 : 1;
     list_for_each (link, tmp, &s->queue) {
         const struct state_entry *e = state_queue_entry(link);
         state_entry_fetch_ahead(e);
@@ -182,7 +182,7 @@ static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t by
         if (whole > 0 && (rows >= rows_max || bytes > bytes_max)) {
             return whole;
         }
-        if (rows > 0 && (rows >= STATE_WHOLE_ROWS_MAX || bytes > STATE_WHOLE_BYTES_MAX)) {
+        if (rows > 0 && (rows >= times * STATE_WHOLE_ROWS_MAX || bytes > times * STATE_WHOLE_BYTES_MAX)) {
             return whole > 0 ? whole : rows;
         }
         rows++;

@@ -19,7 +19,7 @@ void client_conn_init(struct client_conn *conn, int node)
     *conn = (struct client_conn){.node = node, .fd = -1};
     buf_init(&conn->out);
     /* Add 64 KiB, because a status answer, which covers all groups, can exceed the limit for requests. */
-    conn_input_init(&conn->in, LIMIT_FRAME_BYTES + 64 * 1024);
+    conn_input_init(&conn->in, LIMIT_LARGE_FRAME_BYTES + 64 * 1024);
     list_init(&conn->calls);
 }
 

@@ -241,9 +241,9 @@ int client_check_value(struct wbcache *cache, const char *what, const void *valu
     if (value == NULL && value_len > 0) {
         return client_fail(cache, WBCACHE_INVALID, "%s: the value is NULL, but its length is not 0", what);
     }
-    if (value_len > LIMIT_VALUE_BYTES) {
+    if (value_len > LIMIT_LARGE_VALUE_BYTES) {
         return client_fail(cache, WBCACHE_TOO_BIG, "%s: the value has %zu bytes; the limit is %d", what,
-            value_len, LIMIT_VALUE_BYTES);
+            value_len, LIMIT_LARGE_VALUE_BYTES);
     }
     return WBCACHE_OK;
 }

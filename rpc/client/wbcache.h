@@ -9,7 +9,7 @@
  *
  * Keys are spread over groups; each group is replicated on several nodes and has one leader. A handle
  * connects to any of the given nodes, learns the leaders, follows redirects, and retries with a growing pause
- * until the call's deadline. Keys have 0 to 1024 bytes, values 0 to 1 MiB; any byte is allowed in both.
+ * until the call's deadline. Keys have 0 to 1024 bytes, values 0 to 16 MiB; any byte is allowed in both.
  *
  * A write is executed at most once, even if the library sends it several times: the handle opens a session
  * with each group that it writes to, and a node that receives a write again returns the result of the first
@@ -168,7 +168,7 @@ struct wbcache_item {
     int code;         /* the result for this key; for mget it can be NOT_FOUND */
 };
 /* Read or write many keys. For mset, the keys of one group form one request, which is executed entirely or
- * not at all, and may have at most 4096 items and 1 MiB of keys and values. Requests to different groups run
+ * not at all, and may have at most 4096 items and 16 MiB of keys and values. Requests to different groups run
  * in parallel and succeed or fail independently, so check each item's code. Returns OK if every code is OK or
  * NOT_FOUND, else the first other code. After a split, only keys with one hash tag still share a group. */
 WBCACHE_API int wbcache_mget(struct wbcache *cache, struct wbcache_item *items, size_t n);

@@ -11,7 +11,8 @@
 
 enum {
     MGET_PART_KEYS = 1024, /* most keys in one mget request; a request whose answer is too big is halved */
-    MANY_BYTES_MAX = LIMIT_VALUE_BYTES,
+    MGET_PART_BYTES = LIMIT_VALUE_BYTES,
+    MANY_BYTES_MAX = LIMIT_LARGE_VALUE_BYTES,
 };
 
 struct placed {
@@ -58,10 +59,10 @@ static int many_check_items(struct wbcache *cache, const char *what, enum wbcach
             return client_fail(cache, WBCACHE_INVALID, "%s: item %zu has a length, but no bytes", what, i);
         }
         if (item->key_len > LIMIT_KEY_BYTES ||
-            (kind == WBCACHE_OP_SET && item->value_len > LIMIT_VALUE_BYTES)) {
+            (kind == WBCACHE_OP_SET && item->value_len > LIMIT_LARGE_VALUE_BYTES)) {
             return client_fail(cache, WBCACHE_TOO_BIG,
                 "%s: item %zu has a key above %d or a value above %d bytes", what, i, LIMIT_KEY_BYTES,
-                LIMIT_VALUE_BYTES);
+                LIMIT_LARGE_VALUE_BYTES);
         }
     }
     return WBCACHE_OK;
@@ -192,7 +193,7 @@ static size_t many_part_length(const struct many *m, size_t first, size_t end, s
     while (first + n < end && m->order[first + n].group == m->order[first].group && n < keys_max) {
         const struct wbcache_item *item = m->order[first + n].item;
         size_t more = item->key_len + (m->kind == WBCACHE_OP_SET ? item->value_len : 0);
-        if (m->kind == WBCACHE_OP_GET && n > 0 && *bytes + more > MANY_BYTES_MAX) {
+        if (m->kind == WBCACHE_OP_GET && n > 0 && *bytes + more > MGET_PART_BYTES) {
             break; /* reads are split freely; a group's writes are all or nothing */
         }
         *bytes += more;
@@ -343,7 +344,7 @@ static int many_call(struct wbcache *cache, const char *what, enum wbcache_op_ki
     if (code != WBCACHE_OK && cache->errmsg[0] == '\0') {
         client_fail(cache, code, "%s: %s: some items were not %s; see each item's code%s", what,
             wbcache_code_name(code), kind == WBCACHE_OP_GET ? "read" : "written",
-            code == WBCACHE_TOO_BIG ? " (a group takes 4096 items and 1 MiB of keys and values)" : "");
+            code == WBCACHE_TOO_BIG ? " (a group takes 4096 items and 16 MiB of keys and values)" : "");
     }
     return code;
 }

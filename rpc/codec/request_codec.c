@@ -15,6 +15,7 @@ enum {
     FIELD_LEVEL = 4,
     FIELD_STALE = 5,
     FIELD_GROUPS_KNOWN = 6,
+    FIELD_LARGE_ANSWER = 7,
     FIELD_NUMBER_MAX = (1 << 29) - 1,
 };
 
@@ -269,10 +270,11 @@ void request_frame(struct buf *out, uint64_t id, uint32_t deadline_ms, uint32_t 
     const struct request_once *once, struct bytes body)
 {
     enum { ONCE_BYTES_MAX = 2 * VARINT_BYTES_MAX + 4 * (1 + VARINT_BYTES_MAX) };
-    uint8_t head[3 + 3 * VARINT_BYTES_MAX + ONCE_BYTES_MAX];
+    uint8_t head[5 + 3 * VARINT_BYTES_MAX + ONCE_BYTES_MAX];
     uint8_t *end = request_put_number(head, FIELD_ID, id);
     end = request_put_number(end, FIELD_DEADLINE_MS, deadline_ms);
     end = request_put_number(end, FIELD_GROUPS_KNOWN, groups_known);
+    end = request_put_number(end, FIELD_LARGE_ANSWER, 1);
     if (once != NULL) {
         end = request_put_once(end, once);
     }

@@ -155,10 +155,11 @@ static void resp_keep_name(struct resp_parser *p, const uint8_t *data, size_t le
 /* Start skipping if the command exceeds the limit, counting the @more bytes that are certain to follow. */
 static void resp_check_size(struct resp_parser *p, struct bytes input, size_t more)
 {
-    if (p->skipping || p->at + more <= p->command_bytes_max) {
+    if (p->skipping || (p->at + more <= p->command_bytes_max && p->args_left <= RESP_COMMAND_ARGS_MAX)) {
         return;
     }
     p->skipping = true;
+    p->skipped = 0;
     if (p->n > 0) {
         resp_keep_name(p, input.data + p->spans[0].at, p->spans[0].len);
     }
@@ -534,7 +535,11 @@ enum resp_parsed resp_parse(struct resp_parser *p, struct bytes input, struct ar
     if (result == RESP_MORE) {
         *consumed = p->skipping ? p->at : 0;
         p->at -= *consumed;
+        p->skipped += *consumed;
         return result;
+    }
+    if (result == RESP_TOO_BIG) {
+        p->skipped += p->at;
     }
     *consumed = p->at;
     resp_parser_reset(p);

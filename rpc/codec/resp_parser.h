@@ -17,8 +17,9 @@ enum {
     RESP_INLINE_BYTES_MAX = 64 * 1024,       /* of any line: an inline command, a count, a length */
     RESP_ARGS_MAX = INT32_MAX,               /* more is a protocol error */
     RESP_BULK_BYTES_MAX = 512 * 1024 * 1024, /* a longer string is a protocol error */
-    RESP_SPANS_FEW = 8,                      /* arguments for which the parser needs no extra memory */
-    RESP_NAME_BYTES = 128,                   /* how much of its name is kept when a command is too big */
+    RESP_COMMAND_ARGS_MAX = 1000 * 1000, /* a command with more is too big, like one with too many bytes */
+    RESP_SPANS_FEW = 8,                  /* arguments for which the parser needs no extra memory */
+    RESP_NAME_BYTES = 128,               /* how much of its name is kept when a command is too big */
     RESP_ERROR_BYTES = 64,
 };
 
@@ -43,6 +44,7 @@ struct resp_parser {
     size_t command_bytes_max;
     const char *error; /* RESP_BROKEN: lives as long as the parser */
     bool skipping;     /* in the middle of a command that is too big; parts of it may be consumed already */
+    size_t skipped;    /* the bytes of the last such command so far */
     /* private from here on */
     int stage;
     enum resp_parsed ready;  /* what the next resp_parse returns; RESP_MORE: not known yet */

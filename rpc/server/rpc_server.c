@@ -2,6 +2,7 @@
  * order in which the handler gives them; each has the id of its request. */
 #include "rpc/server/rpc_server.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
@@ -78,9 +79,14 @@ static void port_reply(struct server_conn *conn, const Wbrpc__Request *msg, Wbrp
 {
     size_t size = protobuf_c_message_get_packed_size(&response->base);
     response->id = msg->id;
-    if (size > LIMIT_FRAME_BYTES - 16) { /* `size` was computed before the id was set */
-        port_answer_instead(conn, msg, STATUS_TOO_BIG,
-            "the answer is too big for one message; ask for fewer keys, or not for their old values");
+    size_t most = msg->large_answer ? LIMIT_LARGE_FRAME_BYTES : LIMIT_FRAME_BYTES;
+    if (size > most - 16) { /* `size` was computed before the id was set */
+        char words[LIMIT_REFUSAL_BYTES];
+        snprintf(words, sizeof words,
+            "the answer is too big for one message: %zu bytes, and the limit is %zu; %sask for fewer keys, or "
+            "not for their old values",
+            size, most, msg->large_answer ? "" : "upgrade libwbcache, or ");
+        port_answer_instead(conn, msg, STATUS_TOO_BIG, words);
         return;
     }
     bool room = server_output_has_room(conn, size) &&
@@ -153,8 +159,8 @@ static bool port_handle_message(struct server_conn *conn, uint64_t boot_ms)
     if (s == STATUS_OK) {
         port_handle_payload(conn, payload, boot_ms);
     } else if (s == STATUS_TOO_BIG) {
-        server_conn_refuse(
-            conn, STATUS_TOO_BIG, "a message has no acceptable length; the connection will be closed");
+        server_conn_refuse(conn, STATUS_TOO_BIG,
+            "a message has no acceptable length (1 byte to 20 MiB); the connection will be closed");
     }
     return s == STATUS_OK;
 }
@@ -289,7 +295,7 @@ enum status rpc_server_start(uv_loop_t *loop, const struct rpc_server_config *co
         .idle_timeout_ms = config->idle_timeout_ms,
         .frame_timeout_ms = config->frame_timeout_ms,
         .tls = config->tls,
-        .message_bytes_max = LIMIT_FRAME_BYTES,
+        .message_bytes_max = LIMIT_LARGE_FRAME_BYTES,
     };
     enum status status = server_start(
         &server->base, loop, &client_codec, &limits, config->logger, config->address, errmsg, errmsg_len);

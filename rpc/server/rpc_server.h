@@ -74,7 +74,7 @@ enum status rpc_server_start(uv_loop_t *loop, const struct rpc_server_config *co
     char *errmsg, size_t errmsg_len);
 
 /* Send @response, whose id is set here, and free @request. Answers of one turn of the loop are sent in one
- * write. If the connection is gone, only frees. An answer above LIMIT_FRAME_BYTES becomes TOO_BIG, or
+ * write. If the connection is gone, only frees. An answer above its frame limit becomes TOO_BIG, or
  * UNKNOWN if it is to a write. Never calls the handler. */
 void rpc_reply(struct rpc_request *request, Wbrpc__Response *response);
 

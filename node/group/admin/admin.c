@@ -198,7 +198,7 @@ static bool listing_add(struct admin *ad, struct listing *l, const struct state_
         out->value = refused_value(e);
         l->bytes += out->value->len;
     }
-    if (l->bytes > ANSWER_BYTES) {
+    if (l->bytes > ANSWER_BYTES && a->n_results > 0) { /* a large value is listed alone */
         admin_key_deinit(out);
         return false;
     }

@@ -50,7 +50,7 @@ enum status native_read(struct group_request *r, struct transaction *t)
             transaction_add_work(t, now.value->len); /* the value is copied into the answer, and sent */
         }
         answer_bytes += RESULT_FRAMING_BYTES;
-        if (answer_bytes > LIMIT_FRAME_BYTES) {
+        if (answer_bytes > LIMIT_FRAME_BYTES && r->n > 1) { /* a large value is read alone */
             r->message = "the answer is too big for one message; ask for fewer keys";
             return STATUS_TOO_BIG;
         }

@@ -141,19 +141,22 @@ void open_entry_propose_when_due(struct open_entry *e)
 /* ---- Filling ---- */
 
 /* Does @need fit into @open? The target size applies to the probable size, with large values logged as
- * changes (log_change.h). The hard limit applies to the size with all values whole. */
+ * changes (log_change.h). The hard limit applies to the size with all values whole. It is higher for an entry
+ * that is large already, so that changes of one large string are coalesced. */
 static bool need_fits(const struct group_context *g, const struct proposal *open, struct entry_need need)
 {
     size_t bytes = open->bytes + need.bytes;
-    return bytes <= g->config.entry_target_bytes + open->spared_bytes + need.spared_bytes &&
-           bytes <= LIMIT_VALUE_BYTES && proposal_items(open) + need.items <= LIMIT_ENTRY_WRITES;
+    size_t most = open->bytes > LIMIT_SMALL_TRANSACTION_BYTES ? LIMIT_TRANSACTION_BYTES : LIMIT_VALUE_BYTES;
+    return bytes <= g->config.entry_target_bytes + open->spared_bytes + need.spared_bytes && bytes <= most &&
+           proposal_items(open) + need.items <= LIMIT_ENTRY_WRITES;
 }
 
 bool open_entry_make_room(struct open_entry *e, struct entry_need need)
 {
     struct group_context *g = e->context;
     if (overlay_has_open_entry(&g->overlay) && !need_fits(g, g->overlay.open, need)) {
-        if (g->overlay.in_flight_count >= g->config.entries_in_flight || !propose_open_entry(e)) {
+        if (g->overlay.in_flight_count >= g->config.entries_in_flight || group_is_in_flight(g, g->large) ||
+            !propose_open_entry(e)) {
             return false;
         }
     }

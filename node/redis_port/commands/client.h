@@ -9,6 +9,7 @@
 #include "node/redis_port/commands/local/cluster_view.h"
 #include "proto/base/arena.h"
 #include "proto/base/bytes.h"
+#include "proto/limits.h"
 #include "proto/login.h"
 
 struct redis_command;
@@ -16,7 +17,11 @@ struct redis_command;
 enum redis_reply_mode { REDIS_REPLY_ON, REDIS_REPLY_OFF };
 
 /* The limits for one connection. */
-enum { REDIS_MULTI_BYTES_MAX = 4 * 1024 * 1024, REDIS_WATCHED_MAX = 1024 };
+enum {
+    REDIS_MULTI_BYTES_MAX = 32 * 1024 * 1024, /* of multi_arena */
+    REDIS_MULTI_COMMANDS_MAX = 2 * LIMIT_TRANSACTION_KEYS,
+    REDIS_WATCHED_MAX = 1024,
+};
 
 /* A command queued between MULTI and EXEC, in the client's multi_arena. */
 struct redis_queued {

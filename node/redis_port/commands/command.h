@@ -183,6 +183,8 @@ extern const char redis_error_crossslot[];
 extern const char redis_error_long_key[];
 /* "ERR too many keys", with the limit */
 extern const char redis_error_many_keys[];
+/* Return @error, which names a limit, followed by the @size that exceeds it. */
+const char *redis_error_with_size(struct arena *arena, const char *error, size_t size);
 /* "CLUSTERDOWN The cluster is down" */
 extern const char redis_error_cluster_down[];
 /* "ERR This instance has cluster support disabled" */

@@ -1,6 +1,7 @@
 /* Errors that many commands share. Clients compare such texts, so errors that Redis has too are in its exact
  * words. */
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "node/redis_port/commands/command.h"
@@ -113,8 +114,16 @@ bool redis_parse_timeout(struct resp_writer *w, struct bytes text, int64_t *time
     return true;
 }
 
-const char redis_error_many_keys[] = "ERR too many keys: at most 4096 are possible in one command";
+const char redis_error_many_keys[] = "ERR too many keys: at most 65536 are possible in one command";
 const char redis_error_cluster_down[] = "CLUSTERDOWN The cluster is down";
+
+const char *redis_error_with_size(struct arena *arena, const char *error, size_t size)
+{
+    size_t room = strlen(error) + sizeof ", not 18446744073709551615";
+    char *text = arena_alloc(arena, room);
+    snprintf(text, room, "%s, not %zu", error, size);
+    return text;
+}
 
 void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES])
 {

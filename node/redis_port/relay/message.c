@@ -10,7 +10,7 @@ enum {
     NUMBERS = offsetof(struct relay_message, user) / sizeof(uint64_t),
     WIRE_STATUS_UNDECIDED = STATUS_NOT_LEADER,
     /* More than fits into a client's command or transaction. It bounds the memory of a decoded body. */
-    ARGUMENTS_MAX = 1024 * 1024,
+    ARGUMENTS_MAX = REDIS_MULTI_BYTES_MAX / sizeof(struct bytes) + 1,
 };
 
 static void put_relay_number(struct buf *out, uint64_t number)

@@ -83,8 +83,8 @@ const char *relay_split_keys(const struct redis_command *command, const struct b
     if ((n - 1) % step != 0) {
         return "ERR wrong number of arguments for 'mset' command";
     }
-    if (n_keys > LIMIT_REQUEST_KEYS && command->run != redis_del) {
-        return redis_error_many_keys;
+    if (n_keys > LIMIT_TRANSACTION_KEYS && command->run != redis_del) {
+        return redis_error_with_size(arena, redis_error_many_keys, n_keys);
     }
     for (uint32_t i = 1; i < n; i += step) {
         if (args[i].len > LIMIT_KEY_BYTES) {
@@ -96,7 +96,7 @@ const char *relay_split_keys(const struct redis_command *command, const struct b
         .piece_of_key = arena_alloc(arena, n_keys * sizeof *out->piece_of_key),
         .n_keys = n_keys};
     assign_keys(out, command, args, map, arena);
-    if (n_keys > LIMIT_REQUEST_KEYS) {
+    if (n_keys > LIMIT_REQUEST_KEYS && command->run == redis_del) {
         out->in_turn = true;
     }
     fill_pieces(out, args, step, map, arena);

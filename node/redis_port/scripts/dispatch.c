@@ -9,9 +9,8 @@
 
 enum {
     COMMAND_STEPS = 64,
-    /* The limit for a running script's writes. It is more than fits into a log entry, because the script may
-     * still delete what it has written. */
-    WRITTEN_BYTES_MAX = 4 * LIMIT_VALUE_BYTES,
+    /* A running script may have written this much at any feature level: it may still delete a part. */
+    WRITTEN_BYTES_FREE = 4 * LIMIT_VALUE_BYTES,
 };
 
 const struct redis_command *script_find_command(const struct bytes *args, uint32_t n)
@@ -106,8 +105,8 @@ static void run_keyed_for_script(struct script_engine *e, struct redis_call *cal
 {
     struct transaction *t = call->t;
     uint64_t work = transaction_work(t);
-    if (!redis_command_run(call) || transaction_work(t) > REDIS_WORK_MAX_BYTES ||
-        transaction_written_bytes(t) > WRITTEN_BYTES_MAX) {
+    if (!redis_command_run(call) || transaction_work(t) > REDIS_WORK_MAX_BYTES || transaction_is_refused(t) ||
+        (transaction_written_bytes(t) > WRITTEN_BYTES_FREE && !transaction_check_written_bytes(t))) {
         engine_exit(e, SCRIPT_TOO_BIG);
     }
     engine_work(e, (transaction_work(t) - work) / ENGINE_STEP_BYTES);

@@ -7,9 +7,9 @@
 #include "node/redis_port/commands/local/script_store.h"
 
 enum {
-    SCRIPT_MEMORY_BYTES = 32 * 1024 * 1024,
-    SCRIPT_BLOCK_BYTES = 4 * 1024 * 1024 + 1024, /* the limit for one string or table */
-    SCRIPT_ANY_SLOT = UINT16_MAX,                /* as script_call.slot: do not check the slots of keys */
+    SCRIPT_MEMORY_BYTES = 64 * 1024 * 1024,
+    SCRIPT_BLOCK_BYTES = 16 * 1024 * 1024 + 4096, /* the limit for one string or table */
+    SCRIPT_ANY_SLOT = UINT16_MAX,                 /* as script_call.slot: do not check the slots of keys */
 };
 
 /* How a script has ended. All values after SCRIPT_INVALID mean that the script was cut off, and then the

@@ -301,7 +301,7 @@ bool plan_strlen(struct plan *p, const struct bytes *args, size_t n)
 /* Read standard input to its end, or until it is longer than a value may be. */
 static bool read_stdin(struct buf *out)
 {
-    while (out->len <= LIMIT_VALUE_BYTES) {
+    while (out->len <= LIMIT_LARGE_VALUE_BYTES) {
         uint8_t *at = buf_reserve(out, 65536);
         if (at == NULL) {
             return false;
@@ -323,11 +323,11 @@ static int read_value_from_stdin(struct session *s, struct buf *input)
         buf_deinit(input);
         return session_report(s, WBCACHE_IO, "the value cannot be read from standard input");
     }
-    if (input->len > LIMIT_VALUE_BYTES) { /* reading has stopped early, so the message names no size */
+    if (input->len > LIMIT_LARGE_VALUE_BYTES) { /* reading has stopped early, so the message names no size */
         buf_deinit(input);
         char text[96];
         snprintf(text, sizeof text, "standard input is longer than the limit for a value: %d bytes",
-            LIMIT_VALUE_BYTES);
+            LIMIT_LARGE_VALUE_BYTES);
         return session_report(s, WBCACHE_TOO_BIG, text);
     }
     return EXIT_DONE;

@@ -47,7 +47,7 @@ static uint64_t replicas_to_write(const struct redis_node_view *view)
 
 static uint64_t bulk_max(const struct redis_node_view *view)
 {
-    return LIMIT_VALUE_BYTES;
+    return LIMIT_LARGE_VALUE_BYTES;
 }
 
 static uint64_t slow_us(const struct redis_node_view *view)

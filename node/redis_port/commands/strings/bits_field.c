@@ -1,12 +1,12 @@
 /* Commands on single bits of a string, and on integers of up to 64 bits at any offset: GETBIT, SETBIT,
  * BITFIELD and BITFIELD_RO. */
+#include <inttypes.h>
 #include <stdlib.h>
 
 #include "node/redis_port/commands/strings/bits_internal.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "proto/limits.h"
 
 enum {
     BITFIELD_OPERATIONS_MAX = 10000,      /* more would hold up other clients for too long */
@@ -35,9 +35,11 @@ static bool parse_bit_offset(struct redis_call *c, struct bytes text, unsigned w
 static struct value *copy_with_bits(struct redis_call *c, struct bytes old, uint64_t bits)
 {
     const uint64_t len = (bits + 7) / 8;
-    if (len > LIMIT_VALUE_BYTES) {
-        resp_error_of(c->out, "ERR string exceeds maximum allowed size (%d bytes): the last bit offset is %d",
-            (int)LIMIT_VALUE_BYTES, (int)LIMIT_VALUE_BYTES * 8 - 1);
+    const size_t most = transaction_string_bytes_max(c->t, c->args[1]);
+    if (len > most) {
+        resp_error_of(c->out,
+            "ERR string exceeds maximum allowed size (%zu bytes): the last bit offset is %zu%s, not %" PRIu64,
+            most, most * 8 - 1, transaction_string_limit_cause(c->t, c->args[1]), bits - 1);
         return NULL;
     }
     const size_t added = len > old.len ? len - old.len : 0;

@@ -1,4 +1,6 @@
 /* Commands that read or write whole strings. SET and the other commands with options are in strings_set.c. */
+#include <inttypes.h>
+
 #include "node/redis_port/commands/strings/strings_internal.h"
 #include "proto/limits.h"
 
@@ -12,13 +14,21 @@ bool redis_get_string(struct redis_call *c, struct bytes key, struct transaction
     return true;
 }
 
-bool redis_string_fits(struct redis_call *c, size_t bytes)
+bool redis_string_fits_key(struct redis_call *c, struct bytes key, uint64_t bytes)
 {
-    if (bytes > LIMIT_VALUE_BYTES) {
-        resp_error(c->out, "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
-        return false;
+    if (bytes <= LIMIT_VALUE_BYTES || bytes <= transaction_string_bytes_max(c->t, key)) {
+        return true;
     }
-    return true;
+    resp_error_of(c->out,
+        "ERR string exceeds maximum allowed size (proto-max-bulk-len): %" PRIu64
+        " bytes, and the limit is %zu%s",
+        bytes, transaction_string_bytes_max(c->t, key), transaction_string_limit_cause(c->t, key));
+    return false;
+}
+
+bool redis_string_fits(struct redis_call *c, uint64_t bytes)
+{
+    return redis_string_fits_key(c, c->args[1], bytes);
 }
 
 bool redis_reply_string(struct redis_call *c, struct bytes key, struct transaction_value *out)
@@ -80,7 +90,7 @@ static bool pairs_fit(struct redis_call *c)
         return false;
     }
     for (uint32_t i = 2; i < c->n; i += 2) {
-        if (!redis_string_fits(c, c->args[i].len)) {
+        if (!redis_string_fits_key(c, c->args[i - 1], c->args[i].len)) {
             return false;
         }
     }

@@ -3,7 +3,6 @@
 
 #include "node/redis_port/commands/strings/strings_internal.h"
 #include "proto/base/alloc.h"
-#include "proto/limits.h"
 
 void redis_append(struct redis_call *c)
 {
@@ -94,12 +93,10 @@ void redis_setrange(struct redis_call *c)
         resp_integer(c->out, (int64_t)old.len);
         return;
     }
-    /* Any offset beyond the limit is replaced by the limit + 1, so that the sum cannot overflow. */
-    size_t from = offset > LIMIT_VALUE_BYTES ? LIMIT_VALUE_BYTES + 1u : (size_t)offset;
-    if (!redis_string_fits(c, from + patch.len)) {
+    if (!redis_string_fits(c, (uint64_t)offset + patch.len)) {
         return;
     }
-    struct value *value = overwrite(old, from, patch);
+    struct value *value = overwrite(old, (size_t)offset, patch);
     int64_t len = value->len;
     transaction_update(c->t, c->args[1], VALUE_STRING, value, now.value != NULL ? now.expires_at_ms : 0,
         &(struct transaction_change){.string = true});

@@ -90,6 +90,16 @@ const struct map *transaction_map(const struct transaction *t, struct bytes key)
     return t->map;
 }
 
+size_t transaction_string_bytes_max(const struct transaction *t, struct bytes key)
+{
+    return LIMIT_LARGE_VALUE_BYTES;
+}
+
+const char *transaction_string_limit_cause(const struct transaction *t, struct bytes key)
+{
+    return "";
+}
+
 void transaction_expect_absent(struct transaction *t, struct bytes key)
 {
 }
