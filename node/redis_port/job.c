@@ -4,6 +4,7 @@
 
 #include "node/redis_port/relay/envelope.h"
 #include "node/redis_port/fiber.h"
+#include "node/redis_port/scan.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 
@@ -60,9 +61,10 @@ struct redis_job {
     /* From RUNNING on. */
     struct fiber *fiber; /* NULL once the job's function has returned */
     struct transaction *draft;
-    struct user user; /* a copy, because a reload must not change the rights in the middle of a script */
-    uint64_t cpu_us;  /* the sum of all slices */
-    uint64_t due_ms;  /* when the next slice may run, or the result may be delivered */
+    struct user user;  /* a copy, because a reload must not change the rights in the middle of a script */
+    uint64_t cpu_us;   /* the sum of all slices */
+    uint64_t pause_ms; /* how long the script has asked to wait after this slice */
+    uint64_t due_ms;   /* when the next slice may run, or the result may be delivered */
 };
 
 static void job_move(struct redis_job *job, enum redis_job_state from, enum redis_job_state to)
@@ -106,6 +108,14 @@ static bool job_budget_is_spent(struct redis_job *job)
     return used_us >= job->budget_us;
 }
 
+/* End the slice, and wait for the next one, at least @pause_ms. Returns whether the script may go on. */
+static bool suspend_job(struct redis_job *job, uint64_t pause_ms)
+{
+    job->pause_ms = pause_ms;
+    fiber_yield(job->fiber);
+    return job->stop == JOB_GOES_ON && job->cpu_us < job->all->context->config.script_ms * UINT64_C(1000);
+}
+
 /* Return whether the script may go on. When the budget is spent, a run in one piece is interrupted, and a run
  * in slices is suspended here until its next slice. */
 static bool poll_job(void *data)
@@ -115,11 +125,7 @@ static bool poll_job(void *data)
     if (!job_budget_is_spent(job)) {
         return true;
     }
-    if (job->fiber == NULL) {
-        return false;
-    }
-    fiber_yield(job->fiber);
-    return job->stop == JOB_GOES_ON && job->cpu_us < job->all->context->config.script_ms * UINT64_C(1000);
+    return job->fiber != NULL && suspend_job(job, 0);
 }
 
 static const struct user *job_user(void *data)
@@ -162,11 +168,59 @@ static void note_first_job_key(void *data, struct bytes key)
     p->key = bytes_of(memcpy(arena_alloc(&p->d.request->arena, key.len + 1), key.data, key.len), key.len);
 }
 
+static void begin_running_job(struct redis_jobs *jobs, struct redis_job *job);
+
+/* A listing has only writes that have applied, so it must wait for the earlier commands of the connection.
+ * Returns whether the script may go on. */
+static bool await_earlier_commands(struct redis_job *job)
+{
+    struct redis_conn *c = job->p->d.conn;
+    while (c->walking || c->pending.next != &job->p->conn_link) {
+        struct redis_job *first = list_entry(c->pending.next, struct redis_pending, conn_link)->job;
+        if (first != NULL && first->state == JOB_QUEUED) {
+            begin_running_job(job->all, first); /* all places may belong to jobs that wait here */
+        }
+        if (!suspend_job(job, 1)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A listing waits for the database, so only a run in slices can have one. */
+static bool list_keys_for_job(void *data, const struct redis_queued *command, struct resp_writer *out)
+{
+    struct redis_job *job = data;
+    const struct redis_dispatch *d = &job->p->d;
+    if (d->context->map.groups > 1) {
+        resp_error(
+            out, "ERR This Redis command is not allowed from script, except in a cluster with groups = 1");
+        return true;
+    }
+    if (job->fiber == NULL || !await_earlier_commands(job)) {
+        return false;
+    }
+    struct redis_script_listing *listing =
+        redis_script_listing_start(job->all->walks, d, command, job->draft, &job->due_ms);
+    bool goes_on = true;
+    while (goes_on && !listing->done) {
+        goes_on = suspend_job(job, d->context->config.request_timeout_ms);
+    }
+    if (listing->request.not_run && !job_has_keys(job)) {
+        d->request->not_run = true; /* no group would notice that this node has ceased to lead */
+    }
+    buf_append(out->out, listing->request.reply.data, listing->request.reply.len);
+    goes_on = goes_on && listing->request.reply.len > 0 && !d->request->not_run;
+    redis_script_listing_release(listing);
+    return goes_on;
+}
+
 static const struct script_host job_host = {.poll = poll_job,
     .user = job_user,
     .now_us = job_wall_us,
     .log = keep_job_log_line,
-    .needs_group = note_first_job_key};
+    .needs_group = note_first_job_key,
+    .list_keys = list_keys_for_job};
 
 static enum log_level job_log_level(enum script_log_level level)
 {
@@ -535,7 +589,7 @@ static void run_job_slice(struct redis_job *job)
     job->check_us = job_clock_us() + SLICE_US;
     bool returned = fiber_run(job->fiber);
     uint64_t used_us = job_cpu_clock_us() - job->began_cpu_us + 1;
-    job->due_ms = job->all->context->now_ms;
+    job->due_ms = job->all->context->now_ms + (returned ? 0 : job->pause_ms);
     if (job->cpu_us >= EAGER_US) {
         job->due_ms += job_rest_ms(job->all, used_us);
     }
@@ -645,10 +699,11 @@ void redis_jobs_stop(struct redis_jobs *jobs)
     }
 }
 
-void redis_jobs_init(struct redis_jobs *jobs, struct redis_context *context)
+void redis_jobs_init(struct redis_jobs *jobs, struct redis_context *context, struct redis_walks *walks)
 {
-    *jobs = (struct redis_jobs){
-        .context = context, .engine = script_engine_create(QUICK_MEMORY_BYTES, QUICK_BLOCK_BYTES)};
+    *jobs = (struct redis_jobs){.context = context,
+        .walks = walks,
+        .engine = script_engine_create(QUICK_MEMORY_BYTES, QUICK_BLOCK_BYTES)};
     list_init(&jobs->queued);
     list_init(&jobs->running);
 }

@@ -4,7 +4,7 @@
  *
  *   QUICK ---it ends within half a millisecond, inside the group's evaluation--------------------> result
  *     |
- *     v too slow or too large: the run is dropped, and the request pauses in its group
+ *     v too slow, too large, or it lists keys: the run is dropped, and the request pauses in its group
  *   QUEUED --> RUNNING: one slice in each turn, on a draft of the transaction
  *     ^          |
  *     |          v
@@ -19,10 +19,12 @@
 
 #include "node/redis_port/pending.h"
 #include "node/redis_port/scripts/script.h"
+#include "node/redis_port/walk.h"
 
 /* What all jobs share. */
 struct redis_jobs {
     struct redis_context *context;
+    struct redis_walks *walks;    /* for SCAN and KEYS in scripts */
     struct script_engine *engine; /* for QUICK runs; it keeps their compiled scripts */
     struct list queued, running;  /* the jobs in these two states */
     unsigned running_n; /* RUNNING jobs, and FINISHED jobs whose draft is not yet adopted or dropped */
@@ -31,7 +33,7 @@ struct redis_jobs {
     unsigned log_lines;
 };
 
-void redis_jobs_init(struct redis_jobs *jobs, struct redis_context *context);
+void redis_jobs_init(struct redis_jobs *jobs, struct redis_context *context, struct redis_walks *walks);
 void redis_jobs_deinit(struct redis_jobs *jobs);
 /* Start queued jobs, and run one slice of one job. */
 void redis_jobs_turn(struct redis_jobs *jobs);

@@ -94,7 +94,7 @@ struct redis_port *redis_port_create(const struct redis_port_config *config)
         .kill_scripts = redis_jobs_kill,
         .kill_data = &port->jobs};
     redis_pendings_init(&port->pendings, context, &port->view);
-    redis_jobs_init(&port->jobs, context);
+    redis_jobs_init(&port->jobs, context, &port->walks);
     redis_walks_init(&port->walks, context, &port->view);
     port->share = (struct redis_share){.context = context, .send = send_to_back, .data = port};
     redis_lanes_init(&port->front.lanes, context);

@@ -24,7 +24,7 @@ void redis_reply(struct redis_dispatch *d)
     if ((d->rejected || d->command == NULL) && !d->conn->client->relayed) {
         redis_meter_count_rejected(d->meter, d->command, buf_bytes(&d->request->reply));
         redis_meter_count_cross_slot(d->meter, d->conn->client, d->request);
-    } else {
+    } else if (!d->of_script) {
         struct redis_answered answered = {
             .request = d->request, .command = d->command, .client = d->conn->client};
         redis_meter_count(d->meter, &answered);

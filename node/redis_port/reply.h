@@ -17,6 +17,7 @@ struct redis_dispatch {
     const struct redis_command *command; /* the subcommand, if there is one; NULL: unknown */
     bool silent;                         /* CLIENT REPLY has switched this command's reply off */
     bool rejected;                       /* the command is answered without being run */
+    bool of_script;                      /* a script has called it: it is not counted, and has no envelope */
 };
 
 /* Return the present time, without reading the clock. The loop may have slept since its last turn. */

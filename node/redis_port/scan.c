@@ -3,9 +3,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "node/group/requests/own_writes.h"
 #include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/glob.h"
+#include "node/redis_port/commands/local/local.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/rights.h"
 #include "node/redis_port/commands/scan_options.h"
@@ -14,6 +17,7 @@
 enum {
     REQUEST_LOOKS = 50,       /* a request to a group costs as much as examining this many keys */
     GLOB_STEPS_PER_KEY = 256, /* this many steps of matching are one unit of local_work */
+    SCRIPT_COUNT_MIN = 1000,  /* each step is a query, and all steps of a script share one timeout */
 };
 
 struct key_search {
@@ -142,6 +146,12 @@ static void search_step(struct redis_walk *w)
                            .looks = s->whole ? LIMIT_SCAN_LOOKS : s->options.count - (uint32_t)s->listed});
 }
 
+/* The transaction of the script that has started @w, or NULL. */
+static const struct transaction *search_transaction(const struct redis_walk *w)
+{
+    return w->d.of_script ? list_entry(w->d.request, struct redis_script_listing, request)->t : NULL;
+}
+
 /* Keep the keys of the last step that match. Returns NULL, or the error to reply with. */
 static const char *search_collect(struct key_search *s)
 {
@@ -151,10 +161,15 @@ static const char *search_collect(struct key_search *s)
     if (user == NULL) { /* a reload has ended the login */
         return redis_error_noauth;
     }
+    const struct transaction *t = search_transaction(w);
+    if (t != NULL && s->options.cursor == 0 && s->examined == 0) {
+        own_writes_list(t, &w->scan);
+    }
     uint64_t steps_before = s->glob_steps;
     for (uint32_t i = 0; i < w->scan.n; i++) {
         struct bytes stored = group_scan_next_key(&w->scan, &at);
-        if (w->plain && key_database(stored) != s->database) {
+        if ((w->plain && key_database(stored) != s->database) ||
+            (t != NULL && own_writes_delete(t, stored))) {
             continue;
         }
         struct bytes key = w->plain ? redis_database_strip(stored) : stored;
@@ -213,6 +228,9 @@ static void search_start(
         .needs_client = true};
     struct key_search *s = arena_alloc(&d->request->arena, sizeof *s);
     *s = (struct key_search){.options = *options, .whole = whole, .glob_steps = REDIS_GLOB_STEPS_MAX};
+    if (d->of_script && s->options.count < SCRIPT_COUNT_MIN) {
+        s->options.count = SCRIPT_COUNT_MIN;
+    }
     s->database = d->conn->client->database;
     s->group = d->conn->client->group;
     if (!search_use_cursor(s, &walks->cursors, options->cursor, d->conn->client->plain)) {
@@ -235,7 +253,7 @@ void redis_dispatch_scan(struct redis_walks *walks, struct redis_dispatch *d)
     struct scan_options options;
     const char *error = redis_parse_scan(d->request->args, d->request->n, &options);
     /* With several groups, the plain port has no SCAN inside MULTI. */
-    bool always_walks = d->conn->client->plain && d->context->map.groups > 1;
+    bool always_walks = d->of_script || (d->conn->client->plain && d->context->map.groups > 1);
     if (error != NULL) {
         redis_reply_error(d, error);
     } else if (options.cursor == 0 || cursors_in_range(options.cursor) || always_walks) {
@@ -248,4 +266,66 @@ void redis_dispatch_scan(struct redis_walks *walks, struct redis_dispatch *d)
 void redis_dispatch_keys(struct redis_walks *walks, struct redis_dispatch *d)
 {
     search_start(walks, d, &(struct scan_options){.pattern = redis_key_pattern(&d->request->args[1])}, true);
+}
+
+/* ---- For scripts ---- */
+
+static void script_listing_destroy(struct redis_script_listing *listing)
+{
+    arena_deinit(&listing->request.arena);
+    buf_deinit(&listing->request.reply);
+    free(listing);
+}
+
+static void script_listing_on_reply(struct resp_request *request)
+{
+    struct redis_script_listing *listing = list_entry(request, struct redis_script_listing, request);
+    if (listing->due_ms == NULL) {
+        script_listing_destroy(listing);
+        return;
+    }
+    listing->done = true;
+    *listing->due_ms = 0;
+}
+
+struct redis_script_listing *redis_script_listing_start(struct redis_walks *walks,
+    const struct redis_dispatch *d, const struct redis_queued *command, const struct transaction *t,
+    uint64_t *due_ms)
+{
+    struct redis_script_listing *listing = xmalloc(sizeof *listing);
+    *listing = (struct redis_script_listing){
+        .request = {.n = command->n, .on_reply = script_listing_on_reply}, .t = t};
+    listing->due_ms = due_ms;
+    struct resp_request *request = &listing->request;
+    request->args = arena_alloc(&request->arena, command->n * sizeof *request->args);
+    for (uint32_t i = 0; i < command->n; i++) {
+        struct bytes arg = command->args[i];
+        request->args[i] =
+            bytes_of(memcpy(arena_alloc(&request->arena, arg.len + 1), arg.data, arg.len), arg.len);
+    }
+    struct redis_dispatch step = {.context = d->context,
+        .view = d->view,
+        .meter = d->meter,
+        .conn = d->conn,
+        .request = request,
+        .command = command->command,
+        .of_script = true};
+    unsigned database = d->conn->client->database;
+    d->conn->client->database = command->database;
+    if (command->command->local == redis_local_scan) {
+        redis_dispatch_scan(walks, &step);
+    } else {
+        redis_dispatch_keys(walks, &step);
+    }
+    d->conn->client->database = database;
+    return listing;
+}
+
+void redis_script_listing_release(struct redis_script_listing *listing)
+{
+    listing->due_ms = NULL;
+    listing->t = NULL;
+    if (listing->done) {
+        script_listing_destroy(listing);
+    }
 }

@@ -33,7 +33,9 @@ void redis_walk_reply(struct redis_walk *w)
     redis_conn_resume(c);
     struct redis_answered answered = {
         .request = w->d.request, .command = w->d.command, .client = c->client, .waits = &w->r.waits};
-    redis_meter_count(w->d.meter, &answered);
+    if (!w->d.of_script) {
+        redis_meter_count(w->d.meter, &answered);
+    }
     redis_send_reply(w->d.request, w->d.silent);
     redis_conn_unref(c);
 }

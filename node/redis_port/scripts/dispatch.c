@@ -28,6 +28,11 @@ static bool is_for_scripts(const struct redis_command *command)
            local == redis_local_echo || local == redis_local_select || local == redis_local_cluster_keyslot;
 }
 
+static bool lists_keys(const struct redis_command *command)
+{
+    return command->local == redis_local_scan || command->local == redis_local_keys;
+}
+
 const char *script_use_database(
     struct script_engine *e, const struct redis_command *command, struct bytes *args, uint32_t n)
 {
@@ -51,7 +56,7 @@ static const char *admit_script_command(
     if (call->plain && (command->flags & REDIS_NOSCRIPT) == 0 && redis_command_needs_cluster(command)) {
         return redis_error_no_cluster;
     }
-    if (!is_for_scripts(command)) {
+    if (lists_keys(command) ? call->host->list_keys == NULL : !is_for_scripts(command)) {
         return "ERR This Redis command is not allowed from script";
     }
     if (!redis_may_run(user, command, args, n)) {
@@ -151,6 +156,12 @@ void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
                                     .out = &w,
                                     .random = redis_random_next(&e->command_random),
                                     .plain = call->plain});
+    } else if (lists_keys(command)) {
+        const struct redis_queued listing = {
+            .command = command, .args = args, .n = n, .database = e->database};
+        if (!call->host->list_keys(call->data, &listing, &w)) {
+            engine_exit(e, SCRIPT_INTERRUPTED);
+        }
     } else {
         run_local_for_script(
             e, &(struct redis_local_call){.command = command, .args = args, .n = n, .out = &w});

@@ -36,6 +36,8 @@ struct script_host {
     void (*log)(void *data, enum script_log_level level, struct bytes text);
     /* Receives the key that has caused SCRIPT_NEEDS_GROUP, just before the script is cut off. */
     void (*needs_group)(void *data, struct bytes key);
+    /* Run SCAN or KEYS, and write its reply. Otherwise like `poll`. NULL: scripts may not call these. */
+    bool (*list_keys)(void *data, const struct redis_queued *command, struct resp_writer *out);
 };
 
 struct script_call {

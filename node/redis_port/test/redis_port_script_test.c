@@ -1,4 +1,5 @@
 /* Scripts in the port: loads, order, long scripts and all that can happen while they run. */
+#include "node/group/group_private.h"
 #include "node/redis_port/test/redis_port_test_help.h"
 
 /* Runs until the test calls let_scripts_go. */
@@ -324,4 +325,68 @@ TEST_WITH(a_node_that_stops_ends_its_long_scripts, begin, end)
     redis_port_stop(b->port);
     assert_begins(await_reply(keyed), "-CLUSTERDOWN");
     assert_begins(await_reply(keyless), "-CLUSTERDOWN");
+}
+
+/* ---- SCAN and KEYS ---- */
+
+#define SCAN_ALL                                                                                             \
+    " local all, cursor = {}, '0' repeat local step = redis.call('scan', cursor, 'match', '{a}*') "          \
+    " for _, key in ipairs(step[2]) do all[#all + 1] = key end cursor = step[1] until cursor == '0' "        \
+    " table.sort(all) "
+
+static void await_page(void)
+{
+    while (list_empty(&b->f.group->queue.listing)) {
+        redis_bench_settle(b);
+        b->f.now_ms++;
+    }
+}
+
+TEST_WITH(a_script_lists_rows_earlier_writes_and_its_own, begin, end)
+{
+    const struct load_row rows[] = {{.key = bytes_from_text("{a}gone")}, {.key = bytes_from_text("{a}row")}};
+    assert_asked(b, "set {a}gone 1", "+OK\r\n");
+    b->answer_loads = false;
+    redis_bench_send(b, b->conn, "set {a}earlier 1");
+    struct redis_call_of_test *call = send_script(b->conn,
+        "redis.call('set', '{a}own', 1) redis.call('del', KEYS[1])" SCAN_ALL "return table.concat(all, ' ')",
+        "{a}gone");
+    for (int i = 0; i < 10; i++) {
+        redis_bench_turn(b); /* the earlier SET is not committed yet */
+    }
+    await_page();
+    loader_answer_pages(&b->f, &(struct load_result){.rows = rows, .n = 2, .fence_found = true});
+    assert_string_equal(await_reply(call), "$24\r\n{a}earlier {a}own {a}row\r\n");
+}
+
+TEST_WITH(a_script_without_keys_deletes_what_it_lists, begin, end)
+{
+    assert_asked(b, "mset {a}1 1 {a}2 2 {a}other 3", "+OK\r\n");
+    const char *code = "return redis.call('del', unpack(redis.call('keys', '{a}?')))";
+    assert_string_equal(await_reply(send_script(b->conn, code, NULL)), ":2\r\n");
+    assert_string_equal(
+        await_reply(send_script(b->conn, SCAN_ALL "return all", NULL)), "*1\r\n$8\r\n{a}other\r\n");
+    assert_begins(
+        await_reply(send_script(b->conn, "return redis.call('scan', 7)", NULL)), "-ERR invalid cursor");
+}
+
+TEST_WITH(a_script_can_end_before_its_listing, begin, end)
+{
+    b->answer_loads = false;
+    struct redis_call_of_test *call = send_script(b->conn, SCAN_ALL, NULL);
+    await_page();
+    assert_string_equal(redis_bench_ask(b, other, "script kill"), "+OK\r\n");
+    assert_begins(await_reply(call), "-ERR Script killed");
+    loader_answer_pages(&b->f, &(struct load_result){.fence_found = true});
+    assert_asked(b, "ping", "+PONG\r\n");
+    send_script(b->conn, SCAN_ALL, NULL); /* it must end when the port stops */
+    await_page();
+}
+
+TEST(a_script_cannot_list_the_keys_of_several_groups)
+{
+    redis_bench_init(b, 3);
+    assert_begins(await_reply(send_script(b->conn, SCAN_ALL, NULL)),
+        "-ERR This Redis command is not allowed from script, except in a cluster with groups = 1");
+    redis_bench_deinit(b);
 }

@@ -346,7 +346,7 @@ void redis_msetex(struct redis_call *c)
     struct transaction_value now = {0};
     bool holds = true;
     for (uint32_t i = 2; i < end; i += 2) {
-        if (!redis_string_fits(c, c->args[i + 1].len)) {
+        if (!redis_string_fits_key(c, c->args[i], c->args[i + 1].len)) {
             return;
         }
         if (holds && o.condition != SET_ALWAYS) {
