@@ -7,6 +7,12 @@
 
 enum { KEY_DATABASES = 16 };
 
+/* Return a set with a bit for each database but @database. */
+static inline uint32_t key_databases_except(unsigned database)
+{
+    return ~(UINT32_C(1) << database);
+}
+
 /* Return the database of the stored name @key. */
 static inline unsigned key_database(struct bytes key)
 {

@@ -140,7 +140,8 @@ static inline size_t listing_bytes(const struct key_listing *at)
 struct group_scan {
     uint64_t cursor; /* in and out; see state_scan */
     struct bytes prefix;
-    uint32_t looks; /* about how many keys to examine */
+    uint32_t skipped_databases; /* a bit for each key_database whose keys are neither wanted nor examined */
+    uint32_t looks;             /* about how many keys to examine */
     /* out: for each key its length (4 bytes, little endian) and its bytes; the owner frees the buffer */
     struct buf keys;
     uint32_t n;

@@ -39,8 +39,7 @@ static enum status evaluate_deletes(struct group_request *r, struct transaction 
 static bool clear_wants_key(const struct clearing *c, struct bytes key)
 {
     struct slot_map map = c->walk.d.context->map;
-    return (!c->one_database || key_database(key) == c->database) &&
-           (map.groups == map.born || slot_map_group(map, slot_of(key)) == c->walk.at.group);
+    return map.groups == map.born || slot_map_group(map, slot_of(key)) == c->walk.at.group;
 }
 
 /* Return the offset of the first key to delete in walk.scan.keys, from @at on; or the end. */
@@ -138,6 +137,7 @@ static void clear_step(struct redis_walk *w)
         c->deleted_bytes = 0;
         redis_walk_list(w, (struct group_scan){.looks = LIMIT_SCAN_LOOKS,
                                .prefix = redis_database_prefix(c->database),
+                               .skipped_databases = c->one_database ? key_databases_except(c->database) : 0,
                                .without_tables = true,
                                .listing = w->at.listing.pass != LISTING_DONE ? &w->at.listing : NULL,
                                .cursor = c->memory_cursor});

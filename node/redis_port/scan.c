@@ -142,6 +142,7 @@ static void search_step(struct redis_walk *w)
     }
     redis_walk_list(w, (struct group_scan){.listing = &w->at.listing,
                            .prefix = s->prefix,
+                           .skipped_databases = w->plain ? key_databases_except(s->database) : 0,
                            .skipped_types = s->options.skipped_types,
                            .looks = s->whole ? LIMIT_SCAN_LOOKS : s->options.count - (uint32_t)s->listed});
 }

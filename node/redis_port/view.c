@@ -236,9 +236,6 @@ struct key_pick {
 static void pick_key(void *data, struct bytes key, uint8_t type)
 {
     struct key_pick *pick = data;
-    if (pick->database != ALL_DATABASES && key_database(key) != pick->database) {
-        return;
-    }
     if (redis_next_random(pick->context) % ++pick->seen == 0) {
         pick->key = key;
     }
@@ -256,6 +253,7 @@ static void pick_in_group(struct key_pick *pick, const struct state *s)
 {
     enum { NARROW_TRIES = 512, TRIES = 4096, TRIES_MAX = 8192, WIDE_PLACES = 64, PLACES_PER_KEY = 4 };
     struct key_visit v = {.visit = pick_key, .visit_data = pick, .stamp_ms = s->stamp_ms};
+    uint32_t skipped = pick->database == ALL_DATABASES ? 0 : key_databases_except(pick->database);
     uint64_t at = 0;
     for (unsigned i = 0, ends = 0; keys_in_database(s, pick->database) > 0 && pick->seen == 0 && ends < 2;
          i++) {
@@ -266,9 +264,9 @@ static void pick_in_group(struct key_pick *pick, const struct state *s)
         uint32_t places = i < NARROW_TRIES ? 1 : WIDE_PLACES;
         if (i < TRIES) {
             /* A scan from a random cursor skips part of its first bucket, so move to the next bucket. */
-            at = state_scan(s, redis_next_random(pick->context), 1, ignore_entry, NULL);
+            at = state_scan_databases(s, skipped, redis_next_random(pick->context), 1, ignore_entry, NULL);
         }
-        at = state_scan(s, at, places, visit_entry, &v);
+        at = state_scan_databases(s, skipped, at, places, visit_entry, &v);
         if (i >= TRIES && at == 0) {
             ends++;
         }

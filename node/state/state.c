@@ -105,10 +105,10 @@ void state_fetch(const struct state *s, const struct bytes *keys, uint32_t n)
     struct state_entry *heads[STATE_FETCH_MAX];
     for (uint32_t i = 0; i < n; i++) {
         hashes[i] = state_table_hash(s->table, keys[i]);
-        state_table_fetch_bucket(s->table, hashes[i]);
+        state_table_fetch_bucket(s->table, keys[i], hashes[i]);
     }
     for (uint32_t i = 0; i < n; i++) {
-        heads[i] = fetch_entry(state_table_head(s->table, hashes[i]));
+        heads[i] = fetch_entry(state_table_head(s->table, keys[i], hashes[i]));
     }
     enum { CHAIN_STEPS = 3 }; /* few chains are longer */
     for (int step = 0; step < CHAIN_STEPS; step++) {
@@ -390,6 +390,12 @@ static void visit_if_present(void *data, const struct state_entry *e)
 uint64_t state_scan(const struct state *s, uint64_t cursor, uint32_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data)
 {
+    return state_scan_databases(s, 0, cursor, steps, visit, data);
+}
+
+uint64_t state_scan_databases(const struct state *s, uint32_t skipped, uint64_t cursor, uint32_t steps,
+    void (*visit)(void *data, const struct state_entry *e), void *data)
+{
     struct scan_filter p = {.state = s, .visit = visit, .data = data};
-    return state_table_scan(s->table, cursor, steps, visit_if_present, &p);
+    return state_table_scan_databases(s->table, skipped, cursor, steps, visit_if_present, &p);
 }

@@ -403,6 +403,9 @@ struct state_entry *state_next_expiring(const struct state *s);
  * state and hash seed only; any other number is harmless. */
 uint64_t state_scan(const struct state *s, uint64_t cursor, uint32_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data);
+/* The same without the databases (key_database) whose bits are set in @skipped, which cost no steps. */
+uint64_t state_scan_databases(const struct state *s, uint32_t skipped, uint64_t cursor, uint32_t steps,
+    void (*visit)(void *data, const struct state_entry *e), void *data);
 
 /* ---- Snapshots ---- */
 

@@ -40,10 +40,38 @@ struct state_table *state_table_create(uint64_t seed)
     return t;
 }
 
+static unsigned table_count(const struct state_table *t)
+{
+    return t->others == NULL ? 1 : KEY_DATABASES;
+}
+
+/* The table of @database, which is below table_count. Like strchr, this drops the const. */
+static struct state_table *table_at(const struct state_table *t, unsigned database)
+{
+    return database == 0 ? (struct state_table *)(uintptr_t)t : &t->others[database - 1];
+}
+
+/* The table that has @key, if any has. */
+static struct state_table *table_of(const struct state_table *t, struct bytes key)
+{
+    return table_at(t, t->others == NULL ? 0 : key_database(key));
+}
+
+static void create_other_tables(struct state_table *t)
+{
+    t->others = xcalloc(KEY_DATABASES - 1, sizeof *t->others);
+    for (unsigned i = 1; i < KEY_DATABASES; i++) {
+        table_at(t, i)->main = buckets_create(STATE_TABLE_BUCKETS_MIN);
+    }
+}
+
 void state_table_destroy(struct state_table *t)
 {
-    buckets_free(&t->main);
-    buckets_free(&t->old);
+    for (unsigned i = 0; i < table_count(t); i++) {
+        buckets_free(&table_at(t, i)->main);
+        buckets_free(&table_at(t, i)->old);
+    }
+    free(t->others);
     free(t);
 }
 
@@ -64,6 +92,7 @@ static struct state_entry *buckets_find(const struct state_buckets *b, struct by
 
 struct state_entry *state_table_find(const struct state_table *t, struct bytes key, uint32_t hash)
 {
+    t = table_of(t, key);
     struct state_entry *found = buckets_find(&t->main, key, hash);
     if (found == NULL && t->old.heads != NULL && (hash & (t->old.count - 1)) >= t->old_next) {
         found = buckets_find(&t->old, key, hash);
@@ -71,14 +100,14 @@ struct state_entry *state_table_find(const struct state_table *t, struct bytes k
     return found;
 }
 
-void state_table_fetch_bucket(const struct state_table *t, uint32_t hash)
+void state_table_fetch_bucket(const struct state_table *t, struct bytes key, uint32_t hash)
 {
-    __builtin_prefetch(bucket_at(&t->main, hash));
+    __builtin_prefetch(bucket_at(&table_of(t, key)->main, hash));
 }
 
-struct state_entry *state_table_head(const struct state_table *t, uint32_t hash)
+struct state_entry *state_table_head(const struct state_table *t, struct bytes key, uint32_t hash)
 {
-    return *bucket_at(&t->main, hash);
+    return *bucket_at(&table_of(t, key)->main, hash);
 }
 
 static void resize_move_chain(struct state_table *t, struct state_entry **head)
@@ -137,6 +166,10 @@ static void resize_start(struct state_table *t, size_t count)
 
 void state_table_insert(struct state_table *t, struct state_entry *e)
 {
+    if (t->others == NULL && state_entry_database(e) != 0) {
+        create_other_tables(t);
+    }
+    t = table_of(t, state_entry_key(e));
     resize_step(t);
     if (t->old.heads == NULL && t->main.used >= t->main.count) {
         resize_start(t, t->main.count * 2);
@@ -159,11 +192,18 @@ static struct state_entry **buckets_link_to(const struct state_buckets *b, const
 
 bool state_table_has(const struct state_table *t, const struct state_entry *e)
 {
-    return buckets_link_to(&t->main, e) != NULL || buckets_link_to(&t->old, e) != NULL;
+    for (unsigned i = 0; i < table_count(t); i++) {
+        if (buckets_link_to(&table_at(t, i)->main, e) != NULL ||
+            buckets_link_to(&table_at(t, i)->old, e) != NULL) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void state_table_replace(struct state_table *t, const struct state_entry *e, struct state_entry *copy)
 {
+    t = table_of(t, state_entry_key(e));
     struct state_entry **at = buckets_link_to(&t->main, e);
     if (at == NULL) {
         at = buckets_link_to(&t->old, e);
@@ -186,6 +226,7 @@ static bool buckets_unlink(struct state_buckets *b, struct state_entry *e)
 
 void state_table_remove(struct state_table *t, struct state_entry *e)
 {
+    t = table_of(t, state_entry_key(e));
     bool found = buckets_unlink(&t->main, e) || buckets_unlink(&t->old, e);
     CHECK(found);
     resize_step(t);
@@ -198,7 +239,12 @@ void state_table_remove(struct state_table *t, struct state_entry *e)
 
 size_t state_table_bytes(const struct state_table *t)
 {
-    return sizeof *t + (t->main.count + t->old.count) * sizeof(struct state_entry *);
+    size_t bytes = 0;
+    for (unsigned i = 0; i < table_count(t); i++) {
+        bytes += sizeof *t +
+                 (table_at(t, i)->main.count + table_at(t, i)->old.count) * sizeof(struct state_entry *);
+    }
+    return bytes;
 }
 
 static void buckets_each(
@@ -217,14 +263,21 @@ static void buckets_each(
 void state_table_each(
     const struct state_table *t, void (*visit)(void *data, struct state_entry *e), void *data)
 {
-    buckets_each(&t->main, visit, data);
-    buckets_each(&t->old, visit, data);
+    for (unsigned i = 0; i < table_count(t); i++) {
+        buckets_each(&table_at(t, i)->main, visit, data);
+        buckets_each(&table_at(t, i)->old, visit, data);
+    }
 }
 
 bool state_table_drain(
     struct state_table *t, size_t n, void (*visit)(void *data, struct state_entry *e), void *data)
 {
-    struct state_buckets *b = t->old.count > 0 ? &t->old : &t->main;
+    unsigned database = table_count(t) - 1; /* database 0 goes last */
+    while (database > 0 && table_at(t, database)->main.count == 0) {
+        database--;
+    }
+    struct state_table *table = table_at(t, database);
+    struct state_buckets *b = table->old.count > 0 ? &table->old : &table->main;
     struct state_buckets last = {.count = n < b->count ? n : b->count};
     b->count -= last.count;
     last.heads = b->heads + b->count;
@@ -250,7 +303,9 @@ bool state_table_drain(
  * - ranks never change, and the intervals of all steps cover all ranks without overlap, whatever the sizes of
  *   the arrays are at each step.
  * dictScan promises less: its cursor names whole buckets, and it visits some entries twice when a table
- * shrinks. */
+ * shrinks.
+ *
+ * With several databases, the largest table sets the interval of a call, and the others visit that interval. */
 
 static uint64_t bits_reversed(uint64_t bits)
 {
@@ -282,20 +337,60 @@ static uint64_t scan_bucket(const struct state_buckets *b, const struct scan *sc
     return steps > 0 ? steps : 1;
 }
 
-uint64_t state_table_scan(const struct state_table *t, uint64_t cursor, uint32_t steps,
-    void (*visit)(void *data, const struct state_entry *e), void *data)
+static size_t table_buckets(const struct state_table *t)
 {
-    size_t buckets = t->main.count > t->old.count ? t->main.count : t->old.count;
+    return t->main.count > t->old.count ? t->main.count : t->old.count;
+}
+
+/* Visit the ranks of @whole in @t alone, but stop after about @steps. Returns the last rank that was covered. */
+static uint64_t scan_table(const struct state_table *t, struct scan whole, uint64_t steps)
+{
     /* A bucket's last rank minus its first rank. */
-    uint64_t span = UINT64_MAX / buckets;
+    uint64_t span = UINT64_MAX / table_buckets(t);
     uint64_t done = 0;
-    do {
-        struct scan scan = {.first = cursor, .last = cursor | span, .visit = visit, .data = data};
+    for (struct scan scan = whole;; scan.first = scan.last + 1) {
+        scan.last = (scan.first | span) < whole.last ? scan.first | span : whole.last;
         done += scan_bucket(&t->main, &scan);
         if (t->old.heads != NULL) {
             done += scan_bucket(&t->old, &scan);
         }
-        cursor = scan.last + 1; /* 0 after the highest rank */
-    } while (cursor != 0 && done < steps);
-    return cursor;
+        if (scan.last == whole.last || done >= steps) {
+            return scan.last;
+        }
+    }
+}
+
+uint64_t state_table_scan_databases(const struct state_table *t, uint32_t skipped, uint64_t cursor,
+    uint32_t steps, void (*visit)(void *data, const struct state_entry *e), void *data)
+{
+    const struct state_table *tables[KEY_DATABASES], *largest = NULL;
+    unsigned n = 0;
+    uint64_t buckets = 0;
+    for (unsigned i = 0; i < table_count(t); i++) {
+        const struct state_table *table = table_at(t, i);
+        if ((skipped >> i & 1) == 0 && (i == 0 || table->main.used + table->old.used > 0)) {
+            tables[n++] = table;
+            buckets += table_buckets(table);
+            if (largest == NULL || table_buckets(table) > table_buckets(largest)) {
+                largest = table;
+            }
+        }
+    }
+    if (largest == NULL) {
+        return 0;
+    }
+    struct scan scan = {.first = cursor, .last = UINT64_MAX, .visit = visit, .data = data};
+    scan.last = scan_table(largest, scan, steps * table_buckets(largest) / buckets);
+    for (unsigned i = 0; i < n; i++) {
+        if (tables[i] != largest) {
+            scan_table(tables[i], scan, UINT64_MAX);
+        }
+    }
+    return scan.last + 1; /* 0 after the highest rank */
+}
+
+uint64_t state_table_scan(const struct state_table *t, uint64_t cursor, uint32_t steps,
+    void (*visit)(void *data, const struct state_entry *e), void *data)
+{
+    return state_table_scan_databases(t, 0, cursor, steps, visit, data);
 }

@@ -3,7 +3,10 @@
  *
  * During a resize there are two arrays of buckets. Each insert and removal moves some entries from `old` to
  * `main`, bucket by bucket in rising order. New entries always go to `main`. Look-ups move nothing, so they
- * work on a const table. */
+ * work on a const table.
+ *
+ * The keys of the databases 1 to 15 (key_database.h) are in tables of their own, so that a scan of one database
+ * does not pass the keys of the others. The functions below cover those tables, too. */
 #ifndef WB_NODE_STATE_TABLE_H
 #define WB_NODE_STATE_TABLE_H
 
@@ -26,8 +29,9 @@ struct state_buckets {
 struct state_table {
     uint64_t seed;
     struct state_buckets main;
-    struct state_buckets old; /* being emptied by a resize */
-    size_t old_next;          /* buckets of `old` below this are empty */
+    struct state_buckets old;   /* being emptied by a resize */
+    size_t old_next;            /* buckets of `old` below this are empty */
+    struct state_table *others; /* of the databases from 1 on; owned; NULL until one of them has a key */
 };
 
 /* Create an empty table; never NULL. The hash of its keys is the lower half of XXH3 with @seed. */
@@ -39,10 +43,10 @@ void state_table_destroy(struct state_table *t);
 uint32_t state_table_hash(const struct state_table *t, struct bytes key);
 /* Find the entry of @key, whose hash is @hash, or NULL. */
 struct state_entry *state_table_find(const struct state_table *t, struct bytes key, uint32_t hash);
-/* For prefetching: the first function prefetches the bucket of @hash, the second returns that bucket's first
+/* For prefetching: the first function prefetches the bucket of @key, the second returns that bucket's first
  * entry (NULL: none). Both ignore `old`, so during a resize they may miss the key. */
-void state_table_fetch_bucket(const struct state_table *t, uint32_t hash);
-struct state_entry *state_table_head(const struct state_table *t, uint32_t hash);
+void state_table_fetch_bucket(const struct state_table *t, struct bytes key, uint32_t hash);
+struct state_entry *state_table_head(const struct state_table *t, struct bytes key, uint32_t hash);
 /* Link @e, whose hash is set and whose key is not in the table. */
 void state_table_insert(struct state_table *t, struct state_entry *e);
 /* Unlink @e, which must be in the table. */
@@ -68,5 +72,8 @@ bool state_table_drain(
  * resized between the calls. Any number is a valid cursor. @visit must not change the table. */
 uint64_t state_table_scan(const struct state_table *t, uint64_t cursor, uint32_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data);
+/* The same without the databases whose bits are set in @skipped. */
+uint64_t state_table_scan_databases(const struct state_table *t, uint32_t skipped, uint64_t cursor,
+    uint32_t steps, void (*visit)(void *data, const struct state_entry *e), void *data);
 
 #endif

@@ -111,7 +111,8 @@ static void listing_walk_memory(struct listing_step *step)
     struct key_listing *at = scan->listing;
     do {
         uint32_t wanted = scan->looks - scan->n, places = wanted < PIECE_PLACES ? wanted : PIECE_PLACES;
-        at->cursor = state_scan(step->state, at->cursor, places, listing_visit_entry, step);
+        at->cursor = state_scan_databases(
+            step->state, scan->skipped_databases, at->cursor, places, listing_visit_entry, step);
         scan->examined += places;
     } while (at->cursor != 0 && scan->n < scan->looks && scan->examined < LIMIT_SCAN_LOOKS);
     at->pass = at->cursor == 0 ? LISTING_ROWS : LISTING_MEMORY;
@@ -190,6 +191,25 @@ static void listing_ask_page(struct scans *s, struct group_request *r, const str
     }
 }
 
+static bool is_in_skipped_database(const struct group_scan *scan, struct bytes key)
+{
+    return (scan->skipped_databases >> key_database(key) & 1) != 0;
+}
+
+/* Let the next page of wb.entry begin behind @last, the key in `from`; or behind the database of @last, if that
+ * is skipped. The keys of each database but 0 are one range: those that begin with "~dbN:". */
+static void listing_pass_key(const struct group_scan *scan, struct bytes last)
+{
+    struct key_listing *at = scan->listing;
+    if (key_database(last) != 0 && is_in_skipped_database(scan, last)) {
+        uint8_t *colon = memchr(at->from, ':', at->from_len);
+        (*colon)++;
+        at->from_len = (uint32_t)(colon + 1 - at->from);
+    } else {
+        at->from[at->from_len++] = 0; /* the smallest key after the last one */
+    }
+}
+
 static void listing_read_page(
     struct group_context *g, struct group_request *r, const struct load_result *page)
 {
@@ -209,7 +229,7 @@ static void listing_read_page(
     for (uint32_t i = 0; i < page->n; i++) {
         const struct load_row *row = &page->rows[i];
         uint16_t slot = slot_of(row->key);
-        if (slot < slots.first || slot >= slots.end ||
+        if (slot < slots.first || slot >= slots.end || is_in_skipped_database(scan, row->key) ||
             maps_find(g->state.maps, row->key) != listing_map(g, at)) {
             continue;
         }
@@ -233,7 +253,7 @@ static void listing_read_page(
     memcpy(at->from, last.data, last.len);
     at->from_len = (uint32_t)last.len;
     if (at->table == 0) {
-        at->from[at->from_len++] = 0; /* the smallest key after the last one */
+        listing_pass_key(scan, last);
     }
 }
 
@@ -341,7 +361,8 @@ void scans_evaluate(struct scans *s, struct group_request *r)
     }
     /* The leader's state lags behind the committed log while a snapshot is taken, and so does its stamp. */
     struct listing_step step = {.scan = r->scan, .stamp_ms = r->stale ? g->state.stamp_ms : group_stamp(g)};
-    r->scan->cursor = state_scan(&g->state, r->scan->cursor, r->scan->looks, scan_visit_entry, &step);
+    r->scan->cursor = state_scan_databases(
+        &g->state, r->scan->skipped_databases, r->scan->cursor, r->scan->looks, scan_visit_entry, &step);
     r->age_ms = r->stale ? g->env.contact_age_ms(g->env.data) : 0;
     request_finish(r, STATUS_OK, NULL);
 }

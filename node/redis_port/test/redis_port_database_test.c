@@ -1,6 +1,7 @@
 /* The databases of SELECT on the plain port, and its walks, which visit one group each. */
 #include <string.h>
 
+#include "node/group/group_private.h"
 #include "node/redis_port/commands/command.h"
 #include "node/redis_port/clear.h"
 #include "node/redis_port/parts.h"
@@ -309,5 +310,69 @@ TEST(slots_that_share_a_group_do_not_fit_together)
         slot_group(slot_of(bytes_from_text("a")), 3), slot_group(slot_of(bytes_from_text("d")), 3));
     assert_begins(redis_bench_ask(&b, b.conn, "MSETNX a 1 d 1"), "-ERR the keys are in different slots");
     assert_asked(&b, "MSET a 1 d 1", OK);
+    redis_bench_deinit(&b);
+}
+
+/* ---- A small database beside a large one ---- */
+
+/* Return the turns that @words takes while the selected database has one dirty key. */
+static unsigned count_turns(struct redis_bench *b, const char *words, const char *reply)
+{
+    assert_asked(b, "SET page x", OK);
+    const struct redis_call_of_test *call = redis_bench_send(b, b->conn, words);
+    unsigned turns = 0;
+    for (; !call->done; turns++) {
+        assert_true(turns < 1000);
+        redis_bench_turn(b);
+        fixture_commit(&b->f, UINT32_MAX);
+        loader_answer_pages(&b->f, &(struct load_result){.fence_found = true});
+    }
+    assert_reply(call, reply);
+    return turns;
+}
+
+TEST(walks_pass_no_keys_of_other_databases_in_memory)
+{
+    static const char *const commands[][2] = {{"FLUSHDB", OK}, {"KEYS *", "*1\r\n$4\r\npage\r\n"},
+        {"SCAN 0", "*2\r\n$1\r\n0\r\n*1\r\n$4\r\npage\r\n"}, {"RANDOMKEY", "$4\r\npage\r\n"}};
+    for (unsigned small = 0; small < 2; small++) {
+        struct redis_bench b;
+        unsigned turns[4];
+        init_plain(&b, 1);
+        assert_asked(&b, small == 0 ? "SELECT 0" : "SELECT 1", OK);
+        for (unsigned i = 0; i < 4; i++) {
+            turns[i] = count_turns(&b, commands[i][0], commands[i][1]);
+        }
+        for (unsigned i = 0; i < 30000; i++) {
+            char key[32];
+            snprintf(key, sizeof key, "%s%u", small == 0 ? "~db1:" : "", i);
+            state_put_clean(&b.f.group->context.state, bytes_from_text(key), VALUE_STRING,
+                value_create(bytes_from_text("v")), 1, 0);
+        }
+        for (unsigned i = 0; i < 4; i++) {
+            assert_int_equal(count_turns(&b, commands[i][0], commands[i][1]), turns[i]);
+        }
+        redis_bench_deinit(&b);
+    }
+}
+
+TEST(a_walk_of_database_0_leaps_over_the_rows_of_another)
+{
+    static struct load_row rows[LIMIT_SCAN_LOOKS];
+    struct redis_bench b;
+    init_plain(&b, 1);
+    b.answer_loads = false;
+    const struct redis_call_of_test *keys = redis_bench_send(&b, b.conn, "KEYS *");
+    redis_bench_settle(&b);
+    for (unsigned i = 0; i < LIMIT_SCAN_LOOKS; i++) {
+        rows[i].key = bytes_from_text(i == 0 ? "a" : "~db12:k:1");
+    }
+    loader_answer_pages(
+        &b.f, &(struct load_result){.fence_found = true, .rows = rows, .n = LIMIT_SCAN_LOOKS});
+    redis_bench_settle(&b);
+    assert_true(bytes_equal(buf_bytes(&b.f.load_asked), bytes_from_text("~db12;")));
+    rows[0].key = bytes_from_text("~db12;");
+    loader_answer_pages(&b.f, &(struct load_result){.fence_found = true, .rows = rows, .n = 1});
+    assert_string_equal(await_call(&b, keys), "*2\r\n$1\r\na\r\n$6\r\n~db12;\r\n");
     redis_bench_deinit(&b);
 }

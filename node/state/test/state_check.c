@@ -430,8 +430,11 @@ void state_check_invariants(const struct state *s)
     CHECK(memcmp(totals.quarantined_rows, s->quarantined_rows, sizeof s->quarantined_rows) == 0 &&
           "quarantined_rows counts by mapping");
     CHECK(totals.absences == s->absences && "absences counts absences");
-    CHECK(totals.entries + totals.absences == s->table->main.used + s->table->old.used &&
-          "the table counts its entries");
+    size_t linked = s->table->main.used + s->table->old.used;
+    for (unsigned i = 0; s->table->others != NULL && i < KEY_DATABASES - 1; i++) {
+        linked += s->table->others[i].main.used + s->table->others[i].old.used;
+    }
+    CHECK(totals.entries + totals.absences == linked && "the table counts its entries");
     CHECK(totals.dirty_bytes == s->dirty_bytes &&
           "dirty_bytes counts each dirty entry once, at its current size");
     CHECK(totals.clean_bytes == s->clean_bytes &&

@@ -355,3 +355,34 @@ TEST_WITH(a_scan_continues_after_a_restore, make_fixture, free_fixture)
     }
     buf_deinit(&raw);
 }
+
+static void visit_key_of_database(void *data, const struct state_entry *e)
+{
+    struct fixture *f = data;
+    f->seen[e->version]++;
+    f->visits++;
+}
+
+TEST_WITH(a_scan_covers_the_tables_of_all_databases_while_they_grow, make_fixture, free_fixture)
+{
+    static const char *const prefixes[] = {"", "~db1:", "~db1:", "~db1:", "~db1:", "~db15:"};
+    struct fixture *f = *state;
+    uint64_t cursor = 0;
+    enum { STAYING = 3000 };
+    for (uint32_t i = 1; i <= STAYING || cursor != 0; i++) {
+        char key[32];
+        snprintf(key, sizeof key, "%s%u", prefixes[i % 6], i);
+        state_put_clean(&f->s, bytes_from_text(key), VALUE_STRING, text_value("v"), i, 0);
+        if (i >= STAYING) {
+            cursor = state_scan(&f->s, cursor, 5, visit_key_of_database, f);
+        }
+    }
+    for (uint32_t i = 1; i <= STAYING; i++) {
+        assert_int_equal(f->seen[i], 1);
+    }
+    assert_true(f->s.entries > STAYING + 100); /* the largest table has grown at 2,048 keys */
+    f->visits = 0;
+    assert_int_equal(
+        state_scan_databases(&f->s, key_databases_except(15), 0, UINT32_MAX, visit_key_of_database, f), 0);
+    assert_int_equal(f->visits, f->s.listed_in[15]);
+}
