@@ -8,6 +8,7 @@
 #include "node/group/requests/cursors.h"
 #include "node/group/group.h"
 #include "node/latency/outcomes.h"
+#include "node/latency/size_log.h"
 #include "node/latency/slow_log.h"
 #include "proto/cluster/recovery.h"
 #include "proto/slot.h"
@@ -62,13 +63,14 @@ struct client_port {
     uint64_t slow_us;       /* the threshold for ops->slow */
     struct latency_histogram latencies[CLIENT_PORT_OPERATIONS]; /* by operation */
     struct outcomes outcomes;
+    struct size_log size_log;
 };
 
 /* The callbacks of struct rpc_server_config; @data is the struct client_port. */
 void client_port_on_request(void *data, struct rpc_request *request);
 void client_port_on_close(void *data, struct conn_gate *gate);
 void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status status);
-void client_port_on_error(void *data, const Wbrpc__Response *response);
+void client_port_on_error(void *data, const Wbrpc__Request *request, const Wbrpc__Response *response);
 
 /* Call @visit for each operation that has run at least once. */
 void client_port_visit_latencies(const struct client_port *port, latency_visit *visit, void *data);

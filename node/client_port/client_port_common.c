@@ -184,7 +184,9 @@ bool client_port_check_keys(struct client_port *port, struct rpc_request *rpc, c
     for (uint32_t i = 0; i < n; i++) {
         struct bytes k = key(items, i);
         if (k.len > LIMIT_KEY_BYTES) {
-            client_port_answer(rpc, STATUS_TOO_BIG, "a key has at most 1024 bytes");
+            char why[LIMIT_REFUSAL_BYTES];
+            snprintf(why, sizeof why, "a key has at most %d bytes, not %zu", LIMIT_KEY_BYTES, k.len);
+            client_port_answer(rpc, STATUS_TOO_BIG, why);
             return false;
         }
         if (!user_has_key(user, k)) {

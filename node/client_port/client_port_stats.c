@@ -1,7 +1,10 @@
 /* Measures each request when its response is ready, and counts the refusals. */
+#include <string.h>
+
 #include "node/client_port/client_port_internal.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
+#include "proto/pb.h"
 
 static const char *name_of_op_case(unsigned op_case)
 {
@@ -45,11 +48,61 @@ void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status
     }
 }
 
-void client_port_on_error(void *data, const Wbrpc__Response *response)
+/* Find the key in @message that is the likeliest cause of a refusal for size: the longest, and in a batch that
+ * of the largest write. All operations name their keys `key` or `keys`. Returns an empty key if none does. */
+static struct bytes find_refused_key(const ProtobufCMessage *message)
+{
+    struct bytes key = bytes_of(NULL, 0);
+    while (message != NULL && key.len == 0) {
+        const char *base = (const char *)message;
+        const ProtobufCMessageDescriptor *type = message->descriptor;
+        size_t largest = 0;
+        message = NULL;
+        for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
+            const void *quantifier = base + f->quantifier_offset, *items = base + f->offset;
+            size_t n = 1;
+            if (f->label == PROTOBUF_C_LABEL_REPEATED) {
+                n = *(const size_t *)quantifier;
+                items = *(const void *const *)items;
+            } else if ((f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0 &&
+                       *(const uint32_t *)quantifier != f->id) {
+                n = 0;
+            }
+            bool has_keys = f->type == PROTOBUF_C_TYPE_BYTES &&
+                            (strcmp(f->name, "key") == 0 || strcmp(f->name, "keys") == 0);
+            for (size_t i = 0; has_keys && i < n; i++) {
+                struct bytes other = pb_bytes(((const ProtobufCBinaryData *)items)[i]);
+                key = other.len > key.len ? other : key;
+            }
+            for (size_t i = 0;
+                 f->type == PROTOBUF_C_TYPE_MESSAGE && f->descriptor != &wbrpc__once__descriptor && i < n;
+                 i++) {
+                const ProtobufCMessage *inner = ((const ProtobufCMessage *const *)items)[i];
+                size_t size = inner != NULL ? protobuf_c_message_get_packed_size(inner) : 0;
+                if (size > largest) {
+                    largest = size;
+                    message = inner;
+                }
+            }
+        }
+    }
+    return key;
+}
+
+static void log_too_big(struct client_port *port, const Wbrpc__Request *request, const char *message)
+{
+    size_log_add(&port->size_log, request != NULL ? name_of_op_case(request->op_case) : "-",
+        find_refused_key(request != NULL ? &request->base : NULL),
+        bytes_from_text(message != NULL ? message : status_text(STATUS_TOO_BIG)), clock_boot_ms());
+}
+
+void client_port_on_error(void *data, const Wbrpc__Request *request, const Wbrpc__Response *response)
 {
     struct client_port *port = data;
     enum status status = (enum status)response->status;
-    if (response->id == 0 && status != STATUS_OVERLOADED) {
+    if (status == STATUS_TOO_BIG) {
+        log_too_big(port, request, response->message);
+    } else if (response->id == 0 && status != STATUS_OVERLOADED) {
         /* No request was refused: the server closes a connection that is idle or breaks the protocol. */
         return;
     }

@@ -350,6 +350,7 @@ static cfg_t *create_config_parser(struct config_reader *reader)
     top[n++] = (cfg_opt_t)CFG_STR_CB("database_file", NULL, CFGF_NONE, parse_text_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("allow_few_nodes", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("allow_flushdb", cfg_false, CFGF_NONE, parse_bool_option);
+    top[n++] = (cfg_opt_t)CFG_BOOL_CB("delete_on_refused_set", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("watch", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("sole_writer", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("quorum_reads", cfg_false, CFGF_NONE, parse_bool_option);
@@ -497,6 +498,7 @@ static bool read_config(struct config_reader *reader, cfg_t *cfg, struct config 
     out->variable_line = reader->findings.variable_line;
     out->allow_few_nodes = cfg_getbool(cfg, "allow_few_nodes") == cfg_true;
     out->allow_flushdb = cfg_getbool(cfg, "allow_flushdb") == cfg_true;
+    out->delete_on_refused_set = cfg_getbool(cfg, "delete_on_refused_set") == cfg_true;
     out->watch = cfg_getbool(cfg, "watch") == cfg_true;
     out->sole_writer = cfg_getbool(cfg, "sole_writer") == cfg_true;
     out->quorum_reads = cfg_getbool(cfg, "quorum_reads") == cfg_true;

@@ -118,6 +118,7 @@ struct config {
     unsigned slow_request_ms; /* 0: none is logged */
     unsigned name_wait_ms;    /* how long a start waits for this node's own names to resolve */
     bool allow_flushdb;
+    bool delete_on_refused_set;
     bool allow_few_nodes;
     bool quorum_reads;
     bool sole_writer;                      /* no other program writes to wb.entry */

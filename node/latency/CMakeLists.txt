@@ -1,4 +1,4 @@
-wb_shell(latency_shell slow_log.c)
+wb_shell(latency_shell size_log.c slow_log.c)
 target_link_libraries(latency_shell PUBLIC proto_shell)
 
 wb_test(slow_log_test SOURCES test/slow_log_test.c LIBS latency_shell)

@@ -248,6 +248,7 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     n->started_ms = clock_boot_ms();
     n->access = access_create(loop, logger);
     n->client_port = (struct client_port){.ops = &node_client_port_ops,
+        .size_log = {.logger = logger, .port = "client"},
         .access = n->access,
         .node_id = config->node_id,
         .data = n,

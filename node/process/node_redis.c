@@ -454,6 +454,7 @@ static enum status start_redis_listener(
         .on_open = listener == REDIS_PLAIN_LISTENER ? redis_port_on_open_plain : redis_port_on_open,
         .on_request = redis_port_on_request,
         .on_refused = redis_port_on_refused,
+        .on_too_big = redis_port_on_too_big,
         .on_error = redis_port_on_error,
         .on_close = redis_port_on_close,
         .data = r->port,
@@ -485,6 +486,7 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
         .script_ms = config->redis.script_ms,
         .client_bytes = config->limits.client_bytes,
         .allow_flushdb = config->allow_flushdb,
+        .delete_on_refused_set = config->delete_on_refused_set,
     };
     random_bytes(&port.random_seed, sizeof port.random_seed);
     r->port = redis_port_create(&port);

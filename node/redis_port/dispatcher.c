@@ -9,6 +9,7 @@
 #include "node/redis_port/relay/envelope.h"
 #include "node/redis_port/keyed.h"
 #include "node/redis_port/multi.h"
+#include "node/redis_port/oversize.h"
 #include "node/redis_port/own.h"
 #include "node/redis_port/scan.h"
 #include "node/redis_port/script.h"
@@ -556,6 +557,9 @@ static bool dispatch_request(
         return true;
     }
     struct route route = find_route(d.command);
+    if (client->in_multi && redis_is_oversize(request)) {
+        route.rules |= RUN_IN_MULTI; /* EXEC will run nothing */
+    }
     bool over_budget = (route.rules & RUN_WITHIN_BUDGET) != 0 && redis_turn_work_is_spent(d.context);
     if (over_budget) {
         /* Ask for a retry in the next turn. redis_conn_resume would not, while `held` is still empty. */

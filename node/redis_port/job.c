@@ -57,6 +57,11 @@ struct redis_job {
     uint64_t budget_us;    /* the processor time that is allowed after began_cpu_us */
     uint64_t check_us;     /* by job_clock_us, the earliest that the budget can run out; 0: no poll yet */
     struct buf log;        /* the lines of redis.log, each as a byte with the level, the text, and a NUL */
+    struct job_refusals {  /* the commands that were refused for their size, of which the first is logged */
+        uint32_t n;
+        const struct redis_command *command;
+        struct buf key, reply;
+    } too_big;
 
     /* From RUNNING on. */
     struct fiber *fiber; /* NULL once the job's function has returned */
@@ -162,6 +167,20 @@ static void keep_job_log_line(void *data, enum script_log_level level, struct by
     }
 }
 
+/* Like the lines of redis.log, refusals count only if their run is the last one. */
+static void note_job_refusal(
+    void *data, const struct redis_command *command, struct bytes key, struct bytes reply)
+{
+    struct job_refusals *refusals = &((struct redis_job *)data)->too_big;
+    if (refusals->n++ == 0) {
+        refusals->command = command;
+        buf_clear(&refusals->key);
+        buf_append(&refusals->key, key.data, key.len < LIMIT_KEY_BYTES ? key.len : LIMIT_KEY_BYTES);
+        buf_clear(&refusals->reply);
+        buf_append(&refusals->reply, reply.data, reply.len);
+    }
+}
+
 static void note_first_job_key(void *data, struct bytes key)
 {
     struct redis_pending *p = ((struct redis_job *)data)->p;
@@ -220,7 +239,8 @@ static const struct script_host job_host = {.poll = poll_job,
     .now_us = job_wall_us,
     .log = keep_job_log_line,
     .needs_group = note_first_job_key,
-    .list_keys = list_keys_for_job};
+    .list_keys = list_keys_for_job,
+    .too_big = note_job_refusal};
 
 static enum log_level job_log_level(enum script_log_level level)
 {
@@ -298,6 +318,7 @@ static void run_job(struct redis_job *job, struct transaction *t, struct script_
     job->end = SCRIPT_DONE;
     job->time_read = false;
     job->polls = 0;
+    job->too_big.n = 0;
     buf_clear(&job->log);
     job->status = job->function(job->p, t);
     script_engine_destroy(own);
@@ -417,6 +438,7 @@ void redis_job_reset(struct redis_job *job)
         job->stop = JOB_GOES_ON;
         job->state = JOB_QUICK;
     }
+    job->too_big.n = 0;
     buf_clear(&job->log);
 }
 
@@ -428,7 +450,15 @@ static void end_job(struct redis_job *job)
     if (job->log.len > 0 && job->state != JOB_RUNNING && p->r.status == job->status) {
         write_job_log(job);
     }
+    struct job_refusals *refusals = &job->too_big;
+    if (refusals->n > 0 && p->r.status == STATUS_OK) {
+        p->too_big += refusals->n;
+        redis_meter_log_too_big(
+            p->d.meter, refusals->command, buf_bytes(&refusals->key), buf_bytes(&refusals->reply));
+    }
     redis_job_reset(job);
+    buf_deinit(&refusals->key);
+    buf_deinit(&refusals->reply);
     buf_deinit(&job->log);
     release_job_connection(job);
     p->d.conn->jobs--;

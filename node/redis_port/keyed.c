@@ -35,7 +35,7 @@ const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16
 static bool check_key(struct redis_dispatch *d, struct bytes key, bool first, uint16_t *slot)
 {
     if (key.len > LIMIT_KEY_BYTES) {
-        redis_reject_command(d, redis_error_long_key);
+        redis_reject_command(d, redis_error_with_size(&d->request->arena, redis_error_long_key, key.len));
         return false;
     }
     if (redis_any_keys_fit(d->context, d->conn->client)) {
@@ -110,8 +110,12 @@ enum status redis_run_keyed(struct redis_pending *p, const struct redis_command 
         .t = t,
         .out = w,
         .random = p->random,
-        .plain = p->d.conn->client->plain};
-    return redis_command_run(&call) ? STATUS_OK : STATUS_TOO_BIG;
+        .plain = p->d.conn->client->plain,
+        .deletes_refused = p->d.context->config.delete_on_refused_set};
+    if (!redis_command_run(&call)) {
+        return redis_pending_exceeds(p, "the reply has", call.reply_bytes, REDIS_REPLY_BYTES_MAX);
+    }
+    return STATUS_OK;
 }
 
 static enum status evaluate_keyed_command(struct group_request *r, struct transaction *t)

@@ -8,7 +8,8 @@ enum { COMMANDS_PER_READING_MAX = 32 };
 
 void redis_meter_init(struct redis_meter *meter, const struct redis_context *context)
 {
-    *meter = (struct redis_meter){.context = context};
+    *meter = (struct redis_meter){
+        .context = context, .size_log = {.logger = context->config.logger, .port = "redis"}};
     redis_stats_init(&meter->stats, context->config.slowlog_ms);
 }
 
@@ -52,10 +53,11 @@ static enum status status_of_error(struct bytes reply)
         {"-WRONGPASS ", STATUS_WRONG_PASSWORD}, {"-NOPERM ", STATUS_NO_PERMISSION},
         {"-EXECABORT Transaction discarded because of: NOAUTH ", STATUS_NO_AUTH},
         {"-EXECABORT Transaction discarded because of: NOPERM ", STATUS_NO_PERMISSION},
-        {"-ERR key is too long", STATUS_TOO_BIG}, {"-ERR too many keys", STATUS_TOO_BIG},
-        {"-ERR command '", STATUS_TOO_BIG}, /* "command 'NAME' is too long" */
-        {"-ERR ", STATUS_OK},               /* mostly a wrong value, or a client probing for a command */
+        {"-ERR ", STATUS_OK}, /* mostly a wrong value, or a client probing for a command */
     };
+    if (redis_error_is_too_big(reply)) {
+        return STATUS_TOO_BIG;
+    }
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (bytes_begin_with(reply, bytes_from_text(rows[i].beginning))) {
             return rows[i].status;
@@ -81,7 +83,38 @@ static enum status status_of_failed_command(const struct redis_answered *a, stru
     if (bytes_begin_with(reply, bytes_from_text("-ERR The user executing the script can't "))) {
         return STATUS_NO_PERMISSION;
     }
-    return a->status;
+    bool own_words = a->status == STATUS_OK && a->command->run != NULL;
+    return own_words && redis_error_is_too_big(reply) ? STATUS_TOO_BIG : a->status;
+}
+
+void redis_meter_log_too_big(
+    struct redis_meter *meter, const struct redis_command *command, struct bytes key, struct bytes reply)
+{
+    size_log_add(&meter->size_log, command != NULL ? command->name : "-", key, redis_error_text(reply),
+        redis_now_us(meter->context) / 1000);
+}
+
+bool redis_meter_log_refused(struct redis_meter *meter, const struct redis_command *command,
+    const struct bytes *args, uint32_t n, struct bytes reply)
+{
+    if (!redis_error_is_too_big(reply)) {
+        return false;
+    }
+    struct bytes key = command != NULL ? redis_command_refused_key(command, args, n) : bytes_of(NULL, 0);
+    redis_meter_log_too_big(meter, command, key, reply);
+    return true;
+}
+
+static void count_failed_command(
+    struct redis_meter *meter, const struct redis_answered *a, struct bytes reply)
+{
+    enum status status = status_of_failed_command(a, reply);
+    outcomes_add_errors(&meter->outcomes, status, 1);
+    redis_meter_count_cross_slot(meter, a->client, a->request);
+    if (status == STATUS_TOO_BIG) {
+        struct bytes key = redis_command_refused_key(a->command, a->request->args, a->request->n);
+        redis_meter_log_too_big(meter, a->command, key.data == NULL && a->key != NULL ? *a->key : key, reply);
+    }
 }
 
 static void log_slow_command(struct redis_meter *meter, const struct redis_answered *a, uint64_t duration_us)
@@ -215,8 +248,10 @@ void redis_meter_count(struct redis_meter *meter, const struct redis_answered *a
     const struct resp_request *request = a->request;
     struct bytes reply = buf_bytes(&request->reply);
     if (is_error(reply)) {
-        outcomes_add_errors(&meter->outcomes, status_of_failed_command(a, reply), 1);
-        redis_meter_count_cross_slot(meter, a->client, request);
+        count_failed_command(meter, a, reply);
+    }
+    if (a->too_big > 0) {
+        outcomes_add_errors(&meter->outcomes, STATUS_TOO_BIG, a->too_big);
     }
     if (is_error(reply) && is_rejection(reply)) {
         if (a->waits != NULL && a->waits->quorum_us + a->waits->database_us > 0) {

@@ -9,6 +9,7 @@
 #define WB_NODE_REDIS_PORT_METER_H
 
 #include "node/access/recent_clients.h"
+#include "node/latency/size_log.h"
 #include "node/redis_port/commands/local/stats.h"
 #include "node/redis_port/context.h"
 
@@ -22,6 +23,7 @@ struct redis_meter {
     const struct redis_context *context;
     struct redis_stats stats; /* CONFIG RESETSTAT resets these counters */
     struct outcomes outcomes; /* for the metrics; never reset */
+    struct size_log size_log;
     struct redis_reading reading;
     struct recent_clients cross_slot; /* whose commands need a cluster of one group */
 };
@@ -36,6 +38,7 @@ struct redis_answered {
     enum status status;
     bool keyed;              /* the command was a transaction with keys */
     const struct bytes *key; /* for the slow log of EXEC and scripts, which have no fixed key; or NULL */
+    uint64_t too_big; /* how many commands inside its transaction or script were refused for their size */
 };
 
 void redis_meter_init(struct redis_meter *meter, const struct redis_context *context);
@@ -54,6 +57,13 @@ void redis_meter_count_cross_slot(
 /* Count a command that was not run. @command is NULL if the command is unknown. */
 void redis_meter_count_rejected(
     struct redis_meter *meter, const struct redis_command *command, struct bytes reply);
+/* Log the command if @reply begins with a refusal for size, and return whether it does. @command may be NULL.
+ * redis_meter_count does this itself. */
+bool redis_meter_log_refused(struct redis_meter *meter, const struct redis_command *command,
+    const struct bytes *args, uint32_t n, struct bytes reply);
+/* Log that @command with @key got the error @reply for its size. */
+void redis_meter_log_too_big(
+    struct redis_meter *meter, const struct redis_command *command, struct bytes key, struct bytes reply);
 /* Count a command that has run and that the caller has timed. Only the beginning of @reply is read. */
 void redis_meter_count_call(
     struct redis_meter *meter, const struct redis_command *command, struct bytes reply, uint64_t duration_us);

@@ -258,9 +258,11 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
     for (struct redis_queued *q = e->queue; q != NULL && status == STATUS_OK; q = q->next) {
         q->reply_at = w.out->len;
         uint64_t work = t != NULL ? transaction_work(t) : local_work * LOCAL_WORK_BYTES;
-        if (w.out->len > REDIS_REPLY_BYTES_MAX || work > REDIS_WORK_MAX_BYTES) {
-            status = STATUS_TOO_BIG;
-            break;
+        if (w.out->len > REDIS_REPLY_BYTES_MAX) {
+            return redis_pending_exceeds(p, "the reply has", w.out->len, REDIS_REPLY_BYTES_MAX);
+        }
+        if (work > REDIS_WORK_MAX_BYTES) {
+            return redis_pending_exceeds(p, "the transaction reads and writes", work, REDIS_WORK_MAX_BYTES);
         }
         uint64_t before = p->d.context->local_work;
         status = exec_command(p, q, t, &w);
@@ -312,8 +314,12 @@ static void exec_count(struct redis_pending *p, const struct exec *e, enum statu
     const struct buf *reply = &p->d.request->reply;
     uint64_t duration_us = redis_now_us(p->d.context) - p->d.request->received_us;
     for (const struct redis_queued *q = e->queue; q != NULL; q = q->next) {
-        redis_meter_count_call(p->d.meter, q->command,
-            bytes_of(reply->data + q->reply_at, reply->len - q->reply_at), duration_us);
+        struct bytes own = bytes_of(reply->data + q->reply_at, reply->len - q->reply_at);
+        redis_meter_count_call(p->d.meter, q->command, own, duration_us);
+        if (q->command->script == REDIS_NO_SCRIPT && /* the job counts for scripts */
+            redis_meter_log_refused(p->d.meter, q->command, q->args, q->n, own)) {
+            p->too_big++;
+        }
     }
 }
 
@@ -571,7 +577,8 @@ void redis_dispatch_watch(
         return;
     }
     if (c->client->watched_n + n > REDIS_WATCHED_MAX) {
-        redis_reply_error(d, "ERR too many keys: at most 1024 can be watched");
+        redis_reply_error(d, redis_error_with_size(&d->request->arena,
+                                 "ERR too many keys: at most 1024 can be watched", c->client->watched_n + n));
         return;
     }
     struct redis_key_use *uses = arena_alloc(&d->request->arena, n * sizeof *uses);

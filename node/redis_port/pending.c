@@ -1,5 +1,7 @@
 #include "node/redis_port/pending.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -71,7 +73,8 @@ static void finish_pending(struct redis_pending *p)
         .decided = p->r.status != STATUS_NOT_LEADER, /* not a redirect, or CLUSTERDOWN */
         .status = p->r.status,
         .keyed = p->r.op == GROUP_TRANSACTION && p->r.n > 0,
-        .key = p->logged_key};
+        .key = p->logged_key,
+        .too_big = p->too_big};
     redis_meter_count(p->d.meter, &answered);
     struct redis_envelope *envelope = redis_envelope_of(&p->d);
     if (envelope != NULL) {
@@ -80,6 +83,7 @@ static void finish_pending(struct redis_pending *p)
         envelope->wrote = p->r.op == GROUP_TRANSACTION && p->r.index != 0;
         envelope->begun = p->evaluated || p->leader_deadline_ms != 0 || answered.decided;
         envelope->adds_keys = c->adds_keys;
+        envelope->too_big = p->too_big;
         envelope->waits = p->r.waits;
     }
     redis_send_reply(p->d.request, p->d.silent);
@@ -121,7 +125,8 @@ static void finish_with_result(struct redis_pending *p)
             &w, "OOM command not allowed: the replies that wait take too much memory; nothing was done");
     } else if (!composed) {
         const struct user *user = redis_user(p->d.context, p->d.conn->client);
-        redis_write_status_error(&w, r->status, user_refusal_message(user, r->status, r->message));
+        const char *message = r->status == STATUS_TOO_BIG && r->message == NULL ? p->exceeded : r->message;
+        redis_write_status_error(&w, r->status, user_refusal_message(user, r->status, message));
     }
     finish_pending(p);
 }
@@ -169,6 +174,15 @@ void redis_pending_finish(struct redis_pending *p, enum status status, const cha
     } else {
         finish_with_result(p);
     }
+}
+
+enum status redis_pending_exceeds(struct redis_pending *p, const char *what, uint64_t size, uint64_t limit)
+{
+    char *text = arena_alloc(&p->d.request->arena, LIMIT_REFUSAL_BYTES);
+    snprintf(text, LIMIT_REFUSAL_BYTES, "%s %" PRIu64 " bytes or more, and the limit is %" PRIu64, what, size,
+        limit);
+    p->exceeded = text;
+    return STATUS_TOO_BIG;
 }
 
 enum status redis_pending_count_reply(struct redis_pending *p, enum status status)

@@ -61,6 +61,8 @@ struct redis_pending {
     bool (*end)(struct redis_pending *p, struct resp_writer *w);
     const struct bytes *logged_key; /* see redis_answered.key */
     const char *error;              /* replaces the usual reply to STATUS_TOO_BIG */
+    const char *exceeded;           /* explains that usual reply, unless the group does */
+    uint32_t too_big;               /* see struct redis_answered */
     struct bytes key;               /* room for the key of a command that has only one */
 
     struct redis_job *job; /* NULL: the command runs no script */
@@ -126,6 +128,9 @@ void redis_pending_finish(struct redis_pending *p, enum status status, const cha
  * evaluation, and return its result to the group. Returns @status, or STATUS_OVERLOADED after dropping the
  * reply if the kept replies take too much memory. */
 enum status redis_pending_count_reply(struct redis_pending *p, enum status status);
+
+/* Explain that the @size bytes of @what, such as "the reply has", exceed @limit. Returns STATUS_TOO_BIG. */
+enum status redis_pending_exceeds(struct redis_pending *p, const char *what, uint64_t size, uint64_t limit);
 
 /* Return when the command @d times out. */
 uint64_t redis_deadline_ms(const struct redis_dispatch *d);

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "node/redis_port/oversize.h"
 #include "node/redis_port/parts.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -192,6 +193,14 @@ void redis_port_on_request(void *data, struct resp_request *request)
 void redis_port_on_refused(void *data, void *client)
 {
     redis_dispatcher_on_refused(client);
+}
+
+void redis_port_on_too_big(void *data, struct resp_request *request)
+{
+    struct redis_port *port = data;
+    if (redis_refuse_oversize(&port->meter, request)) {
+        redis_dispatcher_on_request(&port->dispatcher, request);
+    }
 }
 
 void redis_port_on_error(void *data, struct bytes reply)

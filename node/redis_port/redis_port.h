@@ -59,7 +59,7 @@ struct redis_port_config {
      * have found; the commands that other nodes have relayed; the unsent bytes of each relay connection. */
     size_t client_bytes;
     uint64_t random_seed;
-    bool allow_flushdb;
+    bool allow_flushdb, delete_on_refused_set;
 };
 
 struct redis_port *redis_port_create(const struct redis_port_config *config);
@@ -73,6 +73,7 @@ void *redis_port_on_open_plain(
     void *data, struct resp_conn *conn, uint64_t id, const char *peer, const char *local);
 void redis_port_on_request(void *data, struct resp_request *request);
 void redis_port_on_refused(void *data, void *client);
+void redis_port_on_too_big(void *data, struct resp_request *request);
 void redis_port_on_error(void *data, struct bytes reply);
 void redis_port_on_close(void *data, void *client);
 /* The callbacks of struct relays_ops; their data is the port. */

@@ -23,6 +23,8 @@ void redis_reply(struct redis_dispatch *d)
 {
     if ((d->rejected || d->command == NULL) && !d->conn->client->relayed) {
         redis_meter_count_rejected(d->meter, d->command, buf_bytes(&d->request->reply));
+        redis_meter_log_refused(
+            d->meter, d->command, d->request->args, d->request->n, buf_bytes(&d->request->reply));
         redis_meter_count_cross_slot(d->meter, d->conn->client, d->request);
     } else if (!d->of_script) {
         struct redis_answered answered = {

@@ -61,6 +61,7 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
         .t = t,
         .plain = p->d.conn->client->plain,
         .database = q->database,
+        .deletes_refused = p->d.context->config.delete_on_refused_set,
         .out = w,
         .random = p->random + w->out->len}; /* each script of an EXEC gets a different seed */
     call.keys = q->args + 3;
@@ -73,6 +74,12 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
         enum script_end end = redis_job_run_script(p->job, &call);
         if (end == SCRIPT_INVALID) {
             script_store_remove(&p->d.context->scripts, script);
+        } else if (end == SCRIPT_TOO_BIG && t != NULL && transaction_work(t) > REDIS_WORK_MAX_BYTES) {
+            status = redis_pending_exceeds(
+                p, "the script reads and writes", transaction_work(t), REDIS_WORK_MAX_BYTES);
+        } else if (end == SCRIPT_TOO_BIG) {
+            p->exceeded = "a reply has more than 32 MiB, or is nested too deeply";
+            status = STATUS_TOO_BIG;
         } else if (end != SCRIPT_DONE) {
             status = STATUS_TOO_BIG;
         }

@@ -34,6 +34,10 @@ static void resp_parser_reset(struct resp_parser *p)
         p->spans = p->few;
         p->cap = RESP_SPANS_FEW;
     }
+    if (p->skipping) {
+        buf_deinit(&p->kept);
+        p->kept_n = 0;
+    }
     p->stage = BEGIN;
     p->ready = RESP_MORE;
     p->skipping = false;
@@ -60,11 +64,12 @@ void resp_parser_deinit(struct resp_parser *p)
     p->spans = p->few;
     p->cap = RESP_SPANS_FEW;
     p->n = 0;
+    buf_deinit(&p->kept);
 }
 
 size_t resp_parser_bytes(const struct resp_parser *p)
 {
-    return p->spans == p->few ? 0 : p->cap * sizeof *p->spans;
+    return p->kept.cap + (p->spans == p->few ? 0 : p->cap * sizeof *p->spans);
 }
 
 static void resp_parser_fail(struct resp_parser *p, const char *error)
@@ -152,6 +157,20 @@ static void resp_keep_name(struct resp_parser *p, const uint8_t *data, size_t le
     }
 }
 
+/* Note the argument @index of a skipped command, which has @len bytes. True: append these to `kept`. */
+static bool resp_keep_argument(struct resp_parser *p, size_t index, size_t len)
+{
+    if (p->kept.len > RESP_KEPT_BYTES_MAX - RESP_KEPT_KEY_BYTES - sizeof(uint32_t)) {
+        return false;
+    }
+    bool keeps = len <= (index % 2 == 1 ? RESP_KEPT_KEY_BYTES : RESP_KEPT_WORD_BYTES);
+    uint8_t head[sizeof(uint32_t)];
+    store_le32(head, keeps ? (uint32_t)len : UINT32_MAX);
+    buf_append(&p->kept, head, sizeof head);
+    p->kept_n++;
+    return keeps;
+}
+
 /* Start skipping if the command exceeds the limit, counting the @more bytes that are certain to follow. */
 static void resp_check_size(struct resp_parser *p, struct bytes input, size_t more)
 {
@@ -162,6 +181,11 @@ static void resp_check_size(struct resp_parser *p, struct bytes input, size_t mo
     p->skipped = 0;
     if (p->n > 0) {
         resp_keep_name(p, input.data + p->spans[0].at, p->spans[0].len);
+    }
+    for (size_t i = 1; i < p->n; i++) {
+        if (resp_keep_argument(p, i, p->spans[i].len)) {
+            buf_append(&p->kept, input.data + p->spans[i].at, p->spans[i].len);
+        }
     }
 }
 
@@ -246,6 +270,9 @@ static void resp_scan_header(struct resp_parser *p, struct bytes input, bool *mo
     p->body_left = (size_t)len + LINE_END_BYTES;
     p->stage = BODY;
     resp_check_size(p, input, p->body_left + (p->args_left - 1) * ARG_BYTES_MIN);
+    if (p->skipping) {
+        p->keeps = p->n > 0 && resp_keep_argument(p, p->n, (size_t)len);
+    }
 }
 
 /* Parse a bulk string. When the command is skipped, consume what has arrived of it. */
@@ -261,9 +288,13 @@ static void resp_scan_body(struct resp_parser *p, struct bytes input, bool *more
     size_t taken = there < p->body_left ? there : p->body_left;
     if (!p->skipping) {
         resp_add_span(p, p->at, taken - LINE_END_BYTES);
-    } else if (p->n == 0 && p->body_left > LINE_END_BYTES) { /* the first argument, without its line end */
-        size_t text_left = p->body_left - LINE_END_BYTES;
-        resp_keep_name(p, input.data + p->at, text_left < taken ? text_left : taken);
+    } else if (p->body_left > LINE_END_BYTES) { /* keep the text without its line end */
+        size_t text_left = p->body_left - LINE_END_BYTES, len = text_left < taken ? text_left : taken;
+        if (p->n == 0) {
+            resp_keep_name(p, input.data + p->at, len);
+        } else if (p->keeps) {
+            buf_append(&p->kept, input.data + p->at, len);
+        }
     }
     p->at += taken;
     p->body_left -= taken;
@@ -505,13 +536,22 @@ static void resp_give_array(
     *n = (uint32_t)p->n;
 }
 
-static void resp_give_name(struct resp_parser *p, struct arena *arena, struct bytes **args, uint32_t *n)
+static void resp_give_kept(struct resp_parser *p, struct arena *arena, struct bytes **args, uint32_t *n)
 {
-    struct bytes *out = arena_alloc(arena, sizeof *out + p->name_len);
-    memcpy(out + 1, p->name, p->name_len);
-    *out = bytes_of(out + 1, p->name_len);
+    *n = p->kept.failed ? 1 : 1 + p->kept_n;
+    struct bytes *out = arena_alloc(arena, *n * sizeof *out + p->name_len + p->kept.len);
+    uint8_t *name = memcpy(out + *n, p->name, p->name_len), *at = name + p->name_len;
+    out[0] = bytes_of(name, p->name_len);
+    if (*n > 1) {
+        memcpy(at, p->kept.data, p->kept.len);
+    }
+    for (uint32_t i = 1; i < *n; i++) {
+        uint32_t len = load_le32(at);
+        at += sizeof len;
+        out[i] = len == UINT32_MAX ? bytes_of(NULL, 0) : bytes_of(at, len);
+        at += out[i].len;
+    }
     *args = out;
-    *n = 1;
 }
 
 enum resp_parsed resp_parse(struct resp_parser *p, struct bytes input, struct arena *arena, size_t *consumed,
@@ -527,7 +567,7 @@ enum resp_parsed resp_parse(struct resp_parser *p, struct bytes input, struct ar
     } else if (result == RESP_COMMAND) {
         resp_give_array(p, input, arena, args, n);
     } else if (result == RESP_TOO_BIG) {
-        resp_give_name(p, arena, args, n);
+        resp_give_kept(p, arena, args, n);
     }
     if (result == RESP_BROKEN) {
         return result;

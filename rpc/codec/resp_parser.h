@@ -11,7 +11,7 @@
 #define WB_RPC_RESP_PARSER_H
 
 #include "proto/base/arena.h"
-#include "proto/base/bytes.h"
+#include "proto/base/buf.h"
 
 enum {
     RESP_INLINE_BYTES_MAX = 64 * 1024,       /* of any line: an inline command, a count, a length */
@@ -20,6 +20,11 @@ enum {
     RESP_COMMAND_ARGS_MAX = 1000 * 1000, /* a command with more is too big, like one with too many bytes */
     RESP_SPANS_FEW = 8,                  /* arguments for which the parser needs no extra memory */
     RESP_NAME_BYTES = 128,               /* how much of its name is kept when a command is too big */
+    /* What else is kept of such a command: the keys of SET and MSET, which are the arguments 1, 3 and so on,
+     * and other arguments that are short enough to be options. */
+    RESP_KEPT_KEY_BYTES = 1024,
+    RESP_KEPT_WORD_BYTES = 16,
+    RESP_KEPT_BYTES_MAX = 4 * 1024 * 1024,
     RESP_ERROR_BYTES = 64,
 };
 
@@ -27,8 +32,8 @@ enum resp_parsed {
     RESP_MORE,    /* the command is incomplete */
     RESP_COMMAND, /* a complete command */
     RESP_EMPTY,   /* an empty line or array, which gets no answer */
-    /* A complete command above command_bytes_max, which was skipped. Only its first argument is returned,
-     * cut at RESP_NAME_BYTES. */
+    /* A complete command above command_bytes_max, which was skipped. Its first argument is returned cut at
+     * RESP_NAME_BYTES. Others that were not kept have the data NULL, and the last ones may be missing. */
     RESP_TOO_BIG,
     /* Not the protocol: reply with `error` ("ERR Protocol error: ..."), and close the connection. */
     RESP_BROKEN,
@@ -58,6 +63,10 @@ struct resp_parser {
     struct resp_span few[RESP_SPANS_FEW];
     size_t name_len;
     uint8_t name[RESP_NAME_BYTES];
+    /* While skipping: for each argument after the first, its length (4 bytes) and its bytes, or UINT32_MAX. */
+    struct buf kept;
+    uint32_t kept_n;
+    bool keeps; /* BODY: the bytes of this argument go into `kept` */
     char error_text[RESP_ERROR_BYTES];
 };
 
@@ -70,8 +79,8 @@ void resp_parser_deinit(struct resp_parser *p);
  *
  * Always sets *@consumed to the number of bytes that are done with: 0 with RESP_MORE, unless a command that
  * is too big is being skipped. RESP_COMMAND: *@args (in @arena) are the *@n arguments, at least one,
- * borrowed from @input, or from @arena where an inline command had quotes. RESP_TOO_BIG: *@args is one
- * argument, in @arena. After RESP_BROKEN every call returns RESP_BROKEN. */
+ * borrowed from @input, or from @arena where an inline command had quotes. RESP_TOO_BIG: *@args are
+ * in @arena. After RESP_BROKEN every call returns RESP_BROKEN. */
 enum resp_parsed resp_parse(struct resp_parser *p, struct bytes input, struct arena *arena, size_t *consumed,
     struct bytes **args, uint32_t *n);
 /* Would resp_parse return anything but RESP_MORE? The progress is saved, so resp_parse need not rescan. */

@@ -48,6 +48,7 @@ struct owned_request {
     size_t queued_bytes; /* the size of the reply, while it waits for earlier replies */
     bool answered;
     bool refused; /* answered by the server, without the handler */
+    bool too_big; /* the reason for that */
 };
 
 static struct owned_request *owned_request_of(struct server_request *request)
@@ -228,7 +229,7 @@ static struct owned_request *resp_request_new(struct resp_conn *conn, uint64_t b
     owned->r.client = conn->client;
     owned->r.server = resp_server_of(conn->base.server);
     owned->r.close_after = owned->r.read_only = false;
-    owned->answered = owned->refused = false;
+    owned->answered = owned->refused = owned->too_big = false;
     owned->queued_bytes = 0;
     return owned;
 }
@@ -248,7 +249,7 @@ static void resp_refuse_too_big(struct resp_conn *conn, struct owned_request *ow
         "at most %d arguments are possible)",
         (int)owned->r.args[0].len, (const char *)owned->r.args[0].data, conn->parser.command_bytes_max,
         conn->parser.skipped, RESP_COMMAND_ARGS_MAX);
-    owned->refused = true;
+    owned->refused = owned->too_big = true;
     resp_start_request(conn, owned, 0);
 }
 
@@ -440,6 +441,10 @@ static void resp_request_handle(struct server_request *base)
     }
     if (config->on_refused != NULL) {
         config->on_refused(config->data, owned->r.client);
+    }
+    if (owned->too_big && config->on_too_big != NULL) {
+        config->on_too_big(config->data, &owned->r);
+        return;
     }
     resp_report_error(owned->r.server, buf_bytes(&owned->r.reply));
     resp_reply(&owned->r);

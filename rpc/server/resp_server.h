@@ -66,6 +66,9 @@ struct resp_server_config {
      * it. on_request is not called for it. Called in order of arrival, so that a transaction with this
      * command can be discarded. May be NULL. */
     void (*on_refused)(void *data, void *client);
+    /* Called after on_refused, and in place of on_error, for a command above command_bytes_max. @request has
+     * the arguments of RESP_TOO_BIG and the error as its reply, and must be answered. May be NULL. */
+    void (*on_too_big)(void *data, struct resp_request *request);
     /* The server replies with an error of its own. @reply is borrowed until return. May be NULL. */
     void (*on_error)(void *data, struct bytes reply);
     /* The connection is closed; resp_request.conn and .client of its requests are NULL already. Pending

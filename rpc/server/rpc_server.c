@@ -19,7 +19,7 @@ struct rpc_server {
     struct server base;
     void (*on_request)(void *data, struct rpc_request *request);
     void (*on_reply)(void *data, const struct rpc_request *request, enum status status);
-    void (*on_error)(void *data, const Wbrpc__Response *response);
+    void (*on_error)(void *data, const Wbrpc__Request *request, const Wbrpc__Response *response);
     void (*on_close)(void *data, struct conn_gate *gate);
     void *data;
 };
@@ -37,7 +37,7 @@ static struct port_request *port_request_of(struct server_request *request)
 /* ---- Answers ---- */
 
 /* Append @response to the connection's output. */
-static void port_answer(struct server_conn *conn, Wbrpc__Response *response)
+static void port_answer(struct server_conn *conn, const Wbrpc__Request *msg, Wbrpc__Response *response)
 {
     struct buf *out = &conn->out;
     size_t start = out->len;
@@ -49,12 +49,13 @@ static void port_answer(struct server_conn *conn, Wbrpc__Response *response)
     server_output_added(conn, out->len - start);
     const struct rpc_server *server = (const struct rpc_server *)(const void *)conn->server;
     if (response->status != STATUS_OK && server->on_error != NULL) {
-        server->on_error(server->data, response);
+        server->on_error(server->data, msg, response);
     }
 }
 
 /* Append an answer that has only a status and a message; @words is borrowed until return. */
-static void port_answer_words(struct server_conn *conn, uint64_t id, enum status status, const char *words)
+static void port_answer_words(
+    struct server_conn *conn, const Wbrpc__Request *msg, uint64_t id, enum status status, const char *words)
 {
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     response.id = id;
@@ -64,7 +65,7 @@ static void port_answer_words(struct server_conn *conn, uint64_t id, enum status
         response.has_retry_after_ms = 1;
         response.retry_after_ms = RETRY_AFTER_MS;
     }
-    port_answer(conn, &response);
+    port_answer(conn, msg, &response);
 }
 
 /* Replace an answer that is too long by a status and a message. A write has been executed by now and must not
@@ -72,7 +73,7 @@ static void port_answer_words(struct server_conn *conn, uint64_t id, enum status
 static void port_answer_instead(
     struct server_conn *conn, const Wbrpc__Request *msg, enum status status, const char *words)
 {
-    port_answer_words(conn, msg->id, request_is_write(msg) ? STATUS_UNKNOWN : status, words);
+    port_answer_words(conn, msg, msg->id, request_is_write(msg) ? STATUS_UNKNOWN : status, words);
 }
 
 static void port_reply(struct server_conn *conn, const Wbrpc__Request *msg, Wbrpc__Response *response)
@@ -96,7 +97,7 @@ static void port_reply(struct server_conn *conn, const Wbrpc__Request *msg, Wbrp
         return;
     }
     if (room) {
-        port_answer(conn, response);
+        port_answer(conn, msg, response);
     } else {
         port_answer_instead(conn, msg, STATUS_OVERLOADED,
             "the answers to this connection, or to all connections together, are not read fast enough");
@@ -140,12 +141,13 @@ static void port_handle_payload(struct server_conn *conn, struct bytes payload, 
         return;
     }
     if (known) {
-        port_answer_words(conn, id, STATUS_OVERLOADED,
+        port_answer_words(conn, NULL, id, STATUS_OVERLOADED,
             "the node's memory for clients is used up; nothing was done; try again later");
     } else if (s == STATUS_OK) {
-        port_answer_words(conn, id, STATUS_INVALID, "this node does not know the operation; it may be older");
+        port_answer_words(
+            conn, NULL, id, STATUS_INVALID, "this node does not know the operation; it may be older");
     } else if (s == STATUS_TOO_BIG) {
-        port_answer_words(conn, id, STATUS_TOO_BIG, "too many keys for one request; send fewer");
+        port_answer_words(conn, NULL, id, STATUS_TOO_BIG, "too many keys for one request; send fewer");
     } else {
         server_conn_refuse(conn, STATUS_INVALID, "the message is no request; the connection will be closed");
     }
@@ -192,7 +194,7 @@ static void port_conn_closed(struct server_conn *conn)
 
 static void port_write_last_words(struct server_conn *conn, enum status status, const char *words)
 {
-    port_answer_words(conn, 0, status, words);
+    port_answer_words(conn, NULL, 0, status, words);
 }
 
 static void port_write_refusal(struct buf *out)

@@ -64,7 +64,8 @@ struct rpc_server_config {
     /* Called by rpc_reply before it frees @request. May be NULL. */
     void (*on_reply)(void *data, const struct rpc_request *request, enum status status);
     /* Called when any answer other than OK is sent, including the server's own refusals. May be NULL. */
-    void (*on_error)(void *data, const Wbrpc__Response *response);
+    void (*on_error)(
+        void *data, const Wbrpc__Request *request /* may be NULL */, const Wbrpc__Response *response);
     void *data;
 };
 

@@ -316,14 +316,14 @@ CLIENT_PORT_TEST(redirects_goodbyes_and_answers_about_values_are_no_refusals)
     ASK(&b, SET, "a", "v");
     assert_int_equal(ASK(&b, INCR, "a", "")->status, STATUS_NOT_A_NUMBER);
     ASK(&b, GET, "absent", "");
-    client_port_on_error(&b.port, &(Wbrpc__Response){.id = 0, .status = STATUS_TIMEOUT});
+    client_port_on_error(&b.port, NULL, &(Wbrpc__Response){.id = 0, .status = STATUS_TIMEOUT});
     fixture_depose(&b.f);
     b.leader = "other:1";
     assert_int_equal(ASK(&b, GET, "a", "")->status, STATUS_NOT_LEADER);
     b.leader = NULL;
     assert_int_equal(ASK(&b, GET, "a", "")->status, STATUS_NOT_LEADER);
     assert_one_refusal(&b, STATUS_UNAVAILABLE);
-    client_port_on_error(&b.port, &(Wbrpc__Response){.id = 0, .status = STATUS_OVERLOADED});
+    client_port_on_error(&b.port, NULL, &(Wbrpc__Response){.id = 0, .status = STATUS_OVERLOADED});
     assert_one_refusal(&b, STATUS_OVERLOADED);
     bench_deinit(&b);
 }

@@ -11,7 +11,7 @@ void rpc_reply(struct rpc_request *request, Wbrpc__Response *response)
     response->id = request->msg->id;
     pb_pack(&response->base, &packed);
     if (response->status != STATUS_OK) {
-        client_port_on_error(c->port, response);
+        client_port_on_error(c->port, request->msg, response);
     }
     arena_deinit(&request->arena);
     c->answer = wbrpc__response__unpack(NULL, packed.len, packed.data);

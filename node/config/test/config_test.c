@@ -603,6 +603,7 @@ TEST(example_file_loads_and_shows_all_defaults)
     assert_int_equal(d.name_wait_ms, plain.name_wait_ms);
     assert_int_equal(d.allow_few_nodes, plain.allow_few_nodes);
     assert_int_equal(d.allow_flushdb, plain.allow_flushdb);
+    assert_int_equal(d.delete_on_refused_set, plain.delete_on_refused_set);
     assert_int_equal(d.quorum_reads, plain.quorum_reads);
     assert_true(d.watch && !plain.watch);
     assert_int_equal(d.tls.mode, plain.tls.mode);

@@ -31,8 +31,10 @@ struct redis_call {
     uint32_t n;
     struct transaction *t;
     struct resp_writer *out;
-    uint64_t random; /* a seed that differs for each request */
-    bool plain;      /* from the plain port: the keys in `args` have their database's prefix */
+    uint64_t random;      /* a seed that differs for each request */
+    bool plain;           /* from the plain port: the keys in `args` have their database's prefix */
+    bool deletes_refused; /* the setting delete_on_refused_set */
+    uint64_t reply_bytes; /* out: the size of the reply, if redis_command_run returns false */
 };
 
 /* One call of a local command, which may change its client's settings. */
@@ -132,8 +134,12 @@ uint32_t redis_command_key_at(const struct redis_command *command, uint32_t i);
  * or exceeds the arguments that follow it. */
 uint32_t redis_command_stated_keys(const struct redis_command *command, const struct bytes *args, uint32_t n);
 bool redis_command_may_write(const struct redis_command *command);
-/* Run a keyed command. Returns false, without running it, if the reply would grow too large. */
+/* Run a keyed command. Returns false, without running it, if the reply would grow too large. With
+ * `deletes_refused`, a command that overwrites its keys and is refused for its size deletes them. */
 bool redis_command_run(struct redis_call *call);
+/* Return the key that a refusal of the command for its size is most likely about; empty if it has no keys. */
+struct bytes redis_command_refused_key(
+    const struct redis_command *command, const struct bytes *args, uint32_t n);
 /* Return whether the plain port refuses @command, as a Redis without cluster support does. */
 bool redis_command_needs_cluster(const struct redis_command *command);
 /* Run a local command, or refuse it if its client is plain and the command needs a cluster. */
@@ -185,10 +191,17 @@ extern const char redis_error_long_key[];
 extern const char redis_error_many_keys[];
 /* Return @error, which names a limit, followed by the @size that exceeds it. */
 const char *redis_error_with_size(struct arena *arena, const char *error, size_t size);
+/* "UNKNOWN the command was executed for only some of the keys", which the error for the others follows */
+extern const char redis_error_some_keys[];
 /* "CLUSTERDOWN The cluster is down" */
 extern const char redis_error_cluster_down[];
 /* "ERR This instance has cluster support disabled" */
 extern const char redis_error_no_cluster[];
+/* Does @reply begin with an error that refuses a command for a size? Such errors have several codes, so they
+ * are told by their beginnings: a new one must begin with TOOBIG, or get a row in errors.c. */
+bool redis_error_is_too_big(struct bytes reply);
+/* The text of the error with which @reply begins, without the "-" and the line end. */
+struct bytes redis_error_text(struct bytes reply);
 /* Write the first word of the error for @status: its name without underscores, such as "TOOBIG". */
 enum { REDIS_ERROR_CODE_BYTES = 32 };
 void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES]);
@@ -198,9 +211,13 @@ void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES]);
 redis_keyed_function redis_get, redis_set, redis_mget, redis_mset, redis_msetnx, redis_getdel, redis_getex,
     redis_setex, redis_psetex, redis_setnx, redis_getset, redis_incr, redis_decr, redis_incrby, redis_decrby,
     redis_incrbyfloat, redis_append, redis_strlen, redis_getrange, redis_setrange, redis_substr, redis_msetex,
-    redis_delex, redis_delifeq;
+    redis_delex, redis_delifeq, redis_wb_unset;
 /* Has this SET an option with which its reply tells of the old string? */
 bool redis_set_reads(const struct bytes *args, uint32_t n);
+/* Is this a SET, SETEX, PSETEX or MSET that replaces the old values of its keys, whatever these are? */
+bool redis_command_overwrites(const struct redis_command *command, const struct bytes *args, uint32_t n);
+/* Delete the command's keys, except mapped ones. Writes no reply. */
+void redis_unset_keys(struct redis_call *c);
 bool redis_set_blind(const struct bytes *args, uint32_t n);
 bool redis_msetex_blind(const struct bytes *args, uint32_t n);
 bool redis_always_blind(const struct bytes *args, uint32_t n);

@@ -1054,6 +1054,10 @@ const struct redis_command redis_command_rows[] = {
      .since = "0.1.0", .group = "wbcache", .rights = RIGHT_LOGIN,
      .summary = "Return how far PostgreSQL is behind the group of a key", .acl = "@fast",
      .syntax = "key", .key_flags = "RO"},
+    {.name = "wb.unset", .arity = -2, .flags = REDIS_WRITE, .rights = RIGHT_WRITE, .first_key = 1,
+     .last_key = -1, .key_step = 1, .run = redis_wb_unset, .blind = redis_always_blind, .since = "0.4.0",
+     .group = "wbcache", .summary = "Delete keys without reading them, except mapped ones",
+     .acl = "@keyspace @write @slow", .syntax = "key...", .key_flags = "RM delete"},
     {.name = "wb.waitflush", .arity = 3, .flags = REDIS_NOSCRIPT, .rights = RIGHT_LOGIN,
      .first_key = 1, .last_key = 1, .key_step = 1, .since = "0.1.0", .group = "wbcache",
      .summary = "Wait until PostgreSQL has all acknowledged writes of a key: returns 1, or 0 after the "

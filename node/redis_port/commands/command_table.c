@@ -151,10 +151,47 @@ bool redis_command_run(struct redis_call *call)
         }
     }
     if (composed > REDIS_REPLY_BYTES_MAX) {
+        call->reply_bytes = composed;
         return false;
     }
+    const struct buf *reply = call->out->out;
+    size_t at = reply->len;
     call->command->run(call);
+    if (call->deletes_refused && reply->len > at &&
+        redis_error_is_too_big(bytes_of(reply->data + at, reply->len - at)) &&
+        redis_command_overwrites(call->command, call->args, call->n)) {
+        redis_unset_keys(call);
+    }
     return true;
+}
+
+struct bytes redis_command_refused_key(
+    const struct redis_command *command, const struct bytes *args, uint32_t n)
+{
+    uint32_t keys = redis_command_arity_fits(command, n) ? count_command_keys(command, args, n) : 0;
+    uint32_t found = 0;
+    size_t largest = 0;
+    for (uint32_t i = 0; i < keys; i++) {
+        uint32_t at = redis_command_key_at(command, i);
+        if (args[at].len > LIMIT_KEY_BYTES) {
+            return args[at];
+        }
+        /* The server keeps no long value of a command that it skips. */
+        bool has_value = command->key_step == 2 && at + 1 < n;
+        size_t bytes = has_value ? args[at + 1].len : 0;
+        if (has_value && args[at + 1].data == NULL) {
+            bytes = SIZE_MAX;
+        }
+        if (bytes > largest) {
+            largest = bytes;
+            found = i;
+        }
+    }
+    bool moves = command->first_key == 1 && command->last_key == 2; /* the second key is the one that grows */
+    if (moves && keys == 2) {
+        found = 1;
+    }
+    return keys > 0 ? args[redis_command_key_at(command, found)] : bytes_of(NULL, 0);
 }
 
 bool redis_command_needs_cluster(const struct redis_command *command)

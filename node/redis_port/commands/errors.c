@@ -115,6 +115,8 @@ bool redis_parse_timeout(struct resp_writer *w, struct bytes text, int64_t *time
 }
 
 const char redis_error_many_keys[] = "ERR too many keys: at most 65536 are possible in one command";
+const char redis_error_some_keys[] =
+    "UNKNOWN the command was executed for only some of the keys; for others: ";
 const char redis_error_cluster_down[] = "CLUSTERDOWN The cluster is down";
 
 const char *redis_error_with_size(struct arena *arena, const char *error, size_t size)
@@ -123,6 +125,33 @@ const char *redis_error_with_size(struct arena *arena, const char *error, size_t
     char *text = arena_alloc(arena, room);
     snprintf(text, room, "%s, not %zu", error, size);
     return text;
+}
+
+struct bytes redis_error_text(struct bytes reply)
+{
+    const uint8_t *end = memchr(reply.data, '\r', reply.len);
+    return bytes_of(reply.data + 1, (end != NULL ? (size_t)(end - reply.data) : reply.len) - 1);
+}
+
+bool redis_error_is_too_big(struct bytes reply)
+{
+    static const char *const beginnings[] = {"TOOBIG ", "ERR string exceeds ", "ERR hash exceeds ",
+        "ERR set exceeds ", "ERR zset exceeds ", "ERR list exceeds ", "ERR key is too long",
+        "ERR too many keys", "ERR the reply would be ", "ERR the transaction is too big",
+        "ERR the script is too long", "ERR pattern is too long", "ERR command '" /* NAME' is too long */};
+    if (reply.len == 0 || reply.data[0] != '-') {
+        return false;
+    }
+    struct bytes text = redis_error_text(reply), partly = bytes_from_text(redis_error_some_keys);
+    if (bytes_begin_with(text, partly)) {
+        text = bytes_of(text.data + partly.len, text.len - partly.len);
+    }
+    for (size_t i = 0; i < sizeof beginnings / sizeof beginnings[0]; i++) {
+        if (bytes_begin_with(text, bytes_from_text(beginnings[i]))) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES])

@@ -371,6 +371,7 @@ static void send_back_answer(struct redis_back *back, struct back_request *b)
     }
     answer.cross_slot = e->cross_slot;
     answer.adds_keys = e->adds_keys;
+    answer.too_big = e->too_big;
     answer.decided = e->decided;
     answer.status = e->status;
     answer.disk_us = e->waits.disk_us;

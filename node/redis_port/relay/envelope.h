@@ -27,6 +27,7 @@ struct redis_envelope {
     /* The group has evaluated the command, or has refused it for another reason than a split. Later commands
      * of the client may then have run on its keys. */
     bool begun;
+    uint32_t too_big;
     struct latency_waits waits;
     struct bytes versions;
 };

@@ -105,6 +105,7 @@ static void finish_relay(struct redis_relay *relay, const struct relay_message *
         .waits = &waits,
         .decided = answer->decided,
         .status = (enum status)answer->status,
+        .too_big = answer->too_big,
         .keyed =
             d.command->run != NULL || (relay->part.n_keys > 0 && strncmp(d.command->name, "wb.", 3) != 0),
         .key = relay->part.n_keys > 0 ? &relay->part.keys[0].key : NULL};
@@ -266,7 +267,8 @@ static void keep_piece_reply(struct piece_part *p, struct bytes reply)
     struct split_relay *s = p->whole;
     struct redis_front *front = s->relay.front;
     if (reply.len > SMALL_BYTES && s->bytes + reply.len > REDIS_REPLY_BYTES_MAX) {
-        reply = bytes_from_text("-ERR the reply would be too long: ask for fewer keys at once\r\n");
+        reply = bytes_from_text(
+            "-ERR the reply would be too long (more than 32 MiB): ask for fewer keys at once\r\n");
     } else if (reply.len > SMALL_BYTES && front->piece_bytes > s->relay.d.context->config.client_bytes) {
         reply = bytes_from_text("-OOM command not allowed: the replies that wait take too much memory\r\n");
     }

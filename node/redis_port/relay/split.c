@@ -18,7 +18,7 @@ static enum relay_merge merge_of_keyed(const struct redis_command *command)
     if (run == redis_mget) {
         return RELAY_MERGE_BY_KEY;
     }
-    return run == redis_mset ? RELAY_MERGE_OK : RELAY_MERGE_NONE;
+    return run == redis_mset || run == redis_wb_unset ? RELAY_MERGE_OK : RELAY_MERGE_NONE;
 }
 
 bool relay_splits_keys(const struct redis_command *command)
@@ -88,7 +88,7 @@ const char *relay_split_keys(const struct redis_command *command, const struct b
     }
     for (uint32_t i = 1; i < n; i += step) {
         if (args[i].len > LIMIT_KEY_BYTES) {
-            return redis_error_long_key;
+            return redis_error_with_size(arena, redis_error_long_key, args[i].len);
         }
     }
     *out = (struct relay_split){.merge = merge_of_keyed(command),
@@ -243,8 +243,8 @@ static bool merge_errors(const struct relay_split *s, struct resp_writer *w)
         }
     }
     if (failed != NULL && s->writes && some_ran) {
-        resp_error_of(w, "UNKNOWN the command was executed for only some of the keys; for others: %.*s",
-            (int)failed->reply.len - 1, (const char *)failed->reply.data + 1);
+        resp_error_of(w, "%s%.*s", redis_error_some_keys, (int)failed->reply.len - 1,
+            (const char *)failed->reply.data + 1);
     } else if (failed != NULL) {
         buf_append(w->out, failed->reply.data, failed->reply.len);
     }

@@ -36,10 +36,10 @@ static bool lists_keys(const struct redis_command *command)
 const char *script_use_database(
     struct script_engine *e, const struct redis_command *command, struct bytes *args, uint32_t n)
 {
+    arena_reset(&e->stored_keys);
     if (!e->call->plain) {
         return NULL;
     }
-    arena_reset(&e->stored_keys);
     return redis_database_store_keys(e->database, command, args, n, &e->stored_keys);
 }
 
@@ -86,7 +86,7 @@ static const char *use_command_keys(
     for (uint32_t i = 0; i < keys; i++) {
         struct bytes *key = &args[redis_command_key_at(command, i)];
         if (key->len > LIMIT_KEY_BYTES) {
-            return redis_error_long_key;
+            return redis_error_with_size(&e->stored_keys, redis_error_long_key, key->len);
         }
         if (call->t == NULL) {
             call->host->needs_group(call->data, *key);
@@ -155,7 +155,8 @@ void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
                                     .t = call->t,
                                     .out = &w,
                                     .random = redis_random_next(&e->command_random),
-                                    .plain = call->plain});
+                                    .plain = call->plain,
+                                    .deletes_refused = call->deletes_refused});
     } else if (lists_keys(command)) {
         const struct redis_queued listing = {
             .command = command, .args = args, .n = n, .database = e->database};
@@ -165,5 +166,9 @@ void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
     } else {
         run_local_for_script(
             e, &(struct redis_local_call){.command = command, .args = args, .n = n, .out = &w});
+    }
+    if (call->host->too_big != NULL && redis_error_is_too_big(buf_bytes(w.out))) {
+        call->host->too_big(
+            call->data, command, redis_command_refused_key(command, args, n), buf_bytes(w.out));
     }
 }

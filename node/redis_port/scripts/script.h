@@ -38,6 +38,8 @@ struct script_host {
     void (*needs_group)(void *data, struct bytes key);
     /* Run SCAN or KEYS, and write its reply. Otherwise like `poll`. NULL: scripts may not call these. */
     bool (*list_keys)(void *data, const struct redis_queued *command, struct resp_writer *out);
+    /* A command of the script has got the error @reply for its size. May be NULL. */
+    void (*too_big)(void *data, const struct redis_command *command, struct bytes key, struct bytes reply);
 };
 
 struct script_call {
@@ -50,6 +52,7 @@ struct script_call {
     uint16_t slot;         /* all keys of the script must be in this slot */
     bool plain;            /* the client is one of the plain port */
     unsigned database;     /* the script begins in this database; `keys` have its prefix */
+    bool deletes_refused;  /* see struct redis_call */
     struct resp_writer *out;
     uint64_t random;
     const struct script_host *host;

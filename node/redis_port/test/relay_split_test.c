@@ -136,6 +136,7 @@ TEST(only_a_delete_may_be_larger_than_one_request)
     }
     assert_ptr_equal(split_many(&s, "MGET", 4097, 8), redis_error_many_keys);
     arena_deinit(&s.arena);
-    assert_ptr_equal(split_many(&s, "DEL", 2, LIMIT_KEY_BYTES + 1), redis_error_long_key);
+    assert_string_equal(split_many(&s, "DEL", 2, LIMIT_KEY_BYTES + 1),
+        "ERR key is too long: at most 1024 bytes are possible, not 1025");
     arena_deinit(&s.arena);
 }

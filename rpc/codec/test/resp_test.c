@@ -308,7 +308,30 @@ TEST(a_skipped_command_uses_no_memory)
     assert_int_equal(resp_parse(&p, bytes_from_text("\r\nP"), &arena, &consumed, &args, &n), RESP_TOO_BIG);
     assert_int_equal(consumed, 2);
     assert_false(p.skipping);
-    assert_true(n == 1 && bytes_equal(args[0], bytes_from_text("SET")));
+    assert_true(n == 2 && bytes_equal(args[0], bytes_from_text("SET")) && args[1].data == NULL);
+    arena_deinit(&arena);
+    resp_parser_deinit(&p);
+}
+
+TEST(keys_and_options_of_a_skipped_command_are_kept)
+{
+    struct resp_parser p;
+    struct arena arena = {0};
+    struct buf input = {0};
+    struct bytes *args;
+    uint32_t n;
+    buf_printf(&input, "*6\r\n$4\r\nMSET\r\n$3\r\none\r\n$8192\r\n%8192s\r\n$0\r\n\r\n$2\r\nNX\r\n", "");
+    buf_printf(&input, "$1024\r\n%1024s\r\n", "last");
+    resp_parser_init(&p, COMMAND_MAX);
+    enum resp_parsed parsed = RESP_MORE;
+    for (size_t from = 0, to = 1, consumed; parsed == RESP_MORE; from += consumed, to++) {
+        parsed = resp_parse(&p, bytes_of(input.data + from, to - from), &arena, &consumed, &args, &n);
+    }
+    assert_true(parsed == RESP_TOO_BIG && n == 6 && resp_parser_bytes(&p) == 0);
+    assert_true(bytes_equal(args[1], bytes_from_text("one")) && args[2].data == NULL);
+    assert_true(args[3].data != NULL && args[3].len == 0 && bytes_equal(args[4], bytes_from_text("NX")));
+    assert_true(bytes_equal(args[5], bytes_of(input.data + input.len - 1026, 1024)));
+    buf_deinit(&input);
     arena_deinit(&arena);
     resp_parser_deinit(&p);
 }

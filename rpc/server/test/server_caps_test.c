@@ -133,7 +133,7 @@ TEST(a_client_that_does_not_read_is_closed_after_the_idle_timeout)
 
 static unsigned overloaded_errors; /* written by the server's thread until fixture_stop */
 
-static void count_overloaded(void *data, const Wbrpc__Response *response)
+static void count_overloaded(void *data, const Wbrpc__Request *request, const Wbrpc__Response *response)
 {
     if (response->status == STATUS_OVERLOADED) {
         overloaded_errors++;

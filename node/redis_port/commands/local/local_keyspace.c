@@ -69,7 +69,8 @@ static void collect_key(void *data, struct bytes stored, uint8_t type)
 static void reply_walk(struct redis_local_call *c, struct walk *walk)
 {
     if (walk->steps == 0 || walk->replies.len > REPLY_BYTES_MAX) {
-        resp_error(c->out, walk->steps == 0 ? redis_error_glob : "ERR the reply would be too long: use SCAN");
+        resp_error(c->out, walk->steps == 0 ? redis_error_glob
+                                            : "ERR the reply would be too long (more than 32 MiB): use SCAN");
         buf_deinit(&walk->replies);
         return;
     }

@@ -185,7 +185,9 @@ static struct script *script_create(struct bytes text, const char *sha, struct r
 struct script *script_store_add(struct script_store *s, struct bytes text, bool loaded, struct resp_writer *w)
 {
     if (text.len > SCRIPT_BYTES_MAX) {
-        resp_error(w, "ERR the script is too long: at most 1 MiB is possible; pass data as arguments");
+        resp_error_of(w,
+            "ERR the script is too long: at most 1 MiB is possible, not %zu bytes; pass data as arguments",
+            text.len);
         return NULL;
     }
     char sha[SCRIPT_SHA_CHARS + 1];

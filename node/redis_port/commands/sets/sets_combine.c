@@ -35,8 +35,8 @@ static bool afford_combination(
     enum { HASHING_WORK_BYTES = 192 };
     all->handled += members;
     if (all->handled > COMBINED_MAX) {
-        resp_error_of(c->out, "TOOBIG one command can combine at most %d members of sets: %s",
-            (int)COMBINED_MAX, combine_advice);
+        resp_error_of(c->out, "TOOBIG one command can combine at most %d members of sets, not %llu: %s",
+            (int)COMBINED_MAX, (unsigned long long)all->handled, combine_advice);
         return false;
     }
     transaction_add_work(c->t, members * HASHING_WORK_BYTES);

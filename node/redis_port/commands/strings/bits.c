@@ -207,8 +207,9 @@ static bool read_bit_sources(struct redis_call *c, struct bytes *sources, size_t
         *longest = sources[i].len > *longest ? sources[i].len : *longest;
         bytes += sources[i].len;
         if (bytes > BITOP_SOURCES_MAX_BYTES) {
-            resp_error_of(c->out, "TOOBIG the source keys of BITOP can have at most %d bytes in all: %s",
-                (int)BITOP_SOURCES_MAX_BYTES, "combine them in several steps");
+            resp_error_of(c->out,
+                "TOOBIG the source keys of BITOP can have at most %d bytes in all, not %llu: %s",
+                (int)BITOP_SOURCES_MAX_BYTES, (unsigned long long)bytes, "combine them in several steps");
             return false;
         }
     }

@@ -404,3 +404,35 @@ void redis_delex(struct redis_call *c)
         delete_if(c, &o, &now);
     }
 }
+
+/* ---- What a refused SET leaves behind ---- */
+
+bool redis_command_overwrites(const struct redis_command *command, const struct bytes *args, uint32_t n)
+{
+    redis_keyed_function *run = command->run;
+    for (uint32_t i = 3; run == redis_set && i < n; i++) {
+        enum set_condition condition = parse_condition(args[i]);
+        if (condition != SET_ALWAYS && condition != SET_IF_PRESENT) {
+            return false;
+        }
+    }
+    return (run == redis_set || run == redis_setex || run == redis_psetex || run == redis_mset) &&
+           redis_command_arity_fits(command, n);
+}
+
+void redis_unset_keys(struct redis_call *c)
+{
+    uint32_t keys = redis_command_keys(c->command, c->args, c->n, NULL, 0);
+    for (uint32_t i = 0; i < keys; i++) {
+        struct bytes key = c->args[redis_command_key_at(c->command, i)];
+        if (transaction_map(c->t, key) == NULL) {
+            transaction_delete(c->t, key);
+        }
+    }
+}
+
+void redis_wb_unset(struct redis_call *c)
+{
+    redis_unset_keys(c);
+    resp_simple(c->out, "OK");
+}

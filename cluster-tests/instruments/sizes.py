@@ -1,0 +1,91 @@
+"""What operators and clients see of the limits of size: the counter, the log, the problem near-limit, and
+delete_on_refused_set. Usage: sizes.py BUILD"""
+
+import contextlib
+import http.client
+import json
+import os
+import sys
+
+from cluster import Cluster
+from common import run, until
+from resp import Connection, ReplyError
+from slow import logs
+
+MIB = 1024 * 1024
+TOO_LONG = b"x" * (16 * MIB + 1)  # for a string
+UNBUFFERED = b"x" * (21 * MIB)  # for a command
+
+
+def counted(cluster, node, port="redis"):
+    with contextlib.closing(http.client.HTTPConnection(cluster._env("WBCACHE_HTTP").split(",")[node])) as web:
+        web.request("GET", "/metrics")
+        lines = web.getresponse().read().decode().splitlines()
+    return sum(int(line.split()[-1]) for line in lines if line.startswith("wbcache_refusals_total")
+               and "TOO_BIG" in line and 'port="%s"' % port in line)
+
+
+def ask(redis, *commands):
+    redis.send(*commands)
+    return [redis.receive() for _ in commands]
+
+
+def refusals_are_counted_once_and_logged(cluster, node, redis):
+    offset = 17 * MIB
+    script = "redis.pcall('setrange', KEYS[1], ARGV[1], 'x') return redis.call('setbit', KEYS[1], 2^31, 1)"
+    replies = ask(redis, ("SETRANGE", b"alone\n\xff", offset, "x"),
+                  ("MULTI",), ("SET", "small", 1), ("SETRANGE", "queued", offset, "x"), ("EXEC",),
+                  ("EVAL", script, 1, "scripted", offset),
+                  ("EVAL", "return redis.error_reply('TOOBIG in name only')", 0),
+                  ("MSET", "short", 1, "skipped", UNBUFFERED))
+    assert replies[0].word == replies[4][1].word == replies[5].word == replies[7].word == "ERR", replies
+    until(lambda: counted(cluster, node) == 5, lambda: counted(cluster, node))
+    run("wbclient", "set", "native", "")
+    run("wbclient", "hset", "native hash", "f", "v")
+    run("wbclient", "get", "k" * 2000, code=None)
+    for line in ('port=redis command=setrange key="alone%0A%FF" skipped=0 error="ERR string exceeds',
+                 'command=setrange key="queued"', 'command=setrange key="scripted"',
+                 'command=mset key="skipped"', "%d bytes, and the limit is %d" % (offset + 1, 16 * MIB)):
+        assert line in logs(cluster), line
+    ask(redis, *[("SETRANGE", "flood", offset, "x")] * 100)
+    assert logs(cluster).count('key="flood"') <= 20
+
+
+def a_refused_set_deletes_the_old_value(redis):
+    def survivors(*commands):
+        """A later write of the pipeline must stay."""
+        replies = ask(redis, ("MSET", "a", 1, "b", 1, "row:1", 1), *commands, ("SET", "b", 2),
+                      ("MGET", "a", "b", "row:1"))
+        assert "ReplyError" in repr(replies) and "may remain" not in repr(replies), replies
+        assert replies[-1][1:] == [b"2", b"1"], replies
+        return replies[-1][0] is not None
+
+    assert not survivors(("SET", "a", TOO_LONG, "EX", 100))
+    assert not survivors(("MSET", "row:1", 2, "b", UNBUFFERED, "a", 2))
+    assert not survivors(("MULTI",), ("MSET", "a", 2, "row:1", b"x" * 2 * MIB), ("EXEC",))
+    assert not survivors(("MULTI",), ("SETEX", "a", 100, UNBUFFERED), ("EXEC",))
+    assert not survivors(("EVAL", "return redis.call('mset', KEYS[1], 2, KEYS[2], string.rep('x', 2^21))", 2,
+                          "a", "row:1"))
+    assert survivors(("SET", "a", TOO_LONG, "NX"))
+    assert survivors(("SET", "a", UNBUFFERED, "IFEQ", 1))
+
+
+def main(build):
+    os.environ["PATH"] = build + ":" + os.environ["PATH"]
+    cluster = Cluster(build, "delete_on_refused_set=true", "watch=true", groups=1)
+    try:
+        os.environ["WBCACHE_CLUSTER"] = cluster.nodes
+        run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", cluster.database, "-c",
+            "CREATE TABLE line (id int PRIMARY KEY, body text)", "-c",
+            "SELECT wb.map('row:<id>', 'line', value => 'body')")
+        follower = cluster.node_that_leads("a") % 3
+        with contextlib.closing(Connection(cluster._env("WBCACHE_REDIS_PLAIN").split(",")[follower], 60)) as redis:
+            refusals_are_counted_once_and_logged(cluster, follower, redis)
+            until(lambda: isinstance(ask(redis, ("HSET", "row:1", "f", 1))[0], ReplyError)
+                  or not redis.call("DEL", "row:1"), lambda: "the mapping is not in force")
+            a_refused_set_deletes_the_old_value(redis)
+    finally:
+        cluster.destroy()
+
+
+main(sys.argv[1])
