@@ -49,6 +49,30 @@ static void host_on_peer_restores(void *data, uint64_t node_id)
     spread_set_unstable(&((struct raft_host *)data)->spread, node_id);
 }
 
+static void host_be_patient(void *data)
+{
+    ((struct raft_host *)data)->patient_until_ms = clock_boot_ms() + REPLICA_PATIENCE_MS;
+}
+
+void raft_host_announce_work(struct raft_host *host)
+{
+    enum { REPEAT_MS = 100 };
+    uint64_t now_ms = clock_boot_ms();
+    if (host->started && !host->closing && now_ms >= host->announced_ms + REPEAT_MS) {
+        host->announced_ms = now_ms;
+        host_be_patient(host);
+        links_tell_busy(host->links);
+    }
+}
+
+/* Does @replica lead, or have a link to its leader? A closed link shows that the leader is gone, not busy. */
+static bool leader_may_be_busy(struct raft_host *host, struct replica *replica)
+{
+    struct replica_info info;
+    replica_info(replica, &info);
+    return info.leader || links_peer_process(host->links, info.leader_id) != 0;
+}
+
 static void host_on_greeting(void *data, uint64_t node_id)
 {
     links_on_greeting(((struct raft_host *)data)->links, node_id);
@@ -77,9 +101,12 @@ static void host_tick_cb(uv_timer_t *timer)
     struct raft_host *host = timer->data;
     host->ticked = true;
     links_tick(host->links, host->config.heartbeat_ms);
-    relays_tick(host->relays, host->config.heartbeat_ms);
+    bool patient = clock_boot_ms() < host->patient_until_ms;
+    relays_tick(host->relays, host->config.heartbeat_ms, patient ? REPLICA_PATIENCE_MS : 0);
     for (uint32_t g = 0; g < host->n_groups; g++) {
         if (host->groups[g].state == HOST_GROUP_OPEN) {
+            replica_set_patient(
+                &host->groups[g].replica, patient && leader_may_be_busy(host, &host->groups[g].replica));
             host->groups[g].io.tick(&host->groups[g].io.io);
         } else if (host->groups[g].state == HOST_GROUP_DROPPED) {
             raft_host_close_group(&host->groups[g]);
@@ -371,6 +398,7 @@ static enum status host_open(struct raft_host *host, char *errmsg, size_t len)
         .installing = host_group_installs,
         .term = host_group_term,
         .peer_restores = host_on_peer_restores,
+        .peer_is_busy = host_be_patient,
         .connected = host_on_link,
         .flushed = host_on_flushed,
         .data = host,

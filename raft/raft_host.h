@@ -90,6 +90,10 @@ struct relays *raft_host_relays(struct raft_host *host);
 
 /* Poll the replicas and the roster, and balance the leaders. Call this after each turn of the loop. */
 void raft_host_poll(struct raft_host *host);
+/* Call this before work that may hold the loop for an election timeout, such as a large write. For the next
+ * REPLICA_PATIENCE_MS this node and its peers are patient (replica_set_patient), but not with a leader whose
+ * link has closed. May be called from any callback, and often. */
+void raft_host_announce_work(struct raft_host *host);
 /* Write the messages that wait for peers now. Without this call they are written before the loop sleeps. */
 void raft_host_flush(struct raft_host *host);
 /* After a poll: in how many milliseconds the next one is due, even without an event. UINT32_MAX: never. */

@@ -42,7 +42,8 @@ struct raft_host {
     struct links *links;
     struct relays *relays;
     uv_timer_t tick_timer;
-    bool ticked; /* the tick timer has fired since the last poll */
+    uint64_t announced_ms, patient_until_ms; /* see raft_host_announce_work */
+    bool ticked;                             /* the tick timer has fired since the last poll */
     struct roster roster;
     struct host_group *groups; /* LIMIT_GROUPS of them; those from n_groups on have never been open */
     uint32_t n_groups;

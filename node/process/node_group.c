@@ -15,6 +15,8 @@
 enum { LOAD_TOKEN_BITS = 48 };
 /* One mapped collection may take this part of memory_max. */
 enum { COLLECTION_DIVISOR = 8 };
+/* From these sizes on, a log entry or a batch is announced: see raft_host_announce_work. */
+enum { LONG_ENTRY_BYTES = 512 * 1024, LONG_BATCH_BYTES = 8 * 1024 * 1024, LONG_BATCH_ROWS = 16384 };
 
 /* ---- Calls of a group ---- */
 
@@ -28,8 +30,16 @@ struct group *node_group_at(void *node, uint32_t group)
     return ((struct node *)node)->groups[group].group;
 }
 
+static void node_group_announce_work(void *data)
+{
+    raft_host_announce_work(((struct node_group *)data)->node->raft);
+}
+
 static enum status node_group_propose(void *data, struct bytes entry, bool essential, uint64_t *index)
 {
+    if (entry.len >= LONG_ENTRY_BYTES) {
+        node_group_announce_work(data);
+    }
     if (essential) {
         return replica_propose_essential(node_group_replica(data), entry, index);
     }
@@ -296,7 +306,15 @@ static void node_group_on_apply(void *data, uint64_t index, struct bytes entry)
 {
     const struct node_group *g = data;
     bool replayed = g->node->replaying || index <= g->replay_until;
+    if (entry.len >= LONG_ENTRY_BYTES && !replayed) {
+        node_group_announce_work(data);
+    }
     group_on_apply(g->group, index, entry, replayed ? 0 : clock_boot_ms());
+    const struct state *s = group_state(g->group);
+    const struct state_batch *begun = s->newest_batch == index ? state_batch_find(s, index) : NULL;
+    if (begun != NULL && (begun->bytes >= LONG_BATCH_BYTES || begun->rows >= LONG_BATCH_ROWS) && !replayed) {
+        node_group_announce_work(data);
+    }
     roster_reach_level(raft_host_roster(g->node->raft), group_state(g->group)->level);
     roster_note_groups(raft_host_roster(g->node->raft), group_groups_known(g->group));
 }

@@ -86,7 +86,7 @@ bool node_evict(struct node *n)
 static void keep_large_heap(struct node_quiet *q)
 {
     enum { MIB = 1 << 20, LARGE_BYTES = 64 * MIB, GROWTH_BYTES = 4 * MIB };
-    enum { BLOCK_BYTES_MAX = 16 * MIB, KEPT_BYTES_MAX = 256 * MIB };
+    enum { BLOCK_BYTES_MAX = 24 * MIB, KEPT_BYTES_MAX = 256 * MIB };
     uintptr_t end = (uintptr_t)sbrk(0);
     if (q->large_heap_end == 0) {
         q->large_heap_end = end + LARGE_BYTES;

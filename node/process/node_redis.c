@@ -339,11 +339,24 @@ static size_t node_relay_unsent_bytes(void *data, uint64_t node_id, enum relay_s
     return relays_unsent_bytes(node_relays(data), node_id, side);
 }
 
+static bool node_takes_large_writes(void *data, uint64_t node_id)
+{
+    const struct roster_peer *peer = roster_find_peer(raft_host_roster(((struct node *)data)->raft), node_id);
+    return peer == NULL || peer->level_max >= LEVEL_LARGE_WRITES;
+}
+
+static void node_announce_work(void *data)
+{
+    raft_host_announce_work(((struct node *)data)->raft);
+}
+
 static const struct relays_ops node_relays_ops = {.opened = redis_port_on_relay_opened,
     .receive = redis_port_on_relay_frame,
     .closed = redis_port_on_relay_closed};
 
 static const struct redis_port_ops redis_ops = {.group = node_group_at,
+    .takes_large_writes = node_takes_large_writes,
+    .announce_work = node_announce_work,
     .view = node_fill_redis_view,
     .leader = node_redis_leader,
     .term = node_redis_term,

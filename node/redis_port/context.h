@@ -42,6 +42,14 @@ static inline uint64_t redis_now_us(const struct redis_context *context)
     return context->config.ops->now_us(context->config.data);
 }
 
+/* Call this before work on commands of @bytes. */
+static inline void redis_announce_work(const struct redis_context *context, size_t bytes)
+{
+    if (bytes >= LIMIT_VALUE_BYTES && context->config.ops->announce_work != NULL) {
+        context->config.ops->announce_work(context->config.data);
+    }
+}
+
 static inline struct group *redis_group_at(const struct redis_context *context, uint32_t group)
 {
     return context->config.ops->group(context->config.data, group);

@@ -57,6 +57,7 @@ bool redis_port_on_relay_frame(void *data, uint64_t node_id, enum relay_side sid
     if (!relay_message_decode(frame, &m) || relay_message_is_for_front(&m) != (side == RELAY_FRONT)) {
         return false;
     }
+    redis_announce_work(&port->context, frame.len);
     if (side == RELAY_FRONT) {
         redis_lanes_on_answer(&port->front.lanes, node_id, &m);
     } else if (m.kind == RELAY_SCRIPT || m.kind == RELAY_SCRIPT_FLUSH) {

@@ -34,6 +34,10 @@ struct redis_port_ops {
     void (*relay_send)(
         void *data, uint64_t node_id, enum relay_side side, struct bytes head, struct bytes body);
     size_t (*relay_unsent_bytes)(void *data, uint64_t node_id, enum relay_side side);
+    /* Can @node_id run LEVEL_LARGE_WRITES? Asked only for commands of many megabytes. */
+    bool (*takes_large_writes)(void *data, uint64_t node_id);
+    /* See raft_host_announce_work. May be NULL. */
+    void (*announce_work)(void *data);
 };
 
 struct redis_port;

@@ -445,6 +445,26 @@ static void tick_with_pre_vote(struct replica *r)
     }
 }
 
+void replica_set_patient(struct replica *r, bool patient)
+{
+    r->p->patient = patient;
+}
+
+/* A follower's tick could only start an election, so it is withheld. A leader's tick also sends heartbeats. */
+static void tick_patiently(struct replica *r)
+{
+    struct raft *raft = &r->raft;
+    if (raft->state == RAFT_LEADER) {
+        raft->election_timeout += REPLICA_PATIENCE_MS;
+        r->p->tick(raft->io);
+        raft->election_timeout -= REPLICA_PATIENCE_MS;
+    } else if (!follows_a_leader(r) || raft->io->time(raft->io) > r->p->contact_ms +
+                                                                      r->config.election_timeout_ms +
+                                                                      REPLICA_PATIENCE_MS) {
+        tick_with_pre_vote(r);
+    }
+}
+
 static void replica_on_tick(struct raft_io *io)
 {
     struct replica *r = libraft_user_data_of_io(io);
@@ -459,7 +479,11 @@ static void replica_on_tick(struct raft_io *io)
     if (may_campaign(r)) {
         r->p->changes.due = true;
         hasten_election(r);
-        tick_with_pre_vote(r);
+        if (r->p->patient) {
+            tick_patiently(r);
+        } else {
+            tick_with_pre_vote(r);
+        }
         return;
     }
     /* Withhold the tick from libraft: on a follower it could only start an election. */

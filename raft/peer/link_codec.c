@@ -322,7 +322,7 @@ enum status link_decode(struct link_decoder *d, struct bytes *input, struct link
     size_t body_len = link_read_number(&r, 4, 0, LINK_BODY_BYTES_MAX);
     memset(out, 0, sizeof *out);
     out->group = (uint32_t)link_read_number(&r, 2, 0, d->group_count - 1);
-    out->kind = (enum link_kind)link_read_number(&r, 1, LINK_MESSAGE, LINK_REPORT);
+    out->kind = (enum link_kind)link_read_number(&r, 1, LINK_MESSAGE, LINK_BUSY);
     if (r.failed) {
         return STATUS_CORRUPT;
     }

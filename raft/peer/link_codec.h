@@ -42,6 +42,7 @@ enum link_kind {
     LINK_STATUS,
     LINK_PART,   /* only to a peer with greeting.supports_parts */
     LINK_REPORT, /* only to a node that can run a feature level that has it */
+    LINK_BUSY,   /* likewise; see raft_host_announce_work */
 };
 
 struct link_frame {

@@ -4,6 +4,9 @@
 
 #include "proto/base/alloc.h"
 
+/* The time that a follower gets to store an entry of several megabytes. */
+enum { LARGE_REPEAT_MS = 2000 };
+
 /* An AppendEntries with one entry. */
 struct queued_frame {
     struct list link;
@@ -21,6 +24,11 @@ void link_queue_init(struct link_queue *q, bool sends_parts)
         list_init(&q->groups[group].turn);
         list_init(&q->groups[group].frames);
     }
+}
+
+void link_queue_tick(struct link_queue *q, unsigned tick_ms)
+{
+    q->now_ms += tick_ms;
 }
 
 bool link_queue_is_empty(const struct link_queue *q)
@@ -52,7 +60,7 @@ static void clear_group_queue(struct link_queue *q, struct link_group_queue *g)
         free_queued_frame(q, list_entry(node, struct queued_frame, link));
     }
     list_remove(&g->turn);
-    g->prev_index = g->last_index = g->write_number = 0;
+    g->prev_index = g->last_index = g->write_number = g->repeat_ms = 0;
 }
 
 void link_queue_deinit(struct link_queue *q)
@@ -82,15 +90,15 @@ static void skip_first_entry(struct raft_append_entries *a)
 }
 
 /* While libraft probes a follower, it repeats its last batch of entries with each proposal and each tick.
- * Leave the repeated entries out of @a as long as their first copy has not been written to the socket. A
- * batch that begins before the accepted range replaces the queue. */
+ * Leave the repeated entries out of @a as long as their first copy has not been written to the socket, and
+ * behind a large entry for longer. A batch that begins before the accepted range replaces the queue. */
 static void skip_repeated_entries(
     struct link_queue *q, struct link_group_queue *g, struct raft_append_entries *a)
 {
     if (a->n_entries > 0 && a->prev_log_index < g->prev_index) {
         clear_group_queue(q, g);
     }
-    bool unwritten = !list_empty(&g->frames) || g->write_number > q->writes_done;
+    bool unwritten = !list_empty(&g->frames) || g->write_number > q->writes_done || q->now_ms < g->repeat_ms;
     while (unwritten && a->n_entries > 0 && a->prev_log_index < g->last_index) {
         skip_first_entry(a);
     }
@@ -177,6 +185,9 @@ bool link_queue_add(struct link_queue *q, uint32_t group, struct raft_message me
 static void take_group_turn(struct link_queue *q, struct link_group_queue *g, struct buf *output)
 {
     struct queued_frame *frame = first_queued_frame(g);
+    if (frame->bytes.len > 2 * LIMIT_SMALL_TRANSACTION_BYTES) {
+        g->repeat_ms = q->now_ms + LARGE_REPEAT_MS;
+    }
     if (!q->sends_parts || frame->bytes.len <= LINK_PIECE_BYTES) {
         buf_append(output, frame->bytes.data, frame->bytes.len);
         free_queued_frame(q, frame);

@@ -28,11 +28,13 @@ struct link_group_queue {
     raft_term term;
     raft_index prev_index, last_index;
     uint64_t write_number; /* the number of the last write to the socket that carries entries of this range */
+    uint64_t repeat_ms;    /* by link_queue.now_ms: a large entry of this range is not repeated before */
 };
 
 struct link_queue {
     bool sends_parts; /* false: the peer does not understand parts, and gets whole frames */
     size_t bytes;
+    uint64_t now_ms; /* the sum of all ticks */
     /* How many writes of the output buffer to the socket have begun, and ended. The queue's owner counts
      * them. */
     uint64_t writes_begun, writes_done;
@@ -50,6 +52,8 @@ bool link_queue_add(struct link_queue *q, uint32_t group, struct raft_message me
 void link_queue_set_term(struct link_queue *q, uint32_t group, raft_term term);
 /* Move about LINK_PIECE_BYTES to @output, from the groups whose turn it is. */
 void link_queue_take(struct link_queue *q, struct buf *output);
+
+void link_queue_tick(struct link_queue *q, unsigned tick_ms);
 
 bool link_queue_is_empty(const struct link_queue *q);
 bool link_queue_has_group(const struct link_queue *q, uint32_t group);

@@ -224,6 +224,15 @@ void link_stream_tell_restoring(struct link_stream *s)
     schedule_flush(s);
 }
 
+void link_stream_tell_busy(struct link_stream *s)
+{
+    link_encode_signal(0, LINK_BUSY, &s->output);
+    if (s->writing.len == 0) {
+        (void)write_output(s); /* after a failure, the next write or read breaks the stream */
+    }
+    schedule_flush(s);
+}
+
 void link_stream_request_status(struct link_stream *s)
 {
     s->status_wanted = true;
@@ -270,6 +279,8 @@ static void stream_on_frame(struct link_stream *s, struct link_frame *frame)
         s->pieces_in_flight--;
     } else if (frame->kind == LINK_RESTORING) {
         s->config.ops->peer_restores(s->config.data);
+    } else if (frame->kind == LINK_BUSY && s->config.ops->peer_is_busy != NULL) {
+        s->config.ops->peer_is_busy(s->config.data);
     } else if (frame->kind == LINK_STATUS_REQUEST) {
         stream_send_status(s);
     } else if (frame->kind == LINK_STATUS && s->status_wanted) {
@@ -373,6 +384,7 @@ void link_stream_tick(struct link_stream *s, unsigned tick_ms)
     s->silent_ms += tick_ms;
     s->quiet_ms += tick_ms;
     s->status_sent = false;
+    link_queue_tick(&s->entries, tick_ms);
     if (s->silent_ms > s->config.silence_ms) {
         stream_break(s, "the peer is silent");
         return;

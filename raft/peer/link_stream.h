@@ -25,6 +25,8 @@ struct link_stream_ops {
     bool (*installing)(void *data, uint32_t group);
     /* The peer has called link_stream_tell_restoring. */
     void (*peer_restores)(void *data);
+    /* The peer has called link_stream_tell_busy. May be NULL. */
+    void (*peer_is_busy)(void *data);
     /* The stream has closed itself. @why lives until the call returns. */
     void (*broken)(void *data, const char *why);
     /* The current term of @group. Snapshots and entries of earlier terms that still wait are dropped. */
@@ -58,6 +60,8 @@ void link_stream_send(
 bool link_stream_receives_snapshot(const struct link_stream *s);
 /* Tell the peer that this node is receiving a snapshot, so that the peer hands it no group for now. */
 void link_stream_tell_restoring(struct link_stream *s);
+/* Send LINK_BUSY at once, unless the socket is full. Calls no callback, so any callback may call this. */
+void link_stream_tell_busy(struct link_stream *s);
 
 /* Ask the peer for its status. The answer goes to ops->on_status. */
 void link_stream_request_status(struct link_stream *s);

@@ -5,6 +5,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/level.h"
 #include "proto/base/clock.h"
 
 enum {
@@ -123,6 +124,12 @@ static void link_on_peer_restores(void *data)
     l->links->config.peer_restores(l->links->config.data, l->node_id);
 }
 
+static void link_on_peer_is_busy(void *data)
+{
+    const struct links *links = ((struct peer_link *)data)->links;
+    links->config.peer_is_busy(links->config.data);
+}
+
 static void link_write_status(void *data, struct buf *out)
 {
     const struct links *links = ((struct peer_link *)data)->links;
@@ -154,6 +161,17 @@ void links_send_report(struct links *links, uint64_t node_id, struct bytes repor
     }
 }
 
+void links_tell_busy(struct links *links)
+{
+    for (unsigned i = 0; i < links->n_peers; i++) {
+        const struct peer_link *l = links->peers[i];
+        const struct roster_peer *peer = roster_find_peer(links->config.roster, l->node_id);
+        if (l->stream != NULL && peer != NULL && peer->level_max >= LEVEL_LARGE_WRITES) {
+            link_stream_tell_busy(l->stream);
+        }
+    }
+}
+
 void links_serve_status(struct links *links, const struct links_status_ops *ops, void *data)
 {
     links->status_ops = ops;
@@ -182,6 +200,7 @@ static void link_attach(struct peer_link *l, struct peer_socket *socket, const s
         .receive = link_on_message,
         .installing = link_group_installs,
         .peer_restores = link_on_peer_restores,
+        .peer_is_busy = link_on_peer_is_busy,
         .broken = link_on_broken,
         .term = link_group_term,
         .write_status = link_write_status,

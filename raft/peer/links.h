@@ -32,6 +32,8 @@ struct links_config {
     raft_term (*term)(void *data, uint32_t group);
     /* Called about once for each tick while the peer @node_id receives a snapshot, from any node. */
     void (*peer_restores)(void *data, uint64_t node_id);
+    /* A peer has called links_tell_busy. */
+    void (*peer_is_busy)(void *data);
     /* The peer @node_id has a new link. */
     void (*connected)(void *data, uint64_t node_id);
     /* Called at the end of links_flush, which runs at least once before the loop sleeps. */
@@ -59,6 +61,8 @@ void links_send(
     struct links *links, uint32_t group, struct raft_io_send *req, const struct raft_message *message);
 /* See roster_ops.send_report. */
 void links_send_report(struct links *links, uint64_t node_id, struct bytes report);
+/* See raft_host_announce_work. */
+void links_tell_busy(struct links *links);
 /* See raft_host_flush. */
 void links_flush(struct links *links);
 

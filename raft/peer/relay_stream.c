@@ -234,11 +234,11 @@ static void relay_trim_buffer(struct relay_stream *s, struct buf *b)
     }
 }
 
-void relay_stream_tick(struct relay_stream *s, unsigned tick_ms)
+void relay_stream_tick(struct relay_stream *s, unsigned tick_ms, unsigned patience_ms)
 {
     s->silent_ms += tick_ms;
     s->quiet_ms += tick_ms;
-    if (s->silent_ms > s->config.silence_ms) {
+    if (s->silent_ms > s->config.silence_ms + patience_ms) {
         relay_break(s, "the peer is silent", false);
         return;
     }

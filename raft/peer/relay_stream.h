@@ -34,8 +34,8 @@ size_t relay_stream_unsent_bytes(const struct relay_stream *s);
 void relay_stream_flush(struct relay_stream *s);
 
 /* Call this every @tick_ms. The peer's silence is counted in ticks, so that a stall of this process does not
- * count as silence. */
-void relay_stream_tick(struct relay_stream *s, unsigned tick_ms);
+ * count as silence. The peer may be silent for @patience_ms longer than usual. */
+void relay_stream_tick(struct relay_stream *s, unsigned tick_ms, unsigned patience_ms);
 
 /* Write what the socket takes at once, and close. No callback follows the return. The loop frees @s later. */
 void relay_stream_close(struct relay_stream *s);

@@ -240,12 +240,12 @@ void relays_renew(struct relays *relays)
     }
 }
 
-void relays_tick(struct relays *relays, unsigned tick_ms)
+void relays_tick(struct relays *relays, unsigned tick_ms, unsigned patience_ms)
 {
     for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
         for (unsigned side = RELAY_FRONT; side <= RELAY_BACK; side++) {
             if (p->ends[side].stream != NULL) {
-                relay_stream_tick(p->ends[side].stream, tick_ms);
+                relay_stream_tick(p->ends[side].stream, tick_ms, patience_ms);
             }
         }
         relay_dial_if_due(p);

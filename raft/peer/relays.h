@@ -61,8 +61,9 @@ void relays_follow_roster(struct relays *relays);
 void relays_on_link(struct relays *relays, uint64_t node_id);
 /* The trust (peer_trust.h) has changed: close all connections, and dial again. */
 void relays_renew(struct relays *relays);
-/* Repeat failed dials, send pings, and close silent connections. Call this every @tick_ms. */
-void relays_tick(struct relays *relays, unsigned tick_ms);
+/* Repeat failed dials, send pings, and close silent connections. Call this every @tick_ms.
+ * For @patience_ms see relay_stream_tick. */
+void relays_tick(struct relays *relays, unsigned tick_ms, unsigned patience_ms);
 /* Write what the sockets take at once, and close them. Call peer_port_detach_roster first. No callback fires
  * in or after this call, and later frames are dropped. */
 void relays_close(struct relays *relays);

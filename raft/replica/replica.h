@@ -247,6 +247,11 @@ void replica_compact(struct replica *r);
 /* Has @r taken @snapshot itself, rather than received it from a leader? */
 bool replica_owns_snapshot(const struct replica *r, const struct raft_snapshot *snapshot);
 
+/* While a replica is @patient, it waits this much longer than an election timeout: as a follower for its
+ * leader, and as the leader for a quorum. The lease does not change. */
+enum { REPLICA_PATIENCE_MS = 2000 };
+void replica_set_patient(struct replica *r, bool patient);
+
 /* Say whether the disk is nearly full. While it is, replica_propose answers NO_SPACE. */
 void replica_set_disk_low(struct replica *r, bool low);
 

@@ -133,6 +133,7 @@ struct replica_private {
     struct catch_up catch_up;
     struct log_floor floor;
     bool snapshots_held;
+    bool patient;
     unsigned eager_ticks; /* for so many more ticks, a replica without a leader asks for votes at each tick */
     void (*close_cb)(struct replica *r);
     char restore_errmsg[256];

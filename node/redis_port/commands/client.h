@@ -33,6 +33,16 @@ struct redis_queued {
     struct redis_queued *next;
 };
 
+/* The memory of the arguments of @q. */
+static inline size_t redis_queued_bytes(const struct redis_queued *q)
+{
+    size_t bytes = q->n * sizeof *q->args;
+    for (uint32_t i = 0; i < q->n; i++) {
+        bytes += q->args[i].len;
+    }
+    return bytes;
+}
+
 /* A watched key, with the version that WATCH has read. Lives in the client's watch_arena. */
 struct redis_watched {
     struct bytes key;

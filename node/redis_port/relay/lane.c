@@ -280,6 +280,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
     buf_clear(&all->body);
     relay_commands_encode(&p->commands, &all->body);
     m.body = buf_bytes(&all->body);
+    redis_announce_work(all->context, m.body.len);
     if (!part_is_long(p)) { /* waits for a paused flush must not close the window */
         p->window_bytes = PART_BYTES + m.body.len;
         all->window_bytes += p->window_bytes;
@@ -458,6 +459,18 @@ static void settle_lane(struct redis_lane *lane)
     }
 }
 
+/* Is @p too large for the leader? A node of an older release would close the connection. */
+static bool part_exceeds_leader(const struct redis_lane *lane, const struct redis_part *p)
+{
+    enum { OLD_FRAME_BYTES = 12 * 1024 * 1024 }; /* leaves room for the watched keys */
+    const struct redis_port_config *config = &lane->all->context->config;
+    size_t bytes = redis_queued_bytes(&p->commands.command);
+    for (const struct redis_queued *q = p->commands.queue; q != NULL; q = q->next) {
+        bytes += redis_queued_bytes(q);
+    }
+    return bytes > OLD_FRAME_BYTES && !config->ops->takes_large_writes(config->data, lane->node_id);
+}
+
 static void send_unsent(struct redis_lane *lane)
 {
     list_for_each (it, next, &lane->parts) {
@@ -476,6 +489,10 @@ static void send_unsent(struct redis_lane *lane)
         } else if (lane_is_congested(lane)) {
             lane->congested = true;
             return;
+        } else if (part_exceeds_leader(lane, p)) {
+            fail_part(lane, p,
+                "-TOOBIG the leader runs an older release, which takes at most 4 MiB of commands: finish the "
+                "upgrade; nothing was done\r\n");
         } else if (p->kind == REDIS_PART_WRITE && !lane_has_session(lane)) {
             open_lane_session(lane, p);
             return;
