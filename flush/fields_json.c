@@ -150,7 +150,8 @@ static struct bytes json_decode_text(struct bytes text, uint8_t *room)
 static bool json_add_field(uint8_t type, struct bytes name, struct bytes text, uint8_t *room, struct buf *out)
 {
     if (type != VALUE_ZSET) {
-        fields_add(out, name, type == VALUE_HASH ? json_decode_text(text, room) : bytes_of(NULL, 0));
+        fields_add(
+            out, name, value_type_has_members(type) ? bytes_of(NULL, 0) : json_decode_text(text, room));
         return true;
     }
     double score;

@@ -25,7 +25,7 @@ static void batch_append_value(struct flush_batch *b, const struct flush_row *ro
         if (row->type == VALUE_HASH) {
             pg_array_null(&b->values);
         } else {
-            pg_array_bytes(&b->values, bytes_from_text(value_type_name(row->type)));
+            pg_array_bytes(&b->values, bytes_from_text(value_type_stored_name(row->type)));
             b->has_types = true;
         }
         size_t at = pg_array_begin_element(&b->fields);

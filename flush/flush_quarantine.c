@@ -98,7 +98,7 @@ static void quarantine_init_types(struct buf *array, const struct flush_quaranti
     pg_array_begin(array, PG_OID_TEXT, n, true);
     for (uint32_t i = 0; i < n; i++) {
         if (!rows[i].deleted && rows[i].type > VALUE_HASH) {
-            pg_array_bytes(array, bytes_from_text(value_type_name(rows[i].type)));
+            pg_array_bytes(array, bytes_from_text(value_type_stored_name(rows[i].type)));
         } else {
             pg_array_null(array);
         }

@@ -298,6 +298,10 @@ bool fields_valid_as(uint8_t type, struct bytes encoded)
 {
     switch (type) {
     case VALUE_HASH:
+    case VALUE_LARGE_HASH:
+    case VALUE_LARGE_SET:
+    case VALUE_LARGE_ZSET:
+    case VALUE_LARGE_LIST:
         return fields_valid(encoded);
     case VALUE_SET:
         return fields_have_no_values(encoded) && fields_valid(encoded);

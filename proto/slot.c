@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "proto/inner_key.h"
 #include "proto/limits.h"
 
 /* The macros build the CRC table at compile time. CRC_1(b) is the remainder of the byte b, computed by doing
@@ -37,6 +38,9 @@ struct bytes slot_hashed_part(struct bytes key)
 
 uint16_t slot_of(struct bytes key)
 {
+    if (key_is_inner(key)) {
+        return large_id_slot(inner_key_id(key));
+    }
     return crc16_xmodem(slot_hashed_part(key)) % SLOT_COUNT;
 }
 

@@ -9,7 +9,7 @@
 uint16_t crc16_xmodem(struct bytes data);
 /* The hash tag of @key: the bytes between the first '{' and the next '}'. The whole key if there are none. */
 struct bytes slot_hashed_part(struct bytes key);
-/* The slot of @key, by its hashed part. */
+/* The slot of @key, by its hashed part. An inner key (inner_key.h) names its slot. */
 uint16_t slot_of(struct bytes key);
 /* The group that holds @slot when there are @group_count groups (1..SLOT_COUNT). */
 uint32_t slot_group(uint16_t slot, uint32_t group_count);

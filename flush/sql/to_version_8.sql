@@ -30,12 +30,13 @@ BEGIN
     FOR command IN
         SELECT format('ALTER %s %s.%s OWNER TO %s', kind, home.schema, name, home.nodes)
           FROM (VALUES ('TABLE', '{server_mark, change, change_state}'::text[]),
-                       ('SEQUENCE', '{change_lease}'), ('VIEW', '{entry_text}'),
+                       ('SEQUENCE', '{change_lease}'), ('VIEW', '{entry_text, entry_member}'),
                        ('FUNCTION', '{entry_escape, entry_text_rows, entry_changed, flush_advance_batch, '
                             'change_add, change_source, change_read, change_trim, change_keep, '
                             'map_create_trigger_function, map_replace_old_functions, upgrade_triggers, map, '
                             'map_check_merges, map_has_member_fields, map_needs_version_8, map_advice, '
                             'map_refuse_moved_counts, map_orphan_sql, '
+                            'entry_member_rows, '
                             'suggest, map_suggestion, map_guess_columns, map_guess_shapes, map_guess_roles, '
                             'map_quote_word, map_quote_literal}'))
                AS objects (kind, names), unnest(names) AS name

@@ -423,7 +423,7 @@ char *table_read_members_sql(const struct map *map, const char *fence, bool afte
     buf_printf(&sql, "SELECT f.*, k.n, s.fits, r.*");
     sql_add_fence_and_keys(&sql, fence, 6, table_read_members_arrays(map));
     buf_printf(&sql, " CROSS JOIN LATERAL (SELECT ");
-    if (!map->kind->grows_to_tree) {
+    if (map->kind->key_type == VALUE_HASH) {
         sql_add_page_fits(&sql, map, after);
     } else {
         buf_printf(&sql, "true");

@@ -32,6 +32,8 @@ struct group *group_create(const struct group_config *config, const struct group
     flush_driver_init(&group->flush, g);
     collection_loads_init(&group->collection_loads, queue);
     group->preload = (struct preload){.loads = &group->collection_loads};
+    large_trees_init(&group->trees, queue);
+    group->sweep = (struct large_sweep){.context = g, .queue = queue};
     group->corrections = (struct corrections){.context = g, .invalidation = &group->invalidation};
     group->read_through = (struct read_through){
         .context = g, .queue = queue, .entry = &group->entry, .collection_loads = &group->collection_loads};
@@ -55,6 +57,7 @@ void group_destroy(struct group *group)
 {
     CHECK(!group->context.leader_ready);
     request_queue_deinit(&group->queue);
+    large_trees_deinit(&group->trees);
     evaluator_deinit(&group->evaluator);
     flush_driver_deinit(&group->flush);
     collection_loads_deinit(&group->collection_loads);
@@ -226,12 +229,14 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     if (!g->config.flush_only && !group_requests_are_held(g)) {
         expiry_turn(&group->expiry);
         reloads_start(&group->reloads);
+        large_sweep_turn(&group->sweep);
     }
     open_entry_propose_when_due(&group->entry);
     request_queue_propose_barrier(queue);
     invalidation_turn(&group->invalidation);
     preload_turn(&group->preload);
     corrections_turn(&group->corrections);
+    large_trees_turn(&group->trees);
     read_through_turn(&group->read_through);
 
     flush_waiters_answer(&group->flush_waiters);
@@ -263,6 +268,7 @@ void group_on_leader_ready(struct group *group, uint64_t term, uint64_t now_ms)
     g->term = term;
     g->now_ms = now_ms;
     group->limits_proposed = false;
+    large_sweep_need(&group->sweep, g->state.applied_index);
     flush_driver_on_leader_ready(&group->flush);
 }
 
@@ -401,6 +407,8 @@ static void group_on_loaded(void *data, uint64_t token, const struct load_result
     group_wake(&group->context);
     if (token == KEY_SCAN_TOKEN) {
         key_scan_on_answer(&group->host->key_scan, result);
+    } else if (token == SWEEP_TOKEN) {
+        large_sweep_on_listed(&group->sweep, result);
     } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_loaded(&group->admin.verifier, token, result);
     } else if ((token & COLLECTION_TOKEN) != 0) {
@@ -423,6 +431,8 @@ static void group_on_load_failed(void *data, uint64_t token, const struct flush_
         change_watch_on_answer(&group->host->watch, NULL);
     } else if (token == KEY_SCAN_TOKEN) {
         key_scan_on_answer(&group->host->key_scan, NULL);
+    } else if (token == SWEEP_TOKEN) {
+        large_sweep_on_listed(&group->sweep, NULL);
     } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_failed(&group->admin.verifier, token, error);
     } else if ((token & COLLECTION_TOKEN) != 0) {
@@ -474,7 +484,7 @@ void group_invalidate_table(struct group *group, uint64_t map_id)
 {
     list_for_each (it, next, &group->context.collections.all) {
         struct collection *c = list_entry(it, struct collection, all);
-        if (c->map->def->id == map_id) {
+        if ((c->map != NULL ? c->map->def->id : 0) == map_id) {
             collection_drop(&group->context.collections, c);
         }
     }

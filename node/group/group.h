@@ -94,9 +94,10 @@ struct group_config {
     bool sole_writer;                                    /* no other program writes to wb.entry */
     uint64_t key_filter_bytes_min, key_filter_bytes_max; /* at least 1; both 0: there is no filter */
     unsigned key_page_rows;                              /* 0: the default */
-    /* Mapped collections: see collections/collections.h. 0: the defaults. */
+    /* Mapped collections and large values: see collections/collections.h. 0: the defaults. */
     uint64_t collection_bytes_max;
     uint32_t collection_flat_bytes, collection_page_rows;
+    uint32_t large_line_bytes;
     uint64_t hash_seed;
     uint32_t random_seed; /* for the flush's jitter */
 };

@@ -91,6 +91,9 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
             state_apply_sums(&g->state, key, pb_bytes(w->sums), w->blind);
         }
         loads_key_written(&g->loads, key);
+        if (key_is_inner_of(key, INNER_ANCHOR)) {
+            large_sweep_need(&group->sweep, index);
+        }
         if (ours != NULL) {
             ours = ours->next;
         }
@@ -231,11 +234,13 @@ static void apply_rewind(struct group *group, const Wblog__Rewind *rewind)
     } else if ((recorded && g->state.unproven) || state_is_outrun(&g->state, last_batch)) {
         group_drop_outrun_keys(group, last_batch);
         return;
-    } else if (state_apply_rewind(&g->state, last_batch) && maps_count(g->state.maps) > 0) {
+    } else if (state_apply_rewind(&g->state, last_batch) &&
+               (maps_count(g->state.maps) > 0 || g->state.level >= LEVEL_LARGE_VALUES)) {
         state_outdate_copies(&g->state);
         invalidation_on_outdated(&group->invalidation);
     }
     collections_drop_all(&g->collections);
+    large_sweep_need(&group->sweep, g->state.applied_index);
     group_filter_uncover(g);
 }
 

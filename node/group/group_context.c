@@ -36,7 +36,7 @@ void group_context_init(
     list_init(&g->refreshes.all);
     loads_init(&g->loads, config->hash_seed);
     collections_init(&g->collections, &g->loads, config->hash_seed, config->collection_bytes_max,
-        config->collection_flat_bytes);
+        config->collection_flat_bytes, config->large_line_bytes);
     changed_members_init(&g->changed_members, &g->collections);
     flush_session_init(&g->flush, &config->flush, config->group, config->group_count, config->adopt,
         config->random_seed, env->flusher, env->flusher_data);

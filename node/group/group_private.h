@@ -7,6 +7,8 @@
 #include "node/group/admin/replica_compare.h"
 #include "node/group/admin/split.h"
 #include "node/group/collections/corrections.h"
+#include "node/group/collections/large_sweep.h"
+#include "node/group/collections/large_trees.h"
 #include "node/group/collections/preload.h"
 #include "node/group/database/flush_driver.h"
 #include "node/group/database/invalidation.h"
@@ -34,6 +36,8 @@ struct group {
     struct collection_loads collection_loads;
     struct corrections corrections;
     struct preload preload;
+    struct large_trees trees;
+    struct large_sweep sweep;
 
     struct admin admin;
     struct cluster_commands cluster;

@@ -30,6 +30,7 @@
 #include "node/latency/latency.h"
 #include "proto/base/list.h"
 #include "proto/base/status.h"
+#include "proto/inner_key.h"
 #include "proto/limits.h"
 
 struct group_admin; /* see admin/group_admin.h */
@@ -177,6 +178,9 @@ static inline struct bytes group_scan_next_key(const struct group_scan *scan, si
 
 /* ---- The request ---- */
 
+/* The requests that a group makes itself have values of `conn_id` from this one on. */
+#define GROUP_OWN_CONN_ID (UINT64_C(1) << 62)
+
 /* It is embedded in the caller's struct. What its pointers refer to must stay valid and unchanged until
  * `done` is called. */
 struct group_request {
@@ -228,6 +232,7 @@ struct group_request {
         bool loaded;              /* it has waited for a load */
         bool checks_maps;         /* unless `loaded`: it waits for a load, to notice new mappings */
         bool writes_member;   /* it has written the key of a member, and so needs the member's collection */
+        bool awaits_tree;     /* its function needs the tree of a large value: see large_read.h */
         bool missed;          /* it was counted as a cache miss */
         bool load_for_order;  /* it goes on if its load fails: it needs no row, e.g. only keeps order */
         bool follows_cascade; /* it has waited in WAIT_CASCADE, and stays a blocker during a load */
@@ -236,6 +241,7 @@ struct group_request {
         bool in_quarantine;   /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
         uint64_t flush_index; /* WAIT_FLUSH: the flushed index that it waits for */
         uint64_t quarantine_changes; /* state.quarantine_changes when `in_quarantine` was set */
+        struct large_id awaited_tree;
     } progress;
     struct list link;       /* in the list of its state */
     struct list live;       /* in request_queue.live */

@@ -154,7 +154,7 @@ static void visit_entry(void *data, const struct state_entry *e)
     struct key_visit *v = data;
     v->looked++;
     if (!e->maybe_changed && !state_entry_expired(e, v->stamp_ms)) {
-        v->visit(v->visit_data, state_entry_key(e), e->type);
+        v->visit(v->visit_data, state_entry_key(e), value_type_seen(e->type));
     }
 }
 

@@ -135,7 +135,7 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
     } else if (value_type_has_members(e->type)) {
         json_object_set_new(record, "type", json_string(value_type_name(e->type)));
         file_set_value(record, "fields", e->type, value_bytes(state_entry_value(e)));
-    } else if (e->type == VALUE_HASH) {
+    } else if (e->type != VALUE_STRING) {
         file_set_value(record, "fields", VALUE_HASH, value_bytes(state_entry_value(e)));
     } else {
         file_set_value(record, "value", VALUE_STRING, value_bytes(state_entry_value(e)));
@@ -144,6 +144,10 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
         state_entry_row(e)->past.remake.expired_by_ms == 0 && !entry_needs_a_person(e)) {
         json_object_set_new(
             record, "error", json_string("the key was deleted before this write: delete its row first"));
+    }
+    if (value_type_is_large(e->type) || key_is_inner(state_entry_key(e))) {
+        json_object_set_new(
+            record, "error", json_string("a part of a large value: see docs/operate/recovery.md"));
     }
     if (e->has_value && state_entry_expires_at_ms(e) != 0) {
         json_object_set_new(record, "expires_at_ms", json_integer((json_int_t)state_entry_expires_at_ms(e)));

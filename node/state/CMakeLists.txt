@@ -4,7 +4,8 @@ wb_core(state_core
   rows/row_lives.c rows/state_additions.c rows/state_collections.c rows/state_maps.c rows/state_order.c
   rows/state_remake.c rows/state_rows.c
   snapshots/snapshot_draft.c snapshots/snapshot_writer.c snapshots/state_restore.c snapshots/state_snapshot.c
-  values/tree.c values/value.c values/value_change.c values/value_hash.c values/value_set.c
+  values/large_value.c values/tree.c values/value.c values/value_change.c values/value_convert.c
+  values/value_form.c values/value_hash.c values/value_hash_tree.c values/value_list.c values/value_set.c
   values/value_set_flat.c)
 target_link_libraries(state_core PUBLIC proto_core)
 

@@ -71,7 +71,7 @@ struct state_entry {
     bool tied_batched : 1;    /* in a batch, and was tied when the batch began */
     bool loaded : 1;          /* local: its value came from the database, not from the log */
     bool mapped : 1;          /* its key belongs to a mapping */
-    bool unlisted : 1;        /* its mapping leaves its keys out of listings */
+    bool unlisted : 1;        /* it is an inner key, or its mapping leaves its keys out of listings */
     unsigned evict_hits : 2;  /* private to evict.c */
     unsigned evict_queue : 2; /* private to evict.c */
     uint32_t hash;

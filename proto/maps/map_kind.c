@@ -47,10 +47,10 @@ static const struct map_kind member_hashes = {MEMBERS_ARE_ROWS, .name = "hash", 
     .json_name = "hash", .key_type = VALUE_HASH, .columns = MAP_COLUMNS_VALUE};
 
 static const struct map_kind sets = {MEMBERS_ARE_ROWS, .name = "set", .plural = "sets", .json_name = "set",
-    .key_type = VALUE_SET, .columns = MAP_COLUMNS_NONE, .grows_to_tree = true};
+    .key_type = VALUE_SET, .columns = MAP_COLUMNS_NONE};
 
 static const struct map_kind sorted_sets = {MEMBERS_ARE_ROWS, .name = "sorted set", .plural = "sorted sets",
-    .json_name = "zset", .key_type = VALUE_ZSET, .columns = MAP_COLUMNS_SCORE, .grows_to_tree = true};
+    .json_name = "zset", .key_type = VALUE_ZSET, .columns = MAP_COLUMNS_SCORE};
 
 const struct map_kind *map_kind_of(const Wbmap__Map *def)
 {

@@ -71,7 +71,6 @@ struct map_kind {
         row_type; /* of a row's value: VALUE_STRING is the text of its one column, and NULL hides the key */
     enum map_columns columns;
     uint32_t row_bytes_max;
-    bool grows_to_tree; /* a large collection is a tree, and may take more than a value */
 
     unsigned uses;                   /* a set of enum map_use */
     uint64_t marks[MAP_WRITE_COUNT]; /* CHANGED_*; ask map_marks, which knows the options, too */

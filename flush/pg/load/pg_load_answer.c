@@ -69,7 +69,7 @@ static bool read_expiry(const PGresult *result, int row, int column, uint64_t *e
 static bool read_type(const PGresult *result, int row, int column, uint8_t *type)
 {
     int32_t number;
-    if (!pg_result_int4(result, row, column, &number) || number < VALUE_STRING || number > VALUE_LIST) {
+    if (!pg_result_int4(result, row, column, &number) || number < VALUE_STRING || number > VALUE_LARGE_LIST) {
         return false;
     }
     *type = (uint8_t)number;

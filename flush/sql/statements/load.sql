@@ -75,7 +75,9 @@ SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
        CASE WHEN pg_catalog.octet_length(e.value) <= $5 THEN e.value END,
        e.version, e.expires_at,
        CASE WHEN e.fields IS NULL THEN 0 WHEN e.type IS NULL THEN 1
-            ELSE pg_catalog.array_position('{hash, set, zset, list}'::pg_catalog.text[], e.type) END,
+            ELSE pg_catalog.array_position(
+                '{hash, set, zset, list, large hash, large set, large zset, large list}'::pg_catalog.text[],
+                e.type) END,
        CASE WHEN e.fields IS NULL THEN NULL
             WHEN pg_catalog.pg_column_size(e.fields) > $6 THEN '{}'
             WHEN pg_catalog.jsonb_typeof(e.fields) = 'array' AND e.type = ANY ('{set, list}') THEN
@@ -104,8 +106,9 @@ SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
        (SELECT (SELECT maps FROM wb.meta LIMIT 1) FROM (SELECT 0::pg_catalog.int8 AS maps) AS unmigrated),
        e.key, e.expires_at,
        CASE WHEN e.is_string THEN 0
-            ELSE coalesce(pg_catalog.array_position('{hash, set, zset, list}'::pg_catalog.text[], e.type), 1)
-            END
+            ELSE coalesce(pg_catalog.array_position(
+                '{hash, set, zset, list, large hash, large set, large zset, large list}'::pg_catalog.text[],
+                e.type), 1) END
   FROM (SELECT NULL::pg_catalog.text AS type) AS untyped
   LEFT JOIN (SELECT last_batch FROM wb.flush_state WHERE group_id = ANY ($1) AND cluster_id = $2
                 AND group_count = $3 ORDER BY group_id DESC LIMIT 1) AS f ON true
@@ -145,7 +148,8 @@ SELECT pg_catalog.pg_is_in_recovery(), e.key, e.expires_at, e.place
  WHERE e.expires_at < $1 AND e.expires_at >= $6 AND (e.expires_at > $6 OR e.place > $7)
    AND pg_catalog.octet_length(e.key) <= $3 AND e.version > 0
    AND CASE WHEN e.fields IS NULL THEN pg_catalog.octet_length(e.value) <= $4
-            WHEN e.value IS NOT NULL OR e.type <> ALL ('{hash, set, zset, list}') THEN false
+            WHEN e.value IS NOT NULL OR e.type <> ALL (
+                '{hash, set, zset, list, large hash, large set, large zset, large list}') THEN false
             WHEN pg_catalog.jsonb_typeof(e.fields) = 'array' AND e.type = ANY ('{set, list}')
             THEN pg_catalog.pg_column_size(e.fields) <= $5 AND e.fields <> '[]'
             WHEN pg_catalog.jsonb_typeof(e.fields) <> 'object' OR e.type = 'list' THEN false

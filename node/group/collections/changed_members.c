@@ -12,14 +12,6 @@ enum {
     CHANGED_MEMBERS_FEW = 1000,
 };
 
-static uint32_t collection_count_members(const struct collection *c)
-{
-    if (c->map->kind->key_type != VALUE_HASH || c->value == NULL) {
-        return set_count(c->value);
-    }
-    return fields_count(value_bytes(c->value));
-}
-
 void changed_members_init(struct changed_members *rows, struct collections *collections)
 {
     *rows = (struct changed_members){.collections = collections};
@@ -90,7 +82,7 @@ static void changed_members_insert(
         return;
     }
     if (by_others && c->state == COLLECTION_READY &&
-        ++c->changed_n > CHANGED_MEMBERS_FEW + collection_count_members(c) / ROW_COST) {
+        ++c->changed_n > CHANGED_MEMBERS_FEW + value_count(c->value) / ROW_COST) {
         collection_drop(rows->collections, c);
         return;
     }

@@ -16,13 +16,16 @@ enum {
     TOO_LARGE_MS = 60000,
 };
 
+static const char too_large_text[] = "a mapped collection can take at most an eighth of limits.memory_max, "
+                                     "and the value of a member at most 1 MiB";
+
 /* A SELECT in flight. */
 struct page_query {
     struct list link; /* in collection_loads.sent */
     struct page_queue *queue;
     uint64_t token, last_batch;
     uint32_t maps_changes;
-    uint32_t n;
+    uint32_t rows_max, n;
     struct collection *collections[QUERY_COLLECTIONS_MAX]; /* NULL: dropped */
 };
 
@@ -47,37 +50,18 @@ void collection_loads_deinit(struct collection_loads *l)
 
 /* ---- The requests that wait ---- */
 
-/* Let the requests that wait for @key go on, or fail them unless @status is OK. */
-static void release_waiters(
-    struct collection_loads *l, struct bytes key, enum status status, const char *message)
-{
-    struct load *load = loads_find(&l->context->loads, key);
-    if (load == NULL || !load->collects) {
-        return;
-    }
-    if (status != STATUS_OK) {
-        request_queue_fail_load(l->queue, load, status, message);
-    }
-    struct list ready;
-    list_init(&ready);
-    load->invalidated = false; /* only rows are invalidated */
-    loads_finish(&l->context->loads, load, &ready);
-    request_queue_end_loads(l->queue, &ready);
-    group_wake_at(l->context, l->context->now_ms);
-}
-
 static void answer_waiters(struct collection_loads *l, const struct collection *c)
 {
     if (c->state == COLLECTION_READY) {
-        release_waiters(l, c->key, STATUS_OK, NULL);
+        request_queue_end_collecting(l->queue, c->key, STATUS_OK, NULL);
     } else if (c->state == COLLECTION_TOO_LARGE) {
-        release_waiters(l, c->key, STATUS_TOO_BIG, collections_limit_text(c->map));
+        request_queue_end_collecting(l->queue, c->key, STATUS_TOO_BIG, too_large_text);
     }
 }
 
 static void fail_collection(struct collection_loads *l, struct collection *c, const char *message)
 {
-    release_waiters(l, c->key, STATUS_DATABASE_DOWN, message);
+    request_queue_end_collecting(l->queue, c->key, STATUS_DATABASE_DOWN, message);
     collection_drop(&l->context->collections, c);
 }
 
@@ -85,7 +69,7 @@ static void fail_collection(struct collection_loads *l, struct collection *c, co
 static void refuse_collection(struct collection_loads *l, struct collection *c)
 {
     struct group_context *g = l->context;
-    release_waiters(l, c->key, STATUS_TOO_BIG, collections_limit_text(c->map));
+    request_queue_end_collecting(l->queue, c->key, STATUS_TOO_BIG, too_large_text);
     collection_drop(&g->collections, c);
     collection_end_load(
         &g->collections, collections_add(&g->collections, c->map, c->key), COLLECTION_TOO_LARGE, g->now_ms);
@@ -144,11 +128,11 @@ static void adopt_load(struct collection_loads *l, struct load *load, const stru
     struct group_context *g = l->context;
     loads_collect(&g->loads, load);
     if (!state_owns_key(&g->state, load->key)) {
-        release_waiters(l, load->key, STATUS_OK, NULL);
+        request_queue_end_collecting(l->queue, load->key, STATUS_OK, NULL);
         return;
     }
     if (!map_collection_is_sound(map, load->key)) {
-        release_waiters(l, load->key, STATUS_INVALID,
+        request_queue_end_collecting(l->queue, load->key, STATUS_INVALID,
             "the members of this collection can get no keys: its key is too long, or has a brace or a "
             "separator in a placeholder");
         return;
@@ -209,7 +193,9 @@ static void send_page_query(struct collection_loads *l, struct page_queue *queue
     *q = (struct page_query){.queue = queue,
         .token = COLLECTION_TOKEN | ++l->last_token,
         .last_batch = g->state.last_batch,
-        .maps_changes = g->maps_changes};
+        .maps_changes = g->maps_changes,
+        .rows_max = first->load->rows_max != 0 ? first->load->rows_max
+                                               : rows_of_page(g, first->map, first->load->pages)};
     struct bytes keys[QUERY_COLLECTIONS_MAX], after = {0};
     if (first->load->pages > 0) {
         after = first->load->after.len > 0 ? buf_bytes(&first->load->after) : bytes_from_text("");
@@ -231,8 +217,8 @@ static void send_page_query(struct collection_loads *l, struct page_queue *queue
     l->selects++;
     struct flush_identity id;
     CHECK(group_claimed_identity(g, &id));
-    g->env.loader->load_members(g->env.loader_data, q->token, &id, first->map, keys, q->n, after,
-        rows_of_page(g, first->map, first->load->pages));
+    g->env.loader->load_members(
+        g->env.loader_data, q->token, &id, first->map, keys, q->n, after, q->rows_max);
 }
 
 /* Have the page of @c from @after on read. @from is the queue of its last page. */
@@ -249,18 +235,23 @@ static void want_next_page(
     }
 }
 
-static void take_page(
-    struct collection_loads *l, struct collection *c, struct page_queue *from, const struct load_page *page)
+static void take_page(struct collection_loads *l, struct collection *c, const struct page_query *q,
+    const struct load_page *page)
 {
     struct group_context *g = l->context;
+    if (page->too_large && q->rows_max > 1) {
+        c->load->rows_max = (q->rows_max + 3) / 4;
+        list_push_front(&q->queue->collections, &c->link);
+        return;
+    }
     if (page->after.data != NULL) {
-        want_next_page(l, c, from, page->after);
+        want_next_page(l, c, q->queue, page->after);
     } else {
         c->state = COLLECTION_PATCHING;
         list_push_back(&l->patching, &c->link);
     }
     collection_put(&g->collections, c, page->members, page->n);
-    if (page->too_large || !collections_fit(&g->collections, c->map, c->value)) {
+    if (page->too_large || !collections_fit(&g->collections, c->value)) {
         refuse_collection(l, c);
     }
 }
@@ -294,7 +285,7 @@ static void patch_collections(struct collection_loads *l)
             group_wake_at(g, g->now_ms);
         } else if (overlay_newest_upto(&g->overlay, c->seq) != NULL) {
             continue; /* an entry in flight may have rows that were written to it before it was dropped */
-        } else if (collections_fit(&g->collections, c->map, c->value)) {
+        } else if (collections_fit(&g->collections, c->value)) {
             collection_end_load(&g->collections, c, COLLECTION_READY, g->now_ms);
             answer_waiters(l, c);
         } else {
@@ -344,7 +335,7 @@ static void end_page_query(struct collection_loads *l, struct page_query *q, con
         c->load->slot = NULL;
         if (message == NULL) {
             c->ahead_batch = c->ahead_batch == UINT64_MAX ? result->last_batch : c->ahead_batch;
-            take_page(l, c, q->queue, &result->pages[i]);
+            take_page(l, c, q, &result->pages[i]);
         } else if (postponed && c->load->attempts++ < LOAD_POSTPONED_MAX) {
             list_push_back(&l->postponed, &c->link);
             l->resume_at_ms = l->context->now_ms + LOAD_POSTPONE_MS;

@@ -7,15 +7,19 @@
 
 enum { DEFAULT_BYTES_MAX = 256 << 20, DEFAULT_FLAT_BYTES = 4096, FREED_IN_TURN_MAX = 1024 };
 
-void collections_init(
-    struct collections *cs, struct loads *loads, uint64_t hash_seed, uint64_t bytes_max, uint32_t flat_bytes)
+const char collections_limit_cause[] = ", an eighth of limits.memory_max";
+
+void collections_init(struct collections *cs, struct loads *loads, uint64_t hash_seed, uint64_t bytes_max,
+    uint32_t flat_bytes, uint32_t line_bytes)
 {
     *cs = (struct collections){.loads = loads,
         .hash_seed = hash_seed,
         .bytes_max = bytes_max != 0 ? bytes_max : DEFAULT_BYTES_MAX,
-        .flat_bytes = flat_bytes != 0 ? flat_bytes : DEFAULT_FLAT_BYTES};
+        .flat_bytes = flat_bytes != 0 ? flat_bytes : DEFAULT_FLAT_BYTES,
+        .line_bytes = line_bytes != 0 ? line_bytes : LIMIT_VALUE_BYTES};
     list_init(&cs->all);
     list_init(&cs->ready);
+    list_init(&cs->wanted);
     list_init(&cs->changed);
     list_init(&cs->dropped);
 }
@@ -37,6 +41,7 @@ bool collections_free_dropped(struct collections *cs)
             break;
         }
         list_pop_front(&cs->dropped);
+        free(c->large);
         free(c);
         if (is_tree) {
             break;
@@ -99,6 +104,38 @@ struct collection *collections_add(struct collections *cs, const struct map *map
     hash_table_insert(&cs->by_key, &c->in_table, bytes_hash(key, cs->hash_seed));
     collection_assign(cs, c, NULL);
     return c;
+}
+
+struct collection *collections_add_large(
+    struct collections *cs, const struct large_head *head, struct bytes owner, struct value *copied)
+{
+    struct inner_key room;
+    struct collection *c = collections_add(cs, NULL, inner_key_make(INNER_TREE, head->id, 0, &room));
+    struct value *tree = copied != NULL ? copied : value_create_empty_tree(head->type);
+    value_trees(tree)->id = head->id;
+    value_trees(tree)->serial = head->serial;
+    collection_assign(cs, c, tree);
+    c->large = xmalloc(sizeof *c->large);
+    *c->large = (struct collection_large){.head = *head, .is_copy = copied != NULL};
+    buf_append(&c->load->after, owner.data, owner.len);
+    CHECK(!c->load->after.failed);
+    list_push_back(&cs->wanted, &c->link);
+    return c;
+}
+
+struct collection *collections_find_large(const struct collections *cs, struct large_id id)
+{
+    struct inner_key room;
+    return collections_find(cs, inner_key_make(INNER_TREE, id, 0, &room));
+}
+
+uint64_t collections_next_number(struct collections *cs, uint64_t stamp_ms)
+{
+    enum { NUMBERS_IN_MS = 16384 };
+    if (cs->last_large_number < stamp_ms * NUMBERS_IN_MS) {
+        cs->last_large_number = stamp_ms * NUMBERS_IN_MS;
+    }
+    return ++cs->last_large_number;
 }
 
 static void collection_free_load(struct collections *cs, struct collection *c)
@@ -176,6 +213,9 @@ void collections_remap(struct collections *cs, const struct maps *maps)
 {
     list_for_each (it, next, &cs->all) {
         struct collection *c = list_entry(it, struct collection, all);
+        if (c->large != NULL) {
+            continue;
+        }
         c->map = find_unchanged_map(maps, c->map);
         if (c->map == NULL || c->state != COLLECTION_READY) {
             collection_drop(cs, c);
@@ -200,37 +240,29 @@ uint64_t collections_evict_one(struct collections *cs, uint64_t used_ms)
 
 struct value *collections_shape(const struct collections *cs, const struct map *map, struct value *value)
 {
-    if (!map->kind->grows_to_tree || value == NULL || value_is_tree(value) || value->len <= cs->flat_bytes) {
+    if (value == NULL || value_is_tree(value) || value->len <= cs->flat_bytes) {
         return value;
     }
-    struct value *tree = set_to_tree(value, map->kind->key_type);
+    struct value *tree = value_to_tree(value, map->kind->key_type);
     value_unref(value);
     return tree;
 }
 
-bool collections_fit(const struct collections *cs, const struct map *map, const struct value *value)
+bool collections_fit(const struct collections *cs, const struct value *value)
 {
-    if (!map->kind->grows_to_tree) {
-        return value == NULL || value->len <= LIMIT_VALUE_BYTES;
-    }
     /* Allow more than commands can make: the same members take more memory if they come in another order. */
     return value_memory(value) <= cs->bytes_max + cs->bytes_max / 2;
 }
 
-bool collections_has_room(
-    const struct collections *cs, const struct map *map, const struct value *old, const struct value *value)
+bool collections_has_room(const struct collections *cs, uint64_t old_bytes, const struct value *value)
 {
-    if (!map->kind->grows_to_tree) {
-        return collections_fit(cs, map, value);
-    }
-    return set_count(value) <= set_count(old) || value_memory(value) <= cs->bytes_max;
+    return value_flat_bytes(value) <= old_bytes || value_memory(value) <= cs->bytes_max;
 }
 
-const char *collections_limit_text(const struct map *map)
+void collection_replace(struct collections *cs, struct collection *c, struct value *value)
 {
-    return !map->kind->grows_to_tree
-               ? "a mapped hash can have at most 1 MiB: map its rows as keys of their own"
-               : "a mapped collection can take at most an eighth of limits.memory_max";
+    value_unref(c->value);
+    collection_assign(cs, c, value);
 }
 
 void collection_put(struct collections *cs, struct collection *c, const struct field *members, uint32_t n)
@@ -258,9 +290,18 @@ void collections_on_row_applied(struct collections *cs, const struct maps *maps,
     }
 }
 
-void collection_on_written(struct collections *cs, struct collection *c, struct value *value, uint64_t seq)
+void collections_on_written(
+    struct collections *cs, struct bytes key, struct value *value, uint64_t seq, uint64_t now_ms)
 {
+    struct collection *c = collections_find(cs, key);
+    if (c == NULL) {
+        c = collections_add_large(cs, &(struct large_head){.id = inner_key_id(key)}, bytes_of(NULL, 0), NULL);
+        collection_end_load(cs, c, COLLECTION_READY, now_ms);
+    }
     CHECK(c->state == COLLECTION_READY);
+    if (c->large != NULL) {
+        c->large->is_copy = false;
+    }
     if (list_empty(&c->changed)) {
         list_push_back(&cs->changed, &c->changed);
         c->before = c->value;

@@ -7,13 +7,17 @@
  * - Collections end with leadership, a rewind, a change of their mapping, and when any row of their table may
  *   have changed.
  * - A follower has a collection only if it is about to become leader. That collection follows the applied
- *   log. */
+ *   log.
+ *
+ * The tree of a large value (large_trees.h) is a collection, too. It has no mapping, and its key is an inner key
+ * of the kind INNER_TREE. */
 #ifndef WB_NODE_COLLECTIONS_H
 #define WB_NODE_COLLECTIONS_H
 
 #include "node/group/collections/member_rows.h"
 #include "node/group/database/loads.h"
 #include "node/group/requests/write_set.h"
+#include "node/state/values/large_value.h"
 
 enum collection_state {
     COLLECTION_PAGING,   /* the dirty rows are being gathered, and then the pages of the table are read */
@@ -27,9 +31,16 @@ struct collection_load {
     struct write_set patch; /* the rows that were dirty when the load began, or have applied since */
     uint64_t steps_left;    /* of the walk that gathers the dirty rows */
     uint32_t patched;       /* how many of them are in the collection */
-    struct buf after;       /* where the next page begins */
+    struct buf after;       /* where the next page begins; of a large value, the key of its head */
     uint32_t pages, attempts;
+    uint32_t rows_max;        /* of a page, since the values of one were too large; else 0 */
     struct collection **slot; /* in its query, and cleared if it is dropped; or NULL */
+};
+
+struct collection_large {
+    struct large_head head; /* at the time when the collection was added */
+    bool is_copy;           /* its buckets are written from its tree, and it has no head yet */
+    struct large_id copy;   /* of the newest copy of this value */
 };
 
 struct collection {
@@ -37,8 +48,9 @@ struct collection {
     /* COLLECTION_READY, COLLECTION_TOO_LARGE: in collections.ready. Else in a list of struct
      * collection_loads, or in none. */
     struct list link;
-    struct list all; /* in collections.all, or in collections.dropped */
-    const struct map *map;
+    struct list all;                /* in collections.all, or in collections.dropped */
+    const struct map *map;          /* NULL: it is a large value */
+    struct collection_large *large; /* owned; NULL: it is mapped */
     enum collection_state state;
     struct value *value; /* a reference; NULL: no members */
     uint64_t version;    /* rises with each change of any collection */
@@ -62,20 +74,23 @@ struct collection {
 struct collections {
     struct loads *loads; /* requests wait for a collection as for any key */
     uint64_t hash_seed;
-    uint64_t bytes_max;  /* of one set or sorted set */
-    uint32_t flat_bytes; /* a larger set or sorted set is a tree */
+    uint64_t bytes_max;         /* the memory of one hash, set or sorted set */
+    uint32_t flat_bytes;        /* a larger mapped collection is a tree */
+    uint32_t line_bytes;        /* a larger value without a mapping is a large value */
+    uint64_t last_large_number; /* see collections_next_number */
     uint64_t last_version;
     struct hash_table by_key;
     struct list all;
     struct list ready;           /* the least recently used first */
+    struct list wanted;          /* large values on which no step works yet */
     struct list changed;         /* by the open log entry */
     struct list dropped;         /* their values are being freed */
     uint64_t bytes, ready_bytes; /* of all collections; of those that are not being loaded */
 };
 
-/* @bytes_max and @flat_bytes: 0 for the default. */
-void collections_init(
-    struct collections *cs, struct loads *loads, uint64_t hash_seed, uint64_t bytes_max, uint32_t flat_bytes);
+/* The last three arguments: 0 for the default. */
+void collections_init(struct collections *cs, struct loads *loads, uint64_t hash_seed, uint64_t bytes_max,
+    uint32_t flat_bytes, uint32_t line_bytes);
 void collections_deinit(struct collections *cs);
 /* Free a part of the dropped collections. True: more is left. */
 bool collections_free_dropped(struct collections *cs);
@@ -86,6 +101,13 @@ struct collection *collections_find_of_row(
     const struct collections *cs, const struct maps *maps, struct bytes key, struct bytes *member);
 /* Add an empty collection in COLLECTION_PAGING. */
 struct collection *collections_add(struct collections *cs, const struct map *map, struct bytes key);
+/* The same for the large value with @head in the key @owner. Takes over the reference to @copied, the tree of a
+ * copy; NULL: the tree is to be assembled. */
+struct collection *collections_add_large(
+    struct collections *cs, const struct large_head *head, struct bytes owner, struct value *copied);
+struct collection *collections_find_large(const struct collections *cs, struct large_id id);
+/* A number for the id or the serial of a large value. It rises with each call, and with @stamp_ms. */
+uint64_t collections_next_number(struct collections *cs, uint64_t stamp_ms);
 /* End the load of @c in @state: COLLECTION_READY or COLLECTION_TOO_LARGE. */
 void collection_end_load(
     struct collections *cs, struct collection *c, enum collection_state state, uint64_t now_ms);
@@ -100,13 +122,14 @@ uint64_t collections_evict_one(struct collections *cs, uint64_t used_ms);
 
 /* Give the collection @value (may be NULL) of @map the form that fits its size. Takes over the reference. */
 struct value *collections_shape(const struct collections *cs, const struct map *map, struct value *value);
-/* May a command turn the collection @old of @map into @value? Both may be NULL. */
-bool collections_has_room(
-    const struct collections *cs, const struct map *map, const struct value *old, const struct value *value);
-/* May @value (may be NULL) be the value of a collection of @map? */
-bool collections_fit(const struct collections *cs, const struct map *map, const struct value *value);
-/* What clients are told about a collection of @map that exceeds its limit. */
-const char *collections_limit_text(const struct map *map);
+/* May a command turn a hash, a set or a sorted set of @old_bytes in the flat form into @value (may be NULL)? */
+bool collections_has_room(const struct collections *cs, uint64_t old_bytes, const struct value *value);
+/* May @value (may be NULL) be the value of a mapped collection? */
+bool collections_fit(const struct collections *cs, const struct value *value);
+/* What clients are told after the number bytes_max. */
+extern const char collections_limit_cause[];
+/* Give @c the @value, whose reference is taken over, without a log entry. */
+void collection_replace(struct collections *cs, struct collection *c, struct value *value);
 /* Give the @n different @members of @c their texts (member_rows.h). */
 void collection_put(struct collections *cs, struct collection *c, const struct field *members, uint32_t n);
 /* A write of the row @key has applied; its @value (may be NULL) is borrowed. @proposed_here: by this leader,
@@ -114,9 +137,10 @@ void collection_put(struct collections *cs, struct collection *c, const struct f
 void collections_on_row_applied(struct collections *cs, const struct maps *maps, struct bytes key,
     struct value *value, uint8_t type, bool proposed_here);
 
-/* A transaction has put rows into the open proposal @seq that turn @c into @value, whose reference is taken
- * over. */
-void collection_on_written(struct collections *cs, struct collection *c, struct value *value, uint64_t seq);
+/* A transaction has put rows into the open proposal @seq that turn the collection @key into @value, whose
+ * reference is taken over. Only a new large value has no collection yet. */
+void collections_on_written(
+    struct collections *cs, struct bytes key, struct value *value, uint64_t seq, uint64_t now_ms);
 /* The log has accepted or refused the open proposal. */
 void collections_on_proposed(struct collections *cs);
 void collections_on_refused(struct collections *cs);

@@ -3,15 +3,13 @@
 #include "node/group/key_lookup.h"
 
 enum {
-    /* The work of a turn, in copied bytes. A flat value is copied whole for each member. */
-    TURN_BYTES = 4 << 20,
-    ROW_BYTES = 8 << 10,
+    ROWS_IN_TURN = 512,
     RETRY_MS = 100,
     CORRECTION_LOADS_MAX = 2000, /* no load starts while this many keys are loading: misses come first */
 };
 
-/* Bring the row @key into its collection, and add the work to *@bytes. False: that is not possible yet. */
-static bool correct_member(struct group_context *g, struct bytes key, size_t *bytes)
+/* Bring the row @key into its collection. False: that is not possible yet. */
+static bool correct_member(struct group_context *g, struct bytes key)
 {
     struct field member;
     struct collection *c = collections_find_of_row(&g->collections, g->state.maps, key, &member.name);
@@ -35,9 +33,8 @@ static bool correct_member(struct group_context *g, struct bytes key, size_t *by
     /* If the log refuses a pending write of the row, the collection must not go back to the old member. */
     bool may_be_undone = k.pending != NULL && !list_empty(&c->changed);
     if (may_be_undone || !member_is_current(c->map, c->value, member)) {
-        *bytes += c->value != NULL ? c->value->len : 0;
         collection_put(&g->collections, c, &member, 1);
-        if (!collections_fit(&g->collections, c->map, c->value)) {
+        if (!collections_fit(&g->collections, c->value)) {
             collection_drop(&g->collections, c);
         }
     }
@@ -60,9 +57,9 @@ void corrections_turn(struct corrections *c)
         list_splice_back(&rows->due, &rows->waiting);
         c->retry_at_ms = g->now_ms + RETRY_MS;
     }
-    for (size_t bytes = 0; bytes < TURN_BYTES && !list_empty(&rows->due); bytes += ROW_BYTES) {
+    for (int i = 0; i < ROWS_IN_TURN && !list_empty(&rows->due); i++) {
         struct changed_member *row = list_entry(list_pop_front(&rows->due), struct changed_member, link);
-        if (!correct_member(g, row->key, &bytes)) {
+        if (!correct_member(g, row->key)) {
             list_push_back(&rows->waiting, &row->link);
         } else if (provisional) {
             list_push_back(&rows->later, &row->link);

@@ -26,7 +26,7 @@ uint64_t preload_propose(struct preload *p, uint64_t node_id)
             c->used_ms + IN_USE_MS < g->now_ms || ++looked > COLLECTIONS_LOOKED_AT_MAX) {
             break;
         }
-        if (c->bytes >= LARGE_COLLECTION_BYTES && value_is_tree(c->value)) {
+        if (c->bytes >= LARGE_COLLECTION_BYTES && c->map != NULL) {
             keys[preload.n_keys++] = pb_borrow(c->key);
             bytes += c->bytes;
         }

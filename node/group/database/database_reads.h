@@ -6,6 +6,7 @@
 
 /* These bits of a loader's token say which part gets the answer; with none, the read-through gets it. The
  * higher bits are left to the node, whose groups share a loader. */
+#define SWEEP_TOKEN      (UINT64_C(1) << 42)
 #define CHANGES_TOKEN    (UINT64_C(1) << 43)
 #define COLLECTION_TOKEN (UINT64_C(1) << 44)
 #define KEY_SCAN_TOKEN   (UINT64_C(1) << 45)

@@ -34,8 +34,7 @@ struct transaction *transaction_draft_create(struct group_request *r)
 void transaction_draft_destroy(struct transaction *draft)
 {
     if (draft != NULL) {
-        write_set_deinit(&draft->writes);
-        write_set_deinit(&draft->collections);
+        transaction_deinit(draft);
         write_set_deinit(draft->reads);
         free(list_entry(draft, struct draft, t));
     }
@@ -63,7 +62,7 @@ static bool draft_read_holds(struct transaction *t, const struct transaction_wri
 bool transaction_adopt(struct transaction *t, const struct transaction *draft)
 {
     const struct draft *d = list_entry((uintptr_t)draft, struct draft, t);
-    if (d->maps_changes != t->context->maps_changes) {
+    if (d->maps_changes != t->context->maps_changes || draft->lacks_keys) {
         return false;
     }
     for (uint32_t i = 0; i < d->reads.n; i++) {
@@ -90,6 +89,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
          w < draft->collections.all + draft->collections.n; w++) {
         write_set_put(&t->collections, w->key, w->value != NULL ? value_ref(w->value) : NULL, w->type, 0);
     }
+    t->has_trees = draft->has_trees;
     t->refused = draft->refused;
     t->too_big = draft->too_big;
     return true;

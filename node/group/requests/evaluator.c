@@ -1,6 +1,7 @@
 #include "node/group/requests/evaluator.h"
 
 #include "node/group/requests/cascade_wait.h"
+#include "node/group/requests/large_write.h"
 #include "node/group/requests/native.h"
 #include "node/group/requests/outcome.h"
 #include "node/group/requests/transaction_internal.h"
@@ -423,19 +424,19 @@ static void log_write(struct evaluator *e, struct transaction *t, struct transac
     pending->changed_columns = changed_columns_join(pending->changed_columns, w->changed_columns);
     pending->blind = w->blind;
     overlay_join_sums(&e->context->overlay, pending, w->sums);
-    /* Only Redis transactions promise that their keys reach the database in one batch. */
-    if (t->request->op == GROUP_TRANSACTION && t->writes.n > 1) {
+    /* Only Redis transactions promise that their keys reach the database in one batch. A head and its buckets
+     * are one value. */
+    if ((t->request->op == GROUP_TRANSACTION || t->has_trees) && t->writes.n > 1) {
         pending->tied = true;
     }
 }
 
-/* Give the collections of @t their new values. Their rows are in the open entry. */
+/* Give the collections of @t their new values. Their rows or buckets are in the open entry. */
 static void update_copies(struct evaluator *e, struct transaction *t)
 {
     struct group_context *g = e->context;
     for (struct transaction_write *w = t->collections.all; w < t->collections.all + t->collections.n; w++) {
-        collection_on_written(
-            &g->collections, collections_find(&g->collections, w->key), w->value, g->overlay.open->seq);
+        collections_on_written(&g->collections, w->key, w->value, g->overlay.open->seq, g->now_ms);
         w->value = NULL;
     }
 }
@@ -611,8 +612,7 @@ static bool expire_and_call(struct evaluator *e, struct transaction *t, enum sta
 static void transaction_end(struct evaluator *e, struct transaction *t)
 {
     e->order->queue->ready.turn_work += t->work;
-    write_set_deinit(&t->writes);
-    write_set_deinit(&t->collections);
+    transaction_deinit(t);
 }
 
 /* Let the request of @t wait if its function must run again. @status is what the function has returned. */
@@ -659,6 +659,9 @@ static enum evaluated evaluate_transaction(struct evaluator *e, struct transacti
         if (!expire_and_call(e, t, &status)) {
             return NO_ROOM;
         }
+    }
+    if (t->has_trees && status == STATUS_OK && !t->lacks_keys && !transaction_is_refused(t)) {
+        large_writes_finish(t);
     }
     if (postpone_if_incomplete(e, t, status)) {
         return EVALUATED;

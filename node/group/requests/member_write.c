@@ -210,9 +210,9 @@ static void gather_names(
             names[i] = change->fields[i * change->step];
         }
     } else if (w->map->kind->key_type == VALUE_HASH) {
-        struct field field;
-        for (size_t at = 0; fields_next(value_bytes(w->old), &at, &field);) {
-            *names++ = field.name;
+        struct value_cursor cursor;
+        for (value_seek(w->old, 0, &cursor); cursor.index < n;) {
+            *names++ = value_next(&cursor).name;
         }
     } else {
         struct set_member *members = xmalloc(n * sizeof *members);
@@ -222,12 +222,6 @@ static void gather_names(
         }
         free(members);
     }
-}
-
-static bool refuse_as_too_big(struct transaction *t, const char *message)
-{
-    t->too_big = message;
-    return false;
 }
 
 bool transaction_check_members(struct transaction *t, uint64_t n)
@@ -245,12 +239,7 @@ bool transaction_check_members(struct transaction *t, uint64_t n)
 static bool write_members(struct member_write *w, const struct transaction_change *change)
 {
     bool is_hash = w->map->kind->key_type == VALUE_HASH;
-    size_t n = 0;
-    if (change != NULL) {
-        n = change->n_fields;
-    } else if (w->old != NULL) {
-        n = is_hash ? fields_count(value_bytes(w->old)) : set_count(w->old);
-    }
+    size_t n = change != NULL ? change->n_fields : value_count(w->old);
     if (!transaction_check_members(w->t, n + w->t->writes.n)) {
         return false;
     }
@@ -311,9 +300,11 @@ static bool put_collection(struct transaction *t, const struct map *map, struct 
 {
     const struct collections *collections = &t->context->collections;
     value = collections_shape(collections, map, value);
-    if (!collections_has_room(collections, map, old, value)) {
+    if (!collections_has_room(collections, value_flat_bytes(old), value)) {
+        transaction_refuse_size(t, "the mapped collection takes too many bytes of memory",
+            value_memory(value), collections->bytes_max, collections_limit_cause);
         value_unref(value);
-        return refuse_as_too_big(t, collections_limit_text(map));
+        return false;
     }
     write_set_put(&t->collections, key, value, map->kind->key_type, 0);
     return true;

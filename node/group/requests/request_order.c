@@ -289,6 +289,15 @@ static bool wait_for_loads(
         strongest = need > strongest ? need : strongest;
         has_member = has_member || collection.data != NULL;
     }
+    if (r->progress.awaits_tree) {
+        const struct collection *tree = collections_find_large(&g->collections, r->progress.awaited_tree);
+        r->progress.awaits_tree = false;
+        if (tree != NULL && tree->state != COLLECTION_READY) {
+            loads_wait(&g->loads, tree->key, r);
+            strongest = LOAD_REQUIRED;
+            has_member = true;
+        }
+    }
     if (strongest == LOAD_NOT_NEEDED) {
         return false;
     }
@@ -305,7 +314,8 @@ static bool wait_for_loads(
     return true;
 }
 
-/* Does the stale request @r read a blind copy or a mapped collection? Only the leader can complete those. */
+/* Does the stale request @r read a blind copy, a mapped collection or the members of a large value? Only the
+ * leader can complete those. */
 static bool request_needs_leader(const struct group_context *g, const struct group_request *r)
 {
     for (uint32_t i = 0; g->state.maps != NULL && i < r->n; i++) {
@@ -315,7 +325,7 @@ static bool request_needs_leader(const struct group_context *g, const struct gro
             return true;
         }
     }
-    return false;
+    return r->progress.awaits_tree;
 }
 
 bool request_order_wait_for_keys(

@@ -282,6 +282,45 @@ void request_queue_fail_load(
     ready_queue_merge(&q->ready, &ready);
 }
 
+void request_queue_end_collecting(
+    struct request_queue *q, struct bytes key, enum status status, const char *message)
+{
+    struct group_context *g = q->context;
+    struct load *load = loads_find(&g->loads, key);
+    if (load == NULL || !load->collects) {
+        return;
+    }
+    if (status != STATUS_OK) {
+        request_queue_fail_load(q, load, status, message);
+    }
+    struct list ready;
+    list_init(&ready);
+    load->invalidated = false; /* only rows are invalidated */
+    loads_finish(&g->loads, load, &ready);
+    request_queue_end_loads(q, &ready);
+    group_wake_at(g, g->now_ms);
+}
+
+static bool request_renew(struct group_request *r, uint64_t now_ms)
+{
+    if (!deadline_wants_renewal(r->deadline_ms, r->patience_ms, now_ms)) {
+        return false;
+    }
+    r->deadline_ms = now_ms + r->patience_ms;
+    r->renewed(r);
+    return true;
+}
+
+void request_queue_renew_collecting(struct request_queue *q, struct bytes key)
+{
+    struct load *load = loads_find(&q->context->loads, key);
+    if (load != NULL) {
+        list_for_each (it, next, &load->waits) {
+            request_renew(list_entry(it, struct load_wait, of_load)->request, q->context->now_ms);
+        }
+    }
+}
+
 void request_queue_cancel_loads(struct request_queue *q)
 {
     list_splice_back(&q->loading, &q->listing);
@@ -337,11 +376,8 @@ static void check_deadlines(struct request_queue *q)
         q->deadline_check_at_ms = g->now_ms + DEADLINE_CHECK_MS;
         list_for_each (it, next, &q->live) {
             struct group_request *r = list_entry(it, struct group_request, live);
-            if (r->progress.number > q->first_served &&
-                deadline_wants_renewal(r->deadline_ms, r->patience_ms, g->now_ms)) {
-                r->deadline_ms = g->now_ms + r->patience_ms;
-                r->renewed(r);
-            } else if (r->deadline_ms != 0 && r->deadline_ms <= g->now_ms) {
+            bool renewed = r->progress.number > q->first_served && request_renew(r, g->now_ms);
+            if (!renewed && r->deadline_ms != 0 && r->deadline_ms <= g->now_ms) {
                 request_time_out(r);
             }
         }

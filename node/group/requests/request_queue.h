@@ -85,6 +85,11 @@ void request_queue_end_loads(struct request_queue *q, struct list *requests);
  * become ready. */
 void request_queue_fail_load(
     struct request_queue *q, struct load *load, enum status status, const char *message);
+/* The load of the collection @key has ended. Let its requests go on, or fail them unless @status is OK. */
+void request_queue_end_collecting(
+    struct request_queue *q, struct bytes key, enum status status, const char *message);
+/* The load of the collection @key has made progress. Renew the deadlines of its patient requests. */
+void request_queue_renew_collecting(struct request_queue *q, struct bytes key);
 /* Cancel all loads, and fail the requests that wait for them. */
 void request_queue_cancel_loads(struct request_queue *q);
 

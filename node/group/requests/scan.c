@@ -79,7 +79,8 @@ static bool is_recent(const struct listing_step *step, const struct state_entry 
 static void listing_offer_key(
     struct group_scan *scan, struct bytes key, uint8_t type, uint64_t expires_at_ms, uint64_t stamp_ms)
 {
-    if ((expires_at_ms == 0 || expires_at_ms > stamp_ms) && (scan->skipped_types >> type & 1) == 0) {
+    if ((expires_at_ms == 0 || expires_at_ms > stamp_ms) &&
+        (scan->skipped_types >> value_type_seen(type) & 1) == 0) {
         group_scan_add(scan, key);
     }
 }
@@ -197,11 +198,12 @@ static bool is_in_skipped_database(const struct group_scan *scan, struct bytes k
 }
 
 /* Let the next page of wb.entry begin behind @last, the key in `from`; or behind the database of @last, if that
- * is skipped. The keys of each database but 0 are one range: those that begin with "~dbN:". */
+ * is skipped. The keys of each database but 0 are one range: those that begin with "~dbN:". So are the
+ * inner keys, whose prefix also ends with a colon. */
 static void listing_pass_key(const struct group_scan *scan, struct bytes last)
 {
     struct key_listing *at = scan->listing;
-    if (key_database(last) != 0 && is_in_skipped_database(scan, last)) {
+    if (key_is_inner(last) || (key_database(last) != 0 && is_in_skipped_database(scan, last))) {
         uint8_t *colon = memchr(at->from, ':', at->from_len);
         (*colon)++;
         at->from_len = (uint32_t)(colon + 1 - at->from);
@@ -230,7 +232,7 @@ static void listing_read_page(
         const struct load_row *row = &page->rows[i];
         uint16_t slot = slot_of(row->key);
         if (slot < slots.first || slot >= slots.end || is_in_skipped_database(scan, row->key) ||
-            maps_find(g->state.maps, row->key) != listing_map(g, at)) {
+            key_is_inner(row->key) || maps_find(g->state.maps, row->key) != listing_map(g, at)) {
             continue;
         }
         struct key_lookup k;

@@ -1,7 +1,10 @@
 /* What the function of a request can do beside reading (transaction_read.c): write keys, and add keys.
  * Writes are only collected here. evaluator.c runs the function, and puts its writes into the log. */
+#include <stdlib.h>
+
 #include "node/group/requests/added_keys.h"
 #include "node/group/requests/key_spelling.h"
+#include "node/group/requests/large_write.h"
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
@@ -20,9 +23,20 @@ void transaction_begin(struct transaction *t, struct group_request *r)
     t->seen = NULL;
     t->has_one_key = r->n == 1 && !request_has_open_keys(r);
     t->lookup_cached = false;
-    t->reads = NULL;
+    t->reads = t->views = NULL;
+    t->has_trees = false;
     write_set_init(&t->writes, t->context->config.hash_seed);
     write_set_init(&t->collections, t->context->config.hash_seed);
+}
+
+void transaction_deinit(struct transaction *t)
+{
+    write_set_deinit(&t->writes);
+    write_set_deinit(&t->collections);
+    if (t->views != NULL) {
+        write_set_deinit(t->views);
+        free(t->views);
+    }
 }
 
 const struct map *transaction_map(const struct transaction *t, struct bytes key)
@@ -235,22 +249,17 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         expires_at_ms = old.expires_at_ms;
         change = &value_only;
     }
-    if (value_is_tree(value)) { /* RENAME or COPY of a mapped collection */
-        struct value *tree = value;
-        value = set_to_flat(tree, type);
-        value_unref(tree);
-        if (value == NULL) {
-            t->too_big = "a mapped collection above 1 MiB cannot be copied or renamed: use SQL";
-            return false;
-        }
+    if (key_is_inner(key)) {
+        value_unref(value);
+        transaction_refuse(
+            t, "the cache uses keys that begin with these bytes for the parts of large values");
+        return false;
     }
     if (value != NULL && type == VALUE_STRING && !transaction_check_string(t, key, value->len)) {
         value_unref(value);
         return false;
     }
-    if (value != NULL && type != VALUE_STRING && value->len > LIMIT_VALUE_BYTES) { /* a former event */
-        value_unref(value);
-        transaction_refuse(t, "the value is larger than 1 MiB");
+    if (value != NULL && type != VALUE_STRING && (value = large_shape(t, map, key, type, value)) == NULL) {
         return false;
     }
     if (value != NULL && type > VALUE_HASH && t->context->state.level < LEVEL_VALUE_TYPES) {

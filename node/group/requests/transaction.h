@@ -9,6 +9,7 @@
 #define WB_NODE_TRANSACTION_H
 
 #include "node/state/values/value_hash.h"
+#include "node/state/values/value_list.h"
 #include "node/state/values/value_set.h"
 #include "proto/base/status.h"
 #include "proto/maps/maps.h"
@@ -31,8 +32,13 @@ struct transaction_value {
     bool null_row; /* the key does not exist, but has a row, whose value is NULL */
 };
 
-/* Read @key, one of the request's keys. It must not be declared as `blind` (only written). */
+/* Read @key, one of the request's keys. It must not be declared as `blind` (only written). Of a large value
+ * (node/state/values/large_value.h) this returns the head, with the head's type; it can be written to any key
+ * like other values. A hash, a set, a sorted set or a list may also be a tree (value_form.h). */
 void transaction_get(struct transaction *t, struct bytes key, struct transaction_value *out);
+/* The same, for a function that looks at the members: it gets a tree with the ordinary type in place of a head.
+ * If the tree must be assembled first, the key seems not to exist, and transaction_lacks_keys holds. */
+void transaction_get_members(struct transaction *t, struct bytes key, struct transaction_value *out);
 /* For a key whose version is not known: return the ordinal (position) that its newest write has, or will
  * have, in the open log entry. This *pins* the write: it is not coalesced with later ones, because a client
  * will get its version. A function that pins one of its own writes must pin all of them: coalescing the

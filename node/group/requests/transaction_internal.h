@@ -21,10 +21,13 @@ struct transaction {
     bool has_one_key, lookup_cached;
     struct write_set *reads; /* what a draft has read; NULL: this is no draft */
     struct write_set writes;
-    struct write_set collections; /* the new values of mapped collections, whose rows are in `writes` */
+    struct write_set collections; /* the new values of collections, whose rows or buckets are in `writes` */
+    bool has_trees;               /* `writes` may have trees or heads: see large_write.h */
+    struct write_set *views;      /* owned, or NULL: trees for flat values that it reads again and again */
 };
 
 void transaction_begin(struct transaction *t, struct group_request *r);
+void transaction_deinit(struct transaction *t);
 /* Look up @key, one of the request's keys, without regard to the transaction's own writes. The result is
  * valid until the next call. Clear t->lookup_cached when a pending write of the key is added or removed. */
 const struct key_lookup *transaction_lookup(struct transaction *t, struct bytes key);

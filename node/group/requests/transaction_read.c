@@ -37,7 +37,9 @@ bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     struct key_lookup k;
     key_lookup(t->context, key, VIEW_APPLIED, t->stamp_ms, &k);
     *applied = k.now;
-    return k.state != KEY_NOT_LOADED && !state_entry_expired(k.entry, t->stamp_ms);
+    /* The leader has only the newest tree of a large value. */
+    return k.state != KEY_NOT_LOADED && !value_type_is_large(k.now.type) &&
+           !state_entry_expired(k.entry, t->stamp_ms);
 }
 
 /* Read @key from the group: from its newest pending write, or from the applied state. */

@@ -86,6 +86,21 @@ struct bytes write_set_copy_key(struct write_set *s, struct bytes key)
     return bytes_of(memcpy(arena_alloc(&s->arena, key.len), key.data, key.len), key.len);
 }
 
+void write_set_replace(struct write_set *s, struct transaction_write *w, struct value *value, uint8_t type)
+{
+    if (value != NULL) {
+        s->value_bytes += value->len;
+    } else {
+        w->expires_at_ms = 0;
+    }
+    if (w->value != NULL) {
+        s->value_bytes -= w->value->len;
+    }
+    value_unref(w->value);
+    w->value = value;
+    w->type = type;
+}
+
 struct transaction_write *write_set_put(
     struct write_set *s, struct bytes key, struct value *value, uint8_t type, uint64_t expires_at_ms)
 {
@@ -100,15 +115,7 @@ struct transaction_write *write_set_put(
             write_set_link(s, s->n - 1);
         }
     }
-    if (value != NULL) {
-        s->value_bytes += value->len;
-    }
-    if (w->value != NULL) {
-        s->value_bytes -= w->value->len;
-    }
-    value_unref(w->value);
-    w->value = value;
-    w->type = type;
     w->expires_at_ms = expires_at_ms;
+    write_set_replace(s, w, value, type);
     return w;
 }

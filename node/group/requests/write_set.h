@@ -22,6 +22,7 @@ struct transaction_write {
     struct bytes sums; /* what it adds to counters (proto/maps/sums.h); in write_set.arena */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps/maps.h) */
+    uint32_t work;            /* only in transaction.views */
     uint32_t next;            /* in its bucket: index + 1; 0: none */
 };
 
@@ -51,5 +52,7 @@ struct bytes write_set_copy_key(struct write_set *s, struct bytes key);
 /* Takes over the reference to @value. The result is valid until the next call. */
 struct transaction_write *write_set_put(
     struct write_set *s, struct bytes key, struct value *value, uint8_t type, uint64_t expires_at_ms);
+/* Give @w another value, like write_set_put. */
+void write_set_replace(struct write_set *s, struct transaction_write *w, struct value *value, uint8_t type);
 
 #endif

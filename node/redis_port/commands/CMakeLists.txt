@@ -3,7 +3,7 @@ wb_core(redis_core
   additions.c client.c local/cluster_view.c sets/container.c sets/container_reply.c
   command_rows.c command_table.c database.c errors.c expiry.c glob.c
   number.c rights.c local/stats.c hashes/hashes.c hashes/hashes_number.c hashes/hashes_scan.c
-  strings/bits.c strings/bits_field.c lists/lists.c lists/lists_index.c lists/lists_items.c
+  strings/bits.c strings/bits_field.c lists/lists.c lists/lists_index.c
   lists/lists_search.c keys/keys.c keys/keys_expire.c keys/keys_object.c
   local/local_client.c local/local_cluster.c local/local_command.c local/local_connection.c local/local_docs.c
   local/local_info.c local/local_keyspace.c local/local_absent.c local/local_acl.c local/local_latency.c

@@ -31,7 +31,7 @@ void state_classify(struct state *s, struct state_entry *e)
     }
     e->maps_epoch = s->maps_epoch;
     e->mapped = map != NULL;
-    e->unlisted = map != NULL && !map->def->listed;
+    e->unlisted = map != NULL ? !map->def->listed : key_is_inner(state_entry_key(e));
     if (e->unlisted && e->has_value) {
         s->unlisted++;
     } else if (e->has_value) {

@@ -92,7 +92,7 @@ static void give_form(struct version *v, uint8_t type, bool tree)
 {
     struct value *old = v->set;
     if (old != NULL) {
-        v->set = tree ? set_to_tree(old, type) : set_to_flat(old, type);
+        v->set = tree ? value_to_tree(old, type) : value_to_flat(old, type);
         assert_true(v->set != NULL && value_is_tree(v->set) == tree);
         value_unref(old);
     }
@@ -255,7 +255,7 @@ static struct value *numbered_tree(uint8_t type, uint32_t n)
         set = set_change_owned(set, type, &(struct set_member){bytes_of(&i, sizeof i), i % 1000}, 1);
         if (i == 0) {
             struct value *flat = set;
-            set = set_to_tree(flat, type);
+            set = value_to_tree(flat, type);
             value_unref(flat);
         }
     }
@@ -272,8 +272,8 @@ TEST(names_with_the_same_hash_are_told_apart_and_scanned_in_one_call)
 {
     struct set_member members[] = {
         {bytes_from_text("m143028"), 1}, {bytes_from_text("m130561"), 2}, {bytes_from_text("other"), 3}};
-    assert_int_equal(set_name_hash(members[0].name), set_name_hash(members[1].name));
-    struct value *flat = set_change(NULL, VALUE_ZSET, members, 3), *tree = set_to_tree(flat, VALUE_ZSET);
+    assert_int_equal(member_name_hash(members[0].name), member_name_hash(members[1].name));
+    struct value *flat = set_change(NULL, VALUE_ZSET, members, 3), *tree = value_to_tree(flat, VALUE_ZSET);
     uint32_t visits = 0, calls = 1;
     for (uint64_t cursor = 0; (cursor = set_scan(tree, cursor, 1, count_visit, &visits)) != 0;) {
         calls++;
@@ -335,7 +335,7 @@ TEST(a_tree_has_a_flat_form_up_to_the_limit_of_values)
     for (size_t over = 0; over <= 1; over++) {
         struct set_member m = {.name = bytes_of(long_name, LIMIT_VALUE_BYTES - OTHER_BYTES + over)};
         struct value *tree = set_change_owned(numbered_tree(VALUE_SET, 1), VALUE_SET, &m, 1);
-        struct value *flat = set_to_flat(tree, VALUE_SET);
+        struct value *flat = value_to_flat(tree, VALUE_SET);
         assert_true(over ? flat == NULL : flat != NULL && flat->len == LIMIT_VALUE_BYTES);
         value_unref(flat);
         value_unref(tree);

@@ -9,6 +9,7 @@
  * A function that takes a node and returns one takes over the caller's reference. */
 #include "node/state/values/tree.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,7 +19,9 @@
 
 enum {
     ENTRIES_MAX = 32,
-    ENTRIES_MIN = ENTRIES_MAX / 4, /* of all nodes but the root */
+    ENTRIES_MIN = ENTRIES_MAX / 4, /* of all nodes but the root, and leaves beside long names */
+    /* A change copies its leaf. So a larger leaf is split, unless it has only one item. */
+    LEAF_BYTES_MAX = 8192,
     /* With the header of malloc, nodes take multiples of NODE_STEP_BYTES. So most changes need no new
      * allocation, and freed nodes fit others. */
     NODE_STEP_BYTES = 64,
@@ -341,39 +344,140 @@ uint32_t tree_rank(const struct tree *tree, struct tree_bound bound)
     return rank;
 }
 
-struct tree_walk {
-    uint32_t to_skip, to_visit;
-    void (*visit)(void *data, struct tree_item item);
-    void *data;
-};
+/* ---- Reading in order ---- */
 
-static void node_visit(const struct tree *tree, struct tree_node *node, struct tree_walk *walk)
+static void cursor_enter(struct tree_cursor *cursor, struct tree_node *node)
 {
-    for (size_t i = 0, at = 0; i < node->n && walk->to_visit > 0; i++) {
-        if (node->height == 0) {
-            struct tree_item item;
-            at = leaf_read(tree, node, at, &item);
-            if (walk->to_skip > 0) {
-                walk->to_skip--;
-            } else {
-                walk->to_visit--;
-                walk->visit(walk->data, item);
-            }
-        } else if (walk->to_skip >= node_slots(node)[i].count) {
-            walk->to_skip -= node_slots(node)[i].count;
-        } else {
-            node_visit(tree, node_slots(node)[i].child, walk);
+    CHECK(cursor->depth < TREE_HEIGHT_MAX);
+    cursor->path[cursor->depth++] = (struct tree_place){.node = node};
+}
+
+/* Leave the nodes that were read to their end. Returns the place in the node that has the next item, or NULL
+ * if there is no such item. */
+static inline struct tree_place *cursor_settle(struct tree_cursor *cursor)
+{
+    for (; cursor->depth > 0; cursor->depth--) {
+        struct tree_place *place = &cursor->path[cursor->depth - 1];
+        if (place->at < (place->node->height == 0 ? place->node->len : place->node->n)) {
+            return place;
         }
     }
+    return NULL;
+}
+
+static void cursor_descend(struct tree_cursor *cursor, struct tree_place *place)
+{
+    cursor_enter(cursor, node_slots(place->node)[place->at++].child);
+}
+
+void tree_seek(const struct tree *tree, uint32_t rank, struct tree_cursor *cursor)
+{
+    CHECK(rank <= tree->count);
+    cursor->tree = tree;
+    cursor->depth = 0;
+    if (rank == tree->count) {
+        return;
+    }
+    cursor_enter(cursor, tree->root);
+    struct tree_place *place = cursor->path;
+    for (; place->node->height > 0; place++) {
+        for (; rank >= node_slots(place->node)[place->at].count; place->at++) {
+            rank -= node_slots(place->node)[place->at].count;
+        }
+        cursor_descend(cursor, place);
+    }
+    place->at = node_entry_offset(tree, place->node, rank);
+}
+
+bool tree_next(struct tree_cursor *cursor, struct tree_item *out)
+{
+    struct tree_place *place = cursor_settle(cursor);
+    if (place == NULL) {
+        return false;
+    }
+    for (; place->node->height > 0; place++) {
+        cursor_descend(cursor, place);
+    }
+    place->at = leaf_read(cursor->tree, place->node, place->at, out);
+    return true;
 }
 
 void tree_visit(const struct tree *tree, uint32_t first, uint32_t n,
     void (*visit)(void *data, struct tree_item item), void *data)
 {
-    CHECK((uint64_t)first + n <= tree->count);
-    struct tree_walk walk = {.to_skip = first, .to_visit = n, .visit = visit, .data = data};
-    if (n > 0) {
-        node_visit(tree, tree->root, &walk);
+    struct tree_cursor cursor;
+    struct tree_item item;
+    tree_seek(tree, first, &cursor);
+    for (uint32_t i = 0; i < n; i++) {
+        CHECK(tree_next(&cursor, &item));
+        visit(data, item);
+    }
+}
+
+/* ---- Comparing ---- */
+
+/* The key of the next item below @place. */
+static double place_next_key(const struct tree *tree, const struct tree_place *place)
+{
+    struct tree_item item;
+    if (place->node->height > 0) {
+        return node_slots(place->node)[place->at].key;
+    }
+    leaf_read(tree, place->node, place->at, &item);
+    return item.key;
+}
+
+/* Both places are in leaves. Pass the smaller of their next items, or both if these have the same key and
+ * name. Returns whether they were equal, and sets *@key to the key that was passed. */
+static bool places_pass_item(const struct tree *tree, struct tree_place *a, struct tree_place *b, double *key)
+{
+    struct tree_item x, y;
+    size_t x_end = leaf_read(tree, a->node, a->at, &x), y_end = leaf_read(tree, b->node, b->at, &y);
+    int order = x.key != y.key ? (x.key > y.key) - (x.key < y.key) : bytes_compare(x.name, y.name);
+    if (order <= 0) {
+        a->at = x_end;
+    }
+    if (order >= 0) {
+        b->at = y_end;
+    }
+    *key = order <= 0 ? x.key : y.key;
+    return order == 0 && x.extra == y.extra && signbit(x.extra) == signbit(y.extra);
+}
+
+void tree_compare(
+    const struct tree *a, const struct tree *b, void (*visit)(void *data, double key), void *data)
+{
+    struct tree_cursor in_a, in_b;
+    tree_seek(a, 0, &in_a);
+    tree_seek(b, 0, &in_b);
+    for (struct tree_place *x, *y;
+         (x = cursor_settle(&in_a)) != NULL && (y = cursor_settle(&in_b)) != NULL;) {
+        uint32_t x_height = x->node->height, y_height = y->node->height;
+        double key;
+        if (x_height == 0 && y_height == 0) {
+            if (!places_pass_item(a, x, y, &key)) {
+                visit(data, key);
+            }
+        } else if (x_height == y_height &&
+                   node_slots(x->node)[x->at].child == node_slots(y->node)[y->at].child) {
+            x->at++;
+            y->at++;
+        } else if (x_height == 0 && place_next_key(a, x) < place_next_key(b, y)) {
+            struct tree_item item; /* do not enter the other side's node: it may be shared */
+            x->at = leaf_read(a, x->node, x->at, &item);
+            visit(data, item.key);
+        } else if (y_height == 0 && place_next_key(b, y) < place_next_key(a, x)) {
+            struct tree_item item;
+            y->at = leaf_read(b, y->node, y->at, &item);
+            visit(data, item.key);
+        } else if (x_height > y_height) {
+            cursor_descend(&in_a, x);
+        } else {
+            cursor_descend(&in_b, y);
+        }
+    }
+    for (struct tree_item item; tree_next(&in_a, &item) || tree_next(&in_b, &item);) {
+        visit(data, item.key);
     }
 }
 
@@ -439,6 +543,11 @@ static struct tree_node *leaf_change(struct tree *tree, struct tree_node *leaf, 
     return leaf;
 }
 
+static bool node_is_too_large(const struct tree_node *node)
+{
+    return node->n > ENTRIES_MAX || (node->height == 0 && node->n > 1 && node->len > LEAF_BYTES_MAX);
+}
+
 /* Make @change below @node. The result is not shared, and may have one entry too many or too few. */
 static struct tree_node *subtree_change(struct tree *tree, struct tree_node *node, struct tree_change *change)
 {
@@ -449,13 +558,21 @@ static struct tree_node *subtree_change(struct tree *tree, struct tree_node *nod
     uint32_t i = node_search(tree, node, &change->bound), count_before = tree->count;
     struct slot *slot = &node_slots(node)[i];
     slot->child = subtree_change(tree, slot->child, change);
+    if (slot->child->n == 0) {
+        tree_node_free(tree, slot->child);
+        node = node_resize(tree, node, i * sizeof *slot, sizeof *slot, 0);
+        node->n--;
+        return node;
+    }
     slot->count += tree->count - count_before; /* modulo 2^32 */
     slot->key = node_first_key(tree, slot->child);
-    if (slot->child->n < ENTRIES_MIN) {
-        i = i > 0 ? i - 1 : 0;
+    uint32_t left = i > 0 ? i - 1 : 0;
+    if (slot->child->n < ENTRIES_MIN &&
+        node_slots(node)[left].child->len + node_slots(node)[left + 1].child->len <= LEAF_BYTES_MAX) {
+        i = left;
         node = node_join_children(tree, node, i);
     }
-    if (node_slots(node)[i].child->n > ENTRIES_MAX) {
+    if (node_is_too_large(node_slots(node)[i].child)) {
         node = node_split_child(tree, node, i);
     }
     return node;
@@ -467,7 +584,7 @@ static bool tree_apply(struct tree *tree, struct tree_item item, bool remove, do
     struct tree_node *root = tree->root != NULL ? tree->root : tree_node_create(tree, 0, 0, 0);
     root = subtree_change(tree, root, &change);
     tree->root = root;
-    if (root->n > ENTRIES_MAX) {
+    if (node_is_too_large(root)) {
         struct tree_node *parent = tree_node_create(tree, root->height + 1, 1, sizeof(struct slot));
         node_slots(parent)[0] = slot_for(tree, root);
         tree->root = node_split_child(tree, parent, 0);
@@ -496,9 +613,8 @@ bool tree_remove(struct tree *tree, struct tree_item item, double *old_extra)
 /* Returns the memory of @node and the nodes below. */
 static uint64_t tree_node_check(const struct tree *tree, struct tree_node *node)
 {
-    uint32_t root_min = node->height > 0 ? 2 : 1;
-    CHECK(
-        node->refs > 0 && node->n >= (node == tree->root ? root_min : ENTRIES_MIN) && node->n <= ENTRIES_MAX);
+    uint32_t inner_min = node == tree->root ? 2 : ENTRIES_MIN;
+    CHECK(node->refs > 0 && node->n >= (node->height > 0 ? inner_min : 1) && node->n <= ENTRIES_MAX);
     CHECK(node_entry_offset(tree, node, node->n) == node->len);
     uint64_t memory = node_memory_for(node->len);
     for (uint32_t i = 0; node->height > 0 && i < node->n; i++) {

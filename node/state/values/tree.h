@@ -44,6 +44,25 @@ uint32_t tree_rank(const struct tree *tree, struct tree_bound bound);
 void tree_visit(const struct tree *tree, uint32_t first, uint32_t n,
     void (*visit)(void *data, struct tree_item item), void *data);
 
+/* A place in a tree, from which items are read in their order. Valid until the tree changes. */
+enum { TREE_HEIGHT_MAX = 13 };
+struct tree_cursor {
+    const struct tree *tree;
+    uint32_t depth; /* the used elements of `path`; 0: at the end */
+    struct tree_place {
+        struct tree_node *node;
+        size_t at; /* in a leaf the offset of the next item, else the index of the next slot */
+    } path[TREE_HEIGHT_MAX];
+};
+/* Put @cursor before the item with @rank, which is at most the count. */
+void tree_seek(const struct tree *tree, uint32_t rank, struct tree_cursor *cursor);
+/* Read the next item. False: there is none. */
+bool tree_next(struct tree_cursor *cursor, struct tree_item *out);
+/* Visit, in ascending order, the keys of the items that are not equal in @a and @b. A key may be visited more
+ * than once. Nodes that the trees share are skipped, so the time follows the changes since they were one. */
+void tree_compare(
+    const struct tree *a, const struct tree *b, void (*visit)(void *data, double key), void *data);
+
 /* Add or replace @item; remove the item with its key and name. Both return whether there was such an item,
  * and then set *@old_extra. The name must not be borrowed from @tree, unless a copy of @tree keeps it
  * alive. */

@@ -62,10 +62,18 @@ struct value *value_create_tree(const struct value_trees *trees)
     _Static_assert(sizeof(struct value) % _Alignof(struct value_trees) == 0, "the trees must be aligned");
     struct value *v = xmalloc(sizeof *v + sizeof *trees);
     *v = (struct value){.refs = 1, .is_tree = true};
-    *value_trees(v) = (struct value_trees){.by_hash = tree_share(&trees->by_hash),
-        .by_score = tree_share(&trees->by_score),
-        .flat_bytes = trees->flat_bytes};
+    *value_trees(v) = *trees;
+    value_trees(v)->by_hash = tree_share(&trees->by_hash);
+    value_trees(v)->by_score = tree_share(&trees->by_score);
     return v;
+}
+
+uint32_t value_count(const struct value *v)
+{
+    if (v == NULL) {
+        return 0;
+    }
+    return v->is_tree ? value_trees(v)->by_hash.count : fields_count(value_bytes(v));
 }
 
 void value_embed(void *record, size_t offset, struct bytes content)

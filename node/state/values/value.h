@@ -8,6 +8,7 @@
 #include "node/state/values/tree.h"
 #include "proto/base/bytes.h"
 #include "proto/base/check.h"
+#include "proto/inner_key.h"
 #include "proto/value_type.h"
 
 /* Keep this header small: it adds to the memory of every key (see state_entry.h). */
@@ -40,10 +41,13 @@ static inline struct bytes value_bytes(const struct value *v)
     return bytes_of(v->data, v->len);
 }
 
-/* What a set in the form of a tree has instead of bytes; see value_set.c. */
+/* What a value in the form of a tree has instead of bytes; see value_form.h. */
 struct value_trees {
     struct tree by_hash, by_score;
     uint64_t flat_bytes; /* the length of the flat form */
+    /* The head of the large value from which the tree derives (large_value.h); `serial` is 0 if none. */
+    struct large_id id;
+    uint64_t serial;
 };
 /* Create a value that shares the nodes of @trees. */
 struct value *value_create_tree(const struct value_trees *trees);
@@ -51,6 +55,22 @@ static inline struct value_trees *value_trees(const struct value *v)
 {
     CHECK(v->is_tree);
     return (struct value_trees *)(uintptr_t)v->data;
+}
+
+/* @v may be NULL, or of any type. */
+static inline bool value_is_tree(const struct value *v)
+{
+    return v != NULL && v->is_tree;
+}
+/* The number of fields, members or items of @v, which is no string. NULL has none. */
+uint32_t value_count(const struct value *v);
+/* The length that @v, which may be NULL, has in the flat form. */
+static inline uint64_t value_flat_bytes(const struct value *v)
+{
+    if (v == NULL) {
+        return 0;
+    }
+    return v->is_tree ? value_trees(v)->flat_bytes : v->len;
 }
 
 /* A splice replaces `removed` bytes from the offset `at` on by `inserted`. The splices of a list are ordered

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/values/value_hash_tree.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -188,6 +189,9 @@ static bool hash_prepare_read(struct value *hash)
 bool value_hash_find(struct value *hash, struct bytes name, struct bytes *value)
 {
     struct located found;
+    if (value_is_tree(hash)) {
+        return hash_tree_find(hash, name, value);
+    }
     if (!hash_prepare_read(hash)) {
         return fields_find(hash_bytes(hash), name, value);
     }
@@ -200,13 +204,14 @@ bool value_hash_find(struct value *hash, struct bytes name, struct bytes *value)
 
 void value_hash_find_all(struct value *hash, const struct bytes *names, uint32_t n, struct bytes *values)
 {
-    if (n > NAMES_MAX || !hash_prepare_read(hash)) {
+    if (!value_is_tree(hash) && (n > NAMES_MAX || !hash_prepare_read(hash))) {
         fields_find_all(hash_bytes(hash), names, n, values);
         return;
     }
     for (uint32_t i = 0; i < n; i++) {
-        struct located found;
-        values[i] = locate_field(hash, names[i], &found) ? found.field.value : bytes_of(NULL, 0);
+        if (!value_hash_find(hash, names[i], &values[i])) {
+            values[i] = bytes_of(NULL, 0);
+        }
     }
 }
 
@@ -327,6 +332,9 @@ static struct value *hash_take_buf(struct buf *encoded)
 
 struct value *value_hash_set(struct value *hash, const struct field *fields, uint32_t n, uint32_t *added)
 {
+    if (value_is_tree(hash)) {
+        return hash_tree_set(hash, fields, n, added);
+    }
     struct buf encoded = {0};
     if (!value_is_large(hash) || n > NAMES_MAX) {
         *added = fields_set(hash_bytes(hash), fields, n, &encoded);
@@ -364,6 +372,9 @@ static bool name_is_among(struct bytes name, const struct bytes *names, uint32_t
 
 struct value *value_hash_remove(struct value *hash, const struct bytes *names, uint32_t n, uint32_t *removed)
 {
+    if (value_is_tree(hash)) {
+        return hash_tree_remove(hash, names, n, removed);
+    }
     if (!value_is_large(hash) || n > NAMES_MAX) {
         struct buf encoded = {0};
         *removed = fields_remove(hash_bytes(hash), names, n, &encoded);

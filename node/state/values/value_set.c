@@ -1,20 +1,13 @@
 /* Sets and sorted sets. The flat form is in value_set_flat.c. The other form is one or two trees:
  *
- *   by_hash    finds a member, and has the order of scans. Key: set_name_hash. Extra: the score, if sorted
+ *   by_hash    finds a member, and has the order of scans. Key: member_name_hash. Extra: the score, if sorted
  *   by_score   only in a sorted set: has the order of ranks. Key: the score
  *
  * Names with equal hashes are ordered by their bytes, so colliding names cost only more comparisons. */
 #include "node/state/values/value_set.h"
 
-#include <stdlib.h>
-
 #include "node/state/values/value_set_flat.h"
-#include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "proto/fields.h"
-#include "proto/limits.h"
-
-enum { NODES_RELEASED_AT_ONCE = 1024 }; /* of each tree */
 
 static bool trees_are_sorted(const struct value_trees *trees)
 {
@@ -23,23 +16,10 @@ static bool trees_are_sorted(const struct value_trees *trees)
 
 static struct tree_item item_by_hash(struct set_member m)
 {
-    return (struct tree_item){.key = set_name_hash(m.name), .name = m.name, .extra = m.score};
+    return (struct tree_item){.key = member_name_hash(m.name), .name = m.name, .extra = m.score};
 }
 
 /* ---- Reading ---- */
-
-bool value_is_tree(const struct value *v)
-{
-    return v != NULL && v->is_tree;
-}
-
-uint32_t set_count(const struct value *set)
-{
-    if (set == NULL) {
-        return 0;
-    }
-    return set->is_tree ? value_trees(set)->by_hash.count : fields_count(value_bytes(set));
-}
 
 double set_find(struct value *set, struct bytes name)
 {
@@ -138,7 +118,7 @@ uint64_t set_scan(struct value *set, uint64_t cursor, uint32_t steps,
 
 /* ---- Writing ---- */
 
-static void trees_change(struct value_trees *trees, uint8_t type, struct set_member m)
+void set_trees_change(struct value_trees *trees, uint8_t type, struct set_member m)
 {
     bool stays = !isnan(m.score);
     double old = 0, unused;
@@ -167,7 +147,7 @@ static struct value *tree_set_change(
     struct value_trees *trees = value_trees(set);
     CHECK(trees_are_sorted(trees) == (type == VALUE_ZSET));
     for (uint32_t i = 0; i < n; i++) {
-        trees_change(trees, type, changes[i]);
+        set_trees_change(trees, type, changes[i]);
     }
     if (trees->by_hash.count == 0) {
         value_unref(set);
@@ -192,70 +172,4 @@ struct value *set_change_owned(struct value *set, uint8_t type, const struct set
     struct value *result = set_change(set, type, changes, n);
     value_unref(set);
     return result;
-}
-
-/* ---- The two forms ---- */
-
-struct value *set_to_tree(struct value *set, uint8_t type)
-{
-    if (set->is_tree) {
-        return value_ref(set);
-    }
-    const struct value_trees empty = {
-        .by_hash = {.short_keys = true, .has_extras = type == VALUE_ZSET}, .flat_bytes = FIELDS_HEADER_BYTES};
-    uint32_t n = set_count(set);
-    struct set_member *members = xmalloc((n + (size_t)1) * sizeof *members);
-    flat_set_range(set, 0, n, members);
-    struct value *result = tree_set_change(value_create_tree(&empty), type, members, n);
-    free(members);
-    return result;
-}
-
-struct flat_writer {
-    uint8_t type;
-    struct buf out;
-};
-
-static void write_flat_member(void *data, struct set_member m)
-{
-    struct flat_writer *writer = data;
-    flat_set_add(&writer->out, writer->type, m);
-}
-
-struct value *set_to_flat(struct value *set, uint8_t type)
-{
-    if ((set->is_tree ? value_trees(set)->flat_bytes : set->len) > LIMIT_VALUE_BYTES) {
-        return NULL;
-    }
-    if (!set->is_tree) {
-        return value_ref(set);
-    }
-    struct flat_writer writer = {.type = type};
-    fields_begin(&writer.out);
-    trees_visit_ranks(value_trees(set), 0, set_count(set), write_flat_member, &writer);
-    fields_end(&writer.out, set_count(set));
-    CHECK(!writer.out.failed && writer.out.len == value_trees(set)->flat_bytes);
-    struct value *flat = value_create(buf_bytes(&writer.out));
-    buf_deinit(&writer.out);
-    return flat;
-}
-
-uint64_t value_memory(const struct value *v)
-{
-    if (!value_is_tree(v)) {
-        return v != NULL ? value_alloc_bytes(v->len) : 0;
-    }
-    const struct value_trees *trees = value_trees(v);
-    return sizeof *v + sizeof *trees + trees->by_hash.memory + trees->by_score.memory;
-}
-
-bool value_unref_gradually(struct value *v)
-{
-    if (value_is_tree(v) && v->refs == 1 &&
-        !(tree_release(&value_trees(v)->by_hash, NODES_RELEASED_AT_ONCE) &&
-            tree_release(&value_trees(v)->by_score, NODES_RELEASED_AT_ONCE))) {
-        return false;
-    }
-    value_unref(v);
-    return true;
 }

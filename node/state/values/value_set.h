@@ -1,7 +1,4 @@
-/* The values of sets and sorted sets. A value has one of two forms, which callers need not tell apart:
- *
- *   flat   the encoding of proto/value_type.h. Only this form is logged, stored in an entry, or flushed
- *   tree   for a large mapped collection: a change copies only what it touches. It has no value_bytes
+/* The values of sets and sorted sets, in both forms (value_form.h), which callers need not tell apart.
  *
  * In all functions @set NULL is a set without members, and @type is VALUE_SET or VALUE_ZSET. Names that are
  * returned are borrowed from @set. Pure. */
@@ -10,13 +7,16 @@
 
 #include <math.h>
 
-#include "node/state/values/value.h"
+#include "node/state/values/value_form.h"
 #include "proto/scores.h"
 
 /* The score that stands for no member. Test for it with isnan. */
 #define SET_ABSENT ((double)NAN)
 
-uint32_t set_count(const struct value *set);
+static inline uint32_t set_count(const struct value *set)
+{
+    return value_count(set);
+}
 /* The score of the member @name (0 in a set), or SET_ABSENT. */
 double set_find(struct value *set, struct bytes name);
 /* set_find for @n names, in about O(n + count) for a flat @set, or O(n log count) for a tree. */
@@ -42,19 +42,7 @@ struct value *set_change(struct value *set, uint8_t type, const struct set_membe
 /* Like set_change, but takes over the reference to @set, and so can change a tree in place. The names of
  * @changes must not be borrowed from @set. */
 struct value *set_change_owned(struct value *set, uint8_t type, const struct set_member *changes, uint32_t n);
-
-/* ---- The two forms ---- */
-
-bool value_is_tree(const struct value *v); /* @v may be NULL, or of any type */
-/* Return a reference to the same members as a tree. @set is not NULL. */
-struct value *set_to_tree(struct value *set, uint8_t type);
-/* Return a reference to the same members in the flat form; NULL if that would exceed LIMIT_VALUE_BYTES, which
- * is found out in O(1). @set is not NULL. */
-struct value *set_to_flat(struct value *set, uint8_t type);
-/* The memory that @v takes, as if it shared none with other values. @v may be NULL, or of any type. O(1). */
-uint64_t value_memory(const struct value *v);
-/* Give up a reference to @v, which may be of any type, over several calls that each take about a millisecond.
- * True: the reference is gone. Until then, @v is good only for more such calls. */
-bool value_unref_gradually(struct value *v);
+/* Like set_change, for one member of trees that are not shared with another value. */
+void set_trees_change(struct value_trees *trees, uint8_t type, struct set_member m);
 
 #endif

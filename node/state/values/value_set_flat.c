@@ -106,7 +106,7 @@ uint64_t flat_set_scan(struct value *set, uint32_t cursor, uint32_t steps,
     uint64_t end = whole ? hashes : cursor + (hashes / count + 1) * (steps > least ? steps : least);
     struct field field;
     for (size_t at = 0; fields_next(value_bytes(set), &at, &field);) {
-        uint32_t hash = whole ? cursor : set_name_hash(field.name);
+        uint32_t hash = whole ? cursor : member_name_hash(field.name);
         if (hash >= cursor && hash < end) {
             visit(data, flat_set_member(field));
         }

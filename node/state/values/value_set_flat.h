@@ -2,16 +2,8 @@
 #ifndef WB_NODE_VALUE_SET_FLAT_H
 #define WB_NODE_VALUE_SET_FLAT_H
 
-#include "node/state/values/value.h"
-#include "proto/fields.h"
+#include "node/state/values/value_form.h"
 #include "proto/scores.h"
-
-/* Scans of both forms go by this hash of the names, and a cursor is the lowest hash that was not visited. The
- * seed is fixed, so that a cursor is good on every node. */
-static inline uint32_t set_name_hash(struct bytes name)
-{
-    return (uint32_t)(bytes_hash(name, 0) >> 32);
-}
 
 double flat_set_find(struct value *set, struct bytes name);
 void flat_set_find_all(struct value *set, const struct bytes *names, uint32_t n, double *scores);

@@ -10,7 +10,7 @@
 bool hash_read(struct redis_call *c, struct hash *out)
 {
     struct transaction_value found;
-    transaction_get(c->t, c->args[1], &found);
+    transaction_get_members(c->t, c->args[1], &found);
     *out = (struct hash){.expires_at_ms = found.expires_at_ms};
     if (found.value == NULL) {
         return true;
@@ -20,39 +20,45 @@ bool hash_read(struct redis_call *c, struct hash *out)
         return false;
     }
     out->value = found.value;
-    out->fields = value_bytes(found.value);
     return true;
 }
 
-/* Write @value and take over its reference; NULL deletes the key. Returns false after replying with an error
- * if the value is too large. The changed fields are named by args[2], args[2 + @step], and so on. */
-static bool hash_write(struct redis_call *c, const struct hash *before, struct value *value, uint32_t step,
+/* Write @value and take over its reference; NULL deletes the key. The changed fields are named by args[2],
+ * args[2 + @step], and so on. */
+static void hash_write(struct redis_call *c, const struct hash *before, struct value *value, uint32_t step,
     struct bytes increment)
 {
-    if (value != NULL && value->len > LIMIT_VALUE_BYTES) {
-        resp_error_of(c->out, "ERR hash exceeds maximum allowed size (%d bytes with all of its fields)",
-            (int)LIMIT_VALUE_BYTES);
-        value_unref(value);
-        return false;
+    if (value_is_tree(value)) {
+        transaction_add_work(c->t, (uint64_t)c->n * 4 * HASH_FIELD_WORK_BYTES);
     }
     const struct transaction_change change = {
         .fields = c->args + 2, .n_fields = (c->n - 2) / step, .step = step, .increment = increment};
     transaction_update(c->t, c->args[1], VALUE_HASH, value, before->expires_at_ms, &change);
-    return true;
 }
 
-bool hash_write_field(
+void hash_write_field(
     struct redis_call *c, const struct hash *before, struct bytes text, struct bytes increment)
 {
     const struct field field = {.name = c->args[2], .value = text};
     uint32_t added;
-    return hash_write(c, before, value_hash_set(before->value, &field, 1, &added), 2, increment);
+    hash_write(c, before, value_hash_set(before->value, &field, 1, &added), 2, increment);
 }
 
 void hash_reply_too_long(struct redis_call *c)
 {
-    resp_error_of(c->out, "ERR the reply would be longer than %d bytes: ask for fewer fields at a time",
+    resp_error_of(c->out,
+        "ERR the reply would be longer than %d bytes: ask for fewer fields at a time, or use HSCAN",
         (int)HASH_REPLY_BYTES_MAX);
+}
+
+bool hash_reply_overflows(struct redis_call *c, size_t begin)
+{
+    if (c->out->out->len - begin <= HASH_REPLY_BYTES_MAX) {
+        return false;
+    }
+    c->out->out->len = begin;
+    hash_reply_too_long(c);
+    return true;
 }
 
 /* ---- Set ---- */
@@ -75,7 +81,8 @@ static bool set_fields(struct redis_call *c, uint32_t *added)
     }
     struct value *value = value_hash_set(hash.value, changes, n, added);
     free(changes);
-    return hash_write(c, &hash, value, 2, bytes_of(NULL, 0));
+    hash_write(c, &hash, value, 2, bytes_of(NULL, 0));
+    return true;
 }
 
 void redis_hset(struct redis_call *c)
@@ -105,10 +112,9 @@ void redis_hsetnx(struct redis_call *c)
         resp_integer(c->out, 0);
         return;
     }
-    if (hash_write_field(c, &hash, c->args[3], bytes_of(NULL, 0))) {
-        transaction_expect_absent(c->t, c->args[1]);
-        resp_integer(c->out, 1);
-    }
+    hash_write_field(c, &hash, c->args[3], bytes_of(NULL, 0));
+    transaction_expect_absent(c->t, c->args[1]);
+    resp_integer(c->out, 1);
 }
 
 void redis_hdel(struct redis_call *c)
@@ -123,10 +129,10 @@ void redis_hdel(struct redis_call *c)
      * have fields that the cached copy lacks. */
     const struct map *map = transaction_map(c->t, c->args[1]);
     if (removed == 0 &&
-        (hash.fields.len == 0 || map == NULL || maps_find_collection(map->owner, c->args[1]) != NULL)) {
+        (hash.value == NULL || map == NULL || maps_find_collection(map->owner, c->args[1]) != NULL)) {
         value_unref(value);
-    } else if (!hash_write(c, &hash, value, 1, bytes_of(NULL, 0))) {
-        return; /* a delete fails only if the hash was already too large */
+    } else {
+        hash_write(c, &hash, value, 1, bytes_of(NULL, 0));
     }
     resp_integer(c->out, removed);
 }
@@ -198,14 +204,26 @@ void redis_hlen(struct redis_call *c)
 {
     struct hash hash;
     if (hash_read(c, &hash)) {
-        resp_integer(c->out, fields_count(hash.fields));
+        resp_integer(c->out, value_count(hash.value));
     }
 }
 
-static void reply_fields(struct redis_call *c, struct bytes fields, bool names, bool values)
+static void reply_fields(struct redis_call *c, bool names, bool values)
 {
-    struct field field;
-    for (size_t at = 0; fields_next(fields, &at, &field);) {
+    struct hash hash;
+    if (!hash_read(c, &hash)) {
+        return;
+    }
+    const size_t begin = c->out->out->len;
+    const uint32_t count = value_count(hash.value);
+    if (names && values) {
+        resp_map(c->out, count);
+    } else {
+        resp_array(c->out, count);
+    }
+    struct value_cursor cursor;
+    for (value_seek(hash.value, 0, &cursor); cursor.index < count && !hash_reply_overflows(c, begin);) {
+        const struct field field = value_next(&cursor);
         if (names) {
             resp_bulk(c->out, field.name);
         }
@@ -213,31 +231,22 @@ static void reply_fields(struct redis_call *c, struct bytes fields, bool names, 
             resp_bulk(c->out, field.value);
         }
     }
+    if (value_is_tree(hash.value)) {
+        transaction_add_work(c->t, (uint64_t)cursor.index * HASH_FIELD_WORK_BYTES);
+    }
 }
 
 void redis_hgetall(struct redis_call *c)
 {
-    struct hash hash;
-    if (hash_read(c, &hash)) {
-        resp_map(c->out, fields_count(hash.fields));
-        reply_fields(c, hash.fields, true, true);
-    }
+    reply_fields(c, true, true);
 }
 
 void redis_hkeys(struct redis_call *c)
 {
-    struct hash hash;
-    if (hash_read(c, &hash)) {
-        resp_array(c->out, fields_count(hash.fields));
-        reply_fields(c, hash.fields, true, false);
-    }
+    reply_fields(c, true, false);
 }
 
 void redis_hvals(struct redis_call *c)
 {
-    struct hash hash;
-    if (hash_read(c, &hash)) {
-        resp_array(c->out, fields_count(hash.fields));
-        reply_fields(c, hash.fields, false, true);
-    }
+    reply_fields(c, false, true);
 }

@@ -45,9 +45,8 @@ void redis_hincrby(struct redis_call *c)
     number = map_bound_integer(field, number + by);
     char text[24];
     int len = snprintf(text, sizeof text, "%lld", (long long)number);
-    if (hash_write_field(c, &hash, bytes_of(text, (size_t)len), c->args[3])) {
-        resp_integer(c->out, number);
-    }
+    hash_write_field(c, &hash, bytes_of(text, (size_t)len), c->args[3]);
+    resp_integer(c->out, number);
 }
 
 void redis_hincrbyfloat(struct redis_call *c)
@@ -77,7 +76,6 @@ void redis_hincrbyfloat(struct redis_call *c)
         return;
     }
     redis_format_counter(find_column(c), before, c->args[3], text, &len);
-    if (hash_write_field(c, &hash, bytes_of(text, len), c->args[3])) {
-        resp_bulk(c->out, bytes_of(text, len));
-    }
+    hash_write_field(c, &hash, bytes_of(text, len), c->args[3]);
+    resp_bulk(c->out, bytes_of(text, len));
 }

@@ -1,50 +1,20 @@
-/* HSCAN and HRANDFIELD.
- *
- * HSCAN returns a hash of at most HSCAN_WHOLE_MAX fields in one step, as Redis does with small ones. In a
- * larger one, a field's position cannot be the cursor, because positions change when a field is removed. So
- * field names are hashed into HSCAN_BUCKETS buckets, and a cursor is the first bucket that was not scanned.
- * One step returns whole buckets, until it has at least COUNT fields.
- *
- * So a field that exists during the whole scan is returned exactly once, whatever else is added or removed,
- * and whichever nodes run the steps. A field that is added or removed meanwhile is returned once or not at
- * all. (If so many are removed that the rest is returned in one step, fields that were returned before come
- * again.)
- *
- * Each step reads the whole value. To keep the cost of a scan linear, COUNT is raised so that the scan takes
- * at most about HSCAN_STEPS_MAX steps. Even if all names fall into one bucket, the reply of a step is not
- * longer than the value. */
+/* HSCAN and HRANDFIELD. */
 #include <stdlib.h>
 
 #include "node/redis_port/commands/hashes/hashes.h"
+#include "node/redis_port/commands/sets/container.h"
 #include "node/redis_port/commands/sets/members.h"
 #include "proto/base/alloc.h"
-#include "proto/limits.h"
 
-enum { HSCAN_WHOLE_MAX = 512, HSCAN_BUCKETS = 4096, HSCAN_STEPS_MAX = 64 };
-
-static uint32_t hscan_bucket(struct bytes name)
+static void scan_field(void *data, struct field field)
 {
-    return (uint32_t)(bytes_hash(name, 0) >> 52);
-}
-_Static_assert(HSCAN_BUCKETS == 1 << (64 - 52), "the uppermost bits of a hash are its bucket");
-
-/* Return the end of the step that begins at the bucket @from, which is the first bucket of the next step. */
-static uint32_t step_end(struct bytes fields, uint32_t from, int64_t count)
-{
-    uint32_t in_bucket[HSCAN_BUCKETS] = {0};
-    struct field field;
-    for (size_t at = 0; fields_next(fields, &at, &field);) {
-        in_bucket[hscan_bucket(field.name)]++;
+    struct member_scan *scan = data;
+    if (member_scan_matches(scan, field.name)) {
+        member_scan_add(scan, field.name);
+        if (!scan->no_values) {
+            member_scan_add(scan, field.value);
+        }
     }
-    int64_t least = fields_count(fields) / HSCAN_STEPS_MAX, returned = 0;
-    uint32_t end = from;
-    while (end < HSCAN_BUCKETS && returned < (count > least ? count : least)) {
-        returned += in_bucket[end++];
-    }
-    while (end < HSCAN_BUCKETS && in_bucket[end] == 0) {
-        end++; /* skip empty buckets, so that the last step is not empty */
-    }
-    return end;
 }
 
 void redis_hscan(struct redis_call *c)
@@ -55,20 +25,12 @@ void redis_hscan(struct redis_call *c)
         (hash.value != NULL && !member_scan_parse(c, &scan))) {
         return;
     }
-    bool whole = fields_count(hash.fields) <= HSCAN_WHOLE_MAX;
-    uint32_t from = scan.cursor < HSCAN_BUCKETS ? (uint32_t)scan.cursor : HSCAN_BUCKETS;
-    uint32_t end = whole ? HSCAN_BUCKETS : step_end(hash.fields, from, scan.count);
-    struct field field;
-    for (size_t at = 0; fields_next(hash.fields, &at, &field);) {
-        uint32_t bucket = whole ? from : hscan_bucket(field.name);
-        if ((whole || (bucket >= from && bucket < end)) && member_scan_matches(&scan, field.name)) {
-            member_scan_add(&scan, field.name);
-            if (!scan.no_values) {
-                member_scan_add(&scan, field.value);
-            }
-        }
+    uint32_t steps = scan.count < UINT32_MAX ? (uint32_t)scan.count : UINT32_MAX;
+    if (value_is_tree(hash.value)) {
+        steps = steps < LIMIT_SCAN_LOOKS ? steps : LIMIT_SCAN_LOOKS;
+        transaction_add_work(c->t, (uint64_t)steps * HASH_FIELD_WORK_BYTES);
     }
-    member_scan_end(c, &scan, end == HSCAN_BUCKETS ? 0 : end);
+    member_scan_end(c, &scan, value_hash_scan(hash.value, scan.cursor, steps, scan_field, &scan));
 }
 
 /* ---- HRANDFIELD ---- */
@@ -89,13 +51,30 @@ static void reply_length(struct redis_call *c, uint64_t n, bool with_values)
     resp_array(c->out, with_values && c->out->protocol == 2 ? 2 * n : n);
 }
 
-static void reply_one(struct redis_call *c, struct bytes fields)
+static struct field field_at(const struct value *hash, uint64_t rank)
 {
-    uint64_t state = member_draw_begin(c), skip = member_draw_below(&state, fields_count(fields));
-    struct field field;
-    for (size_t at = 0; fields_next(fields, &at, &field) && skip > 0; skip--) {
+    struct value_cursor cursor;
+    value_seek(hash, (uint32_t)rank, &cursor);
+    return value_next(&cursor);
+}
+
+/* Reply with @n fields of a tree. If they are @distinct, there are no more than it has. */
+static void reply_tree_draws(
+    struct redis_call *c, const struct value *hash, uint64_t n, bool distinct, bool with_values)
+{
+    const uint32_t count = value_count(hash);
+    n = distinct && n > count ? count : n;
+    if (!container_afford_changes(c, n, "draw fewer at a time")) {
+        return;
     }
-    resp_bulk(c->out, field.name);
+    const size_t begin = c->out->out->len;
+    uint32_t *ranks = member_draw_ranks(c, count, (uint32_t)n, distinct);
+    reply_length(c, n, with_values);
+    for (uint32_t i = 0; i < n && !hash_reply_overflows(c, begin); i++) {
+        const struct field field = field_at(hash, ranks[i]);
+        reply_field(c, &field, with_values);
+    }
+    free(ranks);
 }
 
 /* Reply with @n different fields, each set of them equally likely, in the order of the hash as Redis does for
@@ -147,17 +126,19 @@ void redis_hrandfield(struct redis_call *c)
     if ((counted && !member_draw_parse(c, "withvalues", &count, &with_values)) || !hash_read(c, &hash)) {
         return;
     }
-    if (!counted) {
-        if (hash.fields.len == 0) {
-            resp_null(c->out);
-        } else {
-            reply_one(c, hash.fields);
-        }
-    } else if (hash.fields.len == 0 || count == 0) {
+    const uint64_t n = count < 0 ? (uint64_t)-count : (uint64_t)count;
+    if (!counted && hash.value == NULL) {
+        resp_null(c->out);
+    } else if (!counted) {
+        uint64_t state = member_draw_begin(c);
+        resp_bulk(c->out, field_at(hash.value, member_draw_below(&state, value_count(hash.value))).name);
+    } else if (hash.value == NULL || count == 0) {
         resp_array(c->out, 0);
+    } else if (value_is_tree(hash.value)) {
+        reply_tree_draws(c, hash.value, n, count > 0, with_values);
     } else if (count > 0) {
-        reply_sample(c, hash.fields, (uint64_t)count, with_values);
+        reply_sample(c, value_bytes(hash.value), n, with_values);
     } else {
-        reply_draws(c, hash.fields, (uint64_t)-count, with_values);
+        reply_draws(c, value_bytes(hash.value), n, with_values);
     }
 }

@@ -3,7 +3,7 @@
  * piece. */
 #include "node/redis_port/commands/sets/container.h"
 #include "node/redis_port/commands/number.h"
-#include "proto/fields.h"
+#include "node/state/values/large_value.h"
 
 enum {
     EMBEDDED_BYTES_MAX = 44,
@@ -85,12 +85,18 @@ static const char *object_encoding(uint8_t type, struct value *value)
 {
     switch (type) {
     case VALUE_HASH:
-        return hash_encoding(value_bytes(value));
+        return value_is_tree(value) ? "hashtable" : hash_encoding(value_bytes(value));
     case VALUE_SET:
         return set_encoding(value);
     case VALUE_ZSET:
         return zset_encoding(value);
+    case VALUE_LARGE_HASH:
+    case VALUE_LARGE_SET:
+        return "hashtable";
+    case VALUE_LARGE_ZSET:
+        return "skiplist";
     case VALUE_LIST:
+    case VALUE_LARGE_LIST:
         return "quicklist";
     default:
         return string_encoding(value_bytes(value));
@@ -164,6 +170,10 @@ void redis_memory_usage(struct redis_call *c)
     if (check_samples(c) && get_object(c, &now)) {
         uint64_t bytes = value_is_tree(now.value) ? c->args[2].len + value_memory(now.value)
                                                   : transaction_entry_bytes(c->args[2], now.value);
+        struct large_head head;
+        if (value_type_is_large(now.type) && large_head_decode(now.type, now.value, &head)) {
+            bytes += head.flat_bytes; /* without the load that the size of its tree would take */
+        }
         resp_integer(c->out, (int64_t)bytes);
     }
 }

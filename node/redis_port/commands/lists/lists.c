@@ -1,12 +1,12 @@
-/* Commands on the two ends of lists: those that push, pop and move items.
- *
- * A write that does not enlarge a list cannot fail with an error reply. So these commands reply first, while
- * the items are still borrowed, and write afterwards. */
+/* Commands on the two ends of lists: those that push, pop and move items. They reply first, while the items
+ * are still borrowed, and write afterwards. */
 #include <stdlib.h>
 
 #include "node/redis_port/commands/lists/lists_internal.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/base/alloc.h"
+
+enum side { SIDE_LEFT, SIDE_RIGHT };
 
 /* Returns false after replying with an error. */
 static bool parse_list_side(struct redis_call *c, struct bytes word, enum side *out)
@@ -20,13 +20,23 @@ static bool parse_list_side(struct redis_call *c, struct bytes word, enum side *
 }
 
 /* Find the @n outermost items on one @side of @list. */
-static struct item_span find_at_side(
-    struct redis_call *c, const struct value *list, enum side side, uint32_t n)
+static void find_at_side(
+    struct redis_call *c, const struct value *list, enum side side, uint32_t n, struct value_cursor *out)
 {
-    return items_find(c, list, side == SIDE_LEFT ? 0 : items_count(list) - n, n);
+    items_seek(c, list, side == SIDE_LEFT ? 0 : value_count(list) - n, out);
 }
 
 /* ---- Push ---- */
+
+/* Create a copy of @list to whose @side the @n @items were added, one after the other. */
+static struct value *with_pushed_items(
+    struct redis_call *c, const struct value *list, enum side side, const struct bytes *items, uint32_t n)
+{
+    struct value_cursor end;
+    find_at_side(c, list, side, 0, &end);
+    items_charge_handling(c, n);
+    return list_replace(&end, 0, items, n, side == SIDE_LEFT);
+}
 
 static void push_items(struct redis_call *c, enum side side, bool creates)
 {
@@ -38,12 +48,8 @@ static void push_items(struct redis_call *c, enum side side, bool creates)
         resp_integer(c->out, 0);
         return;
     }
-    items_charge_handling(c, c->n - 2);
-    struct value *longer = items_push(list.value, side, c->args + 2, c->n - 2);
-    const uint32_t count = items_count(longer);
-    if (container_write(c, &list, longer)) {
-        resp_integer(c->out, count);
-    }
+    resp_integer(c->out, value_count(list.value) + (c->n - 2));
+    container_write(c, &list, with_pushed_items(c, list.value, side, c->args + 2, c->n - 2));
 }
 
 void redis_lpush(struct redis_call *c)
@@ -71,24 +77,25 @@ void redis_rpushx(struct redis_call *c)
 /* Return the number of items that a pop of @wanted items takes from @list. */
 static uint32_t popped_count(const struct value *list, int64_t wanted)
 {
-    return wanted < items_count(list) ? (uint32_t)wanted : items_count(list);
+    return wanted < value_count(list) ? (uint32_t)wanted : value_count(list);
 }
 
 /* Remove @n items, at least one, from one @side of @list, and reply with each, the outermost first. */
 static void pop_items(struct redis_call *c, const struct container *list, enum side side, uint32_t n)
 {
-    const struct item_span span = find_at_side(c, list->value, side, n);
+    struct value_cursor first;
+    find_at_side(c, list->value, side, n, &first);
+    struct value_cursor cursor = first;
     struct bytes *items = xmalloc(n * sizeof *items);
-    size_t at = span.from;
     for (uint32_t i = 0; i < n; i++) {
-        items[side == SIDE_LEFT ? i : n - 1 - i] = items_next(list->value, &at);
+        items[side == SIDE_LEFT ? i : n - 1 - i] = value_next(&cursor).name;
     }
     for (uint32_t i = 0; i < n; i++) {
         resp_bulk(c->out, items[i]);
     }
     free(items);
     items_charge_handling(c, n);
-    container_write(c, list, items_replace(list->value, span, NULL, 0));
+    container_write(c, list, list_replace(&first, n, NULL, 0, false));
 }
 
 static void pop_one_item(struct redis_call *c, enum side side)
@@ -118,6 +125,9 @@ static void pop_counted_items(struct redis_call *c, enum side side)
         return;
     }
     const uint32_t n = popped_count(list.value, wanted);
+    if (!items_afford_removal(c, list.value, n)) {
+        return;
+    }
     resp_array(c->out, n);
     if (n > 0) {
         pop_items(c, &list, side, n);
@@ -191,6 +201,9 @@ void redis_lmpop(struct redis_call *c)
         return;
     }
     const uint32_t n = popped_count(list.value, wanted);
+    if (!items_afford_removal(c, list.value, n)) {
+        return;
+    }
     resp_array(c->out, 2);
     container_reply_key(c, list.key);
     resp_array(c->out, n);
@@ -212,22 +225,17 @@ static void move_item(struct redis_call *c, enum side from, enum side to)
     if (!container_read(c, c->args[2], VALUE_LIST, &target)) {
         return;
     }
-    const struct item_span span = find_at_side(c, source.value, from, 1);
-    size_t at = span.from;
-    const struct bytes item = items_next(source.value, &at);
-    struct value *rest = items_replace(source.value, span, NULL, 0);
-    if (bytes_equal(source.key, target.key)) {
-        resp_bulk(c->out, item);
-        container_write(c, &source, items_push(rest, to, &item, 1));
-        value_unref(rest);
-        return;
-    }
-    /* The target comes first: if it has no room, nothing may be written. */
-    if (!container_write(c, &target, items_push(target.value, to, &item, 1))) {
-        value_unref(rest);
-        return;
-    }
+    struct value_cursor place;
+    find_at_side(c, source.value, from, 1, &place);
+    struct value *rest = list_replace(&place, 1, NULL, 0, false);
+    const struct bytes item = value_next(&place).name;
     resp_bulk(c->out, item);
+    if (bytes_equal(source.key, target.key)) {
+        container_write(c, &source, with_pushed_items(c, rest, to, &item, 1));
+        value_unref(rest);
+        return;
+    }
+    container_write(c, &target, with_pushed_items(c, target.value, to, &item, 1));
     container_write(c, &source, rest);
 }
 

@@ -6,19 +6,19 @@ void redis_llen(struct redis_call *c)
 {
     struct container list;
     if (container_read(c, c->args[1], VALUE_LIST, &list)) {
-        resp_integer(c->out, items_count(list.value));
+        resp_integer(c->out, value_count(list.value));
     }
 }
 
 /* Find the item at @index. Returns false if there is none. */
 static bool find_indexed_item(
-    struct redis_call *c, const struct value *list, int64_t index, struct item_span *out)
+    struct redis_call *c, const struct value *list, int64_t index, struct value_cursor *out)
 {
-    const int64_t count = items_count(list);
+    const int64_t count = value_count(list);
     if (index < -count || index >= count) {
         return false;
     }
-    *out = items_find(c, list, (uint32_t)(index < 0 ? index + count : index), 1);
+    items_seek(c, list, (uint32_t)(index < 0 ? index + count : index), out);
     return true;
 }
 
@@ -26,7 +26,7 @@ void redis_lindex(struct redis_call *c)
 {
     struct container list;
     int64_t index;
-    struct item_span span;
+    struct value_cursor place;
     if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
@@ -37,8 +37,8 @@ void redis_lindex(struct redis_call *c)
     if (!redis_parse_argument(c->out, c->args[2], &index)) {
         return;
     }
-    if (find_indexed_item(c, list.value, index, &span)) {
-        resp_bulk(c->out, items_next(list.value, &span.from));
+    if (find_indexed_item(c, list.value, index, &place)) {
+        resp_bulk(c->out, value_next(&place).name);
     } else {
         resp_null(c->out);
     }
@@ -48,7 +48,7 @@ void redis_lset(struct redis_call *c)
 {
     struct container list;
     int64_t index;
-    struct item_span span;
+    struct value_cursor place;
     if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
@@ -59,16 +59,18 @@ void redis_lset(struct redis_call *c)
     if (!redis_parse_argument(c->out, c->args[2], &index)) {
         return;
     }
-    if (!find_indexed_item(c, list.value, index, &span)) {
+    if (!find_indexed_item(c, list.value, index, &place)) {
         resp_error(c->out, "ERR index out of range");
-    } else if (container_write(c, &list, items_replace(list.value, span, &c->args[3], 1))) {
+    } else {
+        container_write(c, &list, list_replace(&place, 1, &c->args[3], 1, false));
         resp_simple(c->out, "OK");
     }
 }
 
-/* Read the list args[1], and find its items from the index args[2] to the index args[3]. Returns false after
+/* Read the list args[1], and find its *@n items from the index args[2] to the index args[3]. Returns false after
  * replying with an error. */
-static bool read_item_range(struct redis_call *c, struct container *list, struct item_span *span)
+static bool read_item_range(
+    struct redis_call *c, struct container *list, struct value_cursor *place, uint32_t *n)
 {
     int64_t first, last;
     if (!redis_parse_argument(c->out, c->args[2], &first) ||
@@ -76,7 +78,7 @@ static bool read_item_range(struct redis_call *c, struct container *list, struct
         !container_read(c, c->args[1], VALUE_LIST, list)) {
         return false;
     }
-    const int64_t count = items_count(list->value);
+    const int64_t count = value_count(list->value);
     if (first < 0) {
         first = first < -count ? 0 : first + count;
     }
@@ -85,24 +87,23 @@ static bool read_item_range(struct redis_call *c, struct container *list, struct
     } else if (last >= count) {
         last = count - 1;
     }
-    *span = (struct item_span){0};
-    if (first <= last) {
-        *span = items_find(c, list->value, (uint32_t)first, (uint32_t)(last - first + 1));
-    }
+    *n = first <= last ? (uint32_t)(last - first + 1) : 0;
+    items_seek(c, list->value, *n > 0 ? (uint32_t)first : 0, place);
     return true;
 }
 
 void redis_lrange(struct redis_call *c)
 {
     struct container list;
-    struct item_span span;
-    if (!read_item_range(c, &list, &span)) {
+    struct value_cursor place;
+    uint32_t n;
+    if (!read_item_range(c, &list, &place, &n)) {
         return;
     }
-    items_charge_handling(c, span.n);
-    resp_array(c->out, span.n);
-    for (size_t at = span.from; at < span.to;) {
-        resp_bulk(c->out, items_next(list.value, &at));
+    items_charge_handling(c, n);
+    resp_array(c->out, n);
+    for (uint32_t i = 0; i < n; i++) {
+        resp_bulk(c->out, value_next(&place).name);
     }
 }
 
@@ -110,14 +111,18 @@ void redis_lrange(struct redis_call *c)
 void redis_ltrim(struct redis_call *c)
 {
     struct container list;
-    struct item_span kept;
-    if (!read_item_range(c, &list, &kept)) {
+    struct value_cursor place;
+    uint32_t kept;
+    if (!read_item_range(c, &list, &place, &kept)) {
+        return;
+    }
+    const uint32_t removed = value_count(list.value) - kept;
+    if (!items_afford_removal(c, list.value, kept < removed ? kept : removed)) {
         return;
     }
     if (list.value != NULL) {
-        struct bytes encoded = bytes_of(list.value->data + kept.from, kept.to - kept.from);
-        bool whole = kept.n == items_count(list.value);
-        container_write(c, &list, whole ? value_ref(list.value) : items_create(encoded, kept.n));
+        items_charge_walk(c, value_is_tree(list.value) ? 0 : kept);
+        container_write(c, &list, removed == 0 ? value_ref(list.value) : list_keep(&place, kept));
     }
     resp_simple(c->out, "OK");
 }

@@ -1,7 +1,6 @@
-/* Commands that search a list for equal items: LINSERT, LREM and LPOS. The flat form can only be walked
+/* Commands that search a list for equal items: LINSERT, LREM and LPOS. A list can only be walked
  * forwards, so a search from the end first counts the matches. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "node/redis_port/commands/lists/lists_internal.h"
 #include "node/redis_port/commands/number.h"
@@ -10,37 +9,31 @@
 /* A walk over a part of a list, from match to match. */
 struct item_search {
     struct redis_call *call;
-    const struct value *list;
     struct bytes wanted;
-    uint32_t index, end; /* the indexes of the next item, and of the first item that is not searched */
-    size_t at;           /* the offset of the next item */
-    size_t match_at;     /* the offset of the last match, whose index is index - 1 */
+    struct value_cursor next;
+    uint32_t end; /* the index of the first item that is not searched */
 };
 
 /* Begin a search among the @n items from the index @first on. */
 static struct item_search item_search_begin(
     struct redis_call *c, const struct value *list, struct bytes wanted, uint32_t first, uint32_t n)
 {
-    return (struct item_search){.call = c,
-        .list = list,
-        .wanted = wanted,
-        .index = first,
-        .end = first + n,
-        .at = items_find(c, list, first, 0).from};
+    struct item_search search = {.call = c, .wanted = wanted, .end = first + n};
+    items_seek(c, list, first, &search.next);
+    return search;
 }
 
 /* Move behind the next @n matches, or to the end. Returns how many there were. */
 static inline uint32_t item_search_skip(struct item_search *s, uint64_t n)
 {
-    const uint32_t first = s->index;
+    const uint32_t first = s->next.index;
     uint32_t skipped = 0;
-    for (; skipped < n && s->index < s->end; s->index++) {
-        s->match_at = s->at;
-        if (bytes_equal(items_next(s->list, &s->at), s->wanted)) {
+    while (skipped < n && s->next.index < s->end) {
+        if (bytes_equal(value_next(&s->next).name, s->wanted)) {
             skipped++;
         }
     }
-    items_charge_walk(s->call, s->index - first + skipped); /* a match takes longer than another item */
+    items_charge_walk(s->call, s->next.index - first + skipped); /* a match takes longer than another item */
     return skipped;
 }
 
@@ -80,40 +73,29 @@ void redis_linsert(struct redis_call *c)
     if (!container_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
-    const uint32_t count = items_count(list.value);
+    const uint32_t count = value_count(list.value);
     struct item_search search = item_search_begin(c, list.value, c->args[3], 0, count);
     if (!item_search_next(&search)) {
         resp_integer(c->out, list.value != NULL ? -1 : 0);
         return;
     }
-    const size_t at = after ? search.at : search.match_at;
-    const struct item_span place = {.from = at, .to = at};
-    if (container_write(c, &list, items_replace(list.value, place, &c->args[4], 1))) {
-        resp_integer(c->out, count + 1);
+    if (!after) {
+        items_seek(c, list.value, search.next.index - 1, &search.next);
     }
+    container_write(c, &list, list_replace(&search.next, 0, &c->args[4], 1, false));
+    resp_integer(c->out, count + 1);
 }
 
-/* ---- LREM ---- */
-
-/* Write @list without the next @n matches of @search, or all if it has fewer. Returns their number. */
-static uint32_t remove_matches(const struct container *list, struct item_search *search, uint64_t n)
+/* Return the indexes of the next @wanted matches of @search, or of all if it has fewer, and set *@n. The caller
+ * frees them. */
+static uint32_t *item_search_collect(struct item_search *search, uint64_t wanted, uint32_t *n)
 {
-    const struct value *old = list->value;
-    uint8_t *kept = xmalloc(old->len);
-    size_t len = 0, from = FIELDS_HEADER_BYTES;
-    uint32_t removed = 0;
-    for (; removed < n && item_search_next(search); removed++) {
-        memcpy(kept + len, old->data + from, search->match_at - from);
-        len += search->match_at - from;
-        from = search->at;
+    const uint32_t left = search->end - search->next.index;
+    uint32_t *indexes = xmalloc(((wanted < left ? wanted : left) + 1) * sizeof *indexes);
+    for (*n = 0; *n < wanted && item_search_next(search); (*n)++) {
+        indexes[*n] = search->next.index - 1;
     }
-    if (removed > 0) {
-        memcpy(kept + len, old->data + from, old->len - from);
-        len += old->len - from;
-        container_write(search->call, list, items_create(bytes_of(kept, len), items_count(old) - removed));
-    }
-    free(kept);
-    return removed;
+    return indexes;
 }
 
 void redis_lrem(struct redis_call *c)
@@ -128,12 +110,19 @@ void redis_lrem(struct redis_call *c)
         resp_integer(c->out, 0);
         return;
     }
-    struct item_search search = item_search_begin(c, list.value, c->args[3], 0, items_count(list.value));
+    struct item_search search = item_search_begin(c, list.value, c->args[3], 0, value_count(list.value));
     uint64_t n = count == 0 ? UINT64_MAX : magnitude_of_count(count);
     if (count < 0) {
         n = item_search_from_end(&search, 0, n);
     }
-    resp_integer(c->out, remove_matches(&list, &search, n));
+    uint32_t removed, *indexes = item_search_collect(&search, n, &removed);
+    if (items_afford_removal(c, list.value, removed)) {
+        if (removed > 0) {
+            container_write(c, &list, list_remove_items(list.value, indexes, removed));
+        }
+        resp_integer(c->out, removed);
+    }
+    free(indexes);
 }
 
 /* ---- LPOS ---- */
@@ -174,7 +163,7 @@ static bool parse_lpos_option(struct redis_call *c, uint32_t at, struct lpos_opt
 static uint32_t *find_positions(
     struct redis_call *c, const struct value *list, const struct lpos_options *o, uint32_t *n)
 {
-    const uint32_t count = items_count(list);
+    const uint32_t count = value_count(list);
     const uint32_t searched = o->maxlen > 0 && o->maxlen < count ? (uint32_t)o->maxlen : count;
     uint32_t wanted = o->count > 0 && o->count < searched ? (uint32_t)o->count : searched;
     if (o->count < 0) {
@@ -188,11 +177,7 @@ static uint32_t *find_positions(
     } else {
         item_search_skip(&search, passed);
     }
-    uint32_t *positions = xmalloc((wanted + 1) * sizeof *positions);
-    for (*n = 0; *n < wanted && item_search_next(&search); (*n)++) {
-        positions[*n] = search.index - 1;
-    }
-    return positions;
+    return item_search_collect(&search, wanted, n);
 }
 
 void redis_lpos(struct redis_call *c)

@@ -32,7 +32,7 @@ bool container_afford_changes(struct redis_call *c, uint64_t members, const char
 bool container_read(struct redis_call *c, struct bytes key, uint8_t type, struct container *out)
 {
     struct transaction_value found;
-    transaction_get(c->t, key, &found);
+    transaction_get_members(c->t, key, &found);
     if (found.value != NULL && found.type != type) {
         resp_error(c->out, redis_error_wrongtype);
         return false;
@@ -42,40 +42,17 @@ bool container_read(struct redis_call *c, struct bytes key, uint8_t type, struct
     return true;
 }
 
-/* Release @value, and reply with an error, if it is too large for wb.entry. */
-static bool collection_check_size(struct redis_call *c, struct bytes key, uint8_t type, struct value *value)
+void container_write(struct redis_call *c, const struct container *before, struct value *value)
 {
-    if (value == NULL || value->len <= LIMIT_VALUE_BYTES || transaction_map(c->t, key) != NULL) {
-        return true;
-    }
-    resp_error_of(c->out, "ERR %s exceeds maximum allowed size (%d bytes): %s", value_type_name(type),
-        (int)LIMIT_VALUE_BYTES,
-        type == VALUE_LIST ? "shorten it with LTRIM"
-                           : "keep a larger one in a table, with wb.map and members");
-    value_unref(value);
-    return false;
+    transaction_update(
+        c->t, before->key, before->type, value, before->expires_at_ms, &(struct transaction_change){0});
 }
 
-static bool collection_update(struct redis_call *c, const struct container *before, struct value *value,
-    const struct transaction_change *change)
-{
-    if (!collection_check_size(c, before->key, before->type, value)) {
-        return false;
-    }
-    transaction_update(c->t, before->key, before->type, value, before->expires_at_ms, change);
-    return true;
-}
-
-bool container_write(struct redis_call *c, const struct container *before, struct value *value)
-{
-    return collection_update(c, before, value, &(struct transaction_change){0});
-}
-
-bool container_change(struct redis_call *c, const struct container *before, const struct set_member *changes,
+void container_change(struct redis_call *c, const struct container *before, const struct set_member *changes,
     uint32_t n, struct bytes increment)
 {
     if (n == 0) {
-        return true;
+        return;
     }
     struct bytes one, *names = n == 1 ? &one : xmalloc(n * sizeof *names);
     for (uint32_t i = 0; i < n; i++) {
@@ -83,18 +60,15 @@ bool container_change(struct redis_call *c, const struct container *before, cons
     }
     const struct transaction_change change = {
         .fields = names, .n_fields = n, .step = 1, .increment = increment};
-    bool written = collection_update(c, before, set_change(before->value, before->type, changes, n), &change);
+    transaction_update(c->t, before->key, before->type, set_change(before->value, before->type, changes, n),
+        before->expires_at_ms, &change);
     if (names != &one) {
         free(names);
     }
-    return written;
 }
 
 bool container_store(struct redis_call *c, struct bytes key, uint8_t type, struct value *value)
 {
-    if (!collection_check_size(c, key, type, value)) {
-        return false;
-    }
     if (value == NULL) {
         return container_store_nothing(c, key, type);
     }

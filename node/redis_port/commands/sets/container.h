@@ -30,15 +30,15 @@ struct container {
 /* Read @key. Returns false after replying with WRONGTYPE if it exists with another type than @type. */
 bool container_read(struct redis_call *c, struct bytes key, uint8_t type, struct container *out);
 /* Write @value, a changed form of what @before has, and take over its reference; NULL deletes the key. The
- * expiry stays. Returns false after replying with an error if the value is too large. */
-bool container_write(struct redis_call *c, const struct container *before, struct value *value);
+ * expiry stays. A value that is too large refuses the whole transaction, whatever the command replies. */
+void container_write(struct redis_call *c, const struct container *before, struct value *value);
 /* Apply the @n @changes (see set_change) to the set or sorted set @before, and write it like
  * container_write. Pass only changes that make a difference: with none, nothing is written. @increment is
  * the number that the one change has added to the score; its data is NULL for other commands. */
-bool container_change(struct redis_call *c, const struct container *before, const struct set_member *changes,
+void container_change(struct redis_call *c, const struct container *before, const struct set_member *changes,
     uint32_t n, struct bytes increment);
-/* Replace @key, whatever it has, by @value without an expiry, as the STORE commands do. @value and the result
- * are as in container_write. */
+/* Replace @key, whatever it has, by @value without an expiry, as the STORE commands do. @value is as in
+ * container_write, and the result as in container_store_nothing. */
 bool container_store(struct redis_call *c, struct bytes key, uint8_t type, struct value *value);
 /* Delete @key, because a command's result of @type is empty. Returns false after replying with an error if a
  * mapping would refuse any other result: the command must not delete rows that it cannot write. */

@@ -1,7 +1,10 @@
 #include "node/redis_port/commands/sets/members.h"
 
+#include <stdlib.h>
+
 #include "node/redis_port/commands/glob.h"
 #include "node/redis_port/commands/number.h"
+#include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
 enum {
@@ -121,4 +124,49 @@ uint64_t member_draw_below(uint64_t *state, uint64_t n)
         drawn = redis_random_next(state);
     } while (drawn > UINT64_MAX - rest);
     return drawn % n;
+}
+
+/* Add @rank to a hash table with @mask + 1 slots, in which 0 is an empty slot. False: it was there. */
+static bool add_drawn_rank(uint32_t *slots, uint32_t mask, uint32_t rank)
+{
+    uint32_t at = (uint32_t)(rank * 0x9e3779b97f4a7c15u >> 32) & mask;
+    for (; slots[at] != 0; at = (at + 1) & mask) {
+        if (slots[at] == rank + 1) {
+            return false;
+        }
+    }
+    slots[at] = rank + 1;
+    return true;
+}
+
+/* Draw @n different ranks below @count, each set of them equally likely, in O(n). (Floyd's algorithm;
+ * Bentley, Programming Pearls: A Sample of Brilliance, 1987.) */
+static void draw_distinct_ranks(uint64_t *state, uint32_t count, uint32_t n, uint32_t *ranks)
+{
+    uint32_t size = 2;
+    while (size < 2 * n) {
+        size *= 2;
+    }
+    uint32_t *slots = xcalloc(size, sizeof *slots);
+    for (uint32_t i = 0, last = count - n; i < n; i++, last++) {
+        ranks[i] = (uint32_t)member_draw_below(state, last + 1);
+        if (!add_drawn_rank(slots, size - 1, ranks[i])) {
+            ranks[i] = last;
+            add_drawn_rank(slots, size - 1, last);
+        }
+    }
+    free(slots);
+}
+
+uint32_t *member_draw_ranks(const struct redis_call *c, uint32_t count, uint32_t n, bool distinct)
+{
+    uint64_t state = member_draw_begin(c);
+    uint32_t *ranks = xmalloc((n + (size_t)1) * sizeof *ranks);
+    if (distinct) {
+        draw_distinct_ranks(&state, count, n, ranks);
+    }
+    for (uint32_t i = 0; !distinct && i < n; i++) {
+        ranks[i] = (uint32_t)member_draw_below(&state, count);
+    }
+    return ranks;
 }

@@ -35,5 +35,8 @@ bool member_draw_parse(struct redis_call *c, const char *with, int64_t *count, b
 uint64_t member_draw_begin(const struct redis_call *c);
 /* Return a uniform random number below @n. */
 uint64_t member_draw_below(uint64_t *state, uint64_t n);
+/* Return @n uniform random ranks below @count, which the caller frees. If they are @distinct, @n is at most
+ * @count. */
+uint32_t *member_draw_ranks(const struct redis_call *c, uint32_t count, uint32_t n, bool distinct);
 
 #endif

@@ -71,9 +71,8 @@ static void add_or_remove_members(struct redis_call *c, double score)
     for (uint32_t i = 0; i < n; i++) {
         changes[i].score = score;
     }
-    if (container_change(c, &set, changes, n, no_increment)) {
-        resp_integer(c->out, n);
-    }
+    container_change(c, &set, changes, n, no_increment);
+    resp_integer(c->out, n);
     value_unref(distinct);
     free(changes);
     free(before);
@@ -104,14 +103,10 @@ void redis_smove(struct redis_call *c)
         return;
     }
     if (!bytes_equal(from.key, to.key)) {
-        /* The destination comes first, because only an addition can fail. */
-        if (isnan(set_find(to.value, name)) &&
-            !container_change(c, &to, &(struct set_member){name, 0}, 1, no_increment)) {
-            return;
+        if (isnan(set_find(to.value, name))) {
+            container_change(c, &to, &(struct set_member){name, 0}, 1, no_increment);
         }
-        if (!container_change(c, &from, &(struct set_member){name, SET_ABSENT}, 1, no_increment)) {
-            return;
-        }
+        container_change(c, &from, &(struct set_member){name, SET_ABSENT}, 1, no_increment);
     }
     resp_integer(c->out, 1);
 }

@@ -9,38 +9,6 @@
 enum { TREE_DRAWS_MAX = 10000 }; /* each has cache misses */
 static const char draw_advice[] = "ask for fewer at a time";
 
-/* Add @rank to a hash table with @mask + 1 slots, in which 0 is an empty slot. False: it was there. */
-static bool add_drawn_rank(uint32_t *slots, uint32_t mask, uint32_t rank)
-{
-    uint32_t at = (uint32_t)(rank * 0x9e3779b97f4a7c15u >> 32) & mask;
-    for (; slots[at] != 0; at = (at + 1) & mask) {
-        if (slots[at] == rank + 1) {
-            return false;
-        }
-    }
-    slots[at] = rank + 1;
-    return true;
-}
-
-/* Draw @n different ranks below @count, each set of them equally likely, in O(n). (Floyd's algorithm;
- * Bentley, Programming Pearls: A Sample of Brilliance, 1987.) */
-static void draw_distinct_ranks(uint64_t *state, uint32_t count, uint32_t n, uint32_t *ranks)
-{
-    uint32_t size = 2;
-    while (size < 2 * n) {
-        size *= 2;
-    }
-    uint32_t *slots = xcalloc(size, sizeof *slots);
-    for (uint32_t i = 0, last = count - n; i < n; i++, last++) {
-        ranks[i] = (uint32_t)member_draw_below(state, last + 1);
-        if (!add_drawn_rank(slots, size - 1, ranks[i])) {
-            ranks[i] = last;
-            add_drawn_rank(slots, size - 1, last);
-        }
-    }
-    free(slots);
-}
-
 /* Is it cheaper to list all members of @set than to look up @n ranks? */
 static bool listing_is_cheaper(const struct value *set, uint64_t n)
 {
@@ -56,7 +24,7 @@ static bool listing_is_cheaper(const struct value *set, uint64_t n)
 static struct set_member *draw_members(struct redis_call *c, struct value *set, uint64_t n, bool distinct)
 {
     if (value_is_tree(set) && n > TREE_DRAWS_MAX) {
-        resp_error_of(c->out, "TOOBIG one command can draw at most %d members of a mapped key: %s",
+        resp_error_of(c->out, "TOOBIG one command can draw at most %d members of a large or mapped key: %s",
             (int)TREE_DRAWS_MAX, draw_advice);
         return NULL;
     }
@@ -65,18 +33,13 @@ static struct set_member *draw_members(struct redis_call *c, struct value *set, 
         (listed && !container_afford(c, set_count(set), 0, draw_advice))) {
         return NULL;
     }
-    uint64_t state = member_draw_begin(c);
-    uint32_t *ranks = xmalloc((n + 1) * sizeof *ranks);
-    if (distinct) {
-        draw_distinct_ranks(&state, set_count(set), (uint32_t)n, ranks);
-    }
+    uint32_t *ranks = member_draw_ranks(c, set_count(set), (uint32_t)n, distinct);
     struct set_member *all = listed ? sets_all(set) : NULL, *drawn = xmalloc((n + 1) * sizeof *drawn);
     for (uint32_t i = 0; i < n; i++) {
-        uint32_t rank = distinct ? ranks[i] : (uint32_t)member_draw_below(&state, set_count(set));
         if (listed) {
-            drawn[i] = all[rank];
+            drawn[i] = all[ranks[i]];
         } else {
-            set_range(set, rank, 1, &drawn[i]);
+            set_range(set, ranks[i], 1, &drawn[i]);
         }
     }
     free(all);
@@ -147,7 +110,8 @@ static void pop_random_members(struct redis_call *c, const struct container *set
     for (uint32_t i = 0; drawn != NULL && i < n; i++) {
         drawn[i].score = SET_ABSENT;
     }
-    if (drawn != NULL && container_change(c, set, drawn, n, bytes_of(NULL, 0))) {
+    if (drawn != NULL) {
+        container_change(c, set, drawn, n, bytes_of(NULL, 0));
         if (c->n == 2) {
             resp_bulk(c->out, drawn[0].name);
         } else {

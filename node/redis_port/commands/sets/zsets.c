@@ -178,9 +178,10 @@ static void zadd_increment(
     m.score = stored_score(score);
     /* A column may notice an increment that is too small for a double. */
     bool changes = score != old || (by != 0 && column != NULL);
-    if (!changes || container_change(c, set, &m, 1, increment)) {
-        container_reply_score(c->out, score);
+    if (changes) {
+        container_change(c, set, &m, 1, increment);
     }
+    container_reply_score(c->out, score);
 }
 
 /* Give the members their scores, one after the other, since a name may repeat. @members is overwritten. */
@@ -206,9 +207,8 @@ static void zadd_members(
             members[n_changes++] = members[i];
         }
     }
-    if (container_change(c, set, members, n_changes, (struct bytes){0})) {
-        resp_integer(c->out, counted);
-    }
+    container_change(c, set, members, n_changes, (struct bytes){0});
+    resp_integer(c->out, counted);
     free(old);
     free(first);
 }
@@ -277,9 +277,8 @@ void redis_zrem(struct redis_call *c)
             members[removed++] = members[i];
         }
     }
-    if (container_change(c, &set, members, removed, (struct bytes){0})) {
-        resp_integer(c->out, removed);
-    }
+    container_change(c, &set, members, removed, (struct bytes){0});
+    resp_integer(c->out, removed);
     free(old);
     free(first);
     free(members);

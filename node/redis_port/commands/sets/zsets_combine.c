@@ -56,7 +56,7 @@ static bool read_combine_inputs(struct redis_call *c, struct combination *k)
     k->inputs = xmalloc(k->n_inputs * sizeof *k->inputs);
     for (uint32_t i = 0; i < k->n_inputs; i++) {
         struct transaction_value found;
-        transaction_get(c->t, keys[i], &found);
+        transaction_get_members(c->t, keys[i], &found);
         if (found.value != NULL && !value_type_is_set(found.type)) {
             resp_error(c->out, redis_error_wrongtype);
             return false;

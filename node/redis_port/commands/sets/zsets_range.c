@@ -421,22 +421,21 @@ static struct value *flat_without_range(const struct range *range)
     return left > 0 ? value_create_spliced(old, splices, 2) : NULL;
 }
 
-static bool remove_named_members(
+static void remove_named_members(
     struct redis_call *c, const struct range *range, const struct set_member *members)
 {
     struct set_member *changes = xmalloc((range->n + (size_t)1) * sizeof *changes);
     for (uint32_t i = 0; i < range->n; i++) {
         changes[i] = (struct set_member){.name = members[i].name, .score = SET_ABSENT};
     }
-    bool written = container_change(c, &range->set, changes, range->n, (struct bytes){0});
+    container_change(c, &range->set, changes, range->n, (struct bytes){0});
     free(changes);
-    return written;
 }
 
 static void remove_range(struct redis_call *c, const struct range *range, range_reply_function *reply)
 {
     static const char advice[] = "remove the members in steps, or use SQL";
-    /* A key in wb.entry can always be trimmed. Only a mapping needs the names of the removed members. */
+    /* A flat value can always be trimmed. Only a mapping needs the names of the removed members. */
     bool at_once = range->n > COLLECTION_CHANGES_MAX && !value_is_tree(range->set.value) &&
                    transaction_map(c->t, range->set.key) == NULL;
     if (!at_once && !container_afford_changes(c, range->n, advice)) {
@@ -447,10 +446,12 @@ static void remove_range(struct redis_call *c, const struct range *range, range_
         return;
     }
     struct value *names_owner = range->n > 0 ? value_ref(range->set.value) : NULL;
-    if (at_once ? container_write(c, &range->set, flat_without_range(range))
-                : remove_named_members(c, range, members)) {
-        reply(c, range, members);
+    if (at_once) {
+        container_write(c, &range->set, flat_without_range(range));
+    } else {
+        remove_named_members(c, range, members);
     }
+    reply(c, range, members);
     value_unref(names_owner);
     free(members);
 }

@@ -20,7 +20,7 @@ static void put_numbers(
         members[i] = (struct set_member){bytes_from_text(names[i]), type == VALUE_ZSET ? first + i : 0};
     }
     struct value *flat = set_change(NULL, type, members, n);
-    transaction_put(t, bytes_from_text(key), type, tree ? set_to_tree(flat, type) : value_ref(flat), 0);
+    transaction_put(t, bytes_from_text(key), type, tree ? value_to_tree(flat, type) : value_ref(flat), 0);
     value_unref(flat);
     free(members);
     free(names);

@@ -58,6 +58,11 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     }
 }
 
+void transaction_get_members(struct transaction *t, struct bytes key, struct transaction_value *out)
+{
+    transaction_get(t, key, out);
+}
+
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change)
 {

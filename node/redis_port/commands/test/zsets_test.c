@@ -163,7 +163,7 @@ static void put_zset(struct transaction *t, const char *key, struct value *set)
 static void put_tree(struct transaction *t, const char *key, uint32_t n, int digits)
 {
     struct value *flat = numbered_zset(n, digits);
-    put_zset(t, key, set_to_tree(flat, VALUE_ZSET));
+    put_zset(t, key, value_to_tree(flat, VALUE_ZSET));
     value_unref(flat);
 }
 
@@ -238,7 +238,7 @@ TEST_WITH(a_range_of_names_is_found_in_a_tree, begin, end)
     put_tree(t, "z", 2000, 4);
     assert_says(t, "ZUNIONSTORE z 1 z WEIGHTS 0", ":2000");
     transaction_get(t, bytes_from_text("z"), &level);
-    put_zset(t, "z", set_to_tree(level.value, VALUE_ZSET));
+    put_zset(t, "z", value_to_tree(level.value, VALUE_ZSET));
     assert_says(t, "ZLEXCOUNT z (0100 [1500", ":1400");
     assert_says(t, "ZLEXCOUNT z [ (1", ":1000");
     assert_says(t, "ZREVRANGEBYLEX z (17 - LIMIT 1 2", "*2 $4 1698 $4 1697");

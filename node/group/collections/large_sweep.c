@@ -1,0 +1,180 @@
+#include "node/group/collections/large_sweep.h"
+
+#include "node/group/database/database_reads.h"
+#include "node/group/requests/large_write.h"
+#include "proto/slot.h"
+
+enum {
+    PASS_PAUSE_MS = 5000,
+    ANCHOR_PAUSE_MS = 10, /* so many large values cost the database little */
+    STEP_BUCKETS = 1024,
+    COPY_KEPT_MS = 60000, /* for the next try of the command that has timed out */
+};
+
+void large_sweep_need(struct large_sweep *s, uint64_t index)
+{
+    if (s->needed_index == 0 && s->state == SWEEP_RESTING) {
+        s->due_ms = 0;
+    }
+    s->needed_index = index;
+}
+
+/* ---- One anchor ---- */
+
+/* Is the value @id a copy that is being written, or that a command may still claim? */
+static bool copy_is_in_use(const struct group_context *g, struct large_id id)
+{
+    const struct collection *c = collections_find_large(&g->collections, id);
+    return c != NULL && c->large->is_copy && (c->load != NULL || g->now_ms < c->used_ms + COPY_KEPT_MS);
+}
+
+/* Is it certain that the key @owner has no head of @id? */
+static bool head_is_gone(struct transaction *t, struct bytes owner, struct large_id id)
+{
+    if (!state_owns_key(&t->context->state, owner) || !transaction_use_key(t, &owner, false) ||
+        transaction_lacks_keys(t)) {
+        return false;
+    }
+    struct transaction_value now;
+    struct large_head head;
+    transaction_get(t, owner, &now);
+    return !value_type_is_large(now.type) ||
+           (large_head_decode(now.type, now.value, &head) && !large_id_equal(head.id, id));
+}
+
+static enum status evaluate_sweep_step(struct group_request *r, struct transaction *t)
+{
+    struct large_sweep *s = list_entry(r, struct large_sweep, r);
+    struct group_context *g = s->context;
+    const struct large_id id = inner_key_id(s->key);
+    struct transaction_value stored;
+    struct large_anchor anchor;
+    s->has_more = false;
+    transaction_get(t, s->key, &stored);
+    if (stored.value == NULL || !large_anchor_decode(value_bytes(stored.value), &anchor) ||
+        copy_is_in_use(g, id) || !head_is_gone(t, anchor.owner, id)) {
+        return STATUS_OK;
+    }
+    struct collection *c = collections_find_large(&g->collections, id);
+    if (c != NULL) {
+        collection_drop(&g->collections, c);
+    }
+    /* Leave most of the dirty budget to clients. */
+    uint64_t n =
+        g->config.dirty_entries_max / 4 < STEP_BUCKETS ? g->config.dirty_entries_max / 4 + 1 : STEP_BUCKETS;
+    for (; n > 0 && anchor.first < anchor.end; n--) {
+        large_write_inner(t, INNER_BUCKET, id, anchor.first++, VALUE_STRING, NULL);
+    }
+    s->has_more = anchor.first < anchor.end;
+    large_write_inner(t, INNER_ANCHOR, id, 0, VALUE_STRING, s->has_more ? large_anchor_encode(anchor) : NULL);
+    return STATUS_OK;
+}
+
+static void sweep_step_done(struct group_request *r)
+{
+    struct large_sweep *s = list_entry(r, struct large_sweep, r);
+    s->state = SWEEP_BETWEEN_STEPS;
+    if (r->status != STATUS_OK || !s->has_more) { /* the next pass makes up for a failure */
+        s->at++;
+        s->due_ms = s->context->now_ms + ANCHOR_PAUSE_MS;
+    }
+    group_wake(s->context);
+}
+
+static void submit_sweep_step(struct large_sweep *s)
+{
+    s->key = bytes_of(s->page[s->at].data, INNER_KEY_BYTES);
+    s->r = (struct group_request){.op = GROUP_TRANSACTION,
+        .conn_id = GROUP_OWN_CONN_ID,
+        .n = 1,
+        .keys = &s->key,
+        .transaction = {.evaluate = evaluate_sweep_step, .open_keys = true},
+        .done = sweep_step_done};
+    s->state = SWEEP_IN_STEP;
+    request_queue_submit(s->queue, &s->r);
+    group_wake_at(s->context, s->context->now_ms);
+}
+
+/* ---- A pass ---- */
+
+/* A key before the anchors of @slot, and behind those of the slots before. */
+static struct bytes key_before_anchors(uint32_t slot, struct inner_key *room)
+{
+    return inner_key_make(INNER_ANCHOR, (struct large_id){{(uint8_t)(slot >> 8), (uint8_t)slot}}, 0, room);
+}
+
+/* Ask for the first page of anchors, or for the one behind s->page. */
+static void list_anchors(struct large_sweep *s)
+{
+    struct group_context *g = s->context;
+    const struct slot_range slots = slot_map_range(
+        (struct slot_map){g->config.group_count, state_groups_known(&g->state)}, g->config.group);
+    struct inner_key first, last;
+    struct load_range range = {.first = key_before_anchors(slots.first, &first),
+        .last = key_before_anchors(slots.end, &last),
+        .rows_max = SWEEP_PAGE_ANCHORS};
+    if (s->state == SWEEP_RESTING) {
+        s->flushed_index = state_flushed_index(&g->state);
+        s->found = 0;
+    } else {
+        range.first = inner_key_make(
+            INNER_ANCHOR, inner_key_id(bytes_of(s->page[s->n - 1].data, INNER_KEY_BYTES)), 1, &first);
+    }
+    struct flush_identity id;
+    CHECK(group_claimed_identity(g, &id));
+    s->state = SWEEP_LISTING;
+    g->env.loader->list(g->env.loader_data, SWEEP_TOKEN, &id, &range);
+}
+
+static void end_pass(struct large_sweep *s, bool complete)
+{
+    if (complete && s->found == 0 && s->flushed_index >= s->needed_index) {
+        s->needed_index = 0;
+    }
+    s->state = SWEEP_RESTING;
+    s->due_ms = 0;
+}
+
+void large_sweep_on_listed(struct large_sweep *s, const struct load_result *result)
+{
+    CHECK(s->state == SWEEP_LISTING);
+    if (result == NULL || result->in_recovery || !result->fence_found) {
+        end_pass(s, false);
+        return;
+    }
+    s->n = s->at = 0;
+    for (uint32_t i = 0; i < result->n && i < SWEEP_PAGE_ANCHORS; i++) {
+        if (key_is_inner_of(result->rows[i].key, INNER_ANCHOR)) {
+            memcpy(s->page[s->n++].data, result->rows[i].key.data, INNER_KEY_BYTES);
+        }
+    }
+    s->found += s->n;
+    s->state = SWEEP_BETWEEN_STEPS;
+}
+
+void large_sweep_turn(struct large_sweep *s)
+{
+    struct group_context *g = s->context;
+    if (s->needed_index == 0 || s->state == SWEEP_LISTING || s->state == SWEEP_IN_STEP || !group_serves(g) ||
+        g->state.level < LEVEL_LARGE_VALUES) {
+        return;
+    }
+    if (s->state == SWEEP_BETWEEN_STEPS && s->at == s->n && s->n < SWEEP_PAGE_ANCHORS) {
+        end_pass(s, true);
+    }
+    if (s->state == SWEEP_RESTING && s->due_ms == 0) {
+        s->due_ms = g->now_ms + PASS_PAUSE_MS;
+    }
+    if (s->needed_index == 0) {
+        return;
+    }
+    if (g->now_ms < s->due_ms) {
+        group_wake_at(g, s->due_ms);
+    } else if (s->state == SWEEP_RESTING || s->at == s->n) {
+        list_anchors(s);
+    } else if (group_over_budget(g, g->config.dirty_bytes_max / 2, g->config.dirty_entries_max / 2)) {
+        group_wake_at(g, g->now_ms + ANCHOR_PAUSE_MS);
+    } else {
+        submit_sweep_step(s);
+    }
+}

@@ -1,0 +1,38 @@
+/* Deletes the buckets of large values (node/state/values/large_value.h) whose head is gone: it was deleted,
+ * overwritten, has expired, or was never written.
+ *
+ * A pass lists the group's anchors in wb.entry. For each, a transaction of the leader's own reads the key that
+ * the anchor names. If that key has no head of the anchor's id, it never will. Then the transaction deletes
+ * some of the buckets, and leaves the range of the others in the anchor, so any later leader can go on.
+ * Passes end when a group has no large value. Pure. */
+#ifndef WB_NODE_LARGE_SWEEP_H
+#define WB_NODE_LARGE_SWEEP_H
+
+#include "node/group/requests/request_queue.h"
+
+enum { SWEEP_PAGE_ANCHORS = 64 };
+
+struct large_sweep {
+    struct group_context *context;
+    struct request_queue *queue;
+    enum { SWEEP_RESTING, SWEEP_LISTING, SWEEP_BETWEEN_STEPS, SWEEP_IN_STEP } state;
+    uint64_t due_ms; /* of the next pass or step */
+    /* Passes go on until one has found nothing although the flush had reached this log index at its start. */
+    uint64_t needed_index;
+    uint64_t flushed_index; /* at the start of the pass */
+    uint32_t found;         /* anchors in this pass */
+
+    struct inner_key page[SWEEP_PAGE_ANCHORS];
+    uint32_t n, at;
+    struct group_request r;
+    struct bytes key; /* page[at] */
+    bool has_more;    /* the last step has left buckets */
+};
+
+/* An anchor may have been written up to the log index @index. */
+void large_sweep_need(struct large_sweep *s, uint64_t index);
+void large_sweep_turn(struct large_sweep *s);
+/* The answer to a listing with SWEEP_TOKEN; NULL: it has failed. */
+void large_sweep_on_listed(struct large_sweep *s, const struct load_result *result);
+
+#endif

@@ -1,0 +1,16 @@
+/* How a transaction gets from the head of a large value to its tree. transaction_get_members is here, too.
+ * Pure. */
+#ifndef WB_NODE_LARGE_READ_H
+#define WB_NODE_LARGE_READ_H
+
+#include "node/group/requests/transaction_internal.h"
+
+/* Decode a head that @t has read. If that fails, @t is refused. */
+bool large_read_head(struct transaction *t, uint8_t type, const struct value *value, struct large_head *out);
+/* The collection with the tree for the id and the serial of @head. NULL: @t is refused, or it lacks keys; its
+ * request then waits until the tree is assembled, and runs again. */
+struct collection *large_find_tree(struct transaction *t, const struct large_head *head);
+/* Let the request of @t wait until the collection of @id is ready, and then run again. */
+void large_await_tree(struct transaction *t, struct large_id id);
+
+#endif

@@ -1,0 +1,183 @@
+/* A head is encoded as a hash of texts, so that SQL can read it. An anchor is `first` and `end` (4 bytes each,
+ * big endian), and then the owner. */
+#include "node/state/values/large_value.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "node/state/values/value_list.h"
+#include "proto/base/integer.h"
+
+enum {
+    LIST_ORIGIN = LARGE_BUCKETS_MAX / 2, /* the number of the stretch that begins at the key 0 */
+    ANCHOR_STEP = 1024,
+    ANCHOR_HEADER_BYTES = 8,
+};
+
+/* ---- Heads ---- */
+
+static bool head_read_number(struct bytes fields, const char *name, uint64_t max, uint64_t *out)
+{
+    struct bytes text;
+    return fields_find(fields, bytes_from_text(name), &text) && integer_parse_digits(text, max, out);
+}
+
+static bool head_read_id(struct bytes fields, struct large_id *out)
+{
+    static const char digits[] = "0123456789abcdef";
+    struct bytes text;
+    if (!fields_find(fields, bytes_from_text("id"), &text) || text.len != 2 * sizeof out->data) {
+        return false;
+    }
+    *out = (struct large_id){0};
+    for (size_t i = 0; i < text.len; i++) {
+        const char *digit = memchr(digits, text.data[i], sizeof digits - 1);
+        if (digit == NULL) {
+            return false;
+        }
+        out->data[i / 2] = (uint8_t)(out->data[i / 2] << 4 | (digit - digits));
+    }
+    return true;
+}
+
+bool large_head_decode(uint8_t type, const struct value *value, struct large_head *out)
+{
+    CHECK(value_type_is_large(type));
+    const struct bytes fields = value_bytes(value);
+    uint64_t first, end, members;
+    out->type = value_type_seen(type);
+    if (!head_read_id(fields, &out->id) || !head_read_number(fields, "serial", INT64_MAX, &out->serial) ||
+        !head_read_number(fields, "first", type == VALUE_LARGE_LIST ? LARGE_BUCKETS_MAX : 0, &first) ||
+        !head_read_number(fields, "end", LARGE_BUCKETS_MAX, &end) ||
+        !head_read_number(fields, "members", UINT32_MAX, &members) ||
+        !head_read_number(fields, "bytes", INT64_MAX, &out->flat_bytes)) {
+        return false;
+    }
+    out->first = (uint32_t)first;
+    out->end = (uint32_t)end;
+    out->members = (uint32_t)members;
+    return out->serial != 0 && first < end;
+}
+
+static void head_add_number(struct buf *out, const char *name, uint64_t number)
+{
+    char text[INTEGER_CHARS_MAX + 1];
+    snprintf(text, sizeof text, "%" PRIu64, number);
+    fields_add(out, bytes_from_text(name), bytes_from_text(text));
+}
+
+struct value *large_head_encode(const struct large_head *head)
+{
+    enum { HEAD_FIELDS = 6 };
+    char id[2 * LARGE_ID_BYTES + 1];
+    struct buf out = {0};
+    bytes_to_hex(bytes_of(head->id.data, sizeof head->id.data), id);
+    fields_begin(&out);
+    fields_add(&out, bytes_from_text("id"), bytes_from_text(id));
+    head_add_number(&out, "serial", head->serial);
+    head_add_number(&out, "first", head->first);
+    head_add_number(&out, "end", head->end);
+    head_add_number(&out, "members", head->members);
+    head_add_number(&out, "bytes", head->flat_bytes);
+    fields_end(&out, HEAD_FIELDS);
+    CHECK(!out.failed);
+    struct value *value = value_create(buf_bytes(&out));
+    buf_deinit(&out);
+    return value;
+}
+
+bool large_head_span_list(struct large_head *head, const struct value *list)
+{
+    enum { SPARSENESS_MAX = 8 };
+    const struct value_trees *trees = value_trees(list);
+    int64_t first = LIST_ORIGIN + list_stretch_of(list_trees_item(trees, 0).key);
+    int64_t end = LIST_ORIGIN + list_stretch_of(list_trees_item(trees, value_count(list) - 1).key) + 1;
+    head->first = (uint32_t)first;
+    head->end = (uint32_t)end;
+    return first >= 0 && end <= LARGE_BUCKETS_MAX &&
+           (uint64_t)(end - first) <= SPARSENESS_MAX * (trees->flat_bytes / LIST_STRETCH_WIDTH + 1);
+}
+
+/* ---- Buckets ---- */
+
+static uint32_t reverse_bits(uint32_t x)
+{
+    x = (x & 0x55555555u) << 1 | (x >> 1 & 0x55555555u);
+    x = (x & 0x33333333u) << 2 | (x >> 2 & 0x33333333u);
+    x = (x & 0x0f0f0f0fu) << 4 | (x >> 4 & 0x0f0f0f0fu);
+    return __builtin_bswap32(x);
+}
+
+/* The number of buckets with which the present round of splits began: a power of two. */
+static uint32_t buckets_of_round(const struct large_head *head)
+{
+    return UINT32_C(1) << (31 - __builtin_clz(head->end));
+}
+
+uint32_t large_bucket_of(const struct large_head *head, double key)
+{
+    if (head->type == VALUE_LIST) {
+        return (uint32_t)(LIST_ORIGIN + list_stretch_of(key));
+    }
+    const uint32_t round = buckets_of_round(head), number = reverse_bits((uint32_t)key) % (2 * round);
+    return number < head->end ? number : number - round;
+}
+
+double large_bucket_start(const struct large_head *head, uint32_t number)
+{
+    if (head->type == VALUE_LIST) {
+        return ((double)number - LIST_ORIGIN) * LIST_STRETCH_WIDTH;
+    }
+    return reverse_bits(number);
+}
+
+static double large_bucket_end(const struct large_head *head, uint32_t number)
+{
+    if (head->type == VALUE_LIST) {
+        return large_bucket_start(head, number) + LIST_STRETCH_WIDTH;
+    }
+    const uint32_t round = buckets_of_round(head);
+    const bool is_half = number >= round || number + round < head->end;
+    return large_bucket_start(head, number) + 0x1p32 / (is_half ? 2 * round : round);
+}
+
+bool large_bucket_has_members(const struct large_head *head, uint32_t number, const struct value *tree)
+{
+    const struct tree *by_hash = &value_trees(tree)->by_hash;
+    return tree_rank(by_hash, (struct tree_bound){.key = large_bucket_start(head, number)}) !=
+           tree_rank(by_hash, (struct tree_bound){.key = large_bucket_end(head, number)});
+}
+
+struct value *large_bucket_create(const struct large_head *head, uint32_t number, const struct value *tree)
+{
+    return value_flatten_keys(
+        tree, head->type, large_bucket_start(head, number), large_bucket_end(head, number));
+}
+
+/* ---- Anchors ---- */
+
+struct large_anchor large_anchor_of(const struct large_head *head, struct bytes owner)
+{
+    return (struct large_anchor){.first = head->first / ANCHOR_STEP * ANCHOR_STEP,
+        .end = (head->end + ANCHOR_STEP - 1) / ANCHOR_STEP * ANCHOR_STEP,
+        .owner = owner};
+}
+
+struct value *large_anchor_encode(struct large_anchor anchor)
+{
+    uint8_t header[ANCHOR_HEADER_BYTES];
+    store_be32(header, anchor.first);
+    store_be32(header + 4, anchor.end);
+    return value_create_joined(bytes_of(header, sizeof header), anchor.owner);
+}
+
+bool large_anchor_decode(struct bytes encoded, struct large_anchor *out)
+{
+    if (encoded.len < ANCHOR_HEADER_BYTES || encoded.len > ANCHOR_HEADER_BYTES + LIMIT_KEY_BYTES) {
+        return false;
+    }
+    *out = (struct large_anchor){.first = load_be32(encoded.data),
+        .end = load_be32(encoded.data + 4),
+        .owner = bytes_of(encoded.data + ANCHOR_HEADER_BYTES, encoded.len - ANCHOR_HEADER_BYTES)};
+    return out->first < out->end && out->end <= LARGE_BUCKETS_MAX;
+}
