@@ -69,7 +69,7 @@ TEST(pipelined_watches_respect_the_limit)
     for (int i = 0; i < 3; i++) {
         redis_bench_settle(&b);
     }
-    assert_reply(last, "-ERR too many keys: at most 1024 can be watched\r\n");
+    assert_reply(last, "-ERR too many keys: at most 1024 can be watched, not 1100\r\n");
     redis_bench_deinit(&b);
 }
 

@@ -263,7 +263,7 @@ TEST(a_command_above_the_limit_is_skipped)
     for (size_t first = 1; first <= input.len; first++) {
         expect(input, first, 1, command, "[SET|key|*1\r\n$1\r\nx\r\n][PING]");
         for (size_t max = 0; max < command; max++) {
-            expect(input, first, 7, max, "{SET}[PING]");
+            expect(input, first, 7, max, "{SET|key|*1\r\n$1\r\nx\r\n}[PING]");
         }
     }
     /* It is checked all the same. */
