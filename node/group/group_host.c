@@ -80,6 +80,7 @@ void group_host_init(
 
 void group_host_deinit(struct group_host *host)
 {
+    expiry_search_deinit(&host->expiry_search);
     key_scan_deinit(&host->key_scan);
     change_watch_deinit(&host->watch);
 }

@@ -211,14 +211,46 @@ void pg_load_request_add_place(
     pg_params_bytes(ps, PG_OID_TID, bytes_of(after->ctid, sizeof after->ctid));
 }
 
-void pg_load_request_note_place(const PGresult *result, struct pg_expired_place *last)
+uint32_t pg_load_request_search_rows(const struct pg_load_request *r, const struct pg_expired_place *last)
 {
+    /* Fewer ties are cheap to read again; more rows would come near the search's time limit. */
+    enum { TIES_MIN = 1000, ROWS_MAX = 32 * 1024 };
+    if (!r->goes_on || !last->known || last->ties < TIES_MIN) {
+        return r->keys_max;
+    }
+    uint64_t rows = last->ties < ROWS_MAX ? last->ties + r->keys_max : ROWS_MAX;
+    if (rows * last->row_bytes > PG_LOAD_ANSWER_BYTES) {
+        rows = PG_LOAD_ANSWER_BYTES / last->row_bytes;
+    }
+    return rows < r->keys_max ? r->keys_max : (uint32_t)(rows - rows % r->keys_max);
+}
+
+/* Count the rows at the end of @result that expire at @time. */
+static int count_last_ties(const PGresult *result, int64_t time)
+{
+    int first = PQntuples(result);
+    int64_t other;
+    while (first > 0 && pg_result_int8(result, first - 1, PQnfields(result) - 2, &other) && other == time) {
+        first--;
+    }
+    return PQntuples(result) - first;
+}
+
+void pg_load_request_note_place(
+    const struct pg_load_request *r, const PGresult *result, struct pg_expired_place *last)
+{
+    const struct pg_expired_place before = *last;
     int row = PQntuples(result) - 1, columns = PQnfields(result);
     struct bytes ctid;
     last->known = row >= 0 && pg_result_int8(result, row, columns - 2, &last->time) &&
                   pg_result_bytes(result, row, columns - 1, &ctid) && ctid.len == sizeof last->ctid;
     if (last->known) {
         memcpy(last->ctid, ctid.data, ctid.len);
+        last->row_bytes = PQresultMemorySize(result) / (size_t)(row + 1);
+        last->ties = (uint64_t)count_last_ties(result, last->time);
+        if (r->goes_on && before.known && before.time == last->time) {
+            last->ties += before.ties;
+        }
     }
 }
 
@@ -229,7 +261,7 @@ void pg_load_request_send_search(const struct pg_load_request *r, struct pg_conn
     struct pg_params time_limit = {.n = 0}, ps = {.n = 0};
     pg_params_text(&time_limit, limit);
     pg_params_time(&ps, pg_time_from_unix_ms(r->before_ms));
-    pg_params_int8(&ps, r->keys_max);
+    pg_params_int8(&ps, pg_load_request_search_rows(r, last));
     pg_params_int4(&ps, LIMIT_KEY_BYTES);
     pg_params_int4(&ps, LIMIT_LARGE_VALUE_BYTES);
     pg_params_int4(&ps, PG_LOAD_FIELDS_BYTES_MAX);

@@ -24,11 +24,14 @@ enum pg_load_kind {
 };
 
 /* Where a search for expired rows has ended: the expiry and the ctid of its last row. An index keeps rows
- * with the same expiry in the order of their ctids, so going on from here needs no sorting. */
+ * with the same expiry in the order of their ctids, so going on from here needs no sorting. But a scan cannot
+ * begin at a ctid: it reads the earlier rows with that expiry again. */
 struct pg_expired_place {
     bool known;
     int64_t time; /* as in pg_time.h */
     uint8_t ctid[6];
+    uint64_t ties;    /* the rows found so far with this expiry */
+    size_t row_bytes; /* the average memory of a row in the last result */
 };
 
 struct pg_load_request {
@@ -91,8 +94,12 @@ void pg_load_request_send_search(const struct pg_load_request *r, struct pg_conn
 /* Add the two parameters that say where the search @r begins. The previous search has ended at @last. */
 void pg_load_request_add_place(
     const struct pg_load_request *r, const struct pg_expired_place *last, struct pg_params *ps);
-/* Note where a search has ended, by the last two columns of its @result. */
-void pg_load_request_note_place(const PGresult *result, struct pg_expired_place *last);
+/* Return how many rows the search @r asks for: about as many as it must read again, in whole pages. So the rows of
+ * one instant are read a few times each, and not once for each page. */
+uint32_t pg_load_request_search_rows(const struct pg_load_request *r, const struct pg_expired_place *last);
+/* Note where the search @r has ended, by the last two columns of its @result. */
+void pg_load_request_note_place(
+    const struct pg_load_request *r, const PGresult *result, struct pg_expired_place *last);
 /* Queue SCHEMA_BEGIN_TABLE_READ. A @timeout_ms of 0 keeps the session's statement timeout. */
 void pg_load_request_begin_table(struct pg_connection *c, unsigned timeout_ms);
 /* Set `asked`, to at most @keys_max, and each key's share of the answer. */

@@ -79,7 +79,7 @@ void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_conne
 {
     struct pg_params ps = {.n = 0};
     pg_params_time(&ps, pg_time_from_unix_ms(r->before_ms));
-    pg_params_int8(&ps, r->keys_max);
+    pg_params_int8(&ps, pg_load_request_search_rows(r, last));
     bool after = r->goes_on && last->known;
     if (after) {
         pg_load_request_add_place(r, last, &ps);

@@ -392,7 +392,7 @@ static void loader_on_find_result(struct pg_loader *l, struct pg_load_request *r
     if (in_recovery) {
         loader_go_down_in_recovery(l); /* this also ends the search */
     } else {
-        pg_load_request_note_place(result, &l->found);
+        pg_load_request_note_place(r, result, &l->found);
         loader_finish_find(l, r, keys, n);
     }
     free(keys);

@@ -373,7 +373,7 @@ static void loader_on_table_answer(struct pg_loader *l, struct pg_load_request *
     struct pg_load_answer answer;
     r->table->locked_since_ms = 0;
     if (r->kind == PG_LOAD_EXPIRED) {
-        pg_load_request_note_place(result, &r->table->found);
+        pg_load_request_note_place(r, result, &r->table->found);
     }
     bool good = r->kind == PG_LOAD_MEMBERS ? pg_load_members_read(&answer, r, result)
                                            : pg_load_table_read(&answer, r, result);

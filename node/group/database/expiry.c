@@ -1,7 +1,11 @@
 #include "node/group/database/expiry.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include "node/group/requests/open_entry.h"
 #include "node/state/state_split.h"
+#include "proto/base/alloc.h"
 
 enum {
     EXPIRE_EVERY_MS = 10,
@@ -148,58 +152,6 @@ static uint32_t expiry_page_keys(const struct group_siblings *groups)
     return keys < PAGE_KEYS_MAX ? keys : PAGE_KEYS_MAX;
 }
 
-/* Ask for the next page of each table that is due, and set when the others are. */
-static void search_due_tables(struct expiry_search *s, struct group_context *g)
-{
-    uint64_t now_ms = s->groups->now_ms;
-    group_wake(g);
-    s->asked_ms = now_ms;
-    s->page_keys = expiry_page_keys(s->groups);
-    struct expired_page page = {
-        .before_ms = stamp_now(&g->stamps, now_ms, s->groups->wall_ms), .keys_max = s->page_keys};
-    for (uint32_t i = 0; i <= maps_count(g->state.maps); i++) {
-        const struct map *map = i == 0 ? NULL : &g->state.maps->all[i - 1];
-        const struct expiry_pass *pass = &s->passes[i];
-        if (map != NULL && (map->def->sql_expires == NULL || group_table_is_away(g, map) ||
-                               group_table_exceeds_share(g, map, 0))) {
-            continue;
-        }
-        if (now_ms < pass->next_at_ms) {
-            s->next_at_ms = pass->next_at_ms < s->next_at_ms ? pass->next_at_ms : s->next_at_ms;
-            continue;
-        }
-        s->unanswered++;
-        page.goes_on = pass->goes_on;
-        if (map == NULL) {
-            g->env.loader->find_expired(g->env.loader_data, i, page);
-        } else {
-            g->env.loader->find_expired_in_table(g->env.loader_data, i, map, page);
-        }
-    }
-}
-
-uint64_t expiry_search_turn(struct expiry_search *s)
-{
-    const struct group_siblings *groups = s->groups;
-    unsigned interval_ms = groups->all[0]->config.expiry_sweep_ms;
-    if (interval_ms == 0 || s->unanswered > 0) {
-        return UINT64_MAX;
-    }
-    if (groups->now_ms < s->next_at_ms) {
-        return s->next_at_ms;
-    }
-    s->next_at_ms = groups->now_ms + interval_ms;
-    /* The groups take turns, so that one with old mappings or a slow clock does not hide rows forever. */
-    for (uint32_t i = 0; i < groups->n; i++) {
-        s->last_group = (s->last_group + 1) % groups->n;
-        if (group_takes_expired_rows(groups->all[s->last_group])) {
-            search_due_tables(s, groups->all[s->last_group]);
-            break;
-        }
-    }
-    return s->next_at_ms;
-}
-
 enum expired_row {
     EXPIRED_ROW_STAYS, /* it is another node's, or cannot be deleted */
     EXPIRED_ROW_WAITS, /* until its group's flush has caught up */
@@ -247,14 +199,11 @@ static uint64_t expiry_pass_rest_ms(const struct expiry_pass *pass, unsigned int
     return interval_ms * (intervals < REST_INTERVALS_MAX ? intervals : REST_INTERVALS_MAX);
 }
 
-void expiry_search_on_found(struct expiry_search *s, uint64_t token, const struct bytes *keys, uint32_t n)
+/* Handle one page of @pass, and decide when and where the next begins. */
+static void take_page(struct expiry_search *s, struct expiry_pass *pass, const struct bytes *keys, uint32_t n)
 {
     const struct group_siblings *groups = s->groups;
-    struct expiry_pass *pass = &s->passes[token];
     uint32_t rows[EXPIRED_ROW_GOES + 1] = {0};
-    if (s->unanswered > 0) {
-        s->unanswered--;
-    }
     for (uint32_t i = 0; i < n; i++) {
         struct group_context *g = groups->all[group_siblings_group_of(groups, keys[i])];
         rows[take_expired_row(g, keys[i], !pass->goes_on)]++;
@@ -274,4 +223,109 @@ void expiry_search_on_found(struct expiry_search *s, uint64_t token, const struc
         *pass = (struct expiry_pass){.next_at_ms = s->asked_ms + rest_ms};
     }
     s->next_at_ms = pass->next_at_ms < s->next_at_ms ? pass->next_at_ms : s->next_at_ms;
+}
+
+static void take_page_ahead(struct expiry_search *s, struct expiry_pass *pass)
+{
+    struct bytes *ahead = pass->ahead, *keys = ahead + pass->ahead_at;
+    uint32_t left = pass->ahead_n - pass->ahead_at, n = left < s->page_keys ? left : s->page_keys;
+    pass->ahead_at += n;
+    take_page(s, pass, keys, n);
+    if (n == left || !pass->goes_on) {
+        free(ahead);
+        pass->ahead = NULL;
+    }
+}
+
+/* Ask for the next page of each table that is due, and set when the others are. */
+static void search_due_tables(struct expiry_search *s, struct group_context *g)
+{
+    uint64_t now_ms = s->groups->now_ms;
+    group_wake(g);
+    s->asked_ms = now_ms;
+    s->page_keys = expiry_page_keys(s->groups);
+    struct expired_page page = {
+        .before_ms = stamp_now(&g->stamps, now_ms, s->groups->wall_ms), .keys_max = s->page_keys};
+    for (uint32_t i = 0; i <= maps_count(g->state.maps); i++) {
+        const struct map *map = i == 0 ? NULL : &g->state.maps->all[i - 1];
+        struct expiry_pass *pass = &s->passes[i];
+        if (map != NULL && (map->def->sql_expires == NULL || group_table_is_away(g, map) ||
+                               group_table_exceeds_share(g, map, 0))) {
+            continue;
+        }
+        if (now_ms < pass->next_at_ms) {
+            s->next_at_ms = pass->next_at_ms < s->next_at_ms ? pass->next_at_ms : s->next_at_ms;
+            continue;
+        }
+        if (pass->ahead != NULL) {
+            take_page_ahead(s, pass);
+            continue;
+        }
+        s->unanswered++;
+        page.goes_on = pass->goes_on;
+        if (map == NULL) {
+            g->env.loader->find_expired(g->env.loader_data, i, page);
+        } else {
+            g->env.loader->find_expired_in_table(g->env.loader_data, i, map, page);
+        }
+    }
+}
+
+uint64_t expiry_search_turn(struct expiry_search *s)
+{
+    const struct group_siblings *groups = s->groups;
+    unsigned interval_ms = groups->all[0]->config.expiry_sweep_ms;
+    if (interval_ms == 0 || s->unanswered > 0) {
+        return UINT64_MAX;
+    }
+    if (groups->now_ms < s->next_at_ms) {
+        return s->next_at_ms;
+    }
+    s->next_at_ms = groups->now_ms + interval_ms;
+    /* The groups take turns, so that one with old mappings or a slow clock does not hide rows forever. */
+    for (uint32_t i = 0; i < groups->n; i++) {
+        s->last_group = (s->last_group + 1) % groups->n;
+        if (group_takes_expired_rows(groups->all[s->last_group])) {
+            search_due_tables(s, groups->all[s->last_group]);
+            break;
+        }
+    }
+    return s->next_at_ms;
+}
+
+static struct bytes *copy_keys(const struct bytes *keys, uint32_t n)
+{
+    size_t bytes = n * sizeof *keys;
+    for (uint32_t i = 0; i < n; i++) {
+        bytes += keys[i].len;
+    }
+    struct bytes *copy = xmalloc(bytes);
+    uint8_t *at = (uint8_t *)(copy + n);
+    for (uint32_t i = 0; i < n; i++) {
+        copy[i] = bytes_of(memcpy(at, keys[i].data, keys[i].len), keys[i].len);
+        at += keys[i].len;
+    }
+    return copy;
+}
+
+void expiry_search_on_found(struct expiry_search *s, uint64_t token, const struct bytes *keys, uint32_t n)
+{
+    struct expiry_pass *pass = &s->passes[token];
+    if (s->unanswered > 0) {
+        s->unanswered--;
+    }
+    uint32_t first = n < s->page_keys ? n : s->page_keys;
+    take_page(s, pass, keys, first);
+    if (first < n && pass->goes_on) {
+        pass->ahead = copy_keys(keys + first, n - first);
+        pass->ahead_at = 0;
+        pass->ahead_n = n - first;
+    }
+}
+
+void expiry_search_deinit(struct expiry_search *s)
+{
+    for (unsigned i = 0; i <= MAPS_MAX; i++) {
+        free(s->passes[i].ahead);
+    }
 }

@@ -24,6 +24,9 @@ struct expiry_pass {
     bool goes_on;        /* that page is not the first */
     uint64_t own_rows;   /* rows so far that this node can delete */
     uint64_t idle_rows;  /* rows of full pages that had no such row */
+    /* The keys of further pages that the last answer had; the array is at the start of their memory. */
+    struct bytes *ahead; /* owned; NULL: none */
+    uint32_t ahead_at, ahead_n;
 };
 
 /* Of all groups of a node. */
@@ -44,7 +47,8 @@ void expiry_on_loaded(struct open_entry *entry, const struct load_batch *batch);
 
 /* Search the database for expired rows, if that is due. Returns when it is due next. */
 uint64_t expiry_search_turn(struct expiry_search *s);
-/* The database has reported @keys as expired. */
+void expiry_search_deinit(struct expiry_search *s);
+/* The database has reported @keys as expired: one page, or several. */
 void expiry_search_on_found(struct expiry_search *s, uint64_t token, const struct bytes *keys, uint32_t n);
 
 #endif

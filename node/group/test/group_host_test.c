@@ -47,6 +47,7 @@ static int teardown(void **state)
     group_host_wake_all(&t->host);
     fixture_deinit(&t->active);
     fixture_deinit(&t->resting);
+    group_host_deinit(&t->host);
     test_free(t);
     return 0;
 }
@@ -96,8 +97,8 @@ TEST_WITH(one_search_finds_the_expired_rows_of_all_groups, setup, teardown)
 /* Answer the search with @n keys of group 1. */
 static void find_keys_of_group_1(struct two *t, uint32_t n)
 {
-    static char names[2000][16];
-    static struct bytes keys[2000];
+    static char names[4000][16];
+    static struct bytes keys[4000];
     static unsigned number;
     for (uint32_t i = 0; i < n; i++) {
         snprintf(names[i], sizeof names[i], "{a}%u", number++);
@@ -162,6 +163,22 @@ TEST_WITH(a_group_whose_flush_is_behind_takes_only_first_pages_and_stops_no_othe
     assert_int_equal(loads->n, 1000);
     fall_behind(t, &t->active, "b");
     assert_false(goes_on_after_full_page(t));
+}
+
+TEST_WITH(an_answer_of_several_pages_is_taken_page_by_page, setup, teardown)
+{
+    struct two *t = *state;
+    const struct loads *loads = &t->host.siblings.all[1]->loads;
+    t->active.expired_searches = t->resting.expired_searches = 0;
+    find_keys_of_group_1(t, 3000);
+    for (unsigned pages = 1; pages <= 3; pages++) {
+        assert_int_equal(loads->n, pages * 1000);
+        assert_int_equal(t->active.expired_searches + t->resting.expired_searches, 0);
+        pass(t, 20);
+    }
+    assert_int_equal(t->active.expired_searches + t->resting.expired_searches, 1);
+    assert_true(t->active.expired_page.goes_on || t->resting.expired_page.goes_on);
+    find_keys_of_group_1(t, 2000); /* the host is destroyed with a page ahead */
 }
 
 /* Answer the next heartbeat, and return the fresh_as_of that it had for the resting group. */

@@ -143,6 +143,45 @@ TEST_WITH(a_search_goes_on_behind_its_last_row, set_up, tear_down)
     }
 }
 
+/* Page through the expired rows of @map, or of wb.entry. Returns their number. */
+static unsigned count_expired(const struct map *map)
+{
+    struct expired_page page = {.before_ms = 1577836800000, .keys_max = 1000};
+    for (unsigned found = 0;; page.goes_on = true) {
+        if (map == NULL) {
+            pg_loader_ops.find_expired(t.w.loader, 0, page);
+        } else {
+            pg_loader_ops.find_expired_in_table(t.w.loader, 0, map, page);
+        }
+        unsigned n = 0;
+        for (const char *at = table_load_answer(&t); *at != '\0'; at++) {
+            n += *at == ':';
+        }
+        found += n;
+        if (n == 0 || n % page.keys_max != 0) {
+            return found;
+        }
+    }
+}
+
+TEST_WITH(rows_of_one_instant_cost_a_few_index_reads_each, set_up, tear_down)
+{
+    enum { ROWS = 20500 };
+    table_load_map(&t,
+        "CREATE TABLE z AS SELECT i AS id, to_timestamp(9) AS e FROM generate_series(1, 20500) i;"
+        "ALTER TABLE z ADD PRIMARY KEY (id); CREATE INDEX z_e ON z (e);"
+        "INSERT INTO wb.entry SELECT convert_to('k:' || id, 'UTF8'), 'v', 1, e FROM z;"
+        "SELECT wb.map('z:<id>', 'z', '{}', expires => 'e')");
+    assert_int_equal(count_expired(NULL), ROWS);
+    assert_int_equal(count_expired(t.maps->all), ROWS);
+    table_load_end_backends();
+    assert_in_range(
+        number("SELECT idx_tup_read FROM pg_stat_user_indexes WHERE indexrelname = 'z_e'"), ROWS, 3 * ROWS);
+    assert_in_range(
+        number("SELECT idx_tup_read FROM pg_stat_user_indexes WHERE indexrelname = 'entry_expires_at'"), ROWS,
+        3 * ROWS);
+}
+
 TEST_WITH(with_rights_on_columns_a_search_goes_on_behind_its_last_expiry, set_up, tear_down)
 {
     table_load_close(&t);
