@@ -13,6 +13,7 @@ sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "
 import failover  # noqa: E402
 import groups  # noqa: E402
 import guarded  # noqa: E402
+import large  # noqa: E402
 import limits  # noqa: E402
 import one_server  # noqa: E402
 import order  # noqa: E402
@@ -77,6 +78,18 @@ SUITES = {
     "memory": (1, [STEADY, "limits.client_bytes=%dMiB" % limits.CLIENT_MIB], [
         limits.large_and_unread_replies_cause_no_election_and_take_bounded_memory,
         limits.a_flood_of_requests_is_slowed_down_and_not_refused]),
+    "large": (1, [STEADY, "limits.memory_max=192MiB"], [
+        large.random_sequences_cross_the_line_in_both_directions,
+        large.large_values_outlive_their_leader_and_its_memory,
+        large.a_write_logs_and_flushes_only_what_it_changes,
+        large.a_transaction_may_change_one_value_many_times,
+        large.limits_are_told_and_leave_the_value,
+        large.a_mapped_hash_has_no_wall_either,
+        large.a_restored_database_gets_the_buckets_again,
+        large.a_restore_beyond_the_retention_keeps_the_members_of_the_backup,
+        large.a_split_and_a_rescue_keep_large_values]),
+    "millions": (1, ["flush.age_ms=200"], [
+        large.two_million_members_arrive_through_a_killed_leader]),
     "guarded": (1, [], [
         guarded.a_stranger_cannot_open_a_relay_connection,
         guarded.prefixes_hold_while_the_leader_has_no_users_yet,
