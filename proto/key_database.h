@@ -29,4 +29,15 @@ static inline unsigned key_database(struct bytes key)
     return 0;
 }
 
+/* Return the name that the key @stored has within its database. */
+static inline struct bytes key_without_database(struct bytes stored)
+{
+    unsigned database = key_database(stored);
+    if (database == 0) {
+        return stored;
+    }
+    size_t len = database < 10 ? sizeof "~db1:" - 1 : sizeof "~db10:" - 1;
+    return bytes_of(stored.data + len, stored.len - len);
+}
+
 #endif

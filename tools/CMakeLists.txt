@@ -25,7 +25,10 @@ if(BUILD_TESTING)
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_maps_test ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME wbclient_additions
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_additions_test ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(wbclient_additions PROPERTIES LABELS cluster
+  set(redis_test ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_redis_test ${CMAKE_CURRENT_SOURCE_DIR})
+  add_test(NAME wbclient_redis COMMAND ${redis_test})
+  add_test(NAME wbclient_redis_million COMMAND ${redis_test} --million)
+  set_tests_properties(wbclient_additions wbclient_redis wbclient_redis_million PROPERTIES LABELS cluster
                        ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
   add_test(NAME wbbench_cluster
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbbench_test ${CMAKE_CURRENT_SOURCE_DIR})
@@ -45,5 +48,6 @@ if(BUILD_TESTING)
                        compare_sql_test compare_board_test compare_mapped_test compare_scale_test
                        PROPERTIES LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
   wb_long(wbbench_cluster WITH tools/bench/wbbench)
+  wb_long(wbclient_redis_million)
   wb_long(compare_sql_test compare_board_test compare_mapped_test compare_scale_test)
 endif()

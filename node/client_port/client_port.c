@@ -17,6 +17,7 @@ enum request_kind {
     REQUEST_GET,
     REQUEST_HGET,
     REQUEST_MEMBERS,
+    REQUEST_PAGE,
     REQUEST_EXISTS,
     REQUEST_INSPECT,
     REQUEST_UPDATE,
@@ -68,7 +69,8 @@ static void fill_result(
         to->has_length = 1;
         to->length = from->length;
     }
-    if (p->kind == REQUEST_MEMBERS && from->found) {
+    bool of_members = p->kind == REQUEST_MEMBERS || p->kind == REQUEST_PAGE;
+    if (of_members && from->found) {
         to->has_type = 1;
         to->type = from->type;
     }
@@ -77,7 +79,7 @@ static void fill_result(
         to->found = to->has_value = value_hash_find(from->value, pb_bytes(p->rpc->msg->hget->field), &value);
         to->value = pb_borrow(value);
     }
-    bool with_ttl = p->kind == REQUEST_INSPECT || p->kind == REQUEST_HGET || p->kind == REQUEST_MEMBERS;
+    bool with_ttl = p->kind == REQUEST_INSPECT || p->kind == REQUEST_HGET || of_members;
     if (from->expires_at_ms != 0 && (with_ttl || p->kind == REQUEST_EXPIRE)) {
         to->has_expires_at_ms = 1;
         to->expires_at_ms = from->expires_at_ms;
@@ -256,6 +258,13 @@ static void handle_read(
     p->r.read.inspect = kind == REQUEST_EXISTS || kind == REQUEST_INSPECT;
     p->r.read.type = kind == REQUEST_HGET ? VALUE_HASH : VALUE_STRING;
     p->r.read.members = kind == REQUEST_MEMBERS;
+    if (kind == REQUEST_PAGE) {
+        p->r.read.page = true;
+        p->r.read.cursor = rpc->msg->page->cursor;
+    } else if (kind == REQUEST_HGET && rpc->msg->hget->has_field) {
+        p->r.read.has_field = true;
+        p->r.read.field = pb_bytes(rpc->msg->hget->field);
+    }
     p->r.keys = keys;
     submit_client_request(p, group);
 }
@@ -385,7 +394,8 @@ static void submit_update(struct client_port *port, struct rpc_request *rpc, enu
 static bool check_value_size(struct rpc_request *rpc, const struct operation *op)
 {
     bool is_string = op->kind == OPERATION_SET || op->kind == OPERATION_APPEND;
-    size_t most = is_string ? LIMIT_LARGE_VALUE_BYTES : LIMIT_VALUE_BYTES;
+    bool is_one_field = op->kind == OPERATION_HASH && fields_count(op->value) == 1;
+    size_t most = is_string || is_one_field ? LIMIT_LARGE_VALUE_BYTES : LIMIT_VALUE_BYTES;
     if (op->value.len <= most) {
         return true;
     }
@@ -519,7 +529,7 @@ static void handle_hash_write(
     if (!operation_hash_valid(&op)) {
         client_port_answer(
             rpc, STATUS_INVALID, "`fields` must list at least one field; for hincr exactly one");
-    } else if (hash == HASH_REPLACE_MEMBERS && !operation_members_valid(&op)) {
+    } else if (operation_is_on_members(&op) && !operation_members_valid(&op)) {
         client_port_answer(rpc, STATUS_INVALID,
             "`type` is a set or a list, whose fields have no values, or a sorted set, whose scores have 8 "
             "bytes and are not NaN");
@@ -621,6 +631,12 @@ static void handle_client_request(
         return;
     case WBRPC__REQUEST__OP_REPLACE_MEMBERS:
         handle_hash_write(port, rpc, HASH_REPLACE_MEMBERS, msg->replace_members);
+        return;
+    case WBRPC__REQUEST__OP_PAGE:
+        handle_read(port, rpc, REQUEST_PAGE, &(Wbrpc__Keys){.n_keys = 1, .keys = &msg->page->key});
+        return;
+    case WBRPC__REQUEST__OP_ADD_MEMBERS:
+        handle_hash_write(port, rpc, HASH_ADD_MEMBERS, msg->add_members);
         return;
     case WBRPC__REQUEST__OP_ADD:
         handle_row_write(port, rpc, OPERATION_ADD, msg->add);

@@ -72,6 +72,11 @@ struct group_read {
     bool inspect; /* return type, length and expiry, but no value */
     uint8_t type; /* without `inspect`: a value of another enum value_type is WRONG_TYPE */
     bool members; /* in place of `type`: a set, a sorted set or a list */
+    /* For a request with one key: */
+    bool page;      /* in place of `type`: any type but a string, from `cursor` on; see PageRead */
+    bool has_field; /* only `field` of the hash is wanted, so the result may lack the others */
+    uint64_t cursor;
+    struct bytes field;
 };
 
 struct group_update {

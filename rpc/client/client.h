@@ -400,7 +400,7 @@ static inline bool client_op_is_row_write(enum wbcache_op_kind kind)
 /* The row writes, and the operations on members, count as operations on hashes. */
 static inline bool client_op_is_on_hash(enum wbcache_op_kind kind)
 {
-    return kind >= WBCACHE_OP_HGET && kind <= WBCACHE_OP_LREPLACE;
+    return kind >= WBCACHE_OP_HGET && kind <= WBCACHE_OP_RPUSH;
 }
 /* Check that the @n @fields suit @op, which need not be an operation on a hash. */
 int client_check_fields(struct wbcache *cache, const char *what, const struct wbcache_op *op,

@@ -218,11 +218,15 @@ enum wbcache_op_kind {
     /* On counters and events of mapped tables: see wbcache_do_fields. */
     WBCACHE_OP_ADD,
     WBCACHE_OP_APPEND_ROW,
-    /* On whole sets, sorted sets and lists: see there. */
+    /* On sets, sorted sets and lists: see there. */
     WBCACHE_OP_MEMBERS,
     WBCACHE_OP_SREPLACE,
     WBCACHE_OP_ZREPLACE,
     WBCACHE_OP_LREPLACE,
+    WBCACHE_OP_PAGE,
+    WBCACHE_OP_SADD,
+    WBCACHE_OP_ZADD,
+    WBCACHE_OP_RPUSH,
 };
 /* A write with a condition happens only if the condition holds; otherwise the result is CONDITION_FAILED. */
 enum wbcache_condition {
@@ -250,7 +254,7 @@ struct wbcache_op {
     size_t key_len;
     const void *value; /* set, append */
     size_t value_len;
-    int64_t delta;                    /* incr */
+    int64_t delta;                    /* incr; page: the cursor */
     enum wbcache_condition condition; /* set, del */
     uint64_t if_version;
     bool return_old;          /* set, del: the result has the previous value, if there was one */
@@ -277,7 +281,7 @@ struct wbcache_result {
     uint64_t version;
     uint64_t index; /* writes: the log index, for wbcache_wait; 0 when nothing was written */
     unsigned group;
-    int64_t number;         /* incr: the sum */
+    int64_t number;         /* incr: the sum; page: the next cursor */
     const char *type;       /* inspect, members: "string", "hash", "set", "zset" or "list" */
     size_t length;          /* inspect, append: the length of the value */
     uint64_t expires_at_ms; /* inspect, expire: since 1970; 0: never */
@@ -290,8 +294,10 @@ WBCACHE_API int wbcache_do(struct wbcache *cache, const struct wbcache_op *op, s
 
 /* ---- Hashes ----
  *
- * A hash has one version and one expiry. Its names and values, with their encoded lengths, have at most 1 MiB
- * together. Setting the first field creates the key, and deleting the last field deletes the key. These calls
+ * A hash has one version and one expiry. One write has at most 1 MiB of names and values, or one field of
+ * 16 MiB. Reading all of a hash above 16 MiB is TOO_BIG: use WBCACHE_OP_PAGE.
+ *
+ * Setting the first field creates the key, and deleting the last field deletes the key. These calls
  * return WRONG_TYPE if the key has another type, and INVALID if the node is too old to know hashes. @added,
  * @removed, @sum and @version may be NULL. */
 
@@ -341,8 +347,8 @@ WBCACHE_API bool wbcache_next_field(
 
 /* ---- Sets, sorted sets and lists ----
  *
- * The library reads and replaces them as a whole, with wbcache_do_fields; the Redis port has the commands on
- * members. Each member is the name of a field. The field's value is the score in a sorted set, and is
+ * The library reads, replaces and extends them, with wbcache_do_fields; the Redis port has the other
+ * commands. Each member is the name of a field. The field's value is the score in a sorted set, and is
  * otherwise ignored. The size is limited as for a hash.
  *
  *   kind       fields   result
@@ -350,6 +356,12 @@ WBCACHE_API bool wbcache_next_field(
  *   SREPLACE   some     like HREPLACE, for a set. A member that is given twice counts once
  *   ZREPLACE   some     ... for a sorted set, in any order. A member's last score counts; NaN is INVALID
  *   LREPLACE   some     ... for a list
+ *   SADD, ZADD some     like HSET, for a set or a sorted set
+ *   RPUSH      some     ... for a list, which gets the items at its end
+ *   PAGE       none     like MEMBERS, but only some members, or none; also of a hash. A list comes whole
+ *
+ * To read a value of any size, begin with `delta` 0, and repeat PAGE with the result's number as `delta` until
+ * that is 0. A member that is there from the first page to the last is returned exactly once.
  *
  * They return INVALID if the node is too old, or for a mapped collection; the writes also below feature
  * level 5. */

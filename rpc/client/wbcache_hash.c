@@ -14,14 +14,16 @@
 static struct bytes field_value_sent(const struct wbcache_op *op, const struct wbcache_field *field)
 {
     bool sets = op->kind == WBCACHE_OP_HSET || op->kind == WBCACHE_OP_HREPLACE ||
-                op->kind == WBCACHE_OP_ZREPLACE || client_op_is_row_write(op->kind);
+                op->kind == WBCACHE_OP_ZREPLACE || op->kind == WBCACHE_OP_ZADD ||
+                client_op_is_row_write(op->kind);
     return sets ? bytes_of(field->value, field->value_len) : bytes_of(NULL, 0);
 }
 
 int client_check_fields(struct wbcache *cache, const char *what, const struct wbcache_op *op,
     const struct wbcache_field *fields, size_t n)
 {
-    if (!client_op_is_on_hash(op->kind) || op->kind == WBCACHE_OP_HGETALL || op->kind == WBCACHE_OP_MEMBERS) {
+    if (!client_op_is_on_hash(op->kind) || op->kind == WBCACHE_OP_HGETALL || op->kind == WBCACHE_OP_MEMBERS ||
+        op->kind == WBCACHE_OP_PAGE) {
         if (n > 0) {
             return client_fail(cache, WBCACHE_INVALID, "%s: it takes no fields", what);
         }
@@ -41,6 +43,9 @@ int client_check_fields(struct wbcache *cache, const char *what, const struct wb
     }
     bool event = op->kind == WBCACHE_OP_APPEND_ROW;
     size_t bytes_max = event ? LIMIT_EVENT_BYTES : LIMIT_VALUE_BYTES;
+    if (n == 1 && !client_op_is_row_write(op->kind)) {
+        bytes_max = LIMIT_LARGE_VALUE_BYTES;
+    }
     /* `bytes` is a lower bound of the encoded size. That suffices to keep the request within a frame; the
      * node checks the exact size. */
     size_t bytes = 0;
@@ -53,8 +58,8 @@ int client_check_fields(struct wbcache *cache, const char *what, const struct wb
                     cache, WBCACHE_INVALID, "%s: field %zu has a length, but no bytes", what, i);
             }
             if (parts[k].len >= bytes_max - bytes) {
-                return client_fail(cache, WBCACHE_TOO_BIG, "%s: %s have at most 1 MiB", what,
-                    event ? "the values of an event" : "the fields or members of a key");
+                return client_fail(cache, WBCACHE_TOO_BIG, "%s: %s have at most %zu MiB", what,
+                    event ? "the values of an event" : "the fields or members of this call", bytes_max >> 20);
             }
             bytes += parts[k].len + 1;
         }
@@ -72,10 +77,16 @@ static void hash_pack_write(struct buf *body, const struct wbcache_op *op, struc
         [WBCACHE_OP_SREPLACE] = WBRPC__REQUEST__OP_REPLACE_MEMBERS,
         [WBCACHE_OP_ZREPLACE] = WBRPC__REQUEST__OP_REPLACE_MEMBERS,
         [WBCACHE_OP_LREPLACE] = WBRPC__REQUEST__OP_REPLACE_MEMBERS,
+        [WBCACHE_OP_SADD] = WBRPC__REQUEST__OP_ADD_MEMBERS,
+        [WBCACHE_OP_ZADD] = WBRPC__REQUEST__OP_ADD_MEMBERS,
+        [WBCACHE_OP_RPUSH] = WBRPC__REQUEST__OP_ADD_MEMBERS,
     };
     static const uint8_t types[] = {[WBCACHE_OP_SREPLACE] = VALUE_SET,
         [WBCACHE_OP_ZREPLACE] = VALUE_ZSET,
-        [WBCACHE_OP_LREPLACE] = VALUE_LIST};
+        [WBCACHE_OP_LREPLACE] = VALUE_LIST,
+        [WBCACHE_OP_SADD] = VALUE_SET,
+        [WBCACHE_OP_ZADD] = VALUE_ZSET,
+        [WBCACHE_OP_RPUSH] = VALUE_LIST};
     Wbrpc__HashWrite msg = WBRPC__HASH_WRITE__INIT;
     msg.key = pb_borrow(bytes_of(op->key, op->key_len));
     msg.fields = pb_borrow(list);
@@ -121,6 +132,14 @@ void client_pack_hash_op(
         Wbrpc__MembersRead msg = WBRPC__MEMBERS_READ__INIT;
         msg.key = pb_borrow(bytes_of(op->key, op->key_len));
         request_body(body, WBRPC__REQUEST__OP_MEMBERS, &msg.base);
+        return;
+    }
+    if (op->kind == WBCACHE_OP_PAGE) {
+        Wbrpc__PageRead msg = WBRPC__PAGE_READ__INIT;
+        msg.key = pb_borrow(bytes_of(op->key, op->key_len));
+        msg.has_cursor = op->delta != 0;
+        msg.cursor = (uint64_t)op->delta;
+        request_body(body, WBRPC__REQUEST__OP_PAGE, &msg.base);
         return;
     }
     struct buf list = {0};

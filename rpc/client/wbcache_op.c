@@ -29,13 +29,17 @@ static const char *const names[] = {
     [WBCACHE_OP_SREPLACE] = "sreplace",
     [WBCACHE_OP_ZREPLACE] = "zreplace",
     [WBCACHE_OP_LREPLACE] = "lreplace",
+    [WBCACHE_OP_PAGE] = "page",
+    [WBCACHE_OP_SADD] = "sadd",
+    [WBCACHE_OP_ZADD] = "zadd",
+    [WBCACHE_OP_RPUSH] = "rpush",
 };
 enum { OPS = sizeof names / sizeof names[0] };
 
 static bool op_gets_value(enum wbcache_op_kind kind)
 {
     return kind == WBCACHE_OP_GET || kind == WBCACHE_OP_HGET || kind == WBCACHE_OP_HGETALL ||
-           kind == WBCACHE_OP_MEMBERS;
+           kind == WBCACHE_OP_MEMBERS || kind == WBCACHE_OP_PAGE;
 }
 
 static bool op_is_read(enum wbcache_op_kind kind)

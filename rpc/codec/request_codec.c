@@ -126,9 +126,11 @@ static enum status request_check_content(const struct field *f, bool *operation)
     case WBRPC__REQUEST__OP_APPEND:
     case WBRPC__REQUEST__OP_HGET:
     case WBRPC__REQUEST__OP_MEMBERS:
+    case WBRPC__REQUEST__OP_PAGE:
     case WBRPC__REQUEST__OP_HSET:
     case WBRPC__REQUEST__OP_HREPLACE:
     case WBRPC__REQUEST__OP_REPLACE_MEMBERS:
+    case WBRPC__REQUEST__OP_ADD_MEMBERS:
     case WBRPC__REQUEST__OP_HDEL:
     case WBRPC__REQUEST__OP_HINCR:
     case WBRPC__REQUEST__OP_ADD:
@@ -213,6 +215,7 @@ bool request_is_write(const Wbrpc__Request *msg)
     case WBRPC__REQUEST__OP_HSET:
     case WBRPC__REQUEST__OP_HREPLACE:
     case WBRPC__REQUEST__OP_REPLACE_MEMBERS:
+    case WBRPC__REQUEST__OP_ADD_MEMBERS:
     case WBRPC__REQUEST__OP_HDEL:
     case WBRPC__REQUEST__OP_HINCR:
     case WBRPC__REQUEST__OP_ADD:

@@ -1,6 +1,10 @@
 wb_core(wbclient_core args.c suggest.c words.c transfer/cell.c transfer/key_sequence.c transfer/record.c
-        transfer/record_csv.c transfer/record_json.c transfer/record_row.c transfer/table_row.c)
+        transfer/record_csv.c transfer/record_json.c transfer/record_parts.c transfer/record_redis.c
+        transfer/record_row.c transfer/table_row.c from_redis/source_url.c)
 target_link_libraries(wbclient_core PUBLIC proto_json_core ${CSV_LIBRARY})
+
+# The names of the nodes' Redis commands, for `import --dry-run`.
+add_custom_command(OUTPUT redis_command_names.c COMMAND redis_names redis_command_names.c DEPENDS redis_names)
 
 wb_program(wbclient batch.c command_line.c commands.c lines.c main.c maps.c output.c pipe.c redis_probe.c
            repl.c session.c tls.c
@@ -8,11 +12,13 @@ wb_program(wbclient batch.c command_line.c commands.c lines.c main.c maps.c outp
            admin/quarantine.c admin/recover.c admin/scale.c admin/scale_check.c admin/status.c
            admin/begin_again.c
            admin/status_json.c admin/upgrade.c admin/verify.c
+           from_redis/copy_keys.c from_redis/copy_prune.c from_redis/import_redis.c from_redis/source.c
+           from_redis/source_link.c redis_command_names.c
            keys/commands_hash.c keys/commands_key.c keys/commands_many.c keys/key_status.c
            top/page.c top/sample.c top/screen.c top/text.c top/top.c
            transfer/export.c transfer/import.c transfer/import_writer.c transfer/whole_file.c)
 target_link_libraries(wbclient PRIVATE wbclient_core wbcache_static rpc_core proto_resolver PkgConfig::EDIT
-                      PkgConfig::NCURSES Threads::Threads)
+                      PkgConfig::NCURSES PkgConfig::HIREDIS proto_tls Threads::Threads)
 install(TARGETS wbclient RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT client)
 
 wb_test(wbclient_words_test SOURCES test/words_test.c LIBS wbclient_core)
@@ -29,4 +35,5 @@ foreach(part brief quarantine upgrade)
   endif()
 endforeach()
 
+wb_fuzz(from_redis/test/source_url_fuzz.c CORES wbclient_core proto_core)
 wb_fuzz(transfer/test/record_fuzz.c CORES wbclient_core proto_core LIBS PkgConfig::JANSSON ${CSV_LIBRARY})

@@ -13,6 +13,7 @@ enum {
     BATCH_VALUES_READ = 32, /* the most reads in a batch, because their answers may be large */
     RETRY_PAUSE_MS = 100,
     SILENT_ROUNDS_MAX = 5,
+    SCAN_TRIES = 3,
 };
 
 struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n)
@@ -20,7 +21,8 @@ struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n)
     enum wbcache_op_kind kind = call->op.kind;
     bool has_values = kind == WBCACHE_OP_HSET || kind == WBCACHE_OP_HREPLACE || kind == WBCACHE_OP_ADD ||
                       kind == WBCACHE_OP_APPEND_ROW || kind == WBCACHE_OP_SREPLACE ||
-                      kind == WBCACHE_OP_ZREPLACE || kind == WBCACHE_OP_LREPLACE;
+                      kind == WBCACHE_OP_ZREPLACE || kind == WBCACHE_OP_LREPLACE || kind == WBCACHE_OP_SADD ||
+                      kind == WBCACHE_OP_ZADD || kind == WBCACHE_OP_RPUSH;
     size_t step = has_values ? 2 : 1;
     *n = call->n_words / step;
     struct wbcache_field *fields = *n > 0 ? xcalloc(*n, sizeof *fields) : NULL;
@@ -38,6 +40,16 @@ enum wbcache_op_kind key_call_replace_kind(uint8_t type)
         [VALUE_SET] = WBCACHE_OP_SREPLACE,
         [VALUE_ZSET] = WBCACHE_OP_ZREPLACE,
         [VALUE_LIST] = WBCACHE_OP_LREPLACE};
+    CHECK(type >= VALUE_HASH && type <= VALUE_LIST);
+    return kinds[type];
+}
+
+enum wbcache_op_kind key_call_add_kind(uint8_t type)
+{
+    static const enum wbcache_op_kind kinds[] = {[VALUE_HASH] = WBCACHE_OP_HSET,
+        [VALUE_SET] = WBCACHE_OP_SADD,
+        [VALUE_ZSET] = WBCACHE_OP_ZADD,
+        [VALUE_LIST] = WBCACHE_OP_RPUSH};
     CHECK(type >= VALUE_HASH && type <= VALUE_LIST);
     return kinds[type];
 }
@@ -183,6 +195,15 @@ void batch_run_patiently(struct batch *b, struct session *s)
         before = left;
         session_sleep_ms(RETRY_PAUSE_MS);
     }
+}
+
+int batch_scan_all(struct wbcache *cache, struct wbcache_scan *scan)
+{
+    int code = WBCACHE_TIMEOUT;
+    for (int i = 0; i < SCAN_TRIES && (code == WBCACHE_TIMEOUT || code == WBCACHE_OVERLOADED); i++) {
+        code = wbcache_scan_all(cache, scan);
+    }
+    return code;
 }
 
 void batch_clear(struct batch *b)

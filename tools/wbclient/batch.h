@@ -29,6 +29,8 @@ struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n);
 
 /* The operation that replaces a key by a value of @type, which is no string. */
 enum wbcache_op_kind key_call_replace_kind(uint8_t type);
+/* The operation that adds members to a value of @type, which is no string. */
+enum wbcache_op_kind key_call_add_kind(uint8_t type);
 /* Read all fields of @key into *@r, whatever type other than a string it has. Returns the result's code. */
 int key_call_read_fields(struct wbcache *cache, struct bytes key, struct wbcache_result *r);
 
@@ -52,6 +54,8 @@ void batch_run(struct batch *b, struct wbcache *cache);
 /* Like batch_run, but with retries, so the calls must be safe to execute twice. Calls that were refused as
  * OVERLOADED or got no answer are retried while the cluster is overloaded or other calls make progress. */
 void batch_run_patiently(struct batch *b, struct session *s);
+/* wbcache_scan_all, with a few retries. */
+int batch_scan_all(struct wbcache *cache, struct wbcache_scan *scan);
 /* Remove the calls, and free all memory. */
 void batch_clear(struct batch *b);
 

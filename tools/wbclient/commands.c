@@ -187,14 +187,14 @@ static const struct command commands[] = {
         "  --limit N   stop after N keys\n"
         "  --stale     ask any node, not only the leaders",
         0, 7, .run = command_scan, .takes = scan_takes},
-    {"export", "[FILE] [OPTIONS]", "save all keys as JSON lines or CSV",
+    {"export", "[FILE] [OPTIONS]", "save all keys as JSON lines, CSV or Redis commands",
         "With values and expiry, also of keys that are only in PostgreSQL; without FILE to standard output.\n"
         "Mapped tables are left out, unless they are mapped with listed => true.\n"
         "FILE is replaced when the export has finished. Options:\n"
-        "  --prefix P           only keys that begin with P\n"
-        "  --format jsonl|csv   default: csv if FILE ends with .csv",
+        "  --prefix P                 only keys that begin with P\n"
+        "  --format jsonl|csv|redis   default: csv if FILE ends with .csv; redis is for redis-cli --pipe",
         0, 5, .run = command_export, .offline = true},
-    {"import", "[FILE] [OPTIONS]", "set the keys or rows of a file of JSON lines or CSV",
+    {"import", "[FILE] [OPTIONS]", "set keys or rows from JSON lines, CSV or a Redis",
         "Without FILE from standard input. With --pattern, or with a column key and no value, the file is a\n"
         "table: each row sets fields of a hash, and an empty cell removes one. Other files have the fields\n"
         "of an export: key or key_hex; value or value_hex, or for a hash a JSON object in fields or\n"
@@ -209,11 +209,18 @@ static const struct command commands[] = {
         "  --null TEXT                such a cell has no value, like an empty one\n"
         "  --decimal MARK             . or , in the numbers for a mapped table\n"
         "  --date-order dmy|mdy       how to read 03/04/2026 for a mapped table\n"
-        "  --dry-run                  only check the file\n"
+        "  --dry-run                  only check; of a Redis, also the commands that it has run\n"
         "  --key NAME, --value NAME   these fields have other names\n"
         "  --columns key,value,...    the header of a CSV file that has none, with the file's delimiter\n"
         "  --encoding NAME            such as windows-1252; default: UTF-8, or by the byte-order mark\n"
-        "  --format jsonl|csv         default: by the content",
+        "  --format jsonl|csv         default: by the content\n"
+        "From a Redis server or cluster, in place of FILE:\n"
+        "  --from URL                 redis[s]://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]\n"
+        "  --from-password-file FILE  or set REDISCLI_AUTH; the URL may then have USER@\n"
+        "  --from-tls-ca FILE, --from-tls-cert FILE, --from-tls-key FILE, --from-tls-server-name NAME\n"
+        "  --match PATTERN            only these keys, such as 'cart:*'\n"
+        "  --into N                   store the URL's database as database N\n"
+        "  --prune                    delete the unmapped keys that the source lacks",
         0, 26, .run = command_import, .offline = true},
     {"warm", "PREFIX", "load keys from PostgreSQL into memory",
         "Into the memory of their leaders, as far as it has room. The PREFIX \"\" means all keys.",

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { WAIT_MS = 1000, READ_BYTES = 64 * 1024, LINE_BYTES_MAX = 64 * 1024 * 1024 };
+enum { WAIT_MS = 1000, READ_BYTES = 64 * 1024, LINE_BYTES_MAX = 128 * 1024 * 1024 };
 
 bool lines_set_encoding(struct lines *l, const char *encoding)
 {
@@ -79,7 +79,7 @@ static void lines_read(struct lines *l)
         l->begin = 0;
     }
     if (l->text.len > LINE_BYTES_MAX) {
-        l->problem = "the line is longer than 64 MiB";
+        l->problem = "the line is longer than 128 MiB";
         return;
     }
     uint8_t *at = buf_reserve(&l->raw, READ_BYTES);

@@ -4,12 +4,15 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "node/state/values/large_value.h"
 #include "proto/base/alloc.h"
 #include "proto/base/integer.h"
 #include "proto/fields.h"
 
 /* The size of a result in an answer, without its value. */
 enum { RESULT_FRAMING_BYTES = 64 };
+/* A page of a large value ends at either limit. */
+enum { PAGE_MEMBERS = 4096, PAGE_BYTES = 256 * 1024 };
 
 /* @key was last written in the open log entry, so its version is not known yet. @result gets the write's
  * ordinal (its position in the entry), which is turned into the version when the entry applies. */
@@ -21,44 +24,121 @@ static void report_future_version(struct transaction *t, struct bytes key, struc
 
 /* ---- Reads ---- */
 
-static void fill_read_result(
-    struct operation_result *result, const struct transaction_value *now, bool inspect)
+/* The length that the value in @now has in the flat form, also if @now has a head. */
+static uint64_t whole_bytes(const struct transaction_value *now)
 {
-    result->found = true;
-    result->type = now->type;
-    result->version = now->version;
-    result->expires_at_ms = now->expires_at_ms;
-    if (inspect) {
-        result->has_length = true;
-        result->length = now->value->len;
-    } else {
-        result->value = value_ref(now->value);
+    struct large_head head;
+    if (value_type_is_large(now->type) && large_head_decode(now->type, now->value, &head)) {
+        return head.flat_bytes;
     }
+    return value_flat_bytes(now->value);
+}
+
+static bool read_takes_type(const struct group_read *read, uint8_t type)
+{
+    if (read->page) {
+        return type != VALUE_STRING;
+    }
+    return read->members ? value_type_has_members(type) : type == read->type;
+}
+
+/* A page is a range of the members' hashes, so it does not depend on the value's form or on the node. */
+static void read_page(const struct transaction_value *now, uint64_t cursor, struct operation_result *result)
+{
+    struct value *tree = value_to_tree(now->value, now->type);
+    const struct tree *by_hash = &value_trees(tree)->by_hash;
+    struct tree_cursor place;
+    struct tree_item item;
+    double last = 0, end = INFINITY;
+    tree_seek(by_hash, tree_rank(by_hash, (struct tree_bound){.key = (double)cursor}), &place);
+    for (size_t n = 0, bytes = 0; tree_next(&place, &item); n++) {
+        bytes += item.name.len;
+        if (n > 0 && item.key != last && (n >= PAGE_MEMBERS || bytes > PAGE_BYTES)) {
+            end = item.key;
+            result->number = (int64_t)end;
+            break;
+        }
+        last = item.key;
+    }
+    result->value = value_flatten_keys(tree, now->type, (double)cursor, end);
+    value_unref(tree);
+}
+
+/* Give @result the flat form of what @read wants of @now, which has no head. */
+static void read_value(
+    const struct group_read *read, const struct transaction_value *now, struct operation_result *result)
+{
+    bool is_tree = value_is_tree(now->value);
+    result->has_number = read->page;
+    if (read->page && now->type != VALUE_LIST && (is_tree || read->cursor != 0)) {
+        read_page(now, read->cursor, result);
+    } else if (read->has_field && is_tree) {
+        struct field field = {.name = read->field};
+        uint32_t added;
+        result->found = value_hash_find(now->value, field.name, &field.value);
+        result->value = result->found ? value_hash_set(NULL, &field, 1, &added) : NULL;
+    } else {
+        result->value = is_tree ? value_to_flat(now->value, now->type) : value_ref(now->value);
+    }
+}
+
+static enum status read_key(struct group_request *r, uint32_t i, struct transaction *t)
+{
+    const struct group_read *read = &r->read;
+    struct operation_result *result = &r->results[i];
+    struct transaction_value now;
+    transaction_get(t, r->keys[i], &now);
+    if (now.value != NULL && !read->inspect) {
+        if (!read_takes_type(read, value_type_seen(now.type))) {
+            return STATUS_WRONG_TYPE;
+        }
+        if (!read->page && !read->has_field && whole_bytes(&now) > LIMIT_LARGE_VALUE_BYTES) {
+            group_explain_refusal(r,
+                "the %s has too many bytes for one answer: %" PRIu64 ", and the limit is %d; read it in "
+                "pages, or with `wbclient export`",
+                value_type_name(now.type), whole_bytes(&now), LIMIT_LARGE_VALUE_BYTES);
+            r->message = r->progress.refusal;
+            return STATUS_TOO_BIG;
+        }
+        if (value_type_is_large(now.type)) {
+            transaction_get_members(t, r->keys[i], &now);
+        }
+    }
+    if (now.value == NULL) {
+        return STATUS_OK;
+    }
+    *result = (struct operation_result){.found = true,
+        .type = value_type_seen(now.type),
+        .version = now.version,
+        .expires_at_ms = now.expires_at_ms};
+    if (read->inspect) {
+        uint64_t bytes = whole_bytes(&now);
+        result->has_length = true;
+        result->length = bytes < UINT32_MAX ? (uint32_t)bytes : UINT32_MAX;
+    } else {
+        read_value(read, &now, result);
+    }
+    if (!now.version_known) {
+        report_future_version(t, r->keys[i], result);
+    }
+    return STATUS_OK;
 }
 
 enum status native_read(struct group_request *r, struct transaction *t)
 {
     size_t answer_bytes = 0;
     for (uint32_t i = 0; i < r->n; i++) {
-        struct transaction_value now;
-        transaction_get(t, r->keys[i], &now);
-        if (now.value != NULL && !r->read.inspect) {
-            if (r->read.members ? !value_type_has_members(now.type) : now.type != r->read.type) {
-                return STATUS_WRONG_TYPE;
-            }
-            answer_bytes += now.value->len;
-            transaction_add_work(t, now.value->len); /* the value is copied into the answer, and sent */
+        enum status status = read_key(r, i, t);
+        if (status != STATUS_OK) {
+            return status;
         }
-        answer_bytes += RESULT_FRAMING_BYTES;
+        size_t bytes = value_flat_bytes(r->results[i].value);
+        transaction_add_work(t, bytes); /* the value is copied into the answer, and sent */
+        answer_bytes += bytes + RESULT_FRAMING_BYTES;
         if (answer_bytes > LIMIT_FRAME_BYTES && r->n > 1) { /* a large value is read alone */
+            operation_result_clear(&r->results[i]);
             r->message = "the answer is too big for one message; ask for fewer keys";
             return STATUS_TOO_BIG;
-        }
-        if (now.value != NULL) {
-            fill_read_result(&r->results[i], &now, r->read.inspect);
-            if (!now.version_known) {
-                report_future_version(t, r->keys[i], &r->results[i]);
-            }
         }
     }
     return STATUS_OK;
@@ -152,6 +232,12 @@ static enum status execute_operation(struct group_request *r, uint32_t i, struct
     op.map = transaction_map(t, op.key);
     struct transaction_value now;
     transaction_get(t, op.key, &now);
+    if (value_type_is_large(now.type) && op.kind == OPERATION_HASH && !operation_replaces_value(&op)) {
+        transaction_get_members(t, op.key, &now);
+    }
+    if (transaction_lacks_keys(t)) {
+        return STATUS_OK; /* the request runs again when the value's tree is assembled */
+    }
     if (op.kind == OPERATION_HASH) {
         transaction_add_work(t, op.value.len); /* its fields are searched even if nothing is written */
     }

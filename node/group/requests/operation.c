@@ -242,11 +242,11 @@ static enum status evaluate_incr(const struct evaluation *e)
 static enum status evaluate_append(const struct evaluation *e)
 {
     const struct transaction_value *now = e->now;
-    struct bytes head = now->value != NULL ? value_bytes(now->value) : bytes_of(NULL, 0);
-    struct bytes tail = e->op->value;
     if (now->value != NULL && now->type != VALUE_STRING) {
         return refuse_operation(e, STATUS_WRONG_TYPE);
     }
+    struct bytes head = now->value != NULL ? value_bytes(now->value) : bytes_of(NULL, 0);
+    struct bytes tail = e->op->value;
     e->result->found = true;
     e->result->has_length = true;
     e->result->type = VALUE_STRING;
@@ -283,7 +283,8 @@ static enum status evaluate_expire(const struct evaluation *e)
 static enum status evaluate_hash(const struct evaluation *e)
 {
     const struct transaction_value *now = e->now;
-    if (now->value != NULL && now->type != VALUE_HASH && !operation_replaces_value(e->op)) {
+    uint8_t type = operation_is_on_members(e->op) ? (uint8_t)e->op->members_type : VALUE_HASH;
+    if (now->value != NULL && now->type != type && !operation_replaces_value(e->op)) {
         return refuse_operation(e, STATUS_WRONG_TYPE);
     }
     enum status status = check_condition(e);
@@ -307,7 +308,6 @@ static enum status evaluate_hash(const struct evaluation *e)
     } else if (hash == NULL || expiry_is_due(expires_at_ms, e->stamp_ms)) {
         set_effect_delete(e);
     } else {
-        uint8_t type = e->op->hash == HASH_REPLACE_MEMBERS ? (uint8_t)e->op->members_type : VALUE_HASH;
         set_effect_write(e, value_ref(hash), type, expires_at_ms);
     }
     value_unref(hash);

@@ -32,6 +32,7 @@ enum operation_hash {
     HASH_DEL,             /* number: how many existed. The key is deleted with its last field */
     HASH_INCR,            /* add `delta` to the one field; number: the sum */
     HASH_REPLACE_MEMBERS, /* like HASH_REPLACE, but the value is of `members_type` */
+    HASH_ADD_MEMBERS,     /* like HASH_SET, for a value of `members_type`; a list gets them at its end */
 };
 
 enum operation_condition {
@@ -52,7 +53,7 @@ enum operation_expire_if {
 struct operation {
     enum operation_kind kind;
     enum operation_hash hash;
-    uint32_t members_type; /* HASH_REPLACE_MEMBERS: an enum value_type */
+    uint32_t members_type; /* if operation_is_on_members: an enum value_type */
     struct bytes key;
     struct bytes value;                 /* set, append, hash; at most LIMIT_LARGE_VALUE_BYTES */
     int64_t delta;                      /* incr */
@@ -82,7 +83,7 @@ struct operation_result {
     /* This request wrote the key. Until the request is done, the flag also marks a `version` that is still
      * the ordinal of another request's write. */
     bool written;
-    bool has_number; /* incr */
+    bool has_number; /* incr; for the read of a page, the next cursor */
     bool has_length; /* append, and reads that inspect: `length` is set */
     uint8_t type;    /* append, reads */
     uint32_t length;
@@ -111,7 +112,7 @@ bool operation_replaces_value(const struct operation *op);
  *              is deleted
  *   AGAIN      the condition names a version, and the newest write has none yet: call again when it has one.
  *              *@result stays zero
- *   CONDITION_FAILED, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE, TOO_BIG
+ *   CONDITION_FAILED, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE
  *              do nothing. *@result describes the present value, with a reference to it if `return_old`. Its
  *              version is 0 if it has none yet. `return_old` for a value that is no string is WRONG_TYPE
  *
@@ -137,17 +138,21 @@ static inline bool operation_has_fields(const struct operation *op)
 {
     return op->kind == OPERATION_HASH || op->kind == OPERATION_ADD || op->kind == OPERATION_APPEND_ROW;
 }
+static inline bool operation_is_on_members(const struct operation *op)
+{
+    return op->kind == OPERATION_HASH && (op->hash == HASH_REPLACE_MEMBERS || op->hash == HASH_ADD_MEMBERS);
+}
 /* Is the value of such an @op a well-formed list of fields: one for HASH_INCR, else at least one? All other
  * functions rely on that. */
 bool operation_hash_valid(const struct operation *op);
-/* The further check of a HASH_REPLACE_MEMBERS: is the type a set, a sorted set or a list, and do the values
+/* The further check if operation_is_on_members: is the type a set, a sorted set or a list, and do the values
  * of the fields fit it? */
 bool operation_members_valid(const struct operation *op);
 /* Get the next *@name that @op lists, whether or not that field changes; borrowed from @op. Begin with *@at
  * 0. False: there is none. A name may come twice. */
 bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name);
 /* For operation_evaluate: apply @op to the hash @old. If OK, *@out is a reference to the new hash. In @old
- * and *@out, NULL is a hash without fields. Returns OK, NOT_A_NUMBER, OUT_OF_RANGE or TOO_BIG. */
+ * and *@out, NULL is a hash without fields. Returns OK, NOT_A_NUMBER or OUT_OF_RANGE. */
 enum status operation_hash_apply(
     const struct operation *op, struct value *old, struct value **out, int64_t *number);
 

@@ -5,11 +5,11 @@
 
 #include "node/group/requests/operation.h"
 #include "node/state/values/value_hash.h"
+#include "node/state/values/value_list.h"
 #include "node/state/values/value_set.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
-#include "proto/limits.h"
 #include "proto/maps/maps.h"
 
 bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name)
@@ -43,10 +43,27 @@ bool operation_members_valid(const struct operation *op)
     return value_type_has_members(op->members_type);
 }
 
-static struct value *value_of_listed_members(const struct operation *op)
+static struct value *append_listed_items(const struct operation *op, const struct value *old)
+{
+    if (old == NULL) {
+        return value_create(op->value);
+    }
+    uint32_t n = fields_count(op->value);
+    struct bytes *items = xmalloc(n * sizeof *items);
+    for (size_t i = 0, at = 0; i < n; i++) {
+        CHECK(operation_next_field(op, &at, &items[i]));
+    }
+    struct value_cursor end;
+    value_seek(old, value_count(old), &end);
+    struct value *list = list_replace(&end, 0, items, n, false);
+    free(items);
+    return list;
+}
+
+static struct value *add_listed_members(const struct operation *op, struct value *old)
 {
     if (op->members_type == VALUE_LIST) {
-        return value_create(op->value);
+        return append_listed_items(op, old);
     }
     struct set_member *members = xmalloc(fields_count(op->value) * sizeof *members);
     struct field field;
@@ -55,7 +72,7 @@ static struct value *value_of_listed_members(const struct operation *op)
         members[n++] = (struct set_member){
             .name = field.name, .score = op->members_type == VALUE_ZSET ? score_load(field.value.data) : 0};
     }
-    struct value *set = set_change(NULL, (uint8_t)op->members_type, members, n);
+    struct value *set = set_change(old, (uint8_t)op->members_type, members, n);
     free(members);
     return set;
 }
@@ -126,8 +143,12 @@ enum status operation_hash_apply(
         *number = set_listed_fields(op, NULL, &hash);
         break;
     case HASH_REPLACE_MEMBERS:
-        hash = value_of_listed_members(op);
-        *number = fields_count(value_bytes(hash));
+        hash = add_listed_members(op, NULL);
+        *number = value_count(hash);
+        break;
+    case HASH_ADD_MEMBERS:
+        hash = add_listed_members(op, old);
+        *number = value_count(hash) - value_count(old);
         break;
     case HASH_DEL:
         *number = remove_listed_fields(op, old, &hash);
@@ -135,10 +156,6 @@ enum status operation_hash_apply(
     case HASH_INCR:
         status = increment_listed_field(op, old, &hash, number);
         break;
-    }
-    if (hash != NULL && hash->len > LIMIT_VALUE_BYTES) {
-        value_unref(hash);
-        return STATUS_TOO_BIG;
     }
     *out = hash;
     return status;

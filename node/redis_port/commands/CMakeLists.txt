@@ -13,6 +13,9 @@ wb_core(redis_core
   strings/hyperloglog.c strings/strings_sketch.c)
 target_link_libraries(redis_core PUBLIC access_core group_core rpc_core PkgConfig::SSL m)
 
+add_executable(redis_names redis_names.c) # a step in the build of wbclient
+target_link_libraries(redis_names PRIVATE redis_core)
+
 if(BUILD_TESTING)
   add_library(redis_transaction_fake STATIC test/transaction_fake.c)
   target_link_libraries(redis_transaction_fake PUBLIC redis_core PkgConfig::CMOCKA)

@@ -29,8 +29,7 @@ struct bytes redis_database_stored_name(unsigned database, struct bytes key, str
 
 struct bytes redis_database_strip(struct bytes stored)
 {
-    size_t len = redis_database_prefix(key_database(stored)).len;
-    return len == 0 ? stored : bytes_of(stored.data + len, stored.len - len);
+    return key_without_database(stored);
 }
 
 const char *redis_database_parse(struct bytes text, unsigned *out)

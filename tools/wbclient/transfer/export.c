@@ -2,21 +2,25 @@
  *
  * Each key is inspected, which loads it into memory and gives its type, length, version and expiry. That is
  * all that `warm` needs. `export` then reads the values, about READ_BYTES at a time. If a string's version
- * has changed since it was inspected, its expiry may have changed too, so the key is read again. */
+ * has changed since it was inspected, its expiry may have changed too, so the key is read again. A large
+ * value is read in pages, and written in parts. */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "proto/base/alloc.h"
+#include "proto/limits.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
-#include "tools/wbclient/transfer/record.h"
+#include "tools/wbclient/transfer/record_parts.h"
 #include "tools/wbclient/transfer/whole_file.h"
 
-enum { READ_BYTES = 2 * 1024 * 1024, REREADS_MAX = 5, TYPE_CHANGES_MAX = 100, SCAN_TRIES = 3 };
+enum { READ_BYTES = 2 * 1024 * 1024, REREADS_MAX = 5, TYPE_CHANGES_MAX = 100 };
+
+#define LONG_AGO_MS UINT64_C(946684800000) /* the year 2000 */
 
 struct walk {
     struct session *s;
@@ -30,6 +34,9 @@ struct walk {
     struct whole_file file;
     struct batch collections; /* the reads of the keys in `batch` that are no strings */
     struct wbcache_item items[BATCH_CALLS];
+    struct batch page; /* the read of one page of a large value */
+    struct record_parts parts;
+    unsigned database; /* for record_write_redis */
 };
 
 /* ---- Writing records. Each function returns an exit code. ---- */
@@ -44,10 +51,12 @@ static int export_write(struct walk *w, const struct record *record)
 {
     if (w->format == RECORD_CSV) {
         record_write_csv(w->file.out, record);
+    } else if (w->format == RECORD_REDIS) {
+        record_write_redis(w->file.out, record, &w->database);
     } else {
         record_write_json(w->file.out, record);
     }
-    if (record->error == NULL) {
+    if (record->error == NULL && !record->continues) {
         w->keys++;
     }
     if (ferror(w->file.out)) {
@@ -56,12 +65,68 @@ static int export_write(struct walk *w, const struct record *record)
     return EXIT_DONE;
 }
 
+/* Add the fields in @r to w->parts, and write the parts that become full. */
+static int export_add_members(struct walk *w, const struct wbcache_result *r)
+{
+    int result = EXIT_DONE;
+    struct field member;
+    for (size_t at = 0; result == EXIT_DONE && fields_next(bytes_of(r->value, r->value_len), &at, &member);) {
+        if (record_parts_is_full(&w->parts, member)) {
+            struct record part = record_parts_take(&w->parts, false);
+            result = export_write(w, &part);
+        }
+        record_parts_add(&w->parts, member);
+    }
+    return result;
+}
+
+static int export_last_part(struct walk *w, uint64_t expires_at_ms)
+{
+    struct record last = record_parts_take(&w->parts, true);
+    last.expires_at_ms = expires_at_ms;
+    return export_write(w, &last);
+}
+
 static int export_fields(struct walk *w, struct bytes key, const struct wbcache_result *r)
 {
-    return export_write(w, &(struct record){.key = key,
-                               .value = bytes_of(r->value, r->value_len),
-                               .type = record_fields_type(r->type),
-                               .expires_at_ms = r->expires_at_ms});
+    record_parts_begin(&w->parts, key, record_fields_type(r->type));
+    int result = export_add_members(w, r);
+    return result == EXIT_DONE ? export_last_part(w, r->expires_at_ms) : result;
+}
+
+/* Export @key page by page, and set *@result. Returns false if the key has to be read anew, because it has
+ * lost its value or changed its type. */
+static bool export_pages(struct walk *w, struct bytes key, int *result)
+{
+    struct key_call call = {.op = {.kind = WBCACHE_OP_PAGE, .key = key.data, .key_len = key.len}};
+    const struct wbcache_result *r = &w->page.calls[0].result;
+    uint64_t expires_at_ms = 0;
+    bool lost = false;
+    *result = EXIT_DONE;
+    do {
+        batch_add(&w->page, &call);
+        batch_run_patiently(&w->page, w->s);
+        if (call.op.delta == 0) {
+            record_parts_begin(&w->parts, key, record_fields_type(r->type));
+        }
+        lost = r->code == WBCACHE_NOT_FOUND || r->code == WBCACHE_WRONG_TYPE ||
+               (r->code == WBCACHE_OK && record_fields_type(r->type) != w->parts.type);
+        if (!lost && r->code != WBCACHE_OK) {
+            *result = session_report(w->s, r->code, w->page.calls[0].message);
+        } else if (!lost) {
+            *result = export_add_members(w, r);
+        }
+        call.op.delta = r->number;
+        expires_at_ms = r->expires_at_ms;
+        batch_clear(&w->page);
+    } while (call.op.delta != 0 && !lost && *result == EXIT_DONE);
+    lost = lost || w->parts.members == 0;
+    if (*result == EXIT_DONE && !lost) {
+        *result = export_last_part(w, expires_at_ms);
+    } else if (*result == EXIT_DONE && w->parts.taken > 0) {
+        *result = export_last_part(w, LONG_AGO_MS); /* an import then deletes the earlier parts */
+    }
+    return !lost || *result != EXIT_DONE;
 }
 
 /* Export a key that was written after it was inspected, or whose read has failed. A string's value and expiry
@@ -85,7 +150,11 @@ static int export_changed_key(struct walk *w, struct bytes key, uint64_t expires
             if (code == WBCACHE_OK) {
                 return export_fields(w, key, &r);
             }
-            if (code == WBCACHE_WRONG_TYPE) {
+            int result;
+            if (code == WBCACHE_TOO_BIG && export_pages(w, key, &result)) {
+                return result;
+            }
+            if (code == WBCACHE_WRONG_TYPE || code == WBCACHE_TOO_BIG) {
                 code = wbcache_get(w->s->cache, key.data, key.len, &value, &len, &version);
             }
         }
@@ -165,6 +234,11 @@ static int walk_run_batch(struct walk *w)
             /* The key was deleted, or has expired, since the scan. */
         } else if (w->file.out == NULL) {
             w->keys++; /* `warm`: the inspection has loaded the key */
+        } else if (r->type != NULL && strcmp(r->type, "string") != 0 && r->length > LIMIT_VALUE_BYTES) {
+            struct bytes key = bytes_of(call->op.key, call->op.key_len);
+            if (!export_pages(w, key, &result)) {
+                result = export_changed_key(w, key, 0);
+            }
         } else if (r->type != NULL && strcmp(r->type, "string") != 0) {
             struct key_call all = {.op = call->op};
             all.op.kind = record_fields_type(r->type) == VALUE_HASH ? WBCACHE_OP_HGETALL : WBCACHE_OP_MEMBERS;
@@ -191,10 +265,7 @@ static int walk_run_batch(struct walk *w)
 
 static int walk_step(struct walk *w, struct wbcache_scan *scan)
 {
-    int code = WBCACHE_TIMEOUT;
-    for (int i = 0; i < SCAN_TRIES && (code == WBCACHE_TIMEOUT || code == WBCACHE_OVERLOADED); i++) {
-        code = wbcache_scan_all(w->s->cache, scan);
-    }
+    int code = batch_scan_all(w->s->cache, scan);
     if (code != WBCACHE_OK) {
         return output_failure(w->s, code);
     }
@@ -266,6 +337,9 @@ static bool export_parse_words(struct walk *w, const struct bytes *args, size_t 
         } else if (args_is(args[i], "--format") && i + 1 < n &&
                    record_format_of(args[i + 1]) != RECORD_DETECT) {
             w->format = record_format_of(args[++i]);
+        } else if (args_is(args[i], "--format") && i + 1 < n && args_is(args[i + 1], "redis")) {
+            w->format = RECORD_REDIS;
+            i++;
         } else if (w->path == NULL && args_is_file(args[i])) {
             w->path = (const char *)args[i].data;
         } else {
@@ -332,9 +406,10 @@ int command_export(struct session *s, const struct bytes *args, size_t n)
     if (good) {
         result = export_to_file(w);
     } else {
-        result = session_usage(s, "usage: export [FILE] [--prefix P] [--format jsonl|csv]");
+        result = session_usage(s, "usage: export [FILE] [--prefix P] [--format jsonl|csv|redis]");
     }
     s->stdout_taken = false;
+    record_parts_deinit(&w->parts);
     free(w);
     return result;
 }

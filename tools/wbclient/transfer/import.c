@@ -10,16 +10,14 @@
 #include <unistd.h>
 
 #include "proto/base/alloc.h"
+#include "tools/wbclient/admin/status_view.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
+#include "tools/wbclient/from_redis/import_redis.h"
 #include "tools/wbclient/transfer/import_writer.h"
 #include "tools/wbclient/transfer/key_sequence.h"
 #include "tools/wbclient/lines.h"
-#include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
-#include "tools/wbclient/admin/status_view.h"
-
-enum { POLL_MS = 100 };
 
 struct import {
     struct session *s;
@@ -28,11 +26,9 @@ struct import {
     bool merge, replace;
     struct lines lines;
     struct record_reader reader;
-    struct maps *maps;
-    bool maps_known;
     struct table_row row;
     struct import_writer writer;
-    uint64_t expired;
+    uint32_t next_part; /* of the value that has been begun; 0: there is none */
     /* Facts for import_print_notes: */
     bool saw_rows, replaced_unasked;
     const char *read_only; /* the first field that was left out because it is mapped read-only */
@@ -134,6 +130,9 @@ static int import_open(struct import *im)
     if (piped && (im->s->shell || (im->path == NULL && isatty(STDIN_FILENO)))) {
         return session_usage(im->s, "import needs a FILE here; see help import");
     }
+    if (!piped && import_redis_explain_rdb(im->s, im->path, bytes_of(NULL, 0))) {
+        return EXIT_FAILED;
+    }
     im->lines.cr_ends_line = true;
     im->lines.fd = STDIN_FILENO;
     if (!piped) {
@@ -150,45 +149,70 @@ static int import_open(struct import *im)
 
 /* ---- Records ---- */
 
-/* Fetch the mappings. Waits until some group has a ready leader, because a node that has not applied its log
- * yet reports no mappings. */
-static void import_learn_maps(struct import *im, uint64_t line)
+/* Refuse the value whose next part was expected, if there is one. */
+static void import_give_up_parts(struct import *im)
 {
-    struct session *s = im->s;
-    uint64_t until_ms = session_now_ms() + s->deadline_ms;
-    if (session_connect(s) != EXIT_DONE) {
-        im->writer.stopped_at = line;
+    if (im->next_part != 0 && import_writer_takes_members(&im->writer)) {
+        char why[100];
+        snprintf(why, sizeof why, "part %" PRIu32 " of this value must follow part %" PRIu32 " at once",
+            im->next_part, im->next_part - 1);
+        import_writer_refuse(&im->writer, im->writer.value.line, why);
+    }
+    import_writer_drop_value(&im->writer);
+    im->next_part = 0;
+}
+
+static bool import_expects_part(const struct import *im, const struct record *record)
+{
+    const struct record_parts *parts = &im->writer.value.parts;
+    return im->next_part != 0 && record->part == im->next_part && record->type == parts->type &&
+           bytes_equal(record->key, buf_bytes(&parts->key));
+}
+
+/* Import a part of a value, or a whole value that is too large for one request. */
+static void import_members(struct import *im, uint64_t line, const struct record *record)
+{
+    struct import_writer *w = &im->writer;
+    if (im->merge || import_writer_map_of(w, record->key) != NULL) {
+        import_writer_refuse(w, line, "a value above 1 MiB or in parts takes no --merge, and no mapped key");
         return;
     }
-    while (!im->maps_known && im->writer.stopped_at == 0) {
-        struct wbcache_status *status;
-        int code = wbcache_status(s->cache, &status);
-        bool late = session_now_ms() >= until_ms || s->signal != 0;
-        if (code != WBCACHE_OK && (code != WBCACHE_UNAVAILABLE || late)) {
-            import_writer_stop(&im->writer, line, code, wbcache_errmsg(s->cache));
-        } else if (code == WBCACHE_OK && status_ready_groups(status) > 0) {
-            im->row.maps = im->maps = maps_from_status(status);
-            im->maps_known = true;
-        } else if (late) {
-            import_writer_stop(&im->writer, line, WBCACHE_UNAVAILABLE, "no group has a ready leader");
-        } else {
-            session_sleep_ms(POLL_MS);
-        }
-        wbcache_status_free(status);
+    if (record->part <= 1) {
+        import_writer_begin_value(w, line, record->key, record->type);
+    } else if (im->next_part == 0) {
+        import_writer_refuse(w, line, "this part does not follow the previous part of its value");
+        return;
+    }
+    struct field member;
+    for (size_t at = 0; fields_next(record->value, &at, &member);) {
+        import_writer_add_member(w, member.name, member.value);
+    }
+    im->next_part = record->continues ? record->part + 1 : 0;
+    if (!record->continues) {
+        import_writer_end_value(w, record->expires_at_ms, record->ttl_ms);
     }
 }
 
 static void import_record(struct import *im, uint64_t line, struct record record)
 {
     struct import_writer *w = &im->writer;
-    if (!im->maps_known && (!w->dry_run || (record.is_row && session_cluster(im->s) != NULL))) {
-        import_learn_maps(im, line);
+    if (!w->knows_cluster && (!w->dry_run || (record.is_row && session_cluster(im->s) != NULL))) {
+        import_writer_learn_cluster(w, line);
+        im->row.maps = w->maps;
     }
     if (w->stopped_at != 0) {
         return;
     }
+    if (!import_expects_part(im, &record)) {
+        import_give_up_parts(im);
+    }
+    if (record.part > 0 ||
+        (record.type != VALUE_STRING && !record.is_row && record.value.len > LIMIT_VALUE_BYTES)) {
+        import_members(im, line, &record);
+        return;
+    }
     if (record.expires_at_ms != 0 && record.expires_at_ms <= session_wall_ms()) {
-        im->expired++;
+        w->expired++;
         return;
     }
     if (im->merge && value_type_has_members(record.type)) {
@@ -225,7 +249,9 @@ static void import_read(struct import *im)
             got = lines_next(&im->lines, true, &line);
         }
         enum record_result result = RECORD_NONE;
-        if (got == LINES_LINE) {
+        if (got == LINES_LINE && im->lines.number == 1 && import_redis_explain_rdb(im->s, NULL, line)) {
+            w->stopped_at = 1;
+        } else if (got == LINES_LINE) {
             result = record_read(reader, line);
         } else if (got == LINES_END) {
             result = record_read_end(reader);
@@ -247,6 +273,7 @@ static void import_read(struct import *im)
             session_progress(im->s, w->imported, w->dry_run ? "checked" : "imported");
         }
     }
+    import_give_up_parts(im);
     session_progress_end(im->s);
 }
 
@@ -269,8 +296,8 @@ static void import_print_notes(const struct import *im)
     }
     if (im->writer.dry_run && im->saw_rows) {
         session_say(s, "note: %s",
-            im->maps_known ? "a dry run checks no lengths, ranges or constraints of mapped tables"
-                           : "without a cluster, rows are not checked against mapped tables");
+            im->writer.knows_cluster ? "a dry run checks no lengths, ranges or constraints of mapped tables"
+                                     : "without a cluster, rows are not checked against mapped tables");
     }
     if (im->lines.number == 0 && im->writer.stopped_at == 0) {
         session_say(s, "note: the input is empty");
@@ -284,8 +311,8 @@ static void import_print_notes(const struct import *im)
 static json_t *import_sequences_json(const struct import *im)
 {
     json_t *sequences = json_array();
-    for (uint32_t i = 0; i < maps_count(im->maps); i++) {
-        const struct map *map = &im->maps->all[i];
+    for (uint32_t i = 0; i < maps_count(im->writer.maps); i++) {
+        const struct map *map = &im->writer.maps->all[i];
         for (uint32_t k = 0; im->writer.written[i] && map->def->creates && k < map->n_keys; k++) {
             const Wbmap__Field *column = map->fields[k].def;
             struct buf sql = {0};
@@ -321,15 +348,15 @@ static void import_print_json(const struct import *im)
 {
     const struct import_writer *w = &im->writer;
     json_t *tables = json_object();
-    for (uint32_t i = 0; i < maps_count(im->maps); i++) {
+    for (uint32_t i = 0; i < maps_count(im->writer.maps); i++) {
         if (w->in_table[i] > 0) {
-            json_set_u64(tables, im->maps->all[i].def->sql_table, w->in_table[i]);
+            json_set_u64(tables, im->writer.maps->all[i].def->sql_table, w->in_table[i]);
         }
     }
     json_t *o =
         json_pack("{s:b, s:b}", "ok", w->worst == EXIT_DONE && w->stopped_at == 0, "dry_run", w->dry_run);
     json_set_u64(o, "imported", w->imported);
-    json_set_u64(o, "expired", im->expired);
+    json_set_u64(o, "expired", w->expired);
     json_set_u64(o, "refused", w->refused);
     json_object_set_new(
         o, "stopped_at_line", w->stopped_at != 0 ? json_integer((json_int_t)w->stopped_at) : json_null());
@@ -345,11 +372,11 @@ static void import_print_json(const struct import *im)
 static void import_print_places(const struct import *im)
 {
     const struct import_writer *w = &im->writer;
-    for (uint32_t i = 0; i < maps_count(im->maps); i++) {
+    for (uint32_t i = 0; i < maps_count(im->writer.maps); i++) {
         if (w->in_table[i] > 0) {
             printf("  %s", human_count(w->in_table[i]).s);
-            output_labeled(
-                w->dry_run ? " for the table " : " reached the table ", im->maps->all[i].def->sql_table);
+            output_labeled(w->dry_run ? " for the table " : " reached the table ",
+                im->writer.maps->all[i].def->sql_table);
             putchar('\n');
         }
     }
@@ -358,7 +385,8 @@ static void import_print_places(const struct import *im)
                "`wbclient quarantine list`\n",
             human_count(w->not_flushed).s);
     }
-    if (w->ordinary > 0 && im->maps_known && (w->ordinary < w->imported || im->saw_rows || w->missed > 0)) {
+    if (w->ordinary > 0 && im->writer.knows_cluster &&
+        (w->ordinary < w->imported || im->saw_rows || w->missed > 0)) {
         printf("  %s as ordinary %s, in no mapped table\n", human_count(w->ordinary).s,
             im->reader.pattern != NULL || im->reader.csv.has_rows ? "hashes" : "keys");
     }
@@ -367,12 +395,7 @@ static void import_print_places(const struct import *im)
 static void import_print_counts(const struct import *im)
 {
     const struct import_writer *w = &im->writer;
-    printf("%s %simported, %s already expired, %s refused", human_count(w->imported).s,
-        w->dry_run ? "would be " : "", human_count(im->expired).s, human_count(w->refused).s);
-    if (w->quarantined > 0) {
-        printf(", %s in quarantine", human_count(w->quarantined).s);
-    }
-    puts(w->named > IMPORT_LINES_SHOWN ? " (--json names them all)" : "");
+    import_writer_print_counts(w);
     import_print_places(im);
     import_print_sequences(im);
     if (w->stopped_at != 0) {
@@ -382,9 +405,13 @@ static void import_print_counts(const struct import *im)
 
 int command_import(struct session *s, const struct bytes *args, size_t n)
 {
+    if (import_redis_is_meant(args, n)) {
+        return import_redis(s, args, n);
+    }
     struct import *im = xcalloc(1, sizeof *im);
     const struct import_writer *w = &im->writer;
-    im->s = im->writer.s = s;
+    im->s = s;
+    import_writer_init(&im->writer, s);
     int result = import_parse_words(im, args, n);
     if (result == EXIT_DONE) {
         result = import_open(im);
@@ -406,7 +433,7 @@ int command_import(struct session *s, const struct bytes *args, size_t n)
     lines_deinit(&im->lines);
     record_reader_deinit(&im->reader);
     table_row_deinit(&im->row);
-    maps_unref(im->maps);
+    import_writer_deinit(&im->writer);
     free(im);
     return result;
 }

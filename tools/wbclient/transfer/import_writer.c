@@ -7,8 +7,103 @@
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 #include "proto/fields.h"
+#include "proto/level.h"
+#include "tools/wbclient/admin/status_view.h"
+#include "tools/wbclient/args.h"
+#include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
+#include "tools/wbclient/words.h"
+
+enum {
+    POLL_MS = 100,
+    PARTIAL_TTL_MS = 10 * 60 * 1000, /* of a large value, from each part to the next */
+    KEY_SHOWN_BYTES = 200,
+    DEFAULT_MEMORY_MIB = 2048, /* limits.memory_max */
+};
+
+/* ---- The cluster ---- */
+
+static void writer_set_limits(struct import_writer *w, uint64_t memory_max, uint32_t level)
+{
+    for (unsigned type = VALUE_STRING; type <= VALUE_LIST; type++) {
+        w->bytes_max[type] =
+            type == VALUE_STRING || type == VALUE_LIST ? LIMIT_LARGE_VALUE_BYTES : memory_max / 8;
+        if (level < LEVEL_LARGE_VALUES || w->bytes_max[type] < LIMIT_VALUE_BYTES) {
+            w->bytes_max[type] = LIMIT_VALUE_BYTES;
+        }
+    }
+}
+
+void import_writer_init(struct import_writer *w, struct session *s)
+{
+    w->s = s;
+    writer_set_limits(w, (uint64_t)DEFAULT_MEMORY_MIB << 20, LEVEL_LARGE_VALUES);
+}
+
+void import_writer_deinit(struct import_writer *w)
+{
+    maps_unref(w->maps);
+    record_parts_deinit(&w->value.parts);
+}
+
+/* The limits are for a dry run and for early refusals, so take the widest: the leaders have the last word. */
+static void writer_read_status(struct import_writer *w, const struct wbcache_status *status)
+{
+    uint64_t memory_max = 0;
+    uint32_t level = 0;
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        const struct wbcache_node_status *node = &status->nodes[i];
+        if (node->code == WBCACHE_OK && node->memory_max_bytes > memory_max) {
+            memory_max = node->memory_max_bytes;
+        }
+        for (size_t g = 0; node->code == WBCACHE_OK && g < node->n_groups; g++) {
+            const struct wbcache_group_details *group = wbcache_group_details(status, i, g);
+            if (group != NULL && group->level > level) {
+                level = group->level;
+            }
+        }
+    }
+    writer_set_limits(w, memory_max, level);
+    w->maps = maps_from_status(status);
+    w->knows_cluster = true;
+}
+
+/* Waits until some group has a ready leader, because a node that has not applied its log yet reports no
+ * mappings. */
+void import_writer_learn_cluster(struct import_writer *w, uint64_t line)
+{
+    struct session *s = w->s;
+    uint64_t until_ms = session_now_ms() + s->deadline_ms;
+    if (session_connect(s) != EXIT_DONE) {
+        w->stopped_at = line != 0 ? line : 1;
+    }
+    while (!w->knows_cluster && w->stopped_at == 0) {
+        struct wbcache_status *status;
+        int code = wbcache_status(s->cache, &status);
+        bool late = session_now_ms() >= until_ms || s->signal != 0;
+        if (code != WBCACHE_OK && (code != WBCACHE_UNAVAILABLE || late)) {
+            import_writer_stop(w, line, code, wbcache_errmsg(s->cache));
+        } else if (code == WBCACHE_OK && status_ready_groups(status) > 0) {
+            writer_read_status(w, status);
+        } else if (late) {
+            import_writer_stop(w, line, WBCACHE_UNAVAILABLE, "no group has a ready leader");
+        } else {
+            session_sleep_ms(POLL_MS);
+        }
+        wbcache_status_free(status);
+    }
+}
+
+const struct map *import_writer_map_of(const struct import_writer *w, struct bytes key)
+{
+    const struct map *map = maps_find(w->maps, key);
+    if (map == NULL) {
+        map = maps_find_collection(w->maps, key);
+    }
+    return map != NULL ? map : maps_find_stream(w->maps, key);
+}
 
 /* ---- Outcomes ---- */
 
@@ -26,26 +121,73 @@ static void writer_report(struct import_writer *w, uint64_t line, int code, cons
     w->s->line = of_command;
 }
 
-static void writer_name_line(struct import_writer *w, uint64_t line, int code, const char *message)
+static void writer_report_key(struct import_writer *w, struct bytes key, int code, const char *message)
+{
+    const char *name = wbcache_code_name(code);
+    message = words_behind_name(message, name);
+    if (w->s->json) {
+        json_t *o = json_pack("{s:s}", "error", name);
+        output_set_bytes(o, "message", bytes_from_text(message));
+        output_set_bytes(o, "key", key);
+        session_report_json(w->s, o);
+        return;
+    }
+    struct buf quoted = {0};
+    words_quote(&quoted, bytes_of(key.data, key.len < KEY_SHOWN_BYTES ? key.len : KEY_SHOWN_BYTES));
+    session_say(w->s, "%.*s%s: %s: %s", (int)quoted.len, (const char *)quoted.data,
+        key.len > KEY_SHOWN_BYTES ? "..." : "", name, message);
+    buf_deinit(&quoted);
+}
+
+static void writer_name(struct import_writer *w, const struct key_call *call, int code, const char *message)
 {
     w->worst = output_worse(w->worst, session_exit_code(code));
-    if (++w->named <= IMPORT_LINES_SHOWN || w->s->json) {
-        writer_report(w, line, code, message);
+    if (++w->named > IMPORT_LINES_SHOWN && !w->s->json) {
+        return;
+    }
+    if (call->line != 0) {
+        writer_report(w, call->line, code, message);
+    } else {
+        writer_report_key(w, bytes_of(call->op.key, call->op.key_len), code, message);
     }
 }
 
 void import_writer_stop(struct import_writer *w, uint64_t line, int code, const char *message)
 {
     if (w->stopped_at == 0) {
-        w->stopped_at = line;
+        w->stopped_at = line != 0 ? line : 1;
         writer_report(w, line, code, message);
+    }
+}
+
+void import_writer_stop_by_source(struct import_writer *w, int code, const char *message)
+{
+    if (w->stopped_at == 0) {
+        w->stopped_at = 1;
+        w->worst = output_worse(w->worst, session_fail(w->s, code, "%s", message));
     }
 }
 
 void import_writer_refuse(struct import_writer *w, uint64_t line, const char *message)
 {
     w->refused++;
-    writer_name_line(w, line, WBCACHE_INVALID, message);
+    writer_name(w, &(struct key_call){.line = line}, WBCACHE_INVALID, message);
+}
+
+void import_writer_refuse_key(struct import_writer *w, struct bytes key, int code, const char *message)
+{
+    w->refused++;
+    writer_name(w, &(struct key_call){.op = {.key = key.data, .key_len = key.len}}, code, message);
+}
+
+void import_writer_print_counts(const struct import_writer *w)
+{
+    printf("%s %simported, %s already expired, %s refused", human_count(w->imported).s,
+        w->dry_run ? "would be " : "", human_count(w->expired).s, human_count(w->refused).s);
+    if (w->quarantined > 0) {
+        printf(", %s in quarantine", human_count(w->quarantined).s);
+    }
+    puts(w->named > IMPORT_LINES_SHOWN ? " (--json names them all)" : "");
 }
 
 static bool call_has_reached_table(const struct key_call *call)
@@ -72,7 +214,7 @@ static void writer_count_imported(
             call->op.key_len < 100 ? (int)call->op.key_len : 100, (const char *)call->op.key,
             write->missed->def->pattern, write->missed->def->sql_table);
         w->missed++;
-        writer_name_line(w, call->line, WBCACHE_INVALID, message);
+        writer_name(w, call, WBCACHE_INVALID, message);
     }
 }
 
@@ -98,14 +240,16 @@ static void writer_count(
     int code = call->result.code;
     if (code == WBCACHE_INVALID || code == WBCACHE_WRONG_TYPE || code == WBCACHE_TOO_BIG) {
         w->refused++;
-        writer_name_line(w, call->line, code, call->message);
+        writer_name(w, call, code, call->message);
     } else if (code == WBCACHE_QUARANTINED) {
         w->quarantined++;
-        writer_name_line(w, call->line, code, call->message);
+        writer_name(w, call, code, call->message);
     } else if (!call_is_done(call)) {
         import_writer_stop(w, call->line, code, call->message);
-    } else {
+    } else if (call->op.kind != WBCACHE_OP_DEL && call->op.kind != WBCACHE_OP_EXISTS) {
         writer_count_imported(w, write, call);
+    } else if (call->result.found) {
+        w->deleted++;
     }
     if (code == WBCACHE_NOT_FLUSHED && write->must_be_flushed && !w->flush_is_late) {
         writer_report(w, call->line, code, call->message);
@@ -139,7 +283,7 @@ void import_writer_run(struct import_writer *w)
         }
         writer_count(w, &w->writes[i], write_last_call(&w->writes[i], set));
         if (w->writes[i].needs_row_first && call_is_done(set) && !call_has_reached_table(set)) {
-            writer_name_line(w, set->line, WBCACHE_NOT_FLUSHED,
+            writer_name(w, set, WBCACHE_NOT_FLUSHED,
                 "if this row is new, its empty cells get their columns' DEFAULT in place of NULL: import it "
                 "again when it is in the table");
         }
@@ -207,4 +351,193 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
         call.op.keep_expiry = merge && record->expires_at_ms == 0 && record->ttl_ms == 0;
         batch_add(&w->sets, &call);
     }
+}
+
+static bool record_has_expired(const struct record *record)
+{
+    return record->expires_at_ms != 0 && record->expires_at_ms <= session_wall_ms();
+}
+
+static void writer_add_unmapped(struct import_writer *w, uint64_t line, const struct record *record)
+{
+    static const struct table_row unmapped;
+    if (record_has_expired(record)) {
+        w->expired++;
+    } else {
+        import_writer_add(w, line, record, &unmapped, false);
+    }
+}
+
+void import_writer_add_whole(struct import_writer *w, const struct record *record)
+{
+    writer_add_unmapped(w, 0, record);
+}
+
+/* A dry run only asks whether the key exists. */
+void import_writer_delete(struct import_writer *w, struct bytes key)
+{
+    struct key_call call = {.op = {.kind = WBCACHE_OP_EXISTS, .key = key.data, .key_len = key.len}};
+    if (batch_is_closed_to(&w->sets, &call.op)) {
+        import_writer_run(w);
+    }
+    if (!w->dry_run) {
+        call.op.kind = WBCACHE_OP_DEL;
+        call.op.level = w->s->flushed && !w->flush_is_late ? WBCACHE_FLUSHED : WBCACHE_REPLICATED;
+    }
+    if (w->stopped_at == 0) {
+        w->writes[w->sets.n] = (struct import_write){.must_be_flushed = w->s->flushed && !w->dry_run};
+        batch_add(&w->sets, &call);
+    }
+}
+
+/* ---- A value that comes member by member ---- */
+
+static struct key_call value_call(const struct import_writer *w, enum wbcache_op_kind kind)
+{
+    const struct buf *key = &w->value.parts.key;
+    return (struct key_call){
+        .line = w->value.line, .op = {.kind = kind, .key = key->data, .key_len = key->len}};
+}
+
+void import_writer_begin_value(struct import_writer *w, uint64_t line, struct bytes key, uint8_t type)
+{
+    CHECK(!w->value.is_open && !w->value.is_written);
+    record_parts_begin(&w->value.parts, key, type);
+    w->value.line = line;
+    w->value.is_open = true;
+}
+
+bool import_writer_takes_members(const struct import_writer *w)
+{
+    return w->value.is_open && w->stopped_at == 0;
+}
+
+void import_writer_drop_value(struct import_writer *w)
+{
+    if (w->value.is_written) {
+        struct key_call call = value_call(w, WBCACHE_OP_DEL);
+        wbcache_set_interrupted(w->s->cache, false);
+        (void)wbcache_do(w->s->cache, &call.op, NULL); /* if this fails, the expiry remains */
+        wbcache_set_interrupted(w->s->cache, w->s->signal != 0);
+    }
+    w->value.is_open = w->value.is_written = false;
+}
+
+static void value_refuse(struct import_writer *w, int code, const char *message)
+{
+    struct key_call call = value_call(w, WBCACHE_OP_SET);
+    w->refused++;
+    writer_name(w, &call, code, message);
+    import_writer_drop_value(w);
+}
+
+/* Run the one call in w->sets, a step of the value. The value is counted when it fails, or @is_complete. */
+static void value_run_call(struct import_writer *w, bool is_complete)
+{
+    const struct key_call *call = &w->sets.calls[0];
+    batch_run_patiently(&w->sets, w->s);
+    int code = call->result.code;
+    bool done = call_is_done(call);
+    if (code == WBCACHE_CONDITION_FAILED || (done && !call->result.found)) {
+        value_refuse(w, WBCACHE_INVALID,
+            "the key was written or has expired between two parts of its value: repeat the import");
+    } else if (is_complete || !done) {
+        writer_count(w, &(struct import_write){.must_be_flushed = w->s->flushed}, call);
+    }
+    if (!done) {
+        import_writer_drop_value(w);
+    }
+    w->value.version = call->result.version;
+    batch_clear(&w->sets);
+}
+
+static void value_write_part(struct import_writer *w, const struct record *part)
+{
+    import_writer_run(w); /* an earlier record of this key must not come later */
+    if (w->dry_run || w->stopped_at != 0) {
+        return;
+    }
+    struct key_call call = value_call(w, key_call_replace_kind(part->type));
+    if (part->part > 1) {
+        call.op.kind = key_call_add_kind(part->type);
+        /* A call may be repeated after UNKNOWN. That does no harm, except to a list. */
+        call.op.condition = part->type == VALUE_LIST ? WBCACHE_IF_VERSION : WBCACHE_IF_PRESENT;
+        call.op.if_version = w->value.version;
+    }
+    call.op.expire_after_ms = PARTIAL_TTL_MS;
+    w->value.is_written = true;
+    batch_add_fields(&w->sets, call, part->value);
+    value_run_call(w, false);
+}
+
+/* What the value so far counts against its limit. But for a list, that is its memory in the leader. Only a
+ * dry run estimates that, from the trees of node/state/values: otherwise the leader refuses exactly. */
+static uint64_t value_counted_bytes(const struct import_writer *w)
+{
+    enum { TREE_BYTES_PER_MEMBER = 9 };
+    const struct record_parts *parts = &w->value.parts;
+    if (!w->dry_run || parts->type == VALUE_LIST || parts->bytes <= LIMIT_VALUE_BYTES) {
+        return parts->bytes;
+    }
+    return parts->bytes * (parts->type == VALUE_ZSET ? 2 : 1) + parts->members * TREE_BYTES_PER_MEMBER;
+}
+
+void import_writer_add_member(struct import_writer *w, struct bytes name, struct bytes value)
+{
+    struct record_parts *parts = &w->value.parts;
+    struct field member = {name, value};
+    if (import_writer_takes_members(w) && record_parts_is_full(parts, member)) {
+        struct record part = record_parts_take(parts, false);
+        value_write_part(w, &part);
+    }
+    if (!import_writer_takes_members(w)) {
+        return;
+    }
+    record_parts_add(parts, member);
+    if (value_counted_bytes(w) > w->bytes_max[parts->type]) {
+        char why[200];
+        snprintf(why, sizeof why, "the %s passes its limit of %s at member %s: see docs/reference/limits.md",
+            value_type_name(parts->type), human_bytes(w->bytes_max[parts->type]).s,
+            human_count(parts->members).s);
+        value_refuse(w, WBCACHE_TOO_BIG, why);
+    }
+}
+
+/* Write the @last part, and then give the key its own expiry. */
+static void value_complete(struct import_writer *w, const struct record *last)
+{
+    value_write_part(w, last);
+    if (!import_writer_takes_members(w)) {
+        return;
+    }
+    struct key_call call = value_call(w, WBCACHE_OP_EXPIRE);
+    call.op.expire_at_ms = last->expires_at_ms;
+    call.op.expire_after_ms = last->ttl_ms;
+    call.op.level = w->s->flushed && !w->flush_is_late ? WBCACHE_FLUSHED : WBCACHE_REPLICATED;
+    batch_add(&w->sets, &call);
+    value_run_call(w, true);
+    w->value.is_written = false;
+}
+
+void import_writer_end_value(struct import_writer *w, uint64_t expires_at_ms, uint64_t ttl_ms)
+{
+    if (import_writer_takes_members(w) && w->value.parts.members == 0) {
+        w->expired++; /* the key has left its source */
+    } else if (import_writer_takes_members(w)) {
+        struct record last = record_parts_take(&w->value.parts, true);
+        last.expires_at_ms = expires_at_ms;
+        last.ttl_ms = ttl_ms;
+        if (last.part == 0 || w->dry_run || record_has_expired(&last)) {
+            writer_add_unmapped(w, w->value.line, &last);
+        } else {
+            value_complete(w, &last);
+        }
+    }
+    import_writer_drop_value(w);
+}
+
+void import_writer_finish(struct import_writer *w)
+{
+    import_writer_drop_value(w);
+    import_writer_run(w);
 }

@@ -1,5 +1,6 @@
 #include "tools/wbclient/transfer/record.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <string.h>
 #include <time.h>
@@ -106,6 +107,42 @@ static uint8_t fields_type_of(struct bytes name)
 uint8_t record_fields_type(const char *name)
 {
     return name != NULL ? fields_type_of(bytes_from_text(name)) : VALUE_HASH;
+}
+
+const char *record_type_text(const struct record *record, char room[RECORD_TYPE_BYTES])
+{
+    const char *name = value_type_name(record->type);
+    if (record->part == 0) {
+        return value_type_has_members(record->type) ? name : "";
+    }
+    int len = snprintf(room, RECORD_TYPE_BYTES, "%s part %" PRIu32, name, record->part);
+    if (!record->continues) {
+        snprintf(room + len, RECORD_TYPE_BYTES - (size_t)len, " of %" PRIu32, record->part);
+    }
+    return room;
+}
+
+/* Read the words of record_type_text that follow the type's name in *@text, and cut them off. */
+static void record_read_part(struct record_reader *r, struct bytes *text)
+{
+    static const char part[] = " part ", of[] = " of ";
+    const uint8_t *at = text->len > 0 ? memmem(text->data, text->len, part, strlen(part)) : NULL;
+    if (at == NULL) {
+        return;
+    }
+    const uint8_t *begin = at + strlen(part), *end = text->data + text->len;
+    const uint8_t *middle = memmem(begin, (size_t)(end - begin), of, strlen(of));
+    struct bytes number = bytes_of(begin, (size_t)((middle != NULL ? middle : end) - begin)), all = number;
+    if (middle != NULL) {
+        all = bytes_of(middle + strlen(of), (size_t)(end - middle) - strlen(of));
+    }
+    uint64_t n = 0;
+    if (!args_number(number, UINT32_MAX - 1, &n) || n == 0 || !bytes_equal(number, all)) {
+        record_refuse(r, "the type of a part is like \"set part 1\", and of the last \"set part 3 of 3\"");
+    }
+    r->record.part = (uint32_t)n;
+    r->record.continues = middle == NULL;
+    text->len = (size_t)(at - text->data);
 }
 
 void record_note_type(struct record_reader *r, struct bytes name, struct bytes text)
@@ -231,6 +268,7 @@ static void record_read_value(struct record_reader *r)
             !text_is_null(buf_bytes(&r->fields[FIELD_VALUE_HEX]))) {
             record_refuse(r, "give only one of value, value_hex, fields and fields_hex");
         }
+        record_read_part(r, &type_name);
         r->record.type = fields_type_of(type_name);
         if (r->record.type != VALUE_HASH) {
             record_read_members(r, text, field == FIELD_HASH_HEX);
@@ -244,7 +282,7 @@ static void record_read_value(struct record_reader *r)
     if (r->record.type != VALUE_STRING) {
         r->record.value = buf_bytes(&r->hash);
     } else {
-        r->record.value = record_bytes(r, FIELD_VALUE, FIELD_VALUE_HEX, LIMIT_VALUE_BYTES);
+        r->record.value = record_bytes(r, FIELD_VALUE, FIELD_VALUE_HEX, LIMIT_LARGE_VALUE_BYTES);
     }
 }
 
@@ -377,7 +415,7 @@ enum record_result record_read(struct record_reader *r, struct bytes line)
         r->format = RECORD_JSON; /* any other line is tried as a CSV header, or skipped as a title */
     }
     if (r->csv.row_bytes + line.len > RECORD_BYTES_MAX) {
-        record_refuse(r, "the record is longer than 8 MiB: is a closing quote or a line end missing?");
+        record_refuse(r, "the record is longer than 100 MiB: is a closing quote or a line end missing?");
     } else if (memchr(line.data, 0, line.len) != NULL) {
         record_refuse(
             r, "this is not text: unpack it, or save it as CSV; for UTF-16 give --encoding UTF-16LE");

@@ -3,6 +3,7 @@
  *   record.c        the fields and their meaning, which both formats share
  *   record_json.c   JSON lines, and the JSON in `fields` of both formats
  *   record_csv.c    CSV
+ *   record_redis.c  Redis commands
  *   record_row.c    rows of a table, whose cells are the fields of a hash */
 #ifndef WB_TOOLS_WBCLIENT_RECORD_H
 #define WB_TOOLS_WBCLIENT_RECORD_H
@@ -15,14 +16,18 @@
 #include "proto/base/buf.h"
 #include "proto/value_type.h"
 
-enum record_format { RECORD_DETECT, RECORD_JSON, RECORD_CSV };
-enum { RECORD_COLUMNS_MAX = 1024, RECORD_BYTES_MAX = 8 * 1024 * 1024 };
+enum record_format { RECORD_DETECT, RECORD_JSON, RECORD_CSV, RECORD_REDIS /* only for writing */ };
+/* A record has room for the largest string, even if each of its bytes is written as \u0000. */
+enum { RECORD_COLUMNS_MAX = 1024, RECORD_BYTES_MAX = 100 * 1024 * 1024, RECORD_TYPE_BYTES = 48 };
 
 struct record {
     struct bytes key, value;
     uint8_t type;                   /* enum value_type; a sorted set that was read may be in any order */
     uint64_t expires_at_ms, ttl_ms; /* 0: not given */
     const char *error; /* for writing only: marks a failed export; import refuses such a record */
+    /* A large value has several records in a row (record_parts.h). The last one has the expiry. */
+    uint32_t part; /* from 1; 0: the record has the whole value */
+    bool continues;
     /* For reading only: */
     struct bytes nulls;     /* the names of the fields that have no value, encoded as a hash; may be empty */
     bool is_row;            /* the record is a row of a table; if no cell has a value, `value` is empty */
@@ -30,7 +35,7 @@ struct record {
     char delimiter;         /* the delimiter of the CSV file; 0 for JSON */
 };
 
-/* The format called @name, or RECORD_DETECT if there is no such format. */
+/* The readable format called @name, or RECORD_DETECT if there is no such format. */
 enum record_format record_format_of(struct bytes name);
 
 /* Whether @pattern, such as user:<id>, has at least one placeholder, and no stray < or >. */
@@ -46,6 +51,11 @@ void record_hash_add(struct buf *hash, struct bytes name, struct bytes text);
 void record_write_json(FILE *out, const struct record *record);
 void record_write_csv_header(FILE *out);
 void record_write_csv(FILE *out, const struct record *record);
+/* *@database is the one that the commands so far have selected; begin with 0. */
+void record_write_redis(FILE *out, const struct record *record, unsigned *database);
+/* The text of the field `type`: "set", "set part 1", or for the last part "set part 3 of 3". It is empty for
+ * a string and for a whole hash. */
+const char *record_type_text(const struct record *record, char room[RECORD_TYPE_BYTES]);
 /* Whether the @fields of a value of @type have a name or a value that cannot be written as text in
  * @format. */
 bool record_fields_need_hex(uint8_t type, struct bytes fields, enum record_format format);
@@ -124,7 +134,7 @@ enum record_result record_read(struct record_reader *r, struct bytes line);
 enum record_result record_read_end(struct record_reader *r);
 void record_reader_deinit(struct record_reader *r);
 
-/* ---- Private to the four record*.c files ---- */
+/* ---- Private to the files that read records ---- */
 
 enum record_result record_read_json(struct record_reader *r, struct bytes line);
 enum record_result record_read_csv(struct record_reader *r, struct bytes line);

@@ -98,7 +98,8 @@ void record_write_csv(FILE *out, const struct record *record)
     } else {
         cells_write_fields(out, record);
     }
-    fprintf(out, ",%s\n", value_type_has_members(record->type) ? value_type_name(record->type) : "");
+    char room[RECORD_TYPE_BYTES];
+    fprintf(out, ",%s\n", record_type_text(record, room));
 }
 
 /* ---- The header ---- */

@@ -52,8 +52,10 @@ void record_write_json(FILE *out, const struct record *record)
     } else if (record->type != VALUE_STRING) {
         bool hex = record_fields_need_hex(record->type, record->value, RECORD_JSON);
         json_t *object = value_json(record->type, record->value, hex);
-        if (record->type != VALUE_HASH) {
-            fprintf(out, "\"type\":\"%s\",", value_type_name(record->type));
+        char room[RECORD_TYPE_BYTES];
+        const char *type = record_type_text(record, room);
+        if (type[0] != '\0') {
+            fprintf(out, "\"type\":\"%s\",", type);
         }
         fputs(hex ? "\"fields_hex\":" : "\"fields\":", out);
         (void)json_dumpf(object, out, JSON_COMPACT);
@@ -150,8 +152,6 @@ void record_read_hash(struct record_reader *r, struct bytes object, bool hex)
         record_refuse(r, "an array in fields needs a type: set, zset or list");
     } else if (!good || r->hash.len == 0) {
         record_refuse(r, "fields must be a JSON object with at least one value, such as {\"city\":\"Oslo\"}");
-    } else if (r->hash.len > LIMIT_VALUE_BYTES) {
-        record_refuse(r, "the hash has %zu bytes; the limit is %d", r->hash.len, LIMIT_VALUE_BYTES);
     } else if (!fields_valid(buf_bytes(&r->hash))) {
         record_refuse(r, "a field of the hash is given twice");
     }
@@ -225,9 +225,6 @@ void record_read_members(struct record_reader *r, struct bytes json, bool hex)
     } else if (!good || r->hash.len == 0) {
         record_refuse(r, "the fields of a %s must be a JSON array with at least one member, such as %s",
             value_type_name(type), type == VALUE_ZSET ? "[[\"ann\",10]]" : "[\"red\"]");
-    } else if (r->hash.len > LIMIT_VALUE_BYTES) {
-        record_refuse(r, "the %s has %zu bytes; the limit is %d", value_type_name(type), r->hash.len,
-            LIMIT_VALUE_BYTES);
     } else if (type != VALUE_LIST && !fields_valid(buf_bytes(&r->hash))) {
         record_refuse(r, "a member of the %s is given twice", value_type_name(type));
     }

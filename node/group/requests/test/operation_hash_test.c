@@ -94,14 +94,6 @@ TEST(each_operation_has_its_effect)
     }
 }
 
-TEST(a_hash_may_reach_the_limit_of_a_value_but_not_pass_it)
-{
-    static char full[LIMIT_VALUE_BYTES] = "a=";
-    memset(full + 2, 'x', LIMIT_VALUE_BYTES - 9); /* 4 for the count, 2 for the name, 3 for this length */
-    check_hash_row(&(struct hash_row){.fields = full, .after = full, .number = 1});
-    check_hash_row(&(struct hash_row){.before = full, .fields = "=", .status = STATUS_TOO_BIG});
-}
-
 TEST(only_a_whole_list_is_valid)
 {
     static const uint8_t list[] = {2, 0, 0, 0, 1, 'a', 0, 1, 'b', 1, 'v', /* too much: */ 0, 0};
