@@ -17,20 +17,21 @@ add_library(sim_cluster STATIC
             checks/sim_check_members.c checks/sim_check_relay.c checks/sim_check_results.c
             checks/sim_check_scale.c checks/sim_check_shop.c checks/sim_check_table.c
             checks/sim_check_transaction.c checks/sim_check_watch.c checks/sim_fault_free.c
-            checks/sim_history.c checks/sim_recover_check.c checks/sim_check_merges.c
+            checks/sim_history.c checks/sim_recover_check.c checks/sim_check_merges.c checks/sim_check_large.c
             workloads/sim_collections.c workloads/sim_collections_client.c workloads/sim_counters.c
             workloads/sim_counters_client.c workloads/sim_filter.c workloads/sim_members.c
             workloads/sim_recover.c workloads/sim_recover_defects.c workloads/sim_relay.c
             workloads/sim_relay_client.c workloads/sim_relay_defects.c workloads/sim_relay_links.c
             workloads/sim_scale.c workloads/sim_script.c workloads/sim_shop.c workloads/sim_table.c
-            workloads/sim_table_client.c workloads/sim_watch.c workloads/sim_merges.c)
+            workloads/sim_table_client.c workloads/sim_watch.c workloads/sim_merges.c
+            workloads/sim_large.c workloads/sim_large_client.c workloads/sim_large_model.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber redis_port
                       state_check)
 # The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.
 foreach(source sim_cases.c sim_defects.c checks/sim_check_relay.c checks/sim_check_watch.c
         workloads/sim_recover_defects.c workloads/sim_relay.c workloads/sim_relay_defects.c
-        workloads/sim_script.c workloads/sim_table_client.c workloads/sim_watch.c)
+        workloads/sim_script.c workloads/sim_table_client.c workloads/sim_watch.c workloads/sim_large.c)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} text)
   string(REGEX MATCHALL "__wrap_[a-z_]+\\(" wrappers "${text}")
@@ -70,6 +71,7 @@ if(BUILD_TESTING)
   wb_sim_seeds(wbsim_collection_seeds --collections --seeds 1..2)
   wb_sim_seeds(wbsim_counter_seeds --counters --seeds 1..3)
   wb_sim_seeds(wbsim_filter_seeds --filter --seeds 1..2)
+  wb_sim_seeds(wbsim_large_seeds --large --seed 1)
   wb_sim_seeds(wbsim_member_seeds --members --seed 1)
   wb_sim_seeds(wbsim_merge_seeds --merges --seeds 1..3)
   wb_sim_seeds(wbsim_merge_tombstone_seeds --merges --seed 92) # WB.ADD over a retained soft delete

@@ -1,6 +1,7 @@
 #include "cluster-tests/sim/workloads/sim_collections.h"
 #include "cluster-tests/sim/workloads/sim_counters.h"
 #include "cluster-tests/sim/workloads/sim_filter.h"
+#include "cluster-tests/sim/workloads/sim_large.h"
 #include "cluster-tests/sim/workloads/sim_recover.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
@@ -209,6 +210,7 @@ static void sim_tear_down(struct sim *sim)
     sim_shop_deinit(sim);
     sim_counters_deinit(sim);
     sim_collections_deinit(sim);
+    sim_large_deinit(sim);
     sim_greetings_deinit(sim);
     sim_ops_deinit(sim);
     sim_scripts_deinit(sim);
@@ -255,6 +257,7 @@ static void fill_result(struct sim *sim)
     r->sent_again = sim->db.sent_again;
     r->rows_taken = sim->db.rows_taken;
     r->member_pages = sim->db.member_pages;
+    r->buckets_loaded = sim->db.buckets_loaded;
     r->terminated = sim->db.terminated;
     r->slot_waits = sim->db.slot_waits;
     r->fences_copied = sim->db.fences_copied;
@@ -329,6 +332,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     sim_shop_start(sim);
     sim_counters_start(sim);
     sim_collections_start(sim);
+    sim_large_start(sim);
     sim_filter_start(sim);
     sim_members_start(sim);
     sim_scale_start(sim);
@@ -346,7 +350,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
         sim_client_init(sim, i);
     }
     bool is_short = (config->lean && !config->scale) || config->shop || config->counters ||
-                    config->collections || config->recover;
+                    config->collections || config->large || config->recover;
     sim->faults_left = config->steps != 0 ? config->steps : is_short ? STEPS_LEAN : STEPS_DEFAULT;
     sim_faults_start(sim);
     sim_travel_start(sim);

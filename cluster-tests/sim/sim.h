@@ -20,7 +20,7 @@ enum { SIM_TRACE_LINES = 60, SIM_TRACE_BYTES = 200 };
 
 struct sim_config {
     uint64_t seed;
-    unsigned steps;             /* number of faults; 0: 60, or 25 with lean, shop, counters or collections */
+    unsigned steps;             /* number of faults; 0: 60, or 25 in the modes that wbsim names */
     unsigned outage_minutes;    /* if not 0: run for this virtual time instead, mostly with database faults */
     bool tables;                /* with a mapped table: see sim_table.h */
     bool watch;                 /* with tables: nodes read the record of changes, see sim_watch.h */
@@ -29,6 +29,7 @@ struct sim_config {
     bool counters;              /* instead, with counters and events: see sim_counters.h */
     bool merges;                /* with counters: the pages have merged columns, see sim_merges.h */
     bool collections;           /* instead, with mapped collections: see sim_collections.h */
+    bool large;                 /* instead, with large values: see sim_large.h */
     bool members;               /* with member changes: see sim_members.h */
     bool scale;                 /* with member changes, a placement and splits: see sim_scale.h */
     bool recover;               /* with scale and lean: a majority is lost, see sim_recover.h */
@@ -195,6 +196,19 @@ struct sim_config {
     X(entries_refused, "entries that the log refused")                                                       \
     X(preloads, "collections preloaded on followers")
 
+/* The same for large values. */
+#define SIM_LARGE_COUNTS(X)                                                                                  \
+    X(large_writes, "transactions on the keys of large values in the log")                                   \
+    X(large_drafts, "of them, adopted drafts")                                                               \
+    X(large_reads, "other answers about these keys that the model explains")                                 \
+    X(made_large, "values that became large")                                                                \
+    X(made_flat, "large values that became flat")                                                            \
+    X(buckets_split, "writes that split buckets")                                                            \
+    X(buckets_loaded, "buckets loaded from the database")                                                    \
+    X(heads_renamed, "heads that went to another key with their buckets")                                    \
+    X(copies_staged, "copies that were written before their head")                                           \
+    X(values_swept, "large values that the sweep deleted")
+
 /* The same for member changes. */
 #define SIM_MEMBER_COUNTS(X)                                                                                 \
     X(joins, "nodes joined")                                                                                 \
@@ -284,6 +298,7 @@ struct sim_config {
     SIM_COUNTER_COUNTS(X)                                                                                    \
     SIM_MERGE_COUNTS(X)                                                                                      \
     SIM_COLLECTION_COUNTS(X)                                                                                 \
+    SIM_LARGE_COUNTS(X)                                                                                      \
     SIM_MEMBER_COUNTS(X)                                                                                     \
     SIM_SCALE_COUNTS(X)                                                                                      \
     SIM_RECOVER_COUNTS(X)                                                                                    \

@@ -82,9 +82,9 @@ void sim_client_deinit(struct sim_client *c)
 
 /* The first leader of a group stamps from 1970 on until it knows a peer's clock. The jump to the true time
  * then ends the retention of all that was flushed. */
-static bool group_is_set_up(const struct state *state)
+static bool group_is_set_up(const struct sim *sim, const struct state *state)
 {
-    return state->maps != NULL && state->stamp_ms > YEAR_MS;
+    return (state->maps != NULL || sim->large != NULL) && state->stamp_ms > YEAR_MS;
 }
 
 struct sim_replica *sim_client_draw_replica(struct sim *sim, uint32_t group, bool any)
@@ -94,6 +94,6 @@ struct sim_replica *sim_client_draw_replica(struct sim *sim, uint32_t group, boo
         s = &sim->nodes[sim_random(&sim->clock, sim->n_nodes)].replicas[group];
     }
     bool usable = s != NULL && sim_replica_has_group(s) && !s->node->process.paused &&
-                  group_is_set_up(group_state(s->group));
+                  group_is_set_up(sim, group_state(s->group));
     return usable ? s : NULL;
 }

@@ -71,6 +71,10 @@ enum sim_defect {
     SIM_DROPS_UNFILTERED, /* the key of an entry that leaves the state is not added to the filter */
     SIM_RESTORE_FILTERED, /* the filter goes on after a snapshot was restored */
     SIM_REWIND_FILTERED,  /* the filter goes on after time travel */
+    /* only in runs with large values: see sim_large.c */
+    SIM_ANCHOR_SHORT,      /* an anchor does not grow with its value */
+    SIM_OWNER_MISREAD,     /* the sweep looks for a head in the wrong key */
+    SIM_REMOVAL_UNWRITTEN, /* the removal of a single member writes no bucket */
     /* only in runs in which servers have ids */
     SIM_SERVERS_FORGOTTEN, /* a server that the cluster has left is taken for a new one */
     SIM_SERVERS_UNLOGGED,  /* the list of servers is lost in a restart, and spreads by no log or greeting */

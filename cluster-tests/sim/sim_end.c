@@ -8,6 +8,7 @@
 #include "cluster-tests/history/linear.h"
 #include "cluster-tests/sim/workloads/sim_collections.h"
 #include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_large.h"
 #include "cluster-tests/sim/workloads/sim_members.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "cluster-tests/sim/workloads/sim_shop.h"
@@ -139,7 +140,8 @@ static bool is_settled(struct sim *sim)
     }
     return list_empty(&sim->ops) && sim_roster_find_without_vote(sim) == NULL && sim_table_settled(sim) &&
            sim_members_find_unsettled(sim) == NULL && sim_shop_find_unsettled(sim) == NULL &&
-           sim_counters_find_unsettled(sim) == NULL && sim_collections_find_unsettled(sim) == NULL;
+           sim_counters_find_unsettled(sim) == NULL && sim_collections_find_unsettled(sim) == NULL &&
+           sim_large_find_unsettled(sim) == NULL;
 }
 
 static void fail_unsettled(struct sim *sim)
@@ -183,6 +185,9 @@ static void fail_unsettled(struct sim *sim)
     }
     if (sim_collections_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_collections_find_unsettled(sim));
+    }
+    if (sim_large_find_unsettled(sim) != NULL) {
+        sim_history_fail(&sim->history, "%s long after the last fault", sim_large_find_unsettled(sim));
     }
     if (!sim_table_settled(sim)) {
         sim_history_fail(&sim->history, "the mapped table does not settle");
@@ -353,6 +358,7 @@ void sim_compare(struct sim *sim)
     sim_shop_compare(sim);
     sim_counters_compare(sim);
     sim_collections_compare(sim);
+    sim_large_compare(sim);
     check_counters(sim);
     check_client_history(sim);
     sim_relay_finish(sim);

@@ -422,7 +422,9 @@ static void on_fault(struct sim_event *event);
 static void schedule_fault(struct sim *sim)
 {
     uint64_t most_us = sim->config->outage_minutes != 0 ? OUTAGE_EVERY_MAX_US : EVERY_MAX_US;
-    most_us *= sim->shop != NULL || sim->counters != NULL || sim->collections != NULL ? SHOP_SLOWER : 1;
+    most_us *= sim->shop != NULL || sim->counters != NULL || sim->collections != NULL || sim->large != NULL
+                   ? SHOP_SLOWER
+                   : 1;
     sim_schedule(&sim->clock, &sim->fault, NULL, sim_between(&sim->clock, EVERY_MIN_US, most_us), on_fault);
 }
 
@@ -443,7 +445,7 @@ static void on_fault(struct sim_event *event)
         sim_fault_free_begin(sim); /* the next fault is drawn at its end */
         return;
     }
-    if (((sim->shop != NULL || sim->collections != NULL) && die < 10) ||
+    if (((sim->shop != NULL || sim->collections != NULL || sim->large != NULL) && die < 10) ||
         (sim->counters != NULL && die < 14)) {
         travel_in_time(sim);
     } else if (die < (outage ? 80 : 30)) {

@@ -266,6 +266,7 @@ struct sim {
     struct sim_shop *shop;               /* likewise */
     struct sim_counters *counters;       /* likewise */
     struct sim_collections *collections; /* likewise */
+    struct sim_large *large;             /* likewise */
     struct sim_members *members;         /* NULL: they never change */
     struct sim_scale *scale;             /* NULL: the cluster never gets a placement */
     struct sim_relay *relay;             /* NULL: the nodes have no Redis port */

@@ -7,6 +7,7 @@
 #include "cluster-tests/sim/workloads/sim_collections.h"
 #include "cluster-tests/sim/workloads/sim_counters.h"
 #include "cluster-tests/sim/workloads/sim_filter.h"
+#include "cluster-tests/sim/workloads/sim_large.h"
 #include "cluster-tests/sim/workloads/sim_recover.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
@@ -64,7 +65,7 @@ static uint64_t node_group_now_ms(void *data)
 static enum status env_propose(void *data, struct bytes entry, bool essential, uint64_t *index)
 {
     struct sim_replica *s = data;
-    if (!essential && sim_collections_log_is_full(s->node->sim)) {
+    if (!essential && (sim_collections_log_is_full(s->node->sim) || sim_large_log_is_full(s->node->sim))) {
         return STATUS_NO_SPACE;
     }
     enum status status = essential ? replica_propose_essential(&s->replica, entry, index)
@@ -73,6 +74,7 @@ static enum status env_propose(void *data, struct bytes entry, bool essential, u
         sim_table_proposed(s, *index);
         sim_counters_proposed(s, *index);
         sim_collections_proposed(s, *index);
+        sim_large_proposed(s, *index);
     }
     return status;
 }
@@ -237,6 +239,7 @@ static void on_first_apply(const struct sim_replica *s, uint64_t index, struct b
     sim_table_applied(s, index, entry);
     sim_counters_applied(s, index, entry);
     sim_collections_applied(s, entry);
+    sim_large_applied(s, entry);
     sim_members_applied(s);
     if (group_groups_known(s->group) > s->node->sim->n_groups) {
         uint32_t child = s->node->sim->n_groups;
@@ -262,6 +265,7 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
     }
     if (index > sim->history.groups[s->index].newest) {
         sim_collections_applying(s, index, entry);
+        sim_large_applying(s, index, entry);
     }
     group_on_apply(s->group, index, entry, s->starting ? 0 : sim_node_now_ms(s->node));
     if (sim_defect_base_was_missing()) {

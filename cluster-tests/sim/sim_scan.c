@@ -112,6 +112,9 @@ uint32_t sim_scan_check(struct sim_attempt *t)
         if (fake_user_id(name) >= 0) {
             continue; /* written before its group had the mapping */
         }
+        if (fake_db_key_is_of_large(name) && !key_is_inner(name)) {
+            continue;
+        }
         if (key == NULL || !scan_may_give(op, key) || !key_ever_existed(key)) {
             sim_history_fail(h, "a scan of group %u gave a key that it never had", (unsigned)op->group);
             return given;

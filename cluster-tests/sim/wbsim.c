@@ -11,12 +11,12 @@
 
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
-    "             [--tables | --shop | --counters | --merges | --collections] [--members] [--scripts]\n"
+    "             [--tables | --shop | --counters | --merges | --collections | --large] [--members]\n"
     "             [--scale] [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
-    "             [--forks] [--watch] [--relay] [--recover] [--slow-connects]\n"
+    "             [--scripts] [--forks] [--watch] [--relay] [--recover] [--slow-connects]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
-    "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters or --collections)\n"
+    "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters, --collections, --large)\n"
     "  --outages M    run for M minutes of virtual time instead, mostly with faults of the database\n"
     "  --tables       with a mapped table, which other programs write and alter\n"
     "  --watch        like --tables; nodes learn of other programs' writes from the record of changes\n"
@@ -25,6 +25,7 @@ static const char usage[] =
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
     "  --merges       like --counters, with highest, lowest, nonnegative, once and decimal columns\n"
     "  --collections  with mapped sets, sorted sets and hashes, whose rows other programs write too\n"
+    "  --large        with hashes, sets, sorted sets and lists that cross a small line of size\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
     "  --scale        like --members, with groups that move between nodes and split\n"
     "  --recover      like --scale --lean; at the end a majority is lost, and the operator recovers\n"
@@ -132,6 +133,7 @@ static const struct option options[] = {
     {"counters", no_argument, NULL, 'C'},
     {"merges", no_argument, NULL, 'M'},
     {"collections", no_argument, NULL, 'S'},
+    {"large", no_argument, NULL, 'B'},
     {"scripts", no_argument, NULL, 'L'},
     {"members", no_argument, NULL, 'm'},
     {"scale", no_argument, NULL, 'G'},
@@ -206,6 +208,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'S':
             a->config.collections = true;
             break;
+        case 'B':
+            a->config.large = true;
+            break;
         case 'm':
             a->config.members = true;
             break;
@@ -246,11 +251,11 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         }
     }
     const struct sim_config *c = &a->config;
-    if (c->relay &&
-        (c->tables || c->shop || c->counters || c->collections || c->recover || c->outage_minutes != 0)) {
+    const int modes = c->tables + c->shop + c->counters + c->collections + c->large + c->recover;
+    if (c->relay && (modes > 0 || c->outage_minutes != 0)) {
         return false;
     }
-    return seeded && optind == argc && c->tables + c->shop + c->counters + c->collections + c->recover <= 1;
+    return seeded && optind == argc && modes <= 1;
 }
 
 static void print_failure(uint64_t seed, const struct arguments *a, const struct sim_result *r)
@@ -276,6 +281,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     }
     if (a->config.collections) {
         printf(" --collections");
+    }
+    if (a->config.large) {
+        printf(" --large");
     }
     if (a->config.scale) {
         printf(" --scale");

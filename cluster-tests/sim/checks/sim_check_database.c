@@ -58,6 +58,9 @@ void sim_history_check_commit(struct sim_history *h, const struct fake_commit *c
 {
     for (size_t i = 0; i < commit->n; i++) {
         struct sim_key *key = sim_history_key(h, commit->writes[i].key);
+        if (fake_db_key_is_of_large(commit->writes[i].key)) {
+            continue;
+        }
         if (key == NULL) {
             sim_history_fail(h, "batch %" PRIu64 " has a key that was never written", commit->batch);
             return;
@@ -312,8 +315,9 @@ unsigned sim_history_quarantine_size(const struct sim_history *h, uint32_t group
 static void note_refused_rows(struct sim_history *h, const Wblog__Quarantine *quarantine)
 {
     for (size_t i = 0; i < quarantine->n_faults; i++) {
-        struct sim_key *key = sim_history_key(h, pb_bytes(quarantine->faults[i]->key));
-        if (fake_db_key_is_mapped(pb_bytes(quarantine->faults[i]->key))) {
+        const struct bytes name = pb_bytes(quarantine->faults[i]->key);
+        struct sim_key *key = sim_history_key(h, name);
+        if (fake_db_key_is_mapped(name) || fake_db_key_is_of_large(name)) {
             continue;
         }
         if (key == NULL) {

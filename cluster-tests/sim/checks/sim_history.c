@@ -407,7 +407,7 @@ static void add_writes(
     for (size_t i = 0; i < writes->n_writes; i++) {
         const Wblog__Write *w = writes->writes[i];
         struct sim_key *key = sim_history_key(h, pb_bytes(w->key));
-        if (fake_db_key_is_mapped(pb_bytes(w->key))) {
+        if (fake_db_key_is_mapped(pb_bytes(w->key)) || fake_db_key_is_of_large(pb_bytes(w->key))) {
             continue;
         }
         CHECK(key != NULL);

@@ -7,6 +7,7 @@
 #include "cluster-tests/sim/fakes/fake_server.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/inner_key.h"
 
 #define TRUE_EPOCH_US UINT64_C(1700000000000000)
 
@@ -88,6 +89,11 @@ const struct fake_row *fake_db_find(const struct fake_db *db, struct bytes key)
 bool fake_db_key_is_mapped(struct bytes key)
 {
     return fake_user_id(key) >= 0 || shop_id(key) >= 0 || counter_id(key) >= 0 || member_row_id(key) >= 0;
+}
+
+bool fake_db_key_is_of_large(struct bytes key)
+{
+    return key_is_inner(key) || bytes_begin_with(key, bytes_from_text("large"));
 }
 
 bool fake_db_key_is_locked(const struct fake_db *db, struct bytes key)

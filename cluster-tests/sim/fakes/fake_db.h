@@ -128,7 +128,7 @@ struct fake_db {
     bool hid_refusal[SIM_GROUPS_MAX]; /* a row was refused that isolation could not find */
     uint64_t commits, lost_answers, fences_acquired, fence_waits, refused;
     uint64_t isolations, faults, commit_refusals, heartbeats, lock_timeouts, terminated, slot_waits;
-    uint64_t yields, rows_yielded, sent_again, rows_taken, member_pages, fences_copied;
+    uint64_t yields, rows_yielded, sent_again, rows_taken, member_pages, buckets_loaded, fences_copied;
     uint64_t counter_loads[COUNTER_KEYS]; /* how often each page or stream was loaded */
 };
 
@@ -157,6 +157,8 @@ int64_t fake_db_clock_us(const struct fake_db *db);
 uint64_t fake_db_true_us(const struct sim_clock *clock);
 /* Is @key one of those that the simulator maps to a table? */
 bool fake_db_key_is_mapped(struct bytes key);
+/* Is @key one of those of sim_large.h, or an inner key? */
+bool fake_db_key_is_of_large(struct bytes key);
 /* NULL when there is no such row. */
 const struct fake_row *fake_db_find(const struct fake_db *db, struct bytes key);
 

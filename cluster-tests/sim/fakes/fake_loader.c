@@ -6,6 +6,7 @@
 #include "flush/flush_error.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/inner_key.h"
 
 struct load {
     struct sim_event event;
@@ -27,7 +28,8 @@ struct load {
     uint32_t later_n;
     struct load_row hidden[COUNTER_PAGES]; /* the rows that are marked as deleted */
     uint32_t hidden_n;
-    uint32_t list_max; /* of list_keys, whose first key is `keys` */
+    uint32_t list_max;    /* of a listing, whose first key is `keys` */
+    struct buf list_last; /* empty: it has no last key */
     bool lists;
     uint64_t last_batches[SIM_GROUPS_MAX];
     uint32_t n_last_batches;
@@ -48,6 +50,7 @@ static void load_free(struct load *load)
     sim_cancel(load->loader->db->clock, &load->event);
     list_remove(&load->link);
     buf_deinit(&load->keys);
+    buf_deinit(&load->list_last);
     for (uint32_t i = 0; i < load->n; i++) {
         buf_deinit(&load->copies[2 * i]);
         buf_deinit(&load->copies[2 * i + 1]);
@@ -108,6 +111,7 @@ static void load_read_row(struct load *load, struct bytes key)
         return;
     }
     load->value_bytes += row->value.len;
+    load->loader->db->buckets_loaded += key_is_inner_of(key, INNER_BUCKET);
     struct buf *copy = &load->copies[2 * (size_t)load->n];
     buf_append(&copy[0], row->key.data, row->key.len);
     buf_append(&copy[1], row->value.data, row->value.len);
@@ -248,7 +252,7 @@ static void load_list_keys(struct load *load)
                 found = true;
             }
         }
-        if (!found) {
+        if (!found || (load->list_last.len > 0 && bytes_compare(lowest, buf_bytes(&load->list_last)) > 0)) {
             break;
         }
         struct buf *copy = &load->copies[2 * (size_t)load->n];
@@ -322,13 +326,21 @@ static struct load *load_send(
     return load;
 }
 
+/* The rows lack their types and expiries: only the sweep of large values lists here. */
+static void loader_list(
+    void *loader, uint64_t token, const struct flush_identity *id, const struct load_range *range)
+{
+    struct load *load = load_send(loader, token, id, range->rows_max);
+    load->lists = true;
+    load->list_max = range->rows_max;
+    buf_append(&load->keys, range->first.data, range->first.len);
+    buf_append(&load->list_last, range->last.data, range->last.len);
+}
+
 static void loader_list_keys(
     void *loader, uint64_t token, const struct flush_identity *id, struct bytes first, uint32_t rows_max)
 {
-    struct load *load = load_send(loader, token, id, rows_max);
-    load->lists = true;
-    load->list_max = rows_max;
-    buf_append(&load->keys, first.data, first.len);
+    loader_list(loader, token, id, &(struct load_range){.first = first, .rows_max = rows_max});
 }
 
 static void loader_read_changes(void *loader, uint64_t token, const struct changes_question *question)
@@ -494,6 +506,7 @@ static void loader_find_expired(void *loader, uint64_t token, struct expired_pag
 
 const struct loader_ops fake_loader_ops = {.load = loader_load,
     .find_expired = loader_find_expired,
+    .list = loader_list,
     .list_keys = loader_list_keys,
     .read_changes = loader_read_changes,
     .load_table = loader_load_table,

@@ -60,16 +60,20 @@ static bool array_next(struct array *a, struct bytes *out)
 }
 
 /* A string has its value in @values, and NULL in @fields unless that is empty. A hash has it the other way
- * round. */
+ * round. Other types have their name in @values. */
 static void decode_value(struct array *values, struct array *fields, struct buf *hash, struct fake_write *w)
 {
     struct bytes json;
     bool has_value = array_next(values, &w->value);
-    bool is_hash = fields->n > 0 && array_next(fields, &json);
-    CHECK(has_value != is_hash);
-    if (is_hash) {
-        fake_fields_read(json, hash);
-        w->type = VALUE_HASH;
+    bool has_fields = fields->n > 0 && array_next(fields, &json);
+    CHECK(has_value || has_fields);
+    if (has_fields) {
+        w->type = has_value ? VALUE_SET : VALUE_HASH;
+        while (has_value && !bytes_equal(w->value, bytes_from_text(value_type_stored_name(w->type)))) {
+            CHECK(w->type < VALUE_LARGE_LIST);
+            w->type++;
+        }
+        fake_fields_read(w->type, json, hash);
         w->value = buf_bytes(hash);
     }
 }

@@ -106,6 +106,14 @@ TEST(runs_with_collections_reach_every_count)
     assert_true(sum.rewinds > 0 && sum.mappings > 0 && sum.snapshots_installed > 0 && sum.lost_answers > 0);
 }
 
+TEST(runs_with_large_values_reach_every_count)
+{
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.large = true}, 1, 4, &sum);
+    SIM_LARGE_COUNTS(ASSERT_REACHED)
+    assert_true(sum.rewinds > 0 && sum.entries_refused > 0 && sum.snapshots_installed > 0);
+}
+
 TEST(runs_with_a_key_filter_reach_every_count)
 {
     struct sim_result sum = {0};
