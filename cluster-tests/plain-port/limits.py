@@ -136,6 +136,26 @@ def large_and_unread_replies_cause_no_election_and_take_bounded_memory(site):
     same(site.terms(), terms)
 
 
+def a_pipeline_of_large_reads_is_answered_as_fast_as_its_client_reads(site):
+    front, terms = site.followers()[0], site.terms()
+    for length, count, growth_mib in ((500000, 2000, 48), (16 << 20, 30, 128)):
+        client, other, value = site.client(front), site.client(front), b"v" * length
+        client.call("SET", "large", value)
+        client.call("WB.WAITFLUSH", "large", 60000)
+        before = {node: memory_mib(site, node, "VmRSS") for node in site.members}
+        for node in site.members:
+            Path("/proc/%d/clear_refs" % site.pid(node)).write_text("5")  # resets VmHWM
+        client.send(*["GET large"] * count)
+        for _ in range(200):
+            other.call("INCR", "beside")
+        for _ in range(count):
+            assert client.replies(1) == [value]
+        grown = {node: memory_mib(site, node, "VmHWM") - mib for node, mib in before.items()}
+        print("    growth in MiB:", grown)
+        assert max(grown.values()) <= growth_mib, grown
+    same(site.terms(), terms)
+
+
 def a_flood_of_requests_is_slowed_down_and_not_refused(site):
     """As on the cluster port. The requests of all clients together exceed client_bytes."""
     front, depth = site.followers()[0], 3000

@@ -76,6 +76,7 @@ SUITES = {
         relay.a_silent_relay_connection_is_replaced,
         relay.changed_bytes_in_requests_end_no_node]),
     "memory": (1, [STEADY, "limits.client_bytes=%dMiB" % limits.CLIENT_MIB], [
+        limits.a_pipeline_of_large_reads_is_answered_as_fast_as_its_client_reads,
         limits.large_and_unread_replies_cause_no_election_and_take_bounded_memory,
         limits.a_flood_of_requests_is_slowed_down_and_not_refused]),
     "large": (1, [STEADY, "limits.memory_max=192MiB"], [

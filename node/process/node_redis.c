@@ -354,6 +354,11 @@ static const struct relays_ops node_relays_ops = {.opened = redis_port_on_relay_
     .receive = redis_port_on_relay_frame,
     .closed = redis_port_on_relay_closed};
 
+static bool node_client_has_room(void *data, const struct resp_request *request)
+{
+    return resp_request_has_room(request);
+}
+
 static const struct redis_port_ops redis_ops = {.group = node_group_at,
     .takes_large_writes = node_takes_large_writes,
     .announce_work = node_announce_work,
@@ -364,6 +369,7 @@ static const struct redis_port_ops redis_ops = {.group = node_group_at,
     .leader_id = node_redis_leader_id,
     .relay_state = node_relay_state,
     .relay_send = node_relay_send,
+    .client_has_room = node_client_has_room,
     .relay_unsent_bytes = node_relay_unsent_bytes};
 
 /* ---- Start ---- */
@@ -498,6 +504,7 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
         .logger = n->logger,
         .script_ms = config->redis.script_ms,
         .client_bytes = config->limits.client_bytes,
+        .round_bytes = REDIS_ROUND_BYTES,
         .allow_flushdb = config->allow_flushdb,
         .delete_on_refused_set = config->delete_on_refused_set,
     };

@@ -26,9 +26,28 @@ void redis_conn_unref(struct redis_conn *c)
 {
     if (--c->refs == 0) {
         redis_client_free(c->client);
-        free(c->parts);
+        for (uint32_t i = 0; i < c->flows_n; i++) {
+            free(c->flows[i]);
+        }
+        free(c->flows);
         free(c);
     }
+}
+
+struct redis_flow *redis_conn_flow(struct redis_conn *c, uint32_t group)
+{
+    if (group >= c->flows_n) {
+        c->flows = xrealloc(c->flows, (group + (size_t)1) * sizeof(struct redis_flow *));
+        while (c->flows_n <= group) {
+            c->flows[c->flows_n++] = NULL;
+        }
+    }
+    if (c->flows[group] == NULL) {
+        struct redis_flow *flow = c->flows[group] = xcalloc(1, sizeof *flow);
+        list_init(&flow->parts);
+        list_init(&flow->link);
+    }
+    return c->flows[group];
 }
 
 void redis_conn_resume(struct redis_conn *c)

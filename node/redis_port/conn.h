@@ -17,6 +17,23 @@ struct redis_conns {
     size_t multi_bytes; /* the memory of all queued commands and watched keys */
 };
 
+/* The relayed commands of one connection for one group. relay/lane.h explains rounds. */
+struct redis_flow {
+    /* At the front. The counts leave out long parts. */
+    struct list parts; /* of redis_part.flow_link, oldest first */
+    struct list link;  /* in its lane, while parts are parked */
+    uint32_t n, sent, parked;
+    uint32_t answered;   /* parts of this round */
+    uint32_t released;   /* the parts that were last released for a round; 0: none ever were */
+    bool stopped;        /* the round has ended: no further part is sent */
+    bool deferred;       /* the back has ended it */
+    uint64_t blocked_ms; /* when the client last had no room for a round */
+
+    /* At the back. */
+    uint64_t round;
+    size_t round_bytes, reply_bytes; /* what the large replies of this round may take, and have taken */
+};
+
 /* A connection lives until its client has disconnected and all of its commands have ended. */
 struct redis_conn {
     struct redis_conns *all;
@@ -32,10 +49,10 @@ struct redis_conn {
     uint64_t last_run;       /* the highest redis_pending.sequence that has run at the leader, or may have */
     bool adds_keys;          /* one of its scripts has used a key that it has not declared */
 
+    struct redis_flow **flows; /* of a plain client, by group; owned; see redis_conn_flow */
+    uint32_t flows_n;
+
     /* At the front, instead of pending commands. */
-    /* A list of redis_part.conn_link for each group, oldest first; owned; NULL until the first part. */
-    struct list *parts;
-    uint32_t parts_groups;          /* the length of `parts` */
     unsigned relays;                /* the relayed commands without a reply, except WB.WAITFLUSH */
     unsigned database_before_multi; /* SELECT inside MULTI takes effect for good only if EXEC runs */
 
@@ -66,6 +83,8 @@ struct redis_conn {
 struct redis_conn *redis_conn_create(
     struct redis_conns *all, uint64_t id, const char *peer, const char *local);
 void redis_conn_unref(struct redis_conn *c);
+/* The flow lives as long as @c. */
+struct redis_flow *redis_conn_flow(struct redis_conn *c, uint32_t group);
 
 /* Let the next turn try the held commands of @c again. Call this when a reason to wait has ended. */
 void redis_conn_resume(struct redis_conn *c);

@@ -11,6 +11,8 @@
 
 /* How soon to retry when this node leads the group but is not ready to serve yet. */
 enum { RETRY_MS = 10 };
+/* Shorter replies than this part of a round do not count: the limit on a connection's commands bounds them. */
+enum { ROUND_LARGE_REPLIES = 512 };
 
 /* The commands that wait until one group has a leader. */
 struct redis_waiting {
@@ -303,6 +305,11 @@ static void handle_rejected(struct redis_pending *p)
         finish_cluster_down(p); /* without asking for the leader: the node's replicas may be closed already */
         return;
     }
+    if (relayed && redis_envelope_of(&p->d)->deferred) {
+        p->r.status = STATUS_NOT_LEADER;
+        finish_cluster_down(p);
+        return;
+    }
     bool misrouted = pending_is_misrouted(p);
     if (misrouted) {
         p->r.status = STATUS_NOT_LEADER;
@@ -432,9 +439,20 @@ static enum status evaluate_relayed(struct group_request *r, struct transaction 
     if (pending_is_misrouted(p)) {
         return STATUS_NOT_LEADER;
     }
+    /* A command that was evaluated once is never deferred, because later ones may have run on its keys. */
+    struct redis_envelope *envelope = redis_envelope_of(&p->d);
+    struct redis_flow *flow = p->evaluated ? NULL : envelope->flow;
+    if (flow != NULL && (envelope->round != flow->round || flow->reply_bytes >= flow->round_bytes)) {
+        envelope->deferred = true;
+        return STATUS_NOT_LEADER;
+    }
     enum status status = p->evaluate(r, t);
     if (status != STATUS_AGAIN && !transaction_lacks_keys(t)) {
         p->evaluated = true;
+        size_t len = p->d.request->reply.len;
+        if (flow != NULL && len > flow->round_bytes / ROUND_LARGE_REPLIES) {
+            flow->reply_bytes += len;
+        }
     }
     return status;
 }

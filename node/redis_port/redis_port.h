@@ -38,12 +38,16 @@ struct redis_port_ops {
     bool (*takes_large_writes)(void *data, uint64_t node_id);
     /* See raft_host_announce_work. May be NULL. */
     void (*announce_work)(void *data);
+    /* See resp_request_has_room. */
+    bool (*client_has_room)(void *data, const struct resp_request *request);
 };
 
 struct redis_port;
 
 /* The cluster port redirects clients to leaders; the plain port looks like one server. */
 enum redis_listener { REDIS_CLUSTER_LISTENER, REDIS_PLAIN_LISTENER, REDIS_LISTENERS };
+
+enum { REDIS_ROUND_BYTES = 2 * 1024 * 1024 };
 
 struct redis_port_config {
     const struct redis_port_ops *ops;
@@ -62,6 +66,7 @@ struct redis_port_config {
      * replies that wait for their group, or for other groups; the keys that unfinished SCAN and KEYS commands
      * have found; the commands that other nodes have relayed; the unsent bytes of each relay connection. */
     size_t client_bytes;
+    size_t round_bytes; /* the large replies of one round (relay/lane.h); not 0 */
     uint64_t random_seed;
     bool allow_flushdb, delete_on_refused_set;
 };

@@ -184,6 +184,17 @@ void resp_reply(struct resp_request *request)
     }
 }
 
+bool resp_request_has_room(const struct resp_request *request)
+{
+    const struct owned_request *owned = (const struct owned_request *)(const void *)request;
+    const struct resp_conn *conn = request->conn;
+    if (conn == NULL) {
+        return true;
+    }
+    size_t queued_bytes = conn->order.next == &owned->order ? 0 : conn->base.queued_bytes;
+    return server_conn_unsent(&conn->base) + queued_bytes <= conn->base.server->limits.output_max;
+}
+
 /* ---- Commands ---- */
 
 /* Move the first @len bytes of the input, which the arguments of @owned point into, to @owned. */

@@ -564,7 +564,9 @@ static void server_conn_sweep_gone(struct server_conn *conn, uint64_t now_ms)
 static void server_conn_sweep_idle(struct server_conn *conn, size_t unsent, uint64_t now_ms)
 {
     unsigned idle_ms = conn->server->limits.idle_timeout_ms;
-    if (idle_ms == 0 || conn->requests_pending > 0 || conn->state >= CONN_LINGERING ||
+    /* Beyond output_max, pending requests may wait for the client to read. */
+    bool waits_for_handler = conn->requests_pending > 0 && unsent <= conn->server->limits.output_max;
+    if (idle_ms == 0 || waits_for_handler || conn->state >= CONN_LINGERING ||
         now_ms - conn->last_frame_ms < idle_ms || !server_may_end_another(conn->server)) {
         return;
     }

@@ -94,6 +94,18 @@ static size_t port_unsent_bytes(void *data, uint64_t node_id, enum relay_side si
     return 0;
 }
 
+/* In every second run a round (relay/lane.h) has only a few replies, and the clients read in fits. */
+static bool has_short_rounds(const struct sim *sim)
+{
+    return sim->config->seed % 2 == 1;
+}
+
+static bool port_client_has_room(void *data, const struct resp_request *request)
+{
+    struct sim_node *n = data;
+    return !has_short_rounds(n->sim) || sim_node_now_ms(n) % 100 >= 10;
+}
+
 /* ---- A node's life ---- */
 
 static struct relay_node *relay_node_of(const struct sim_node *n)
@@ -110,7 +122,8 @@ static void create_port(struct sim_node *n)
         .leader_id = port_leader_id,
         .relay_state = port_relay_state,
         .relay_send = port_relay_send,
-        .relay_unsent_bytes = port_unsent_bytes};
+        .relay_unsent_bytes = port_unsent_bytes,
+        .client_has_room = port_client_has_room};
     struct sim *sim = n->sim;
     struct relay_node *r = relay_node_of(n);
     r->slow_log = (struct slow_log){.map = {sim->n_born, sim->n_born}, .threshold_us = UINT64_MAX};
@@ -124,6 +137,7 @@ static void create_port(struct sim_node *n)
         .slow_log = &r->slow_log,
         .script_ms = 1000,
         .client_bytes = sim->relay->client_bytes,
+        .round_bytes = has_short_rounds(sim) ? 8 : REDIS_ROUND_BYTES,
         .random_seed = sim_random(&sim->clock, UINT64_MAX)});
 }
 

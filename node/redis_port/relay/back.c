@@ -212,10 +212,27 @@ static bool decode_back_commands(struct back_request *b, const struct relay_mess
     return true;
 }
 
+/* A new flow has no round, and so defers commands until one opens a round. Otherwise a command could overtake one
+ * that a dropped flow has deferred. */
+static void join_round(struct redis_envelope *e, struct redis_flow *flow, size_t opened_bytes)
+{
+    if (opened_bytes != 0) {
+        flow->round++;
+        flow->round_bytes = opened_bytes;
+        flow->reply_bytes = 0;
+    }
+    e->flow = flow;
+    e->round = flow->round;
+}
+
 static void run_back_command(struct redis_back *back, struct back_request *b, const struct relay_message *m)
 {
     const struct redis_port_config *config = &back_context(back)->config;
     struct resp_request *request = &b->envelope.request;
+    struct redis_conn *c = use_back_client(back, b->node_id, m->client);
+    if (m->patience_ms != 0) {
+        join_round(&b->envelope, redis_conn_flow(c, b->envelope.group), m->round_bytes);
+    }
     const char *error = NULL;
     if (b->node_id != config->node_id && back->bytes > config->client_bytes) {
         error = "OOM the leader's memory for clients is used up; nothing was done; try again later";
@@ -233,7 +250,7 @@ static void run_back_command(struct redis_back *back, struct back_request *b, co
         b->bytes = sizeof *b + sizeof(struct redis_pending) + request->arena.bytes;
         back->bytes += b->bytes;
     }
-    request->client = use_back_client(back, b->node_id, m->client);
+    request->client = c;
     redis_dispatcher_on_request(back->dispatcher, request);
 }
 
@@ -369,6 +386,7 @@ static void send_back_answer(struct redis_back *back, struct back_request *b)
     if (e->wrote) {
         answer.results_max = redis_session_results_max(redis_group_at(context, e->group));
     }
+    answer.deferred = e->deferred;
     answer.cross_slot = e->cross_slot;
     answer.adds_keys = e->adds_keys;
     answer.too_big = e->too_big;

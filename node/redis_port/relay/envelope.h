@@ -16,14 +16,16 @@ struct redis_envelope {
     unsigned protocol;
     uint32_t group, groups;
     uint64_t deadline_ms, waited_ms;
-    uint32_t patience_ms;   /* see struct group_request */
-    struct group_once once; /* session 0: none */
+    uint32_t patience_ms;    /* see struct group_request */
+    struct group_once once;  /* session 0: none */
+    struct redis_flow *flow; /* NULL: the front knows no rounds */
+    uint64_t round;          /* of `flow`, when the command arrived */
     /* Move the deadline, here and at the front. Only with `patience_ms`. */
     void (*renew)(struct redis_envelope *envelope, uint64_t deadline_ms);
 
     /* What the answer says beside the reply; see struct relay_message. */
     enum status status; /* STATUS_OK unless `decided` */
-    bool decided, wrote, cross_slot, adds_keys;
+    bool decided, wrote, cross_slot, adds_keys, deferred;
     /* The group has evaluated the command, or has refused it for another reason than a split. Later commands
      * of the client may then have run on its keys. */
     bool begun;

@@ -132,6 +132,7 @@ static void init_relay(struct redis_relay *relay, struct redis_front *front, con
     const struct redis_client *client = d->conn->client;
     *relay = (struct redis_relay){.d = *d, .front = front, .awaited = true};
     relay->part = (struct redis_part){.conn = d->conn,
+        .request = d->request,
         .kind = redis_command_may_write(d->command) ? REDIS_PART_WRITE : REDIS_PART_READ,
         .commands.command = {.args = d->request->args, .n = d->request->n, .database = client->database},
         .protocol = client->protocol,

@@ -26,6 +26,8 @@ enum {
 #define FRONT_TAG           (UINT64_C(2) << SESSION_TAG_SHIFT)
 #define FRONT_SEQUENCE_LAST (FRONT_TAG + UINT32_MAX - 1)
 
+static const char client_has_gone[] = "-ERR the client has gone\r\n"; /* only the statistics see this reply */
+
 /* The answer to a part that has written nothing, while an earlier write of its client is in doubt. */
 struct held_answer {
     struct relay_message answer;
@@ -36,14 +38,16 @@ struct redis_lane {
     struct redis_lanes *all;
     uint32_t group;
     struct list parts;
-    uint64_t in_state[REDIS_PART_ASKED + 1]; /* how many parts are in each state */
-    uint64_t node_id;                        /* the last known leader, which has all SENT and ASKED parts */
-    enum relay_state route;                  /* to the leader; CLOSED also while no leader is known */
-    uint64_t retry_ms;                       /* nothing is sent before this time */
-    bool due;                                /* an answer may have allowed the lane to go on */
-    bool congested;                          /* the UNSENT parts wait only for those that were sent */
-    uint64_t served_ms;                      /* when the leader last served or renewed a part */
-    bool doubted;                            /* parts were returned, and settle_lane has not run since */
+    struct list parked_flows;                 /* of redis_flow.link */
+    uint64_t in_state[REDIS_PART_PARKED + 1]; /* how many parts are in each state */
+    uint64_t node_id;                         /* the last known leader, which has all SENT and ASKED parts */
+    enum relay_state route;                   /* to the leader; CLOSED also while no leader is known */
+    uint64_t retry_ms;                        /* nothing is sent before this time */
+    bool due;                                 /* an answer may have allowed the lane to go on */
+    bool round_due;     /* all parts of a flow have become PARKED since the last begin_rounds */
+    bool congested;     /* the UNSENT parts wait only for those that were sent */
+    uint64_t served_ms; /* when the leader last served or renewed a part */
+    bool doubted;       /* parts were returned, and settle_lane has not run since */
 
     uint64_t session;       /* 0: none */
     uint64_t opening_id;    /* of the RELAY_OPEN_SESSION that has no answer yet; 0: none */
@@ -54,6 +58,11 @@ struct redis_lane {
 };
 
 /* ---- Parts ---- */
+
+static bool part_is_long(const struct redis_part *p)
+{
+    return p->kind == REDIS_PART_LONG_READ || p->kind == REDIS_PART_CLEAR;
+}
 
 /* The arrows of the drawing in lane.h. An answer can return a part from any state, also late or twice. */
 static bool part_may_move(const struct redis_part *p, enum redis_part_state to)
@@ -67,8 +76,28 @@ static bool part_may_move(const struct redis_part *p, enum redis_part_state to)
         return p->state != REDIS_PART_UNSENT && p->kind == REDIS_PART_WRITE;
     case REDIS_PART_ASKED:
         return p->state == REDIS_PART_DOUBTFUL && p->session != 0;
+    case REDIS_PART_PARKED:
+        return p->state == REDIS_PART_UNSENT && !part_is_long(p);
     }
     return false;
+}
+
+/* Add @change to the counts that include @p in its present state. */
+static void count_part(struct redis_lane *lane, const struct redis_part *p, int change)
+{
+    lane->in_state[p->state] += (uint64_t)change;
+    if (part_is_long(p)) {
+        return;
+    }
+    p->flow->n += (uint32_t)change;
+    if (p->state == REDIS_PART_SENT) {
+        p->flow->sent += (uint32_t)change;
+    } else if (p->state == REDIS_PART_PARKED) {
+        p->flow->parked += (uint32_t)change;
+    }
+    if (p->flow->parked > 0 && p->flow->parked == p->flow->n) {
+        lane->round_due = true;
+    }
 }
 
 static void part_move(struct redis_lane *lane, struct redis_part *p, enum redis_part_state to)
@@ -77,14 +106,9 @@ static void part_move(struct redis_lane *lane, struct redis_part *p, enum redis_
     lane->all->window_bytes -= p->window_bytes;
     lane->window_bytes -= p->window_bytes;
     p->window_bytes = 0;
-    lane->in_state[p->state]--;
-    lane->in_state[to]++;
+    count_part(lane, p, -1);
     p->state = to;
-}
-
-static bool part_is_long(const struct redis_part *p)
-{
-    return p->kind == REDIS_PART_LONG_READ || p->kind == REDIS_PART_CLEAR;
+    count_part(lane, p, 1);
 }
 
 static uint64_t part_key_bits(const struct redis_part *p)
@@ -115,8 +139,11 @@ static bool parts_share_key(const struct redis_part *a, const struct redis_part 
  * @scripts_share: take a script to share a key with every part. */
 static void mark_overtaken(struct redis_part *p, bool scripts_share)
 {
-    for (struct list *it = p->conn->parts[p->group].next; it != &p->conn_link; it = it->next) {
-        struct redis_part *earlier = list_entry(it, struct redis_part, conn_link);
+    for (struct list *it = p->flow->parts.next; it != &p->flow_link; it = it->next) {
+        struct redis_part *earlier = list_entry(it, struct redis_part, flow_link);
+        if (earlier->state == REDIS_PART_PARKED && p->state == REDIS_PART_SENT) {
+            continue; /* they are of one round, and the back defers all that must follow a deferred command */
+        }
         if (parts_share_key(earlier, p) || (scripts_share && (p->has_script || earlier->has_script))) {
             earlier->overtaken = !part_is_long(earlier);
         }
@@ -126,8 +153,8 @@ static void mark_overtaken(struct redis_part *p, bool scripts_share)
 /* Has the client of @p an earlier part that would change what @p reads, or could read something newer? */
 static bool part_must_follow(const struct redis_part *p)
 {
-    for (const struct list *it = p->conn->parts[p->group].next; it != &p->conn_link; it = it->next) {
-        const struct redis_part *earlier = list_entry(it, const struct redis_part, conn_link);
+    for (const struct list *it = p->flow->parts.next; it != &p->flow_link; it = it->next) {
+        const struct redis_part *earlier = list_entry(it, const struct redis_part, flow_link);
         bool may_share = p->has_script || earlier->has_script || parts_share_key(earlier, p);
         if (earlier->kind == REDIS_PART_WRITE || (may_share && !part_is_long(earlier))) {
             return true;
@@ -165,8 +192,8 @@ static void unlink_part(struct redis_lane *lane, struct redis_part *p)
     forget_try(lane, p);
     list_remove(&p->link);
     list_remove(&p->numbered);
-    list_remove(&p->conn_link);
-    lane->in_state[p->state]--;
+    list_remove(&p->flow_link);
+    count_part(lane, p, -1);
     lane->all->window_bytes -= p->window_bytes;
     lane->window_bytes -= p->window_bytes;
     lane->all->parts_n--;
@@ -219,6 +246,79 @@ static void return_part(struct redis_lane *lane, struct redis_part *p)
     lane->due = true;
 }
 
+/* ---- Rounds ---- */
+
+static bool client_has_room(const struct redis_lane *lane, const struct redis_part *p)
+{
+    const struct redis_port_config *config = &lane->all->context->config;
+    return config->ops->client_has_room(config->data, p->request);
+}
+
+static bool part_must_park(const struct redis_lane *lane, const struct redis_part *p)
+{
+    return !part_is_long(p) && (p->flow->stopped || (p->flow->sent == 0 && !client_has_room(lane, p)));
+}
+
+static void park_part(struct redis_lane *lane, struct redis_part *p)
+{
+    if (p->flow->parked == 0) {
+        list_push_back(&lane->parked_flows, &p->flow->link);
+    }
+    forget_try(lane, p);
+    part_move(lane, p, REDIS_PART_PARKED);
+    list_remove(&p->link);
+}
+
+/* Put the first @n short parts of @flow at the end of the lane, in their order. */
+static void release_parts(struct redis_lane *lane, struct redis_flow *flow, uint32_t n)
+{
+    for (struct list *it = flow->parts.next; it != &flow->parts && n > 0; it = it->next) {
+        struct redis_part *p = list_entry(it, struct redis_part, flow_link);
+        if (part_is_long(p)) {
+            continue;
+        }
+        if (p->state == REDIS_PART_PARKED) {
+            part_move(lane, p, REDIS_PART_UNSENT);
+            renew_part(lane, p, flow->blocked_ms > lane->served_ms ? flow->blocked_ms : lane->served_ms);
+        }
+        list_remove(&p->link);
+        list_push_back(&lane->parts, &p->link);
+        n--;
+    }
+    flow->stopped = flow->deferred = false;
+    if (flow->parked == 0) {
+        list_remove(&flow->link);
+    }
+}
+
+static const struct redis_part *first_short_part(const struct redis_flow *flow)
+{
+    const struct list *it = flow->parts.next;
+    while (part_is_long(list_entry(it, const struct redis_part, flow_link))) {
+        it = it->next;
+    }
+    return list_entry(it, const struct redis_part, flow_link);
+}
+
+static void begin_rounds(struct redis_lane *lane)
+{
+    list_for_each (it, next, &lane->parked_flows) {
+        struct redis_flow *flow = list_entry(it, struct redis_flow, link);
+        if (flow->parked < flow->n) {
+            continue;
+        }
+        if (!client_has_room(lane, first_short_part(flow))) {
+            flow->blocked_ms = lane->all->context->now_ms;
+            continue;
+        }
+        uint32_t n = flow->deferred ? flow->answered : 2 * flow->released;
+        n = n < flow->parked ? n : flow->parked;
+        flow->released = n > 0 ? n : 1;
+        release_parts(lane, flow, flow->released);
+    }
+    lane->round_due = false;
+}
+
 /* ---- Sending ---- */
 
 static bool lane_has_doubts(const struct redis_lane *lane)
@@ -263,9 +363,14 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
     p->id = ++all->last_id;
     p->was_sent = true;
     hash_table_insert(&all->by_id, &p->in_table, p->id);
+    bool opens_round = !part_is_long(p) && p->flow->sent == 0;
     part_move(lane, p, REDIS_PART_SENT);
 
     struct relay_message m = part_request(all, p, RELAY_RUN, now_ms);
+    if (opens_round) {
+        m.round_bytes = all->context->config.round_bytes;
+        p->flow->answered = 0;
+    }
     m.protocol = p->protocol;
     m.patience_ms = time_of_back_ms(all->context->config.request_timeout_ms);
     m.waited_ms = now_ms > p->added_ms ? now_ms - p->added_ms : 0;
@@ -486,6 +591,11 @@ static void send_unsent(struct redis_lane *lane)
             fail_part(lane, p,
                 "-TRYAGAIN the leader was lost, and a later command of this connection has used the key "
                 "already; nothing was done\r\n");
+        } else if (p->conn->closed && p->kind == REDIS_PART_READ && p->flow->released > 0) {
+            fail_part(lane, p, client_has_gone);
+        } else if (part_must_park(lane, p)) {
+            p->flow->stopped = true;
+            park_part(lane, p);
         } else if (lane_is_congested(lane)) {
             lane->congested = true;
             return;
@@ -542,6 +652,9 @@ static void reroute_parts(struct redis_lane *lane)
 {
     /* A write that may have run must never go to another group, which could not know of it. */
     CHECK(lane->in_state[REDIS_PART_SENT] == 0 && !lane_has_doubts(lane));
+    list_for_each (it, next, &lane->parked_flows) {
+        release_parts(lane, list_entry(it, struct redis_flow, link), UINT32_MAX);
+    }
     struct list parts;
     list_init(&parts);
     list_for_each (it, next, &lane->parts) {
@@ -569,25 +682,6 @@ static void lanes_follow_splits(struct redis_lanes *all)
 
 /* ---- Events ---- */
 
-/* Return the list of the parts that the client of @p has in the group of @p. */
-static struct list *parts_of_client(const struct redis_part *p, uint32_t group_count)
-{
-    struct redis_conn *c = p->conn;
-    if (c->parts_groups < group_count) {
-        struct list *parts = xmalloc(group_count * sizeof *parts);
-        for (uint32_t i = 0; i < group_count; i++) {
-            list_init(&parts[i]);
-            if (i < c->parts_groups) {
-                list_splice_back(&parts[i], &c->parts[i]);
-            }
-        }
-        free(c->parts);
-        c->parts = parts;
-        c->parts_groups = group_count;
-    }
-    return &c->parts[p->group];
-}
-
 static void link_part(struct redis_lane *lane, struct redis_part *p)
 {
     CHECK(p->group == lane->group && p->group < lane->all->map.groups);
@@ -596,9 +690,13 @@ static void link_part(struct redis_lane *lane, struct redis_part *p)
     p->key_bits = part_key_bits(p);
     list_init(&p->numbered);
     list_push_back(&lane->parts, &p->link);
-    list_push_back(parts_of_client(p, lane->all->map.groups), &p->conn_link);
-    lane->in_state[REDIS_PART_UNSENT]++;
+    p->flow = redis_conn_flow(p->conn, p->group);
+    list_push_back(&p->flow->parts, &p->flow_link);
+    count_part(lane, p, 1);
     lane->all->parts_n++;
+    if (p->flow->parked > 0 && !part_is_long(p)) {
+        park_part(lane, p);
+    }
 }
 
 void redis_lanes_add_again(struct redis_lanes *all, struct redis_part *p)
@@ -618,7 +716,7 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
                         !lane_is_congested(lane) && (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
     p->added_ms = now_ms;
     link_part(lane, p);
-    if (goes_at_once) {
+    if (goes_at_once && p->state == REDIS_PART_UNSENT && !part_must_park(lane, p)) {
         send_part(lane, p, now_ms);
     } else {
         lane->due = true;
@@ -651,6 +749,7 @@ static void on_part_answer(
         if (wrote || p->state == REDIS_PART_SENT || !part_must_follow(p)) {
             /* A read does not fail a lost script on other keys, unless the scripts hide their keys. */
             mark_overtaken(p, wrote || answer->adds_keys != 0);
+            p->flow->answered++;
             finish_part(lane, p, answer);
         } else if (lane->doubted) {
             hold_answer(p, answer);
@@ -666,6 +765,14 @@ static void on_part_answer(
         }
         return_part(lane, p);
         lane->retry_ms = lane->all->context->now_ms + LANE_RETRY_MS;
+        return;
+    }
+    if (answer->kind == RELAY_NOT_RUN && answer->deferred != 0 && p->state == REDIS_PART_SENT &&
+        !part_is_long(p)) {
+        p->overtaken = false; /* as above: the group has kept the later parts that have run off its keys */
+        p->flow->stopped = p->flow->deferred = true;
+        return_part(lane, p);
+        park_part(lane, p);
         return;
     }
     /* "Not run" is what a question is asked for. Any other answer that is not done means that the leader is
@@ -712,7 +819,7 @@ static void abandon_part(struct redis_lane *lane, struct redis_part *p)
         struct relay_message m = {.kind = RELAY_CLIENT_GONE, .client = p->conn->client->id};
         lane->all->send(lane->all->data, lane->node_id, &m);
     }
-    fail_part(lane, p, "-ERR the client has gone\r\n"); /* only the statistics see this reply */
+    fail_part(lane, p, client_has_gone);
 }
 
 /* End the parts that are late. If a client has gone, its short parts go on, as a client may close right after
@@ -720,6 +827,12 @@ static void abandon_part(struct redis_lane *lane, struct redis_part *p)
 static void sweep_lane(struct redis_lane *lane)
 {
     const struct redis_context *context = lane->all->context;
+    list_for_each (it, next, &lane->parked_flows) {
+        struct redis_flow *flow = list_entry(it, struct redis_flow, link);
+        if (lanes_have_ended(lane->all) || (context->closing && first_short_part(flow)->conn->closed)) {
+            release_parts(lane, flow, UINT32_MAX); /* to be ended below */
+        }
+    }
     list_for_each (it, next, &lane->parts) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
         if (p->state == REDIS_PART_UNSENT && lane->congested) {
@@ -748,6 +861,7 @@ void redis_lanes_turn(struct redis_lanes *all)
         if (sweeps) {
             sweep_lane(lane);
         }
+        begin_rounds(lane);
         if (!list_empty(&lane->parts)) {
             advance_lane(lane);
         }
@@ -759,6 +873,9 @@ uint64_t redis_lanes_wake_ms(const struct redis_lanes *all)
     uint64_t now_ms = all->context->now_ms, wake_ms = all->parts_n > 0 ? all->sweep_ms : UINT64_MAX;
     for (uint32_t i = 0; all->parts_n > 0 && i < all->map.groups; i++) {
         const struct redis_lane *lane = &all->lanes[i];
+        if (lane->round_due) {
+            return now_ms;
+        }
         if (lane->in_state[REDIS_PART_UNSENT] + lane->in_state[REDIS_PART_DOUBTFUL] == 0) {
             continue;
         }
@@ -779,6 +896,7 @@ void redis_lanes_init(struct redis_lanes *all, struct redis_context *context)
     for (uint32_t i = 0; i < LIMIT_GROUPS; i++) {
         all->lanes[i] = (struct redis_lane){.all = all, .group = i};
         list_init(&all->lanes[i].parts);
+        list_init(&all->lanes[i].parked_flows);
         list_init(&all->lanes[i].numbered);
     }
 }

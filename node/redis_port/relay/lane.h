@@ -22,6 +22,13 @@
  * log, and so is like a read: repeated, the first of DEL k, SET k 1 would delete the value. Such a part fails
  * with TRYAGAIN.
  *
+ * Replies are made only as fast as their client reads them. The parts of a client in one lane, its *flow*, go in
+ * *rounds*. A part opens a round if none of its flow is SENT, and may do so only while the client has room for
+ * replies. When the large replies of a round have taken `round_bytes`, the back *defers* the rest: it answers "not
+ * run". Such parts, and all later ones, are PARKED outside the lane's order, where they delay no other client.
+ * When all parts of the flow are PARKED and the client has room, as many as the last round has served are UNSENT
+ * again; twice as many if that round had room for all.
+ *
  * A group that has split refuses all parts that were routed before. Its lane stops sending until each part
  * that was sent has ended or is known not to have run, so a question always goes to the group that got the
  * write. Only then do the lanes adopt the new slot map, and the parts are routed again in their order. */
@@ -62,12 +69,19 @@ enum redis_part_kind {
     REDIS_PART_CLEAR, /* FLUSHDB */
 };
 
-enum redis_part_state { REDIS_PART_UNSENT, REDIS_PART_SENT, REDIS_PART_DOUBTFUL, REDIS_PART_ASKED };
+enum redis_part_state {
+    REDIS_PART_UNSENT,
+    REDIS_PART_SENT,
+    REDIS_PART_DOUBTFUL,
+    REDIS_PART_ASKED,
+    REDIS_PART_PARKED
+};
 
 /* Embedded in the creator's struct. What its pointers refer to must stay valid until `done`. */
 struct redis_part {
     /* Set by the creator. */
     struct redis_conn *conn;
+    const struct resp_request *request;
     uint32_t group;
     enum redis_part_kind kind;
     struct relay_commands commands;
@@ -92,10 +106,11 @@ struct redis_part {
     uint64_t id;         /* of the newest RELAY_RUN, and of the questions about it; 0: none */
     uint64_t session, sequence;
     struct hash_link in_table;
-    struct list link;      /* in the lane's `parts` */
-    struct list numbered;  /* in the lane's `numbered`, or empty */
-    struct list conn_link; /* in redis_conn.parts */
-    uint64_t key_bits;     /* a Bloom filter of `keys` */
+    struct list link;     /* in the lane's `parts`, unless PARKED */
+    struct list numbered; /* in the lane's `numbered`, or empty */
+    struct redis_flow *flow;
+    struct list flow_link;
+    uint64_t key_bits; /* a Bloom filter of `keys` */
 };
 
 /* `send` and `data` must be set afterwards. */

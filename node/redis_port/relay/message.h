@@ -52,13 +52,18 @@ struct relay_message {
      * split since and the command has not begun (redis_envelope.begun). Release 0.3 never sets
      * `refused_by_split`, and sets `groups` also for a command that has begun. */
     uint64_t groups;
-    uint64_t client;       /* the id of the connection at the front */
-    uint64_t protocol;     /* 2 or 3 */
-    uint64_t waited_ms;    /* since the front took the command */
-    uint64_t cross_slot;   /* RELAY_DONE: a script has used keys that it could not use with several groups */
-    uint64_t adds_keys;    /* RELAY_DONE: see redis_conn.adds_keys */
-    uint64_t patience_ms;  /* RELAY_RUN: see struct group_request; 0 from a front of release 0.4 or earlier */
-    uint64_t too_big;      /* RELAY_DONE: see struct redis_answered */
+    uint64_t client;      /* the id of the connection at the front */
+    uint64_t protocol;    /* 2 or 3 */
+    uint64_t waited_ms;   /* since the front took the command */
+    uint64_t cross_slot;  /* RELAY_DONE: a script has used keys that it could not use with several groups */
+    uint64_t adds_keys;   /* RELAY_DONE: see redis_conn.adds_keys */
+    uint64_t patience_ms; /* RELAY_RUN: see struct group_request; 0 from a front of release 0.4 or earlier */
+    uint64_t too_big;     /* RELAY_DONE: see struct redis_answered */
+    /* Rounds: see lane.h. A back defers only commands with `patience_ms`. */
+    union {
+        uint64_t round_bytes; /* RELAY_RUN: not 0 if the command opens a round */
+        uint64_t deferred;    /* RELAY_NOT_RUN: the round has no room for further replies */
+    };
     struct bytes user;     /* empty: the client has not logged in, or the front has no users */
     struct bytes versions; /* an answer to WATCH: 8 bytes, little endian, for each key in sorted order */
     struct bytes body;

@@ -81,6 +81,11 @@ static size_t relay_unsent_bytes(void *data, uint64_t node_id, enum relay_side s
     return ((struct redis_bench *)data)->unsent_bytes;
 }
 
+static bool client_has_room(void *data, const struct resp_request *request)
+{
+    return request->client == NULL || request->client != ((struct redis_bench *)data)->unread_conn;
+}
+
 static void view(void *data, struct redis_node_view *out)
 {
     static unsigned leaders[4];
@@ -114,7 +119,8 @@ static const struct redis_port_ops ops = {.group = group_of,
     .leader_id = leader_id_of,
     .relay_state = relay_state_of,
     .relay_send = relay_send,
-    .relay_unsent_bytes = relay_unsent_bytes};
+    .relay_unsent_bytes = relay_unsent_bytes,
+    .client_has_room = client_has_room};
 
 void redis_bench_init(struct redis_bench *b, uint32_t group_count)
 {
@@ -142,6 +148,7 @@ void redis_bench_init_node(struct redis_bench *b, uint32_t group_count, unsigned
         .slow_log = &b->slow_log,
         .script_ms = SCRIPT_MS,
         .client_bytes = 16 * 1024,
+        .round_bytes = REDIS_ROUND_BYTES,
         .random_seed = 42};
     b->port = redis_port_create(&config);
     b->conn = redis_bench_connect(b, 7);

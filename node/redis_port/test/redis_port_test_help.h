@@ -56,6 +56,7 @@ struct redis_bench {
     unsigned self;                    /* index into nodes */
     enum relay_state relay_states[3]; /* of the connections that this node dials */
     size_t unsent_bytes;              /* of each relay connection */
+    const void *unread_conn;          /* the client that has no room for replies, or NULL */
     struct list frames;
 };
 

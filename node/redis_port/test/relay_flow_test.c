@@ -134,6 +134,114 @@ FLOW_TEST(a_bulk_load_ends_in_time_when_the_log_stops)
     redis_bench_disconnect(&c->nodes[0], conn);
 }
 
+/* ---- Large replies ---- */
+
+enum { READS = 200, ROUND_READS = REDIS_ROUND_BYTES / LARGE_BYTES + 1 };
+
+/* Let the client of @node send READS large reads, and stop reading. Returns the first of them. */
+static struct redis_call_of_test *const *send_unread_reads(struct relay_cluster *c, unsigned node)
+{
+    struct redis_bench *b = &c->nodes[node];
+    send_large_set(b, b->conn, "a");
+    relay_cluster_settle(c);
+    redis_bench_forget(b);
+    for (unsigned i = 0; i < READS; i++) {
+        redis_bench_send(b, b->conn, "GET a");
+    }
+    b->unread_conn = b->conn;
+    return b->calls;
+}
+
+static void assert_replies_follow_the_reader(struct relay_cluster *c, unsigned node)
+{
+    struct redis_bench *b = &c->nodes[node];
+    struct redis_call_of_test *const *reads = send_unread_reads(c, node);
+    redis_bench_send(b, b->conn, "SET a short");
+    const struct redis_call_of_test *last = redis_bench_send(b, b->conn, "GET a");
+    pass_in_steps(c, 2 * TIMEOUT_MS);
+    assert_true(reads[ROUND_READS - 1]->done && !reads[ROUND_READS]->done);
+
+    void *other = relay_cluster_connect(c, node);
+    const struct redis_call_of_test *length = redis_bench_send(b, other, "STRLEN a");
+    relay_cluster_exchange(c);
+    assert_reply(length, ":71680\r\n");
+    redis_bench_disconnect(b, other);
+
+    b->unread_conn = NULL;
+    relay_cluster_settle(c);
+    assert_no_error(b);
+    assert_true(reads[READS - 1]->reply.len > LARGE_BYTES);
+    assert_reply(last, "$5\r\nshort\r\n");
+}
+
+FLOW_TEST(large_replies_at_a_follower_wait_for_their_reader)
+{
+    assert_replies_follow_the_reader(c, 1);
+}
+
+FLOW_TEST(large_replies_at_the_leader_wait_for_their_reader)
+{
+    assert_replies_follow_the_reader(c, 0);
+}
+
+FLOW_TEST(parked_commands_end_in_time_without_a_leader)
+{
+    struct redis_bench *b = &c->nodes[1];
+    send_unread_reads(c, 1);
+    pass_in_steps(c, 100);
+    b->leader_known = false;
+    b->unread_conn = NULL;
+    pass_in_steps(c, TIMEOUT_MS + 300);
+    assert_true(all_are_done(b));
+    assert_begins((const char *)b->calls[READS - 1]->reply.data, "-CLUSTERDOWN ");
+}
+
+FLOW_TEST(parked_commands_end_when_their_node_stops)
+{
+    struct redis_bench *b = &c->nodes[1];
+    send_unread_reads(c, 1);
+    pass_in_steps(c, 100);
+    redis_port_end_relays(b->port, b->f.now_ms);
+    redis_bench_turn(b);
+    assert_true(all_are_done(b));
+}
+
+/* Deliver the frames of node 1 to node 0 without the numbers that release 0.4 lacks. */
+static void deliver_as_released_front(struct relay_cluster *c)
+{
+    list_for_each (it, next, &c->nodes[1].frames) {
+        struct bench_frame *frame = list_entry(it, struct bench_frame, link);
+        struct relay_message m;
+        assert_true(relay_message_decode(bytes_of(frame->data, frame->len), &m));
+        m.patience_ms = m.round_bytes = 0;
+        assert_true(redis_back_receive(&c->nodes[0].port->back, 2, &m));
+        list_remove(it);
+        free(frame);
+    }
+}
+
+FLOW_TEST(a_released_front_gets_neither_deferrals_nor_renewals)
+{
+    struct redis_bench *b = &c->nodes[1];
+    struct redis_call_of_test *const *reads = send_unread_reads(c, 1);
+    deliver_as_released_front(c);
+    relay_cluster_exchange(c);
+    assert_true(reads[READS - 1]->done);
+
+    b->unread_conn = NULL;
+    send_load(b, b->conn, 4);
+    deliver_as_released_front(c);
+    for (unsigned i = 0; i < 4; i++) {
+        redis_bench_pass(&c->nodes[0], 1000);
+        relay_cluster_commit(c, 1);
+    }
+    list_for_each (it, next, &c->nodes[0].frames) {
+        assert_int_equal(list_entry(it, struct bench_frame, link)->data[1], RELAY_DONE);
+    }
+    relay_cluster_settle(c);
+    assert_no_error(b);
+}
+
 /* ---- The dirty budget ---- */
 
 /* Fill the dirty budget of 1 MiB, and send more. Returns the last command. */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "node/redis_port/commands/number.h"
+#include "node/redis_port/parts.h"
 #include "node/redis_port/test/relay_cluster.h"
 #include "proto/test/seed.h"
 
@@ -29,6 +30,7 @@ struct client {
 
 struct run {
     uint64_t seed, random;
+    bool has_short_rounds; /* of one or two replies; and clients stop reading */
     struct relay_cluster cluster;
     struct client clients[CLIENTS];
     unsigned commands, overtaken;
@@ -96,6 +98,8 @@ static void take_step(struct run *run)
         relay_cluster_break(c, a, b);
     } else if (what < 950 && c->nodes[a].relay_states[b] != RELAY_OPEN) {
         relay_cluster_reopen(c, a, b);
+    } else if (what >= 990 && run->has_short_rounds) {
+        c->nodes[a].unread_conn = run->clients[draw(run, CLIENTS)].conn;
     } else {
         relay_cluster_pass(c, 3);
     }
@@ -105,6 +109,7 @@ static void heal(struct relay_cluster *c)
 {
     for (unsigned a = 0; a < RELAY_NODES; a++) {
         relay_cluster_inform(c, a);
+        c->nodes[a].unread_conn = NULL;
         for (unsigned b = 0; b < RELAY_NODES; b++) {
             if (a != b && c->nodes[a].relay_states[b] != RELAY_OPEN) {
                 relay_cluster_reopen(c, a, b);
@@ -160,6 +165,10 @@ static void run_seed(struct run *run)
     struct relay_cluster *c = &run->cluster;
     run->random = run->seed;
     relay_cluster_init(c);
+    run->has_short_rounds = run->seed % 2 == 1;
+    for (unsigned i = 0; run->has_short_rounds && i < RELAY_NODES; i++) {
+        c->nodes[i].port->context.config.round_bytes = 6;
+    }
     for (unsigned i = 0; i < CLIENTS; i++) {
         run->clients[i] = (struct client){
             .node = &c->nodes[i % RELAY_NODES], .conn = relay_cluster_connect(c, i % RELAY_NODES)};
