@@ -177,5 +177,6 @@ struct value *value_splice(struct value *old, const struct splice *splices, size
 
 bool value_same(uint8_t type, struct bytes a, struct bytes b)
 {
-    return bytes_equal(a, b) || ((type == VALUE_HASH || type == VALUE_SET) && fields_equal(a, b));
+    const bool unordered = type == VALUE_HASH || type == VALUE_SET || value_type_is_large(type);
+    return bytes_equal(a, b) || (unordered && fields_equal(a, b));
 }
