@@ -206,6 +206,7 @@ static void note_head(struct sim_large *l, unsigned key, const struct state_entr
     const struct large_head old = l->heads[key];
     struct large_head *head = &l->heads[key];
     *head = (struct large_head){0};
+    l->expiries_ms[key] = state_entry_expires_at_ms(e);
     if (!e->has_value || !value_type_is_large(e->type)) {
         counts->made_flat += old.serial != 0 && e->has_value && e->type == old.type;
         return;
@@ -259,6 +260,10 @@ void sim_large_applied(const struct sim_replica *s, const Wblog__Entry *entry)
                 written |= 1U << key;
                 note_head(l, key, state_find(state, large_key(key)));
             }
+        }
+        if (sim_group_of(l->sim, large_key(key)) == s->index &&
+            l->expiries_ms[key] != 0 && l->expiries_ms[key] <= state->stamp_ms) {
+            l->heads[key].serial = 0; /* the sweep need not wait for the delete: stamps never go back */
         }
     }
     for (size_t i = 0; l != NULL && i < n; i++) {
@@ -318,7 +323,10 @@ void sim_large_check_rows(struct sim_large *l, unsigned key)
     copy_content(&expected, l->moments[l->newest].all[key], last->now_ms);
     const char *fault = NULL;
     if ((l->lost >> key & 1) != 0) {
-        bool differs = stored.type != VALUE_STRING && large_content_digest(&stored) != last->results[0];
+        /* The leader may keep a lost flat value, but no lost head: its buckets would be missing. */
+        const struct sim_replica *leader = sim_ready_leader(l->sim, sim_group_of(l->sim, large_key(key)));
+        const struct state_entry *e = state_find(group_state(leader->group), large_key(key));
+        bool differs = e != NULL && value_type_is_large(e->type) && large_content_digest(&stored) != last->results[0];
         fault = differs ? "differ from the last read, after a loss" : NULL;
     } else if (!contents_are_equal(&stored, &expected)) {
         fault = "differ from the model";

@@ -103,6 +103,7 @@ struct sim_large {
     struct large_proposal *proposals;
     size_t n_proposals;
     struct large_head heads[LARGE_KEYS]; /* by the log; `serial` is 0 if the key has none */
+    uint64_t expiries_ms[LARGE_KEYS];
     struct large_life *lives;
     size_t n_lives;
 };
