@@ -48,8 +48,8 @@ void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status
     }
 }
 
-/* Find the key in @message that is the likeliest cause of a refusal for size: the longest, and in a batch that
- * of the largest write. All operations name their keys `key` or `keys`. Returns an empty key if none does. */
+/* Find the key in @message that is the likeliest cause of a refusal for size: the longest, and in a batch
+ * that of the largest write. Operations name their keys `key` or `keys`. The result may be empty. */
 static struct bytes find_refused_key(const ProtobufCMessage *message)
 {
     struct bytes key = bytes_of(NULL, 0);

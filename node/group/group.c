@@ -683,6 +683,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .key_filter = g->siblings != NULL && g->siblings->filter.covers[g->config.group],
         .incremented_fields = g->incremented_fields,
     };
+    out->n_near_limits = near_limits_list(g, stamp_peek(&g->stamps, now_ms, wall_ms), out->near_limits);
     if (group_flush_error(g) != NULL) {
         out->flush_error_class = flush_error_class_name(error->class);
         out->flush_error_sqlstate = error->sqlstate;

@@ -10,6 +10,7 @@
 
 #include "flush/flush_session.h"
 #include "flush/loader.h"
+#include "node/group/near_limits.h"
 #include "node/group/request.h"
 #include "node/state/state.h"
 #include "proto/base/status.h"
@@ -229,7 +230,9 @@ struct group_info {
     uint64_t clean_bytes;   /* of entries; see also collection_bytes */
     uint64_t collection_bytes;
     const uint64_t *incremented_fields; /* see group_context.incremented_fields */
-    struct flush_server server;         /* all zero unless the flush is connected */
+    struct near_limit near_limits[NEAR_LIMITS_MAX];
+    uint32_t n_near_limits;
+    struct flush_server server; /* all zero unless the flush is connected */
 };
 void group_info(const struct group *group, uint64_t now_ms, struct group_info *out);
 /* Move the clock of the group's log timestamps forward to @wall_ms, however far; never back. That clock may

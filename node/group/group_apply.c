@@ -79,6 +79,8 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
             state_apply_row_gone(&g->state, key);
         }
         collections_on_row_applied(&g->collections, g->state.maps, key, value, (uint8_t)w->type, p != NULL);
+        bool may_be_near_limit =
+            value != NULL && (value->len >= NEAR_LIMITS_STRING_BYTES_MIN || value_type_is_large(w->type));
         state_apply_write(
             &g->state, i, key, (uint8_t)w->type, value, w->has_expires_at_ms ? w->expires_at_ms : 0);
         if (w->has_tied && w->tied) {
@@ -91,6 +93,9 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
             state_apply_sums(&g->state, key, pb_bytes(w->sums), w->blind);
         }
         loads_key_written(&g->loads, key);
+        if (may_be_near_limit) {
+            near_limits_note_written(g, key);
+        }
         if (key_is_inner_of(key, INNER_ANCHOR)) {
             large_sweep_need(&group->sweep, index);
         }

@@ -37,6 +37,7 @@ void group_context_init(
     loads_init(&g->loads, config->hash_seed);
     collections_init(&g->collections, &g->loads, config->hash_seed, config->collection_bytes_max,
         config->collection_flat_bytes, config->large_line_bytes);
+    g->collections.near_limits = &g->near_limits;
     changed_members_init(&g->changed_members, &g->collections);
     flush_session_init(&g->flush, &config->flush, config->group, config->group_count, config->adopt,
         config->random_seed, env->flusher, env->flusher_data);
@@ -53,6 +54,7 @@ void group_context_deinit(struct group_context *g)
     flush_session_deinit(&g->flush);
     changed_members_deinit(&g->changed_members);
     collections_deinit(&g->collections);
+    near_limits_deinit(&g->near_limits);
     loads_deinit(&g->loads);
     overlay_deinit(&g->overlay);
     state_deinit(&g->state);

@@ -34,6 +34,7 @@ struct group_context {
     struct flush_session flush;     /* the leader's connection to the database */
     struct collections collections; /* of mapped collections */
     struct changed_members changed_members;
+    struct near_limits near_limits;
 
     bool held; /* see group_set_held */
     bool leader_ready;

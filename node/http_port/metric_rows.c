@@ -125,6 +125,7 @@ const struct metric_row metric_rows[] = {
     {GROUP(discards_would_help), NULL, "for the text of the problem quarantine"},
     {GROUP(moving_ms), NULL, "wbcache_problem has move-stuck"},
     {GROUP(incremented), NULL, "names of fields; see the problem not-in-adds"},
+    {GROUP(near_limits), NULL, "names of keys; see the problem near-limit"},
     {GROUP(flush_settings), NULL, "the SETTINGS rows"},
 
     {SETTINGS(paused), "group_flush_paused", "1 if an operator has paused the flush."},

@@ -76,6 +76,21 @@ static void fill_incremented(
     }
 }
 
+static void fill_near_limits(const struct group_info *info, struct arena *arena, Wbrpc__GroupStatus *out)
+{
+    out->n_near_limits = info->n_near_limits;
+    out->near_limits = arena_alloc(arena, NEAR_LIMITS_MAX * sizeof(Wbrpc__NearLimit *));
+    for (uint32_t i = 0; i < info->n_near_limits; i++) {
+        Wbrpc__NearLimit *near = arena_alloc(arena, sizeof *near);
+        wbrpc__near_limit__init(near);
+        near->key = arena_alloc(arena, SLOW_LOG_KEY_TEXT_BYTES);
+        slow_log_encode_key(info->near_limits[i].key, near->key);
+        near->bytes = info->near_limits[i].bytes;
+        near->limit = info->near_limits[i].limit;
+        out->near_limits[i] = near;
+    }
+}
+
 void node_note_moves(struct node *n, uint64_t now_ms)
 {
     const struct placement *placement = &n->members.placement;
@@ -185,6 +200,7 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     out->checked_index = compared->index;
     out->differs_from = compared->digest != compared->leader_digest ? compared->leader_id : 0;
     fill_incremented(group_state(g->group)->maps, info.incremented_fields, arena, out);
+    fill_near_limits(&info, arena, out);
     fill_scaling_status(g, out);
     return out;
 }

@@ -118,6 +118,23 @@ enum status redis_run_keyed(struct redis_pending *p, const struct redis_command 
     return STATUS_OK;
 }
 
+/* For delete_on_refused_set: a SET or MSET may pass its own checks, and yet be too big for its group. */
+static void unset_if_too_big(struct redis_pending *p, struct transaction *t, struct resp_writer *w)
+{
+    struct redis_call call = {
+        .command = p->d.command, .args = p->d.request->args, .n = p->d.request->n, .t = t};
+    bool small = transaction_written_bytes(t) < LIMIT_VALUE_BYTES / 2 && call.n <= REDIS_FEW_KEYS;
+    if (small || !redis_command_overwrites(call.command, call.args, call.n)) {
+        return;
+    }
+    const char *why = transaction_undo_if_too_big(t);
+    if (why != NULL) {
+        buf_clear(w->out);
+        redis_write_status_error(w, STATUS_TOO_BIG, why);
+        redis_unset_keys(&call);
+    }
+}
+
 static enum status evaluate_keyed_command(struct group_request *r, struct transaction *t)
 {
     struct redis_pending *p = redis_pending_of(r);
@@ -127,6 +144,9 @@ static enum status evaluate_keyed_command(struct group_request *r, struct transa
         return redis_pending_count_reply(p, STATUS_OK); /* nobody would read the reply */
     }
     enum status status = redis_run_keyed(p, p->d.command, p->d.request->args, p->d.request->n, t, &w);
+    if (p->d.context->config.delete_on_refused_set) {
+        unset_if_too_big(p, t, &w);
+    }
     return redis_pending_count_reply(p, status);
 }
 

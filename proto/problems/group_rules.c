@@ -791,6 +791,36 @@ static void rule_increments(const struct survey *s, const struct map *map, struc
     }
 }
 
+static void rule_near_limits(const struct survey *s, struct problems *out)
+{
+    enum { NAMED_MAX = 8 };
+    struct problem *p = NULL;
+    unsigned n = 0;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        const Wbrpc__GroupStatus *g = s->groups[group].status;
+        for (size_t i = 0; i < g->n_near_limits; i++) {
+            if (p == NULL) {
+                p = problem_add(out, PROBLEM_NEAR_LIMIT, s, 0);
+            }
+            p->groups[group] = true;
+            if (n++ < NAMED_MAX) {
+                buf_printf(&p->quote, "%s", n > 1 ? "; " : "");
+                problem_quote(p, PROBLEM_FOR_READERS_OF_ALL_ROWS, g->near_limits[i]->key);
+                buf_printf(&p->quote, ": %" PRIu64 " of %" PRIu64 " bytes", g->near_limits[i]->bytes,
+                    g->near_limits[i]->limit);
+            }
+        }
+    }
+    if (p != NULL) {
+        buf_printf(
+            &p->title, "%s %s near the limit of size", phrase_count(n, "key").s, n == 1 ? "is" : "are");
+        buf_printf(&p->text, "A write beyond the limit is refused, and many applications hide that error.");
+        buf_printf(&p->todo,
+            "Shorten or split the value. For a hash, a set or a sorted set, you can also raise "
+            "`limits.memory_max`: see docs/reference/limits.md.");
+    }
+}
+
 void group_rules_apply(const struct survey *s, struct problems *out)
 {
     rule_leaders(s, out);
@@ -806,6 +836,7 @@ void group_rules_apply(const struct survey *s, struct problems *out)
     rule_clock(s, out);
     rule_servers(s, out);
     rule_mappings(s, out);
+    rule_near_limits(s, out);
     for (uint32_t i = 0; i < maps_count(s->in->maps); i++) {
         rule_increments(s, &s->in->maps->all[i], out);
     }

@@ -47,6 +47,7 @@
     X(GROUP_AWAITED, "group-awaited", WARNING)                                                               \
     X(FLUSH_BEHIND, "flush-behind", WARNING)                                                                 \
     X(QUARANTINE, "quarantine", WARNING)                                                                     \
+    X(NEAR_LIMIT, "near-limit", WARNING)                                                                     \
     X(WATCH_LOST, "watch-lost", WARNING)                                                                     \
     X(WATCH_LATE, "watch-late", WARNING)                                                                     \
     X(OLD_TRIGGERS, "old-triggers", WARNING)                                                                 \

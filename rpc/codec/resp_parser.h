@@ -63,7 +63,7 @@ struct resp_parser {
     struct resp_span few[RESP_SPANS_FEW];
     size_t name_len;
     uint8_t name[RESP_NAME_BYTES];
-    /* While skipping: for each argument after the first, its length (4 bytes) and its bytes, or UINT32_MAX. */
+    /* While skipping: for each later argument its length (4 bytes) and its bytes, or only UINT32_MAX. */
     struct buf kept;
     uint32_t kept_n;
     bool keeps; /* BODY: the bytes of this argument go into `kept` */

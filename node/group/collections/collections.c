@@ -83,6 +83,13 @@ static void collection_count_bytes(struct collections *cs, struct collection *c,
     c->bytes = bytes;
 }
 
+static void collection_note_size(struct collections *cs, const struct collection *c, struct bytes key)
+{
+    if (cs->near_limits != NULL) {
+        near_limits_note(cs->near_limits, key, value_memory(c->value), cs->bytes_max);
+    }
+}
+
 /* Give @c its next @value, without releasing the old one. */
 static void collection_assign(struct collections *cs, struct collection *c, struct value *value)
 {
@@ -90,6 +97,9 @@ static void collection_assign(struct collections *cs, struct collection *c, stru
     c->value = value;
     c->version = ++cs->last_version;
     collection_count_bytes(cs, c, sizeof *c + OVERHEAD_BYTES + c->key.len + value_memory(value));
+    if (c->map != NULL) {
+        collection_note_size(cs, c, c->key);
+    }
 }
 
 struct collection *collections_add(struct collections *cs, const struct map *map, struct bytes key)
@@ -161,6 +171,9 @@ void collection_end_load(
     struct collections *cs, struct collection *c, enum collection_state state, uint64_t now_ms)
 {
     c->state = state;
+    if (c->large != NULL) {
+        collection_note_size(cs, c, buf_bytes(&c->load->after));
+    }
     collection_free_load(cs, c);
     collection_touch(cs, c, now_ms);
 }

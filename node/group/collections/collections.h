@@ -16,6 +16,7 @@
 
 #include "node/group/collections/member_rows.h"
 #include "node/group/database/loads.h"
+#include "node/group/near_limits.h"
 #include "node/group/requests/write_set.h"
 #include "node/state/values/large_value.h"
 
@@ -72,7 +73,8 @@ struct collection {
 };
 
 struct collections {
-    struct loads *loads; /* requests wait for a collection as for any key */
+    struct loads *loads;             /* requests wait for a collection as for any key */
+    struct near_limits *near_limits; /* set by the owner; may be NULL */
     uint64_t hash_seed;
     uint64_t bytes_max;         /* the memory of one hash, set or sorted set */
     uint32_t flat_bytes;        /* a larger mapped collection is a tree */

@@ -246,8 +246,7 @@ static bool refuse_if_table_is_full(struct transaction *t, const struct transact
     return true;
 }
 
-/* Refuse the request of @t with TOO_BIG if it is large, and its @bytes or @entries alone exceed the dirty
- * budget: no retry would help. */
+/* Refuse @t if it is large, and its @bytes or @entries alone exceed the dirty budget: no retry would help. */
 static bool refuse_if_budget_is_too_small(struct transaction *t, uint64_t bytes, uint64_t entries)
 {
     const struct group_config *config = &t->context->config;
@@ -260,7 +259,6 @@ static bool refuse_if_budget_is_too_small(struct transaction *t, uint64_t bytes,
     } else {
         return false;
     }
-    request_finish(t->request, STATUS_TOO_BIG, t->too_big);
     return true;
 }
 
@@ -290,6 +288,7 @@ static bool stop_if_over_budget(struct evaluator *e, struct transaction *t)
         return false;
     }
     if (refuse_if_budget_is_too_small(t, more_bytes, more_entries)) {
+        request_finish(t->request, STATUS_TOO_BIG, t->too_big);
         return true;
     }
     if (!budget_wait_begin(&e->budget_wait, t->request)) {
@@ -465,6 +464,25 @@ static void discard_writes(struct transaction *t, enum status status)
     if (status == STATUS_INVALID || status == STATUS_TOO_BIG) {
         request_clear_results(t->request); /* they may describe the writes, or be too large for the log */
     }
+}
+
+const char *transaction_undo_if_too_big(struct transaction *t)
+{
+    if (t->refused) {
+        return NULL;
+    }
+    struct entry_need need = measure_need(t);
+    if (request_once(t->request) != NULL) {
+        add_need_of_once(request_once(t->request), transaction_bytes_max(t), &need);
+    }
+    if (t->too_big == NULL && need_is_within_limits(t, need) &&
+        !refuse_if_budget_is_too_small(t, need.bytes, t->writes.n)) {
+        return NULL;
+    }
+    const char *why = t->too_big;
+    t->too_big = NULL;
+    discard_writes(t, STATUS_TOO_BIG);
+    return why;
 }
 
 /* Must @t go through the log? A retry logs its outcome even if it writes nothing: its delayed first try may

@@ -110,6 +110,9 @@ uint64_t transaction_written_bytes(const struct transaction *t);
 /* Do these values fit into a log entry? Otherwise like transaction_check_members. A function need not ask, but
  * can stop early if it does. */
 bool transaction_check_written_bytes(struct transaction *t);
+/* If the group would refuse the writes so far with TOO_BIG, drop them, so that the function can write
+ * something else, and return the reason. Otherwise return NULL. Only for strings, and not in a draft. */
+const char *transaction_undo_if_too_big(struct transaction *t);
 
 /* ---- For requests with open_keys ---- */
 

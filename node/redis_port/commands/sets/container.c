@@ -9,9 +9,12 @@ enum { MEMBER_WORK_BYTES = 64, CHANGE_WORK_BYTES = 256 };
 
 bool container_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice)
 {
-    if (members > COLLECTION_MEMBERS_MAX || bytes > COLLECTION_BYTES_MAX) {
-        resp_error_of(c->out, "TOOBIG one command can read at most %d members or scores, and %d bytes: %s",
-            (int)COLLECTION_MEMBERS_MAX, (int)COLLECTION_BYTES_MAX, advice);
+    bool many = members > COLLECTION_MEMBERS_MAX;
+    if (many || bytes > COLLECTION_BYTES_MAX) {
+        resp_error_of(c->out,
+            "TOOBIG one command can read at most %d members or scores, and %d bytes, not %llu %s: %s",
+            (int)COLLECTION_MEMBERS_MAX, (int)COLLECTION_BYTES_MAX,
+            (unsigned long long)(many ? members : bytes), many ? "members or scores" : "bytes", advice);
         return false;
     }
     transaction_add_work(c->t, members * MEMBER_WORK_BYTES + bytes);
@@ -21,8 +24,9 @@ bool container_afford(struct redis_call *c, uint64_t members, uint64_t bytes, co
 bool container_afford_changes(struct redis_call *c, uint64_t members, const char *advice)
 {
     if (members > COLLECTION_CHANGES_MAX) {
-        resp_error_of(c->out, "TOOBIG one command can look up, combine or change at most %d members: %s",
-            (int)COLLECTION_CHANGES_MAX, advice);
+        resp_error_of(c->out,
+            "TOOBIG one command can look up, combine or change at most %d members, not %llu: %s",
+            (int)COLLECTION_CHANGES_MAX, (unsigned long long)members, advice);
         return false;
     }
     transaction_add_work(c->t, members * CHANGE_WORK_BYTES);

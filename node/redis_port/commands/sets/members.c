@@ -49,7 +49,8 @@ bool member_scan_parse(struct redis_call *c, struct member_scan *scan)
         }
     }
     if (scan->pattern.len > PATTERN_BYTES_MAX) {
-        resp_error_of(c->out, "ERR pattern is too long: at most %d bytes", (int)PATTERN_BYTES_MAX);
+        resp_error_of(c->out, "ERR pattern is too long: at most %d bytes, not %zu", (int)PATTERN_BYTES_MAX,
+            scan->pattern.len);
         return false;
     }
     return true;

@@ -24,8 +24,9 @@ static bool listing_is_cheaper(const struct value *set, uint64_t n)
 static struct set_member *draw_members(struct redis_call *c, struct value *set, uint64_t n, bool distinct)
 {
     if (value_is_tree(set) && n > TREE_DRAWS_MAX) {
-        resp_error_of(c->out, "TOOBIG one command can draw at most %d members of a large or mapped key: %s",
-            (int)TREE_DRAWS_MAX, draw_advice);
+        resp_error_of(c->out,
+            "TOOBIG one command can draw at most %d members of a large or mapped key, not %llu: %s",
+            (int)TREE_DRAWS_MAX, (unsigned long long)n, draw_advice);
         return NULL;
     }
     const bool listed = listing_is_cheaper(set, n);

@@ -36,8 +36,8 @@ static bool merge_keys(struct redis_call *c, uint32_t n, struct sketch *out)
         bytes += now.value->len;
         if (bytes > MERGED_BYTES_MAX) {
             resp_error_of(c->out,
-                "TOOBIG the first %u HyperLogLogs have %zu bytes: at most %d are possible in one command; use "
-                "PFMERGE in steps",
+                "TOOBIG the first %u HyperLogLogs have %zu bytes: at most %d are possible in one command; "
+                "use PFMERGE in steps",
                 i, bytes, MERGED_BYTES_MAX);
             return false;
         }

@@ -211,7 +211,7 @@ TEST_WITH(pattern_filters_the_fields_of_a_step, begin, end)
     memset(pattern, '*', sizeof pattern - 1);
     pattern[sizeof pattern - 1] = '\0';
     assert_string_equal(fake_run(t, 2, "HSCAN", "h", "0", "MATCH", pattern, NULL),
-        "-ERR pattern is too long: at most 4096 bytes\r\n");
+        "-ERR pattern is too long: at most 4096 bytes, not 4097\r\n");
 }
 
 /* ---- HRANDFIELD ---- */

@@ -1,5 +1,5 @@
-/* The strings of HyperLogLogs. An input is tried as it is, as the runs of a sparse string, and repeated as the
- * registers of a dense one. What can be read must come back unchanged from its new string. */
+/* The strings of HyperLogLogs. An input is tried as it is, as the runs of a sparse string, and repeated as
+ * the registers of a dense one. What can be read must come back unchanged from its new string. */
 #include <stdlib.h>
 #include <string.h>
 
