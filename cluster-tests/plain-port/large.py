@@ -19,7 +19,7 @@ INNER = r"substr(key, 1, 5) = '\xfffe77623a'"
 
 @contextmanager
 def real_redis(site):
-    """Debian's redis-check-rdb is the server under another name."""
+    """The program redis-check-rdb is the server under another name."""
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
     server = subprocess.Popen(["redis-server", "--port", str(port), "--bind", "127.0.0.1", "--save", ""],
@@ -195,7 +195,7 @@ def compare_all(site, ours, real, keys):
 
 
 def large_values_outlive_their_leader_and_its_memory(site):
-    """The last node to begin has only what PostgreSQL has."""
+    """The second cluster has only what PostgreSQL has."""
     with real_redis(site) as real:
         ours = site.follower()
         for kind in KINDS:
@@ -207,11 +207,16 @@ def large_values_outlive_their_leader_and_its_memory(site):
                     client.call("RENAME", kind, kind + ":other-slot")
         keys = [kind + ":other-slot" for kind in KINDS]
         compare_all(site, ours, real, keys)
-        same(ours.call("SCAN", 0, "TYPE", "zset", "COUNT", 1000)[1][:1] in ([], [b"zset:other-slot"]), True)
+        found, cursor = set(), 0
+        while cursor != b"0":
+            cursor, step = ours.call("SCAN", cursor, "TYPE", "zset")
+            found.update(step)
+        same(found, {b"zset:other-slot"})
         site.tool("stop")
         for node in site.members:
             shutil.rmtree(site.setting(node, "data_dir"))
-        site.tool("start", "--adopt")
+            site.start(node, "--no-wait", "--adopt")
+        site.tool("start")
         ours = site.follower()
         compare_all(site, ours, real, keys)
         same(sql(site, "SELECT count(*) FROM wb.entry_text"), [(b"4",)])
@@ -289,9 +294,10 @@ def database_restored_afterwards(site):
     site.tool("pg-stop")
     shutil.rmtree(data)
     data.with_name("backup").rename(data)
-    rewinds = int(site.group_state(site.leader())["rewinds"])
+    log = site.path(site.leader(), "log")
+    rewinds = log.read_text().count(" database-back-in-time ")
     site.tool("pg-start")
-    until("a rewind", lambda: int(site.group_state(site.leader())["rewinds"]) > rewinds)
+    until("a rewind", lambda: log.read_text().count(" database-back-in-time ") > rewinds)
 
 
 def a_restored_database_gets_the_buckets_again(site):

@@ -30,7 +30,9 @@ wb_test(state_level_test SOURCES test/state_level_test.c LIBS state_core)
 wb_test(snapshot_slices_test LIBS group_core state_check
         SOURCES test/snapshot_slices_test.c test/state_fuzz_commands.c test/state_fuzz_leader.c)
 wb_test(value_change_test SOURCES test/value_change_test.c LIBS state_core)
+wb_test(large_value_test SOURCES test/large_value_test.c LIBS state_core)
 wb_test(value_set_test SOURCES test/value_set_test.c LIBS state_core)
+wb_fuzz(test/large_value_fuzz.c CORES state_core proto_core)
 wb_fuzz(test/value_change_fuzz.c CORES state_core proto_core)
 wb_fuzz(test/state_fuzz.c CORES state_check state_core proto_core LIBS group_core
         SOURCES test/state_fuzz_commands.c test/state_fuzz_leader.c)

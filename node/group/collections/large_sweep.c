@@ -16,7 +16,7 @@ void large_sweep_need(struct large_sweep *s, uint64_t index)
     if (s->needed_index == 0 && s->state == SWEEP_RESTING) {
         s->due_ms = 0;
     }
-    s->needed_index = index;
+    s->needed_index = index > 0 ? index : 1; /* a new cluster may adopt a database that has anchors */
 }
 
 /* ---- One anchor ---- */

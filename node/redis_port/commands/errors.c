@@ -135,8 +135,7 @@ struct bytes redis_error_text(struct bytes reply)
 
 bool redis_error_is_too_big(struct bytes reply)
 {
-    static const char *const beginnings[] = {"TOOBIG ", "ERR string exceeds ", "ERR hash exceeds ",
-        "ERR set exceeds ", "ERR zset exceeds ", "ERR list exceeds ", "ERR key is too long",
+    static const char *const beginnings[] = {"TOOBIG ", "ERR string exceeds ", "ERR key is too long",
         "ERR too many keys", "ERR the reply would be ", "ERR the transaction is too big",
         "ERR the script is too long", "ERR pattern is too long", "ERR command '" /* NAME' is too long */};
     if (reply.len == 0 || reply.data[0] != '-') {

@@ -328,20 +328,6 @@ TEST(a_tree_with_too_many_references_is_shared_by_another_value)
     value_unref(other);
 }
 
-TEST(a_tree_has_a_flat_form_up_to_the_limit_of_values)
-{
-    static const uint8_t long_name[LIMIT_VALUE_BYTES];
-    enum { OTHER_BYTES = FIELDS_HEADER_BYTES + 6 + 4 }; /* the member 0, and the lengths of the long one */
-    for (size_t over = 0; over <= 1; over++) {
-        struct set_member m = {.name = bytes_of(long_name, LIMIT_VALUE_BYTES - OTHER_BYTES + over)};
-        struct value *tree = set_change_owned(numbered_tree(VALUE_SET, 1), VALUE_SET, &m, 1);
-        struct value *flat = value_to_flat(tree, VALUE_SET);
-        assert_true(over ? flat == NULL : flat != NULL && flat->len == LIMIT_VALUE_BYTES);
-        value_unref(flat);
-        value_unref(tree);
-    }
-}
-
 TEST(only_sets_are_the_same_in_another_order)
 {
     struct set_member members[] = {
