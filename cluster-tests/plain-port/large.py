@@ -284,7 +284,7 @@ def a_mapped_hash_has_no_wall_either(site):
 
 @contextmanager
 def database_restored_afterwards(site):
-    data = Path(re.search(r"host='(.*?)'", site.database)[1], "data")
+    data = Path(re.search(r"\bpg_dir=(\S+)", Path(site.folder, "cluster.conf").read_text())[1], "data")
     site.wbclient("flush")
     site.tool("pg-stop")
     subprocess.run(["cp", "-a", data, data.with_name("backup")], check=True)
