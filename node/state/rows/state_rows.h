@@ -118,12 +118,15 @@ static inline bool state_entry_outdated(const struct state *s, const struct stat
     if (s->has_foreign && !e->pinned && !state_owns_key(s, state_entry_key(e))) {
         return true;
     }
-    return e->maps_epoch != s->maps_epoch && (e->mapped || maps_find(s->maps, state_entry_key(e)) != NULL ||
-                                                 (!e->pinned && key_is_inner(state_entry_key(e))));
+    if (e->maps_epoch == s->maps_epoch) {
+        return false;
+    }
+    const bool is_of_large_value = value_type_is_large(e->type) || key_is_inner(state_entry_key(e));
+    return e->mapped || maps_find(s->maps, state_entry_key(e)) != NULL || (is_of_large_value && !e->pinned);
 }
-/* Make all clean copies and absences of mapped keys and of inner keys outdated. Call this after a rewind: the
- * database may lack the row of such a copy, and a write that builds on the copy would update nothing. And a
- * bucket of a large value must not be newer than the head that the database has. */
+/* Make all clean copies and absences of mapped keys and of large values outdated. Call this after a rewind:
+ * the database may lack the row of such a copy, and a write that builds on the copy would update nothing. And
+ * the head and the buckets of a large value must be of the same age. */
 void state_outdate_copies(struct state *s);
 /* Drop outdated entries in a part of the table. @cursor and the result are as in state_scan. */
 uint64_t state_drop_outdated(struct state *s, uint64_t cursor, uint32_t steps);
