@@ -261,8 +261,8 @@ void sim_large_applied(const struct sim_replica *s, const Wblog__Entry *entry)
                 note_head(l, key, state_find(state, large_key(key)));
             }
         }
-        if (sim_group_of(l->sim, large_key(key)) == s->index &&
-            l->expiries_ms[key] != 0 && l->expiries_ms[key] <= state->stamp_ms) {
+        if (sim_group_of(l->sim, large_key(key)) == s->index && l->expiries_ms[key] != 0 &&
+            l->expiries_ms[key] <= state->stamp_ms) {
             l->heads[key].serial = 0; /* the sweep need not wait for the delete: stamps never go back */
         }
     }
@@ -326,7 +326,8 @@ void sim_large_check_rows(struct sim_large *l, unsigned key)
         /* The leader may keep a lost flat value, but no lost head: its buckets would be missing. */
         const struct sim_replica *leader = sim_ready_leader(l->sim, sim_group_of(l->sim, large_key(key)));
         const struct state_entry *e = state_find(group_state(leader->group), large_key(key));
-        bool differs = e != NULL && value_type_is_large(e->type) && large_content_digest(&stored) != last->results[0];
+        bool differs =
+            e != NULL && value_type_is_large(e->type) && large_content_digest(&stored) != last->results[0];
         fault = differs ? "differ from the last read, after a loss" : NULL;
     } else if (!contents_are_equal(&stored, &expected)) {
         fault = "differ from the model";
