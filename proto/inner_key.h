@@ -1,26 +1,29 @@
 /* Inner keys hold the parts of large values (node/state/values/large_value.h). For the log, the flush and
  * wb.entry they are ordinary keys. Clients can neither write nor list them. An inner key is
  *
- *   INNER_KEY_PREFIX, its kind (1 byte), the value's id, a bucket's number (4 bytes, big endian)
+ *   INNER_KEY_PREFIX, its kind, the value's id, a bucket's number
  *
- * The id begins with the key's slot (2 bytes, big endian). flush/sql/current/entry_text.sql knows this format,
- * too. Pure. */
+ * It is text, so that queries, indexes and triggers that read the keys of wb.entry as UTF-8 go on working.
+ * Numbers are hexadecimal. The id begins with the key's slot. flush/sql/current/entry_text.sql knows this
+ * format, too. Pure. */
 #ifndef WB_PROTO_INNER_KEY_H
 #define WB_PROTO_INNER_KEY_H
 
 #include <string.h>
 
-#include "proto/base/buf.h"
+#include "proto/base/bytes.h"
 #include "proto/limits.h"
 
-/* It is no UTF-8, so no pattern of a mapping begins with it. */
-#define INNER_KEY_PREFIX "\xff\xfewb:"
+#define INNER_KEY_PREFIX "~part~:"
 
 enum {
-    LARGE_ID_BYTES = 12,
+    LARGE_ID_BYTES = 20,
+    LARGE_ID_SLOT_DIGITS = 4,
+    INNER_NUMBER_DIGITS = 8,
     INNER_KEY_KIND_AT = sizeof INNER_KEY_PREFIX - 1,
     INNER_KEY_ID_AT = INNER_KEY_KIND_AT + 1,
-    INNER_KEY_BYTES = INNER_KEY_ID_AT + LARGE_ID_BYTES + 4,
+    INNER_KEY_NUMBER_AT = INNER_KEY_ID_AT + LARGE_ID_BYTES,
+    INNER_KEY_BYTES = INNER_KEY_NUMBER_AT + INNER_NUMBER_DIGITS,
 };
 
 enum inner_kind {
@@ -37,14 +40,33 @@ struct inner_key {
     uint8_t data[INNER_KEY_BYTES];
 };
 
+/* All keys with the prefix are reserved. */
 static inline bool key_is_inner(struct bytes key)
 {
-    return key.len == INNER_KEY_BYTES && memcmp(key.data, INNER_KEY_PREFIX, INNER_KEY_KIND_AT) == 0;
+    return key.len >= INNER_KEY_KIND_AT && memcmp(key.data, INNER_KEY_PREFIX, INNER_KEY_KIND_AT) == 0;
 }
 
 static inline bool key_is_inner_of(struct bytes key, enum inner_kind kind)
 {
-    return key_is_inner(key) && key.data[INNER_KEY_KIND_AT] == kind;
+    return key.len == INNER_KEY_BYTES && key_is_inner(key) && key.data[INNER_KEY_KIND_AT] == kind;
+}
+
+/* Write the lowest @n digits of @number. */
+static inline void inner_number_write(uint64_t number, size_t n, uint8_t *out)
+{
+    for (; n > 0; number >>= 4) {
+        out[--n] = (uint8_t) "0123456789abcdef"[number & 15];
+    }
+}
+
+/* Read at most 8 digits. Any other byte counts as some digit. */
+static inline uint32_t inner_number_read(const uint8_t *digits, size_t n)
+{
+    uint32_t number = 0;
+    for (size_t i = 0; i < n; i++) {
+        number = number << 4 | ((digits[i] >= 'a' ? digits[i] + 9u : digits[i]) & 15);
+    }
+    return number;
 }
 
 /* Make an inner key in @room. @number is 0 unless @kind is INNER_BUCKET. */
@@ -54,7 +76,7 @@ static inline struct bytes inner_key_make(
     memcpy(room->data, INNER_KEY_PREFIX, INNER_KEY_KIND_AT);
     room->data[INNER_KEY_KIND_AT] = (uint8_t)kind;
     memcpy(room->data + INNER_KEY_ID_AT, id.data, sizeof id.data);
-    store_be32(room->data + INNER_KEY_ID_AT + LARGE_ID_BYTES, number);
+    inner_number_write(number, INNER_NUMBER_DIGITS, room->data + INNER_KEY_NUMBER_AT);
     return bytes_of(room->data, sizeof room->data);
 }
 
@@ -65,9 +87,20 @@ static inline struct large_id inner_key_id(struct bytes key)
     return id;
 }
 
+/* @number must be new among the leaders of @slot whose terms have the same lowest byte as @term. */
+static inline struct large_id large_id_make(uint32_t slot, uint64_t term, uint64_t number)
+{
+    enum { TERM_DIGITS = 2, NUMBER_AT = LARGE_ID_SLOT_DIGITS + TERM_DIGITS };
+    struct large_id id;
+    inner_number_write(slot, LARGE_ID_SLOT_DIGITS, id.data);
+    inner_number_write(term, TERM_DIGITS, id.data + LARGE_ID_SLOT_DIGITS);
+    inner_number_write(number, LARGE_ID_BYTES - NUMBER_AT, id.data + NUMBER_AT);
+    return id;
+}
+
 static inline uint16_t large_id_slot(struct large_id id)
 {
-    return (uint16_t)((id.data[0] << 8 | id.data[1]) % SLOT_COUNT);
+    return (uint16_t)(inner_number_read(id.data, LARGE_ID_SLOT_DIGITS) % SLOT_COUNT);
 }
 
 static inline bool large_id_equal(struct large_id a, struct large_id b)

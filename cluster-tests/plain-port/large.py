@@ -14,7 +14,7 @@ from plain import Client, is_error, refused, same, until
 
 MIB = 1 << 20
 KINDS = ("hash", "set", "zset", "list")
-INNER = r"substr(key, 1, 5) = '\xfffe77623a'"
+INNER = "convert_from(key, 'UTF8') LIKE '~part~:%'"
 
 
 @contextmanager
@@ -263,7 +263,7 @@ def limits_are_told_and_leave_the_value(site):
         same(ours.call("LLEN" if kind == "list" else "SCARD", kind), count)
         ours.call("LPOP" if kind == "list" else "SPOP", kind)
         ours.call(*addition(kind, kind, [count], MIB - 100))
-    refused(ours.ask(["SET", b"\xff\xfewb:b" + bytes(16), "x"]), "ERR", "parts of large values")
+    refused(ours.ask(["SET", "~part~:b", "x"]), "ERR", "parts of large values")
     ours.call("DEL", "list", "set")
 
 

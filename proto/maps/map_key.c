@@ -11,6 +11,7 @@
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/base/utf8.h"
+#include "proto/inner_key.h"
 #include "proto/limits.h"
 #include "proto/maps/maps.h"
 #include "proto/slot.h"
@@ -529,7 +530,7 @@ const struct map *maps_find(const struct maps *maps, struct bytes key)
         bool possible = key.data[0] == map->prefix.data[0] ||
                         (key.data[0] == '{' && map_allows(map, MAP_USE_EVENT)) ||
                         (map->collections != NULL && key.data[0] == map->collections->prefix.data[0]);
-        if (possible && map_split_key(map, key, parts)) {
+        if (possible && !key_is_inner(key) && map_split_key(map, key, parts)) {
             return map;
         }
     }

@@ -358,7 +358,7 @@ const struct fake_row *sim_large_find_orphan(const struct sim_large *l)
             continue;
         }
         const unsigned owner = find_owner(heads, inner_key_id(key));
-        const uint32_t number = load_be32(key.data + INNER_KEY_ID_AT + LARGE_ID_BYTES);
+        const uint32_t number = inner_number_read(key.data + INNER_KEY_NUMBER_AT, INNER_NUMBER_DIGITS);
         if (owner == LARGE_KEYS || (key_is_inner_of(key, INNER_BUCKET) &&
                                        (number < heads[owner].first || number >= heads[owner].end))) {
             return row;

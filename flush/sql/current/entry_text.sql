@@ -23,7 +23,7 @@ CREATE OR REPLACE FUNCTION wb.entry_text_rows()
 RETURNS TABLE (key text, value text, version bigint, expires_at timestamptz, fields jsonb, type text)
 LANGUAGE sql STABLE AS $$
 SELECT wb.entry_escape(e.key), wb.entry_escape(e.value), e.version, e.expires_at, e.fields, e.type
-  FROM wb.entry AS e WHERE substr(e.key, 1, 5) <> decode('fffe77623a', 'hex')
+  FROM wb.entry AS e WHERE substr(e.key, 1, 7) <> '~part~:'
 $$;
 
 CREATE OR REPLACE VIEW wb.entry_text AS SELECT * FROM wb.entry_text_rows();
@@ -41,8 +41,8 @@ SELECT e.key, replace(coalesce(e.type, 'hash'), 'large ', ''), m.member, m.value
            SELECT e.key, e.fields WHERE coalesce(e.type, '') NOT LIKE 'large %'
            UNION ALL
            SELECT b.key, b.fields FROM wb.entry AS b
-            WHERE e.type LIKE 'large %' AND b.key >= decode('fffe77623a62' || (e.fields ->> 'id'), 'hex')
-              AND b.key < decode('fffe77623a62' || (e.fields ->> 'id') || 'ff', 'hex'))
+            WHERE e.type LIKE 'large %' AND b.key >= convert_to('~part~:b' || (e.fields ->> 'id'), 'UTF8')
+              AND b.key < convert_to('~part~:b' || (e.fields ->> 'id') || 'g', 'UTF8'))
        SELECT f.key, CASE WHEN coalesce(e.type, '') NOT IN ('set', 'large set') THEN f.value END, NULL::bigint
          FROM part, jsonb_each_text(CASE WHEN jsonb_typeof(part.fields) = 'object' THEN part.fields END) AS f
        UNION ALL
@@ -51,7 +51,7 @@ SELECT e.key, replace(coalesce(e.type, 'hash'), 'large ', ''), m.member, m.value
          FROM part,
               jsonb_array_elements_text(CASE WHEN jsonb_typeof(part.fields) = 'array' THEN part.fields END)
               WITH ORDINALITY AS i (item, n)) AS m (member, value, ordinal)
- WHERE e.fields IS NOT NULL AND substr(e.key, 1, 5) <> decode('fffe77623a', 'hex')
+ WHERE e.fields IS NOT NULL AND substr(e.key, 1, 7) <> '~part~:'
 $$;
 
 CREATE OR REPLACE VIEW wb.entry_member AS SELECT * FROM wb.entry_member_rows();

@@ -100,7 +100,7 @@ static void submit_sweep_step(struct large_sweep *s)
 /* A key before the anchors of @slot, and behind those of the slots before. */
 static struct bytes key_before_anchors(uint32_t slot, struct inner_key *room)
 {
-    return inner_key_make(INNER_ANCHOR, (struct large_id){{(uint8_t)(slot >> 8), (uint8_t)slot}}, 0, room);
+    return inner_key_make(INNER_ANCHOR, large_id_make(slot, 0, 0), 0, room);
 }
 
 /* Ask for the first page of anchors, or for the one behind s->page. */

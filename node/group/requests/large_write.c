@@ -152,9 +152,8 @@ static void describe_tree(struct large_write *w)
 static void begin_new_value(struct large_write *w, uint64_t buckets_max)
 {
     struct group_context *g = w->t->context;
-    uint16_t slot = slot_of(w->key);
-    store_be32(w->head.id.data, (uint32_t)slot << 16 | (uint16_t)g->term);
-    store_le64(w->head.id.data + 4, collections_next_number(&g->collections, w->t->stamp_ms));
+    w->head.id =
+        large_id_make(slot_of(w->key), g->term, collections_next_number(&g->collections, w->t->stamp_ms));
     w->base = (struct large_head){0};
     if (w->head.type != VALUE_LIST) {
         w->head.first = 0;

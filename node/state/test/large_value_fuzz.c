@@ -26,7 +26,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct large_anchor anchor;
     if (large_anchor_decode(bytes_of(data, size), &anchor)) {
         struct value *again = large_anchor_encode(anchor);
-        CHECK(bytes_equal(value_bytes(again), bytes_of(data, size)));
+        struct large_anchor read;
+        CHECK(large_anchor_decode(value_bytes(again), &read) && read.first == anchor.first &&
+              read.end == anchor.end && bytes_equal(read.owner, anchor.owner));
         value_unref(again);
     }
     struct value *encoded = head_of_texts(bytes_of(data, size));

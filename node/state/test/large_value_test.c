@@ -236,7 +236,7 @@ TEST(the_buckets_of_members_never_change)
 TEST(a_head_is_read_as_it_was_written_and_a_damaged_one_is_refused)
 {
     const struct large_head head = {.type = VALUE_LIST,
-        .id = {{0x3f, 0xff, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0xab}},
+        .id = large_id_make(0x3fab, 7, UINT64_MAX),
         .serial = INT64_MAX,
         .first = 7,
         .end = LARGE_BUCKETS_MAX,
@@ -247,9 +247,10 @@ TEST(a_head_is_read_as_it_was_written_and_a_damaged_one_is_refused)
     assert_true(large_head_decode(VALUE_LARGE_LIST, encoded, &read) && large_id_equal(read.id, head.id));
     assert_true(
         read.serial == head.serial && read.first == 7 && read.end == head.end && read.flat_bytes == 9);
+    assert_int_equal(large_id_slot(read.id), 0x3fab);
     assert_false(large_head_decode(VALUE_LARGE_SET, encoded, &read)); /* only a list has a first bucket */
-    static const char *const damages[][2] = {{"id", "3fff"}, {"id", "3FFF010203040506070809ab"},
-        {"serial", "0"}, {"end", "7"}, {"end", "268435457"}};
+    static const char *const damages[][2] = {
+        {"id", "3fff"}, {"serial", "0"}, {"end", "7"}, {"end", "268435457"}};
     for (size_t i = 0; i < sizeof damages / sizeof damages[0]; i++) {
         uint32_t added;
         const struct field field = {bytes_from_text(damages[i][0]), bytes_from_text(damages[i][1])};

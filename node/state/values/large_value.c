@@ -1,5 +1,5 @@
-/* A head is encoded as a hash of texts, so that SQL can read it. An anchor is `first` and `end` (4 bytes each,
- * big endian), and then the owner. */
+/* A head is encoded as a hash of texts, so that SQL can read it. An anchor is `first` and `end`, written like the
+ * number in an inner key, and then the owner. */
 #include "node/state/values/large_value.h"
 
 #include <inttypes.h>
@@ -11,7 +11,7 @@
 enum {
     LIST_ORIGIN = LARGE_BUCKETS_MAX / 2, /* the number of the stretch that begins at the key 0 */
     ANCHOR_STEP = 1024,
-    ANCHOR_HEADER_BYTES = 8,
+    ANCHOR_HEADER_BYTES = 2 * INNER_NUMBER_DIGITS,
 };
 
 /* ---- Heads ---- */
@@ -24,19 +24,11 @@ static bool head_read_number(struct bytes fields, const char *name, uint64_t max
 
 static bool head_read_id(struct bytes fields, struct large_id *out)
 {
-    static const char digits[] = "0123456789abcdef";
     struct bytes text;
-    if (!fields_find(fields, bytes_from_text("id"), &text) || text.len != 2 * sizeof out->data) {
+    if (!fields_find(fields, bytes_from_text("id"), &text) || text.len != sizeof out->data) {
         return false;
     }
-    *out = (struct large_id){0};
-    for (size_t i = 0; i < text.len; i++) {
-        const char *digit = memchr(digits, text.data[i], sizeof digits - 1);
-        if (digit == NULL) {
-            return false;
-        }
-        out->data[i / 2] = (uint8_t)(out->data[i / 2] << 4 | (digit - digits));
-    }
+    memcpy(out->data, text.data, text.len);
     return true;
 }
 
@@ -69,11 +61,9 @@ static void head_add_number(struct buf *out, const char *name, uint64_t number)
 struct value *large_head_encode(const struct large_head *head)
 {
     enum { HEAD_FIELDS = 6 };
-    char id[2 * LARGE_ID_BYTES + 1];
     struct buf out = {0};
-    bytes_to_hex(bytes_of(head->id.data, sizeof head->id.data), id);
     fields_begin(&out);
-    fields_add(&out, bytes_from_text("id"), bytes_from_text(id));
+    fields_add(&out, bytes_from_text("id"), bytes_of(head->id.data, sizeof head->id.data));
     head_add_number(&out, "serial", head->serial);
     head_add_number(&out, "first", head->first);
     head_add_number(&out, "end", head->end);
@@ -166,8 +156,8 @@ struct large_anchor large_anchor_of(const struct large_head *head, struct bytes 
 struct value *large_anchor_encode(struct large_anchor anchor)
 {
     uint8_t header[ANCHOR_HEADER_BYTES];
-    store_be32(header, anchor.first);
-    store_be32(header + 4, anchor.end);
+    inner_number_write(anchor.first, INNER_NUMBER_DIGITS, header);
+    inner_number_write(anchor.end, INNER_NUMBER_DIGITS, header + INNER_NUMBER_DIGITS);
     return value_create_joined(bytes_of(header, sizeof header), anchor.owner);
 }
 
@@ -176,8 +166,8 @@ bool large_anchor_decode(struct bytes encoded, struct large_anchor *out)
     if (encoded.len < ANCHOR_HEADER_BYTES || encoded.len > ANCHOR_HEADER_BYTES + LIMIT_KEY_BYTES) {
         return false;
     }
-    *out = (struct large_anchor){.first = load_be32(encoded.data),
-        .end = load_be32(encoded.data + 4),
+    *out = (struct large_anchor){.first = inner_number_read(encoded.data, INNER_NUMBER_DIGITS),
+        .end = inner_number_read(encoded.data + INNER_NUMBER_DIGITS, INNER_NUMBER_DIGITS),
         .owner = bytes_of(encoded.data + ANCHOR_HEADER_BYTES, encoded.len - ANCHOR_HEADER_BYTES)};
     return out->first < out->end && out->end <= LARGE_BUCKETS_MAX;
 }
