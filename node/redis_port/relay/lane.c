@@ -716,7 +716,8 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
                         !lane_is_congested(lane) && (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
     p->added_ms = now_ms;
     link_part(lane, p);
-    if (goes_at_once && p->state == REDIS_PART_UNSENT && !part_must_park(lane, p)) {
+    if (goes_at_once && p->state == REDIS_PART_UNSENT && !part_must_park(lane, p) &&
+        !part_exceeds_leader(lane, p)) {
         send_part(lane, p, now_ms);
     } else {
         lane->due = true;
