@@ -8,6 +8,7 @@ endfunction()
 wb_plain_port_test(one_group one_group)
 wb_plain_port_test(three_groups three_groups --rounds 1)
 wb_plain_port_test(limits limits --rounds 1)
+wb_plain_port_test(large_writes large_writes)
 wb_plain_port_test(guarded guarded)
 wb_plain_port_test(large large --rounds 1)
 

@@ -199,5 +199,5 @@ def the_largest_requests_pass_the_relay(site):
     replies = client.pipeline(["WATCH", *names[:1024]], "MULTI", *[["HGET", key, value]] * 3, "EXEC")
     same(replies[-1], [None] * 3)
     same(client.pipeline("MULTI", *[["INCR", key]] * 5000, "EXEC")[-1], list(range(1, 5001)))
-    assert is_error(client.ask(["SET", key, value * 2]))
+    assert is_error(client.ask(["SET", key, value * 17]))
     same(client.call("GET", key), b"5000")

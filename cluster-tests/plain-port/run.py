@@ -14,6 +14,7 @@ import failover  # noqa: E402
 import groups  # noqa: E402
 import guarded  # noqa: E402
 import large  # noqa: E402
+import large_writes  # noqa: E402
 import limits  # noqa: E402
 import one_server  # noqa: E402
 import order  # noqa: E402
@@ -89,6 +90,14 @@ SUITES = {
         large.a_restored_database_gets_the_buckets_again,
         large.a_restore_beyond_the_retention_keeps_the_members_of_the_backup,
         large.a_split_and_a_rescue_keep_large_values]),
+    "large_writes": (1, ["raft.election_timeout_ms=500", "limits.memory_max=512MiB",
+                         "raft.snapshot_trailing=64"], [
+        large_writes.large_writes_cause_no_election,
+        large_writes.a_leader_that_has_announced_work_may_be_silent,
+        large_writes.larger_writes_are_refused,
+        large_writes.a_snapshot_carries_large_writes,
+        large_writes.large_values_are_flushed_and_loaded,
+        large_writes.a_transaction_changes_65536_members]),
     "millions": (1, ["flush.age_ms=200"], [
         large.two_million_members_arrive_through_a_killed_leader]),
     "guarded": (1, [], [

@@ -60,7 +60,7 @@ static void read_texts(uint8_t type, struct bytes in)
     }
     if ((distinct || type == VALUE_SET || type == VALUE_LIST) &&
         fields_json_read(type, texts, n / 2, &hash)) {
-        CHECK(fields_valid_as(type, buf_bytes(&hash)) && hash.len <= LIMIT_VALUE_BYTES);
+        CHECK(fields_valid_as(type, buf_bytes(&hash)) && hash.len <= LIMIT_LARGE_VALUE_BYTES);
         CHECK(fields_count(buf_bytes(&hash)) == n / 2);
         round_trip(type, buf_bytes(&hash));
     }

@@ -161,7 +161,7 @@ TEST(objects_that_the_cache_cannot_have_written_are_refused)
 }
 
 /* 4 bytes of count, 1 + 1 of the name, 3 of the value's length. */
-enum { LONGEST_VALUE = LIMIT_VALUE_BYTES - 4 - 2 - 3 };
+enum { LONGEST_VALUE = LIMIT_LARGE_VALUE_BYTES - 4 - 2 - 4 };
 
 TEST(a_hash_of_the_maximum_length_is_read_and_a_longer_one_refused)
 {
@@ -173,7 +173,7 @@ TEST(a_hash_of_the_maximum_length_is_read_and_a_longer_one_refused)
     for (int in_digits = 0; in_digits < 2; in_digits++) {
         buf_clear(&hash);
         assert_true(fields_json_read(VALUE_HASH, texts, 1, &hash));
-        assert_int_equal(hash.len, LIMIT_VALUE_BYTES);
+        assert_int_equal(hash.len, LIMIT_LARGE_VALUE_BYTES);
         texts[1].len += in_digits ? 2 : 1;
         buf_clear(&hash);
         assert_false(fields_json_read(VALUE_HASH, texts, 1, &hash));

@@ -47,6 +47,8 @@ struct group_env {
     /* Is this replica in contact with its leader, and has it applied nearly all that is committed? May be
      * NULL, which means yes. */
     bool (*keeps_up)(void *data);
+    /* Called before work that may take as long as an election timeout. May be NULL. */
+    void (*announce_work)(void *data);
     /* May be NULL: then group_request.waits is not measured. */
     struct group_log_progress (*log_progress)(void *data);
     /* Called while @split applies: does this node need the child's first snapshot? NULL means no. If so, seed

@@ -530,6 +530,7 @@ static void node_create_group(struct node *n, uint32_t i)
         .barrier = node_group_barrier,
         .lease_valid = node_group_lease_valid,
         .contact_age_ms = node_group_contact_age_ms,
+        .announce_work = node_group_announce_work,
         .keeps_up = node_group_keeps_up,
         .log_progress = node_group_log_progress,
         .random = node_group_random,

@@ -72,7 +72,8 @@ struct bytes conn_input_rest(const struct conn_input *in)
 void conn_input_trim(struct conn_input *in, bool all)
 {
     struct bytes rest = conn_input_rest(in);
-    bool big = in->buf.cap > CONN_INPUT_KEEP_BYTES && rest.len <= CONN_INPUT_FIRST_BYTES;
+    size_t kept_max = all ? CONN_INPUT_FIRST_BYTES : CONN_INPUT_KEEP_BYTES;
+    bool big = in->buf.cap > kept_max && rest.len <= CONN_INPUT_FIRST_BYTES;
     if (!big && !(all && rest.len == 0)) {
         return;
     }

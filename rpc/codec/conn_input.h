@@ -53,7 +53,8 @@ size_t conn_input_pending(const struct conn_input *in);
 bool conn_input_whole(const struct conn_input *in);
 
 /* Free memory; frames that were handed out become invalid. A buffer that grew for a big frame is replaced by
- * a small one if few bytes are pending. With @all, the whole buffer is freed if nothing is pending.
+ * a small one if few bytes are pending. With @all, so is any buffer that has grown, and none is left if
+ * nothing is pending.
  * Call this after handling input: conn_input_room trims too, but only when the peer sends again. */
 void conn_input_trim(struct conn_input *in, bool all);
 

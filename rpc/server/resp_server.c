@@ -256,8 +256,8 @@ static void resp_refuse_too_big(struct resp_conn *conn, struct owned_request *ow
 {
     struct resp_writer w = {.out = &owned->r.reply, .protocol = 2};
     resp_error_of(&w,
-        "ERR command '%.*s' is too long: at most %zu bytes with its arguments; it was not executed (it has %zu bytes; "
-        "at most %d arguments are possible)",
+        "ERR command '%.*s' is too long: at most %zu bytes with its arguments; it was not executed "
+        "(it has %zu bytes; at most %d arguments are possible)",
         (int)owned->r.args[0].len, (const char *)owned->r.args[0].data, conn->parser.command_bytes_max,
         conn->parser.skipped, RESP_COMMAND_ARGS_MAX);
     owned->refused = owned->too_big = true;

@@ -207,7 +207,9 @@ static bool server_conn_may_read(const struct server_conn *conn)
 /* Free the buffers that are empty. */
 static void server_conn_free_empty_buffers(struct server_conn *conn)
 {
-    conn_input_trim(&conn->in, true);
+    if (conn_input_pending(&conn->in) == 0) { /* the caller may hold a pointer to pending bytes */
+        conn_input_trim(&conn->in, true);
+    }
     if (conn->out.len == 0) {
         buf_deinit(&conn->out);
     }
@@ -329,6 +331,10 @@ static void server_conn_process(struct server_conn *conn)
     uint64_t boot_ms = conn->server->received_us / 1000;
     bool handled = false;
     conn->yielded = false;
+    if (!server_conn_may_hold(conn, 0)) {
+        conn_input_trim(&conn->in, true); /* a small message may lie in the buffer of earlier ones */
+        server_conn_recount(conn);
+    }
     while (conn->state == CONN_SERVING && !server_conn_is_full(conn) && !server_conn_used_its_share(conn) &&
            (conn->refusing || server_conn_has_room(conn, 0)) && codec->handle_message(conn, boot_ms)) {
         conn->last_frame_ms = uv_now(conn->server->loop);

@@ -52,7 +52,8 @@ void payload_add_junk(struct payload_source *source, struct buf *out)
     static const char http[] = "GET / HTTP/1.1\r\nHost: localhost\r\nAccept: */*\r\n\r\n";
     static const struct {
         uint32_t announced, sent;
-    } frames[] = {{UINT32_MAX, 1000}, {0, 100}, {LIMIT_FRAME_BYTES + 1, 4096}, {500, 500}, {8000, 4000}};
+    } frames[] = {
+        {UINT32_MAX, 1000}, {0, 100}, {LIMIT_LARGE_FRAME_BYTES + 1, 4096}, {500, 500}, {8000, 4000}};
     enum { FRAMES = sizeof frames / sizeof *frames, KINDS = FRAMES + 6 };
     unsigned kind = random_below(&source->random, KINDS);
     if (kind < FRAMES) {

@@ -77,7 +77,6 @@ APP_TEST(only_changed_members_are_written_and_only_changed_rows_are_read)
     sql(a, UNNOTICED("UPDATE scores SET points = -1 WHERE player = 'p11999'"), "");
     sql(a, "UPDATE scores SET points = 30000 WHERE player = 'p5000'", "");
     cache_soon(a, "ZREVRANK board:9 p5000", "0");
-    cache(a, "ZREMRANGEBYRANK board:9 0 4000", "TOOBIG*at most 4,000 members*");
     sql(a, "UPDATE scores SET points = points + 40000 WHERE points BETWEEN 6000 AND 7999", "");
     cache_soon(a, "ZCOUNT board:9 40000 +inf", "2000");
     cache(a, "ZSCORE board:9 p11999", "11999");

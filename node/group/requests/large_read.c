@@ -92,7 +92,7 @@ static void view_as_tree(struct transaction *t, struct bytes key, struct transac
     if (view->work <= conversion) {
         return;
     }
-    t->work += conversion;
+    transaction_add_work(t, conversion);
     flat->value = value_to_tree(flat->value, flat->type);
     write_set_replace(t->views, view, flat->value, flat->type);
     if (flat->own) {

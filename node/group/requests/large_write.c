@@ -97,7 +97,7 @@ void large_write_inner(struct transaction *t, enum inner_kind kind, struct large
             value->len, LIMIT_LARGE_VALUE_BYTES, "");
     }
     t->has_one_key = t->lookup_cached = false;
-    t->work += BUCKET_WORK_BYTES + value_flat_bytes(value);
+    transaction_add_work(t, BUCKET_WORK_BYTES + value_flat_bytes(value));
     write_set_put(&t->writes, key, value, value != NULL ? type : VALUE_STRING, 0);
 }
 
@@ -318,7 +318,7 @@ static bool begin_large_write(struct transaction *t, struct transaction_write *w
     const struct value_trees *trees = value_trees(write->value);
     const uint32_t line = t->context->collections.line_bytes;
     if (trees->flat_bytes <= (trees->serial != 0 ? line / 4 * 3 : line)) {
-        t->work += trees->flat_bytes;
+        transaction_add_work(t, trees->flat_bytes);
         write_set_replace(&t->writes, write, value_to_flat(write->value, write->type), write->type);
         return false;
     }

@@ -129,7 +129,7 @@ static bool write_member_row(
     written->put = true; /* also a delete is logged, whatever an entry of the row says */
     written->blind = blind;
     transaction_join_changes(w->t, written, row.changed_columns, &sums);
-    w->t->work += ROW_WORK_BYTES + text.len;
+    transaction_add_work(w->t, ROW_WORK_BYTES + text.len);
     w->rows++;
     return true;
 }

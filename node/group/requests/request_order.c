@@ -4,7 +4,7 @@
 
 /* The most keys that may be loading at once. A load goes on after its requests have timed out, so a slow
  * database would otherwise let loads pile up. */
-enum { LOADS_MAX = 32768 };
+enum { LOADS_MAX = LIMIT_TRANSACTION_KEYS + 32768 };
 
 void request_order_init(struct request_order *o, struct request_queue *queue)
 {

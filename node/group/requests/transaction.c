@@ -10,6 +10,13 @@
 #include "proto/base/check.h"
 #include "proto/slot.h"
 
+static void transaction_announce_work(const struct transaction *t)
+{
+    if (t->context->env.announce_work != NULL) {
+        t->context->env.announce_work(t->context->env.data);
+    }
+}
+
 void transaction_begin(struct transaction *t, struct group_request *r)
 {
     /* Set each member instead of zeroing the struct: the write set is large. */
@@ -25,6 +32,9 @@ void transaction_begin(struct transaction *t, struct group_request *r)
     t->lookup_cached = false;
     t->reads = t->views = NULL;
     t->has_trees = false;
+    if (r->n > LIMIT_REQUEST_KEYS) {
+        transaction_announce_work(t);
+    }
     write_set_init(&t->writes, t->context->config.hash_seed);
     write_set_init(&t->collections, t->context->config.hash_seed);
 }
@@ -61,7 +71,11 @@ uint64_t transaction_work(const struct transaction *t)
 
 void transaction_add_work(struct transaction *t, uint64_t bytes)
 {
+    enum { LONG_WORK_BYTES = 4 * LIMIT_VALUE_BYTES };
     t->work += bytes;
+    if (t->work >= LONG_WORK_BYTES && t->work - bytes < LONG_WORK_BYTES) {
+        transaction_announce_work(t);
+    }
 }
 
 uint64_t transaction_written_bytes(const struct transaction *t)
@@ -269,7 +283,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     bool put = value != NULL, absent = false, blind = false;
     uint64_t changed_columns = 0;
     if (put) {
-        t->work += value->len;
+        transaction_add_work(t, value->len);
     }
     struct sums sums;
     sums.counters = 0;
@@ -393,7 +407,7 @@ static bool transaction_write_addition(
         transaction_refuse(t, "%s", row->refusal);
         return false;
     }
-    t->work += row->value->len;
+    transaction_add_work(t, row->value->len);
     if (has_no_effect) {
         value_unref(row->value);
         return true;
@@ -497,7 +511,7 @@ bool transaction_append_row(
         transaction_refuse(t, "%s", row.refusal);
         return false;
     }
-    t->work += row.value->len;
+    transaction_add_work(t, row.value->len);
     struct transaction_write *w =
         write_set_put(&t->writes, write_set_copy_key(&t->writes, event), row.value, VALUE_HASH, 0);
     w->put = true;

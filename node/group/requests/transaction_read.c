@@ -103,7 +103,8 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
         read_from_group(t, key, out);
     }
     if (out->value != NULL) {
-        t->work += out->type != VALUE_STRING ? out->value->len : out->value->len / COPIES_PER_WALK;
+        transaction_add_work(
+            t, out->type != VALUE_STRING ? out->value->len : out->value->len / COPIES_PER_WALK);
     }
 }
 

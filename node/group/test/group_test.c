@@ -226,7 +226,7 @@ GROUP_TEST(a_failed_load_is_reported_and_the_next_read_retries)
 
 GROUP_TEST(the_number_of_keys_being_loaded_is_limited)
 {
-    enum { EACH = 4096, REQUESTS = 9 };
+    enum { EACH = 16384, REQUESTS = 7 };
     static struct ask a[REQUESTS];
     static char names[REQUESTS][EACH][8];
     static struct bytes keys[REQUESTS][EACH];

@@ -129,13 +129,23 @@ TEST_WITH(a_long_script_runs_again_if_its_key_has_changed, begin, end)
     }
 }
 
+TEST_WITH(a_script_uses_at_most_65536_keys, begin, end)
+{
+    static const char script[] = INCR "local t = {} for i = 0, 65535 do t[i % 2048 * 2 + 1] = '{a}' .. i "
+                                      "t[i % 2048 * 2 + 2] = '' "
+                                      "if i % 2048 == 2047 then redis.call('mset', unpack(t)) end end";
+    b->port->context.config.script_ms = 60 * 1000;
+    b->port->context.config.request_timeout_ms = 3600 * 1000;
+    assert_asked(b, "set a 1", "+OK\r\n");
+    assert_begins(await_reply(send_script(b->conn, script, "a")), "-ERR the script uses too many keys");
+    assert_asked(b, "mget a {a}1", "*2\r\n$1\r\n1\r\n$-1\r\n");
+}
+
 TEST_WITH(a_script_that_is_cut_off_has_done_nothing, begin, end)
 {
     static const char *const cases[][2] = {
         {INCR "while true do end", "-ERR the script ran for longer than redis.script_ms"},
-        {INCR "return ('x'):rep(1e7)", "-ERR the script needs too much memory"},
-        {INCR "for i = 1, 4096 do redis.call('set', '{a}' .. i, '') end",
-            "-ERR the script uses too many keys"},
+        {INCR "return ('x'):rep(2e7)", "-ERR the script needs too much memory"},
         {INCR "local t = {} t[1] = t return t", "-TOOBIG"},
         {INCR "for i = 1, 9 do redis.call('setrange', '{a}' .. i, 1e6, 'x') end", "-TOOBIG"},
         {INCR "for i = 1, 2 do redis.call('setrange', '{a}' .. i, 1e6, 'x') end", "-TOOBIG"},
@@ -147,7 +157,7 @@ TEST_WITH(a_script_that_is_cut_off_has_done_nothing, begin, end)
     }
     assert_asked(b, "multi", "+OK\r\n");
     assert_asked(b, "incr a", "+QUEUED\r\n");
-    send_script(b->conn, "return ('x'):rep(1e7)", NULL);
+    send_script(b->conn, "return ('x'):rep(2e7)", NULL);
     assert_begins(await_reply(redis_bench_send(b, b->conn, "exec")), "-ERR the script needs too much memory");
     assert_asked(b, "get a", "$1\r\n1\r\n");
 }

@@ -79,7 +79,7 @@ TEST(unsupported_command_gets_the_reason)
 
 TEST(keys_can_be_empty_but_not_too_long_or_too_many)
 {
-    enum { MANY = 4098 };
+    enum { MANY = LIMIT_TRANSACTION_KEYS + 2 };
     static char key[LIMIT_KEY_BYTES + 1];
     static struct bytes args[MANY];
     struct redis_bench b;
@@ -102,7 +102,7 @@ TEST(keys_can_be_empty_but_not_too_long_or_too_many)
         (const char *)redis_bench_send_args(&b, b.conn, args, MANY)->reply.data, "-ERR too many keys");
     call = redis_bench_send_args(&b, b.conn, args, MANY - 1);
     redis_bench_settle(&b);
-    assert_reply(call, ":4096\r\n");
+    assert_reply(call, ":65536\r\n");
     redis_bench_deinit(&b);
 }
 

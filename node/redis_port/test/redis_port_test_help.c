@@ -111,6 +111,11 @@ static void view(void *data, struct redis_node_view *out)
         .data_dir = ""};
 }
 
+static bool takes_large_writes(void *data, uint64_t node_id)
+{
+    return !((const struct redis_bench *)data)->peers_are_old;
+}
+
 static const struct redis_port_ops ops = {.group = group_of,
     .view = view,
     .leader = leader_of,
@@ -120,7 +125,8 @@ static const struct redis_port_ops ops = {.group = group_of,
     .relay_state = relay_state_of,
     .relay_send = relay_send,
     .relay_unsent_bytes = relay_unsent_bytes,
-    .client_has_room = client_has_room};
+    .client_has_room = client_has_room,
+    .takes_large_writes = takes_large_writes};
 
 void redis_bench_init(struct redis_bench *b, uint32_t group_count)
 {

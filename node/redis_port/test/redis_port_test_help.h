@@ -57,6 +57,7 @@ struct redis_bench {
     enum relay_state relay_states[3]; /* of the connections that this node dials */
     size_t unsent_bytes;              /* of each relay connection */
     const void *unread_conn;          /* the client that has no room for replies, or NULL */
+    bool peers_are_old;               /* they cannot run LEVEL_LARGE_WRITES */
     struct list frames;
 };
 

@@ -134,7 +134,11 @@ TEST(only_a_delete_may_be_larger_than_one_request)
         assert_int_equal(s.split.in_turn, cases[i].pieces > 1);
         arena_deinit(&s.arena);
     }
-    assert_ptr_equal(split_many(&s, "MGET", 4097, 8), redis_error_many_keys);
+    assert_null(split_many(&s, "MGET", 65536, 8));
+    assert_false(s.split.in_turn);
+    arena_deinit(&s.arena);
+    assert_string_equal(split_many(&s, "MGET", 65537, 8),
+        "ERR too many keys: at most 65536 are possible in one command, not 65537");
     arena_deinit(&s.arena);
     assert_string_equal(split_many(&s, "DEL", 2, LIMIT_KEY_BYTES + 1),
         "ERR key is too long: at most 1024 bytes are possible, not 1025");

@@ -638,6 +638,16 @@ RELAY_TEST(commands_wait_at_the_front_while_its_connection_is_full)
     assert_reply(incr, ":1\r\n");
 }
 
+RELAY_TEST(a_leader_of_an_older_release_gets_no_frame_above_its_limit)
+{
+    static uint8_t value[LIMIT_LARGE_VALUE_BYTES];
+    const struct bytes args[] = {bytes_from_text("SET"), bytes_from_text("k"), bytes_of(value, sizeof value)};
+    c->nodes[1].peers_are_old = true;
+    const struct redis_call_of_test *set = redis_bench_send_args(&c->nodes[1], c->nodes[1].conn, args, 3);
+    relay_cluster_settle(c);
+    assert_begins((const char *)set->reply.data, "-TOOBIG the leader runs an older release");
+}
+
 RELAY_TEST(a_flood_waits_at_the_front_instead_of_being_refused)
 {
     const struct redis_call_of_test *last = NULL;

@@ -36,7 +36,7 @@ static struct bytes content(const struct value *v)
 
 static struct value *zeros(size_t len)
 {
-    static uint8_t none[LIMIT_VALUE_BYTES + 1];
+    static uint8_t none[LIMIT_LARGE_VALUE_BYTES + 1];
     return value_create(bytes_of(none, len));
 }
 
@@ -315,8 +315,9 @@ TEST(too_many_differences_make_no_change)
 
 TEST(a_change_is_refused_unless_it_is_whole_and_has_its_base)
 {
-    struct value *old = zeros(LIMIT_VALUE_BYTES), *new = zeros(LIMIT_VALUE_BYTES);
-    struct value *shorter = zeros(LIMIT_VALUE_BYTES - 1), *too_long = zeros(LIMIT_VALUE_BYTES + 1);
+    struct value *old = zeros(LIMIT_LARGE_VALUE_BYTES), *new = zeros(LIMIT_LARGE_VALUE_BYTES);
+    struct value *shorter = zeros(LIMIT_LARGE_VALUE_BYTES - 1),
+                 *too_long = zeros(LIMIT_LARGE_VALUE_BYTES + 1);
     const struct value_base base = {old, 7}, others[] = {{NULL, 7}, {old, 8}, {shorter, 7}, {new, 7}};
     struct value_change change;
     struct bytes encoded;

@@ -109,7 +109,7 @@ TEST(parts_must_make_up_one_append_entries)
     } cases[] = {
         {TEST_APPEND, 0, 0, STATUS_OK}, {TEST_SNAPSHOT, 0, 0, STATUS_CORRUPT},
         {TEST_APPEND, 3, 7, STATUS_CORRUPT},            /* too short for size and offset */
-        {TEST_APPEND, 8, 17, STATUS_CORRUPT},           /* a size beyond the limit */
+        {TEST_APPEND, 7, 2, STATUS_CORRUPT},            /* a size beyond the limit */
         {TEST_APPEND, 10, 15, STATUS_CORRUPT},          /* less than the part */
         {TEST_APPEND, 14, 1, STATUS_CORRUPT},           /* no beginning */
         {TEST_APPEND, SECOND + 5, 1, STATUS_CORRUPT},   /* another group */

@@ -5,17 +5,18 @@
 #include "proto/test/test.h"
 #include "raft/peer/link_queue.h"
 
-enum { GROUPS = 3, SMALL = 8, TWO_PARTS = LINK_PIECE_BYTES + 8, LARGE = LIMIT_ENTRY_BYTES, COMMIT = 7 };
+enum { GROUPS = 3, SMALL = 8, TWO_PARTS = LINK_PIECE_BYTES + 8, COMMIT = 7 };
+enum { LARGE = LIMIT_SMALL_TRANSACTION_BYTES, LARGEST = LIMIT_ENTRY_BYTES };
 
 static struct link_queue queue;
 static struct link_decoder decoder;
 static struct buf output, transcript;
-static uint8_t content[LARGE];
+static uint8_t content[LARGEST];
 static raft_term term;
 
 static int setup(void **state)
 {
-    for (size_t i = 0; i < sizeof content; i++) {
+    for (size_t i = 0; i < sizeof content; i += i < LARGE ? 1 : 4099) {
         content[i] = (uint8_t)(i % 251);
     }
     term = 1000;
@@ -121,6 +122,20 @@ TEST_WITH(a_repeated_batch_becomes_a_heartbeat_until_it_is_written, setup, teard
     add(0, 10, 2, SMALL); /* the peer may have dropped it */
     add(0, 10, 2, SMALL);
     assert_string_equal(write_once(), "a10+2 a12+0");
+}
+
+TEST_WITH(the_largest_entry_arrives_and_is_repeated_only_after_a_while, setup, teardown)
+{
+    add(0, 10, 1, LARGEST);
+    while (strcmp(write_once(), "a.") == 0) {
+    }
+    assert_string_equal(transcript.data, "a10+1");
+    link_queue_tick(&queue, 1999);
+    add(0, 10, 1, LARGEST);
+    assert_string_equal(write_once(), "a11+0");
+    link_queue_tick(&queue, 1);
+    add(0, 10, 1, LARGEST);
+    assert_string_equal(write_once(), "a.");
 }
 
 TEST_WITH(an_earlier_batch_or_a_later_term_replaces_the_queue, setup, teardown)

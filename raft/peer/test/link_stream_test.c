@@ -84,7 +84,7 @@ static struct raft_io_send request = {.cb = on_sent};
 static void open_end(struct end *e, int fd, struct tls_stream *stream)
 {
     static const struct link_stream_ops ops = {
-        on_message, is_installing, on_peer_restores, on_broken, term_of, NULL, NULL, NULL};
+        on_message, is_installing, on_peer_restores, NULL, on_broken, term_of, NULL, NULL, NULL};
     uv_pipe_t *pipe = xmalloc(sizeof *pipe);
     assert_int_equal(uv_pipe_init(&loop, pipe, 0), 0);
     assert_int_equal(uv_pipe_open(pipe, fd), 0);

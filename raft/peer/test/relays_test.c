@@ -273,7 +273,7 @@ TEST(a_new_connection_replaces_the_old_one_and_garbage_closes_it)
     raw_write(&old, "b", 1);
     raw_write(&fresh, "\0\0\0\0\0\0\0\1c", 9);
     TEST_WAIT(&c, user_has(two, "ac"));
-    raw_write(&fresh, "\1\0\0\1", 4); /* one byte above the limit of a front */
+    raw_write(&fresh, "\2\200\0\1", 4); /* one byte above the limit of a front */
     TEST_WAIT(&c, two->closed[3][RELAY_BACK] == 2);
     assert_true(test_logged(two->node, "too large a frame"));
     assert_int_equal(two->frames, 2);

@@ -256,7 +256,7 @@ static void accept_one(struct fake_node *node, struct fake_conn *conns)
             setsockopt(fd, SOL_SOCKET, SO_RCVBUF, &unread, sizeof unread);
             conns[i].fd = fd;
             conns[i].ended = false;
-            conn_input_init(&conns[i].in, LIMIT_FRAME_BYTES);
+            conn_input_init(&conns[i].in, LIMIT_LARGE_FRAME_BYTES);
             pthread_mutex_lock(&node->cluster->lock);
             node->connections++;
             pthread_mutex_unlock(&node->cluster->lock);

@@ -99,18 +99,19 @@ TEST(arguments_beyond_the_limits_are_not_sent)
     fake_cluster_start(&cluster, 1, serve_all, NULL);
     /* 1 MiB needs several attempts on a busy machine. */
     struct wbcache *cache = open_cache(&cluster, 60000, 0);
-    char *big = calloc(1, LIMIT_VALUE_BYTES + 1);
+    char *big = calloc(1, LIMIT_LARGE_VALUE_BYTES + 1);
     void *value;
     size_t len;
     assert_int_equal(wbcache_set(cache, big, LIMIT_KEY_BYTES + 1, "v", 1, NULL), WBCACHE_TOO_BIG);
-    assert_int_equal(wbcache_set(cache, "k", 1, big, LIMIT_VALUE_BYTES + 1, NULL), WBCACHE_TOO_BIG);
+    assert_int_equal(wbcache_set(cache, "k", 1, big, LIMIT_LARGE_VALUE_BYTES + 1, NULL), WBCACHE_TOO_BIG);
     assert_int_equal(wbcache_set(cache, NULL, 1, "v", 1, NULL), WBCACHE_INVALID);
     assert_int_equal(wbcache_set(cache, "k", 1, NULL, 1, NULL), WBCACHE_INVALID);
     assert_int_equal(wbcache_get(cache, "k", 1, NULL, &len, NULL), WBCACHE_INVALID);
     assert_int_equal(wbcache_send_get(cache, big, LIMIT_KEY_BYTES + 1, NULL), WBCACHE_TOO_BIG);
     assert_int_equal(wbcache_pending(cache), 0);
     assert_int_equal(fake_node_requests(&cluster.nodes[0]), 0);
-    assert_int_equal(wbcache_set(cache, big, LIMIT_KEY_BYTES, big, LIMIT_VALUE_BYTES, NULL), WBCACHE_OK);
+    assert_int_equal(
+        wbcache_set(cache, big, LIMIT_KEY_BYTES, big, LIMIT_LARGE_VALUE_BYTES, NULL), WBCACHE_OK);
     assert_int_equal(wbcache_get(cache, big, LIMIT_KEY_BYTES, &value, &len, NULL), WBCACHE_OK);
     assert_int_equal(len, LIMIT_KEY_BYTES);
     free(value);
@@ -208,11 +209,14 @@ TEST(an_mset_too_big_for_one_entry_is_refused_and_the_other_groups_are_written)
     fake_cluster_start(&cluster, 3, serve_all, NULL);
     /* 1 MiB needs several attempts on a busy machine. */
     struct wbcache *cache = open_cache(&cluster, 60000, 0);
-    char *big = calloc(1, LIMIT_VALUE_BYTES);
+    char *big = calloc(1, LIMIT_LARGE_VALUE_BYTES);
     struct wbcache_item items[3] = {
-        {.key = "{foo}1", .key_len = 6, .value = big, .value_len = LIMIT_VALUE_BYTES / 2},
-        {.key = "hello", .key_len = 5, .value = big, .value_len = LIMIT_VALUE_BYTES}, /* alone in its group */
-        {.key = "{foo}2", .key_len = 6, .value = big, .value_len = LIMIT_VALUE_BYTES / 2},
+        {.key = "{foo}1", .key_len = 6, .value = big, .value_len = LIMIT_LARGE_VALUE_BYTES / 2},
+        {.key = "hello",
+            .key_len = 5,
+            .value = big,
+            .value_len = LIMIT_LARGE_VALUE_BYTES}, /* alone in its group */
+        {.key = "{foo}2", .key_len = 6, .value = big, .value_len = LIMIT_LARGE_VALUE_BYTES / 2},
     };
     assert_int_equal(wbcache_mset(cache, items, 3), WBCACHE_TOO_BIG);
     assert_int_equal(items[0].code, WBCACHE_TOO_BIG);

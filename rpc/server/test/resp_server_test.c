@@ -254,7 +254,7 @@ TEST(a_command_that_is_too_big_gets_an_error_in_its_turn)
     client_expect_text(fd, "$1\r\n1\r\n");
     client_expect_text(fd,
         "-ERR command 'ECHO' is too long: at most 102400 bytes with its arguments; it was not "
-        "executed\r\n");
+        "executed (it has 3145754 bytes; at most 1000000 arguments are possible)\r\n");
     client_expect_text(fd, "$1\r\n2\r\n");
     buf_deinit(&out);
     close(fd);

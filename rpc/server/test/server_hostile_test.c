@@ -110,7 +110,7 @@ TEST(a_length_above_the_limit_is_refused_at_once)
 {
     struct fixture *f = fixture_create(false, 5);
     fixture_start(f, &(struct rpc_server_config){0});
-    uint32_t announced[] = {LIMIT_FRAME_BYTES + 1, UINT32_MAX};
+    uint32_t announced[] = {LIMIT_LARGE_FRAME_BYTES + 1, UINT32_MAX};
     for (int i = 0; i < 2; i++) {
         int fd = client_dial(f);
         client_send_part(fd, announced[i], 0);

@@ -56,7 +56,7 @@ TEST(an_invalid_message_is_answered_and_ends_the_connection)
         int status;
     } rows[] = {
         {"\xff\xff\xff\xff", 4, STATUS_TOO_BIG}, {"\x00\x00\x00\x00", 4, STATUS_TOO_BIG},
-        {"\x00\x40\x00\x01", 4, STATUS_TOO_BIG}, {"GET / HTTP/1.1\r\nHost: x\r\n\r\n", 27, STATUS_TOO_BIG},
+        {"\x01\x40\x00\x01", 4, STATUS_TOO_BIG}, {"GET / HTTP/1.1\r\nHost: x\r\n\r\n", 27, STATUS_TOO_BIG},
         {"\x00\x00\x00\x04\xff\xff\xff\xff", 8, STATUS_INVALID},
         {"\x00\x00\x00\x02\x12\x00", 6, STATUS_INVALID},     /* no id */
         {"\x00\x00\x00\x03\x08\x01\x52", 7, STATUS_INVALID}, /* a get cut off */
@@ -115,9 +115,23 @@ TEST(too_many_keys_are_refused_and_the_connection_stays)
     fixture_stop(f);
 }
 
+TEST(a_released_client_gets_an_error_instead_of_a_frame_above_its_limit)
+{
+    static const char get[] = "\0\0\0\7\x08\1\x52\3\x0a\1k"; /* id 1, without large_answer */
+    struct fixture *f = fixture_create(false, LIMIT_FRAME_BYTES);
+    fixture_start(f, &(struct rpc_server_config){0});
+    int fd = client_dial(f);
+    client_send(fd, get, sizeof get - 1);
+    client_expect(fd, 1, STATUS_TOO_BIG);
+    client_send_get(fd, 2);
+    client_expect(fd, 2, STATUS_OK);
+    close(fd);
+    fixture_stop(f);
+}
+
 TEST(an_answer_above_the_limit_for_frames_becomes_too_big)
 {
-    struct fixture *f = fixture_create(false, LIMIT_FRAME_BYTES);
+    struct fixture *f = fixture_create(false, LIMIT_LARGE_FRAME_BYTES);
     fixture_start(f, &(struct rpc_server_config){0});
     int fd = client_dial(f);
     client_send_get(fd, 1);

@@ -541,12 +541,12 @@ static void insert_invalid_rows(void)
             "INSERT INTO wb.entry VALUES ('bad1', NULL, 1, '2000-01-01', '{}'),"
             " ('bad2', NULL, 1, '2000-01-01', '[1]'),"
             " ('bad3', NULL, 1, '2000-01-01', '\"text\"'), ('bad4', NULL, 1, '2000-01-01', '{\"a\": null}'),"
-            " ('bad5', NULL, 1, '2000-01-01', jsonb_build_object('a', repeat('v', 1048576))),"
+            " ('bad5', NULL, 1, '2000-01-01', jsonb_build_object('a', repeat('v', 16777207))),"
             " ('bad6', 'v', 1, '2000-01-01', '{\"a\": 1}'), ('bad7', NULL, 0, '2000-01-01', '{\"a\": 1}'),"
             " ('bad8', NULL, 1, '2000-01-01', 'null'),"
             " ('bad9', NULL, 1, '2000-01-01', jsonb_build_object('a', repeat('v', 20000000))),"
             " ('good1', NULL, 3, '2000-01-02', '{\"a\": null, \"b\": 1}'),"
-            " ('good2', NULL, 4, '2000-01-03', jsonb_build_object('a', repeat('v', 1048567)));"
+            " ('good2', NULL, 4, '2000-01-03', jsonb_build_object('a', repeat('v', 16777206)));"
             /* The same name in two spellings. */
             "INSERT INTO wb.entry VALUES ('twice', NULL, 1, NULL, '{\"a\": 1, \"\\\\x61\": 2}')");
 }
@@ -593,7 +593,7 @@ TEST(expired_hashes_are_found_among_invalid_rows)
     insert_invalid_rows();
     execute("INSERT INTO wb.entry SELECT 'n' || int4send(g), NULL, g, '1999-01-01', '{}'"
             " FROM generate_series(1, 200) g");
-    loader_probe_find(&t.w, 1, UINT64_C(1700000000000), 4);
+    loader_probe_find(&t.w, 1, UINT64_C(1200000000000), 4);
     loader_probe_run(&t.w, 1);
     const struct loader_answer *a = &t.w.answers[1];
     /* The first two are invalid, too, but the search does not check hashes that occupy more than 8 KiB. */

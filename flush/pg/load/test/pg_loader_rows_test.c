@@ -168,7 +168,7 @@ TEST_WITH(invalid_rows_are_reported_and_others_are_loaded, claim, NULL)
     execute("ALTER TABLE wb.entry DROP CONSTRAINT entry_has_value_or_fields, ALTER version DROP NOT NULL;"
             "INSERT INTO wb.entry VALUES ('bad1', NULL, 1, NULL), ('bad2', 'v', NULL, NULL),"
             " ('bad3', 'v', -1, NULL), ('bad4', 'v', 0, NULL),"
-            " ('bad5', repeat('v', 1048577)::bytea, 1, NULL), ('good', 'yes', 33, NULL),"
+            " ('bad5', repeat('v', 16777217)::bytea, 1, NULL), ('good', 'yes', 33, NULL),"
             " ('long', repeat('v', 1048576)::bytea, 34, NULL)");
     loader_probe_open(&w, server.dsn, &our_id, &logger);
     static const char *const names[] = {"bad1", "bad2", "bad3", "bad4", "bad5", "good", "long", "none"};
@@ -271,8 +271,8 @@ TEST_WITH(invalid_rows_do_not_hide_expired_ones, claim, NULL)
         "ALTER TABLE wb.entry DROP CONSTRAINT entry_has_value_or_fields, ALTER version DROP NOT NULL;"
         "INSERT INTO wb.entry SELECT 'n' || int4send(g), NULL, g, '1999-01-01'"
         " FROM generate_series(1, 100) g;"
-        "INSERT INTO wb.entry SELECT 'l' || int4send(g), repeat('v', 1048577)::bytea, g, '1999-01-01'"
-        " FROM generate_series(1, 10) g;"
+        "INSERT INTO wb.entry SELECT 'l' || int4send(g), repeat('v', 16777217)::bytea, g, '1999-01-01'"
+        " FROM generate_series(1, 2) g;"
         "INSERT INTO wb.entry SELECT convert_to('k' || g || repeat('k', 1024), 'UTF8'), 'v', g,"
         " '1999-01-01' FROM generate_series(1, 10) g;"
         "INSERT INTO wb.entry SELECT 'v' || int4send(g), 'v', 0, '1999-01-01' FROM generate_series(1, 10) g;"

@@ -298,49 +298,6 @@ TEST(operations_on_strings_refuse_other_types)
     check_rows(rows);
 }
 
-TEST(an_append_stops_at_the_largest_value)
-{
-    enum { MAX = LIMIT_VALUE_BYTES };
-    static const struct {
-        size_t head, tail;
-        enum status status;
-    } rows[] = {{MAX - 1, 0, STATUS_OK}, {MAX - 1, 1, STATUS_OK}, {MAX - 1, 2, STATUS_TOO_BIG},
-        {MAX, 0, STATUS_OK}, {MAX, 1, STATUS_TOO_BIG}, {MAX, MAX, STATUS_TOO_BIG}, {1, MAX - 1, STATUS_OK},
-        {1, MAX, STATUS_TOO_BIG}, {0, MAX, STATUS_OK}, {0, MAX + 1, STATUS_TOO_BIG},
-        /* others wrote to the database */
-        {MAX + 1, 0, STATUS_TOO_BIG}, {2 * MAX, 1, STATUS_TOO_BIG}};
-    uint8_t *content = malloc(2 * MAX);
-    assert_non_null(content);
-    for (size_t i = 0; i < 2 * MAX; i++) {
-        content[i] = (uint8_t)(i % 251);
-    }
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct value *head = value_create(bytes_of(content, rows[i].head));
-        const struct operation op = {
-            .kind = OPERATION_APPEND, .value = bytes_of(content + rows[i].head % MAX, rows[i].tail)};
-        const struct transaction_value now = {.value = head, .version_known = true, .version = 7};
-        struct operation_effect effect;
-        struct operation_result result = {0};
-        assert_int_equal(operation_evaluate(&op, &now, NOW_MS, &effect, &result), rows[i].status);
-        assert_true(result.found);
-        if (rows[i].status == STATUS_OK) {
-            assert_int_equal(effect.kind, EFFECT_WRITE);
-            assert_int_equal(result.length, rows[i].head + rows[i].tail);
-            assert_int_equal(effect.value->len, result.length);
-            assert_memory_equal(effect.value->data, content, rows[i].head);
-            assert_memory_equal(effect.value->data + rows[i].head, op.value.data, rows[i].tail);
-        } else {
-            assert_int_equal(effect.kind, EFFECT_NONE);
-            assert_false(result.has_length);
-            assert_int_equal(result.version, 7);
-        }
-        value_unref(effect.value);
-        operation_result_clear(&result);
-        value_unref(head);
-    }
-    free(content);
-}
-
 TEST(only_a_plain_set_is_blind)
 {
     static const struct {

@@ -10,7 +10,7 @@
 enum { COLLECTION_MEMBERS_MAX = 200000, COLLECTION_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
 /* The most members that one command may look up, sort or change: each takes several times longer than to be
  * returned. */
-enum { COLLECTION_CHANGES_MAX = 25000 };
+enum { COLLECTION_CHANGES_MAX = LIMIT_TRANSACTION_KEYS };
 
 /* Call this before reading or returning @members members in all. @bytes is the size of their names, or 0
  * while that is not known; then call it again when it is, with @members 0. Counts the work. Returns false

@@ -7,8 +7,9 @@
 #include "proto/limits.h"
 #include "proto/test/test.h"
 
-#define NOW_MS    UINT64_C(1700000000000)
-#define TOO_LARGE "-ERR string exceeds maximum allowed size (1048576 bytes): the last bit offset is 8388607"
+#define NOW_MS UINT64_C(1700000000000)
+#define TOO_LARGE                                                                                            \
+    "-ERR string exceeds maximum allowed size (16777216 bytes): the last bit offset is 134217727, not "
 
 static int begin(void **state)
 {
@@ -44,16 +45,16 @@ static char run_repeated(
 TEST_WITH(writes_end_with_the_largest_string_and_reads_do_not, begin, end)
 {
     struct transaction *t = *state;
-    assert_says(t, "SETBIT s 8388608 0", TOO_LARGE);
-    assert_says(t, "SETBIT s 4294967295 1", TOO_LARGE);
-    assert_says(t, "BITFIELD s SET u8 0 1 INCRBY u2 8388607 1", TOO_LARGE);
-    assert_says(t, "SETBIT s 8388607 1", ":0");
-    assert_says(t, "STRLEN s", ":1048576");
-    assert_says(t, "BITFIELD s INCRBY i64 #131071 2 GET u4 8388606 GET i64 4294967295", "*3 :3 :12 :0");
+    assert_says(t, "SETBIT s 134217728 0", TOO_LARGE "134217728");
+    assert_says(t, "SETBIT s 4294967295 1", TOO_LARGE "4294967295");
+    assert_says(t, "BITFIELD s SET u8 0 1 INCRBY u2 134217727 1", TOO_LARGE "134217728");
+    assert_says(t, "SETBIT s 134217727 1", ":0");
+    assert_says(t, "STRLEN s", ":16777216");
+    assert_says(t, "BITFIELD s INCRBY i64 #2097151 2 GET u4 134217726 GET i64 4294967295", "*3 :3 :12 :0");
     assert_says(t, "GETBIT s 4294967295", ":0");
-    assert_says(t, "BITPOS s 1", ":8388606");
-    assert_says(t, "BITOP NOT d s", ":1048576");
-    assert_says(t, "BITCOUNT d", ":8388606");
+    assert_says(t, "BITPOS s 1", ":134217726");
+    assert_says(t, "BITOP NOT d s", ":16777216");
+    assert_says(t, "BITCOUNT d", ":134217726");
 }
 
 TEST_WITH(bitop_reads_at_most_32_mib, begin, end)

@@ -11,7 +11,9 @@
 #define NOW_MS         UINT64_C(1700000000000)
 #define WRONGTYPE      "-WRONGTYPE Operation against a key holding the wrong kind of value"
 #define NOT_AN_INTEGER "-ERR value is not an integer or out of range"
-#define TOO_LONG       "-ERR string exceeds maximum allowed size (proto-max-bulk-len)"
+#define TOO_LONG(bytes)                                                                                      \
+    "-ERR string exceeds maximum allowed size (proto-max-bulk-len): " #bytes                                 \
+    " bytes, and the limit is 16777216"
 
 static int begin(void **state)
 {
@@ -406,7 +408,7 @@ TEST_WITH(setrange_checks_offset_then_type_then_length, begin, end)
     assert_says(t, "SETRANGE hash 9223372036854775807 \"\"", WRONGTYPE);
     assert_says(t, "SETRANGE none 9223372036854775807 \"\"", ":0"); /* writes nothing, whatever the offset */
     assert_says(t, "EXISTS none", ":0");
-    assert_says(t, "SETRANGE none 9223372036854775807 v", TOO_LONG);
+    assert_says(t, "SETRANGE none 9223372036854775807 v", TOO_LONG(9223372036854775808));
     assert_says(t, "SET k abc", "+OK");
     assert_says(t, "SETRANGE k 9223372036854775807 \"\"", ":3");
 }
@@ -437,7 +439,7 @@ static bool too_long(struct transaction *t, const char *const *words, uint32_t n
     }
     args[n] = bytes_of(last, len);
     struct bytes reply = fake_run_args(t, 2, args, n + 1);
-    bool refused = bytes_equal(reply, bytes_from_text(TOO_LONG "\r\n"));
+    bool refused = bytes_equal(reply, bytes_from_text(TOO_LONG(16777217) "\r\n"));
     assert_true(refused || reply.data[0] != '-');
     free(last);
     return refused;
@@ -455,15 +457,15 @@ TEST_WITH(strings_cannot_exceed_the_maximum_length, begin, end)
             n++;
         }
         fake_run(t, 2, "DEL", "k", "a", NULL);
-        assert_true(too_long(t, lines[i], n, LIMIT_VALUE_BYTES + 1));
+        assert_true(too_long(t, lines[i], n, LIMIT_LARGE_VALUE_BYTES + 1));
         assert_says(t, "EXISTS k a", ":0");
-        assert_false(too_long(t, lines[i], n, LIMIT_VALUE_BYTES));
-        assert_says(t, "STRLEN k", ":1048576");
+        assert_false(too_long(t, lines[i], n, LIMIT_LARGE_VALUE_BYTES));
+        assert_says(t, "STRLEN k", ":16777216");
     }
-    assert_says(t, "APPEND k x", TOO_LONG);
-    assert_says(t, "SETRANGE k 1048576 x", TOO_LONG);
-    assert_says(t, "SETRANGE k 1048577 x", TOO_LONG);
-    assert_says(t, "SETRANGE k 1048575 x", ":1048576");
+    assert_says(t, "APPEND k x", TOO_LONG(16777217));
+    assert_says(t, "SETRANGE k 16777216 x", TOO_LONG(16777217));
+    assert_says(t, "SETRANGE k 16777217 x", TOO_LONG(16777218));
+    assert_says(t, "SETRANGE k 16777215 x", ":16777216");
     assert_says(t, "GETRANGE k -1 -1", "$1 x");
-    assert_says(t, "SETRANGE none 1048575 x", ":1048576");
+    assert_says(t, "SETRANGE none 16777215 x", ":16777216");
 }

@@ -201,8 +201,8 @@ TEST_WITH(a_large_tree_is_served_in_parts_and_refused_as_a_whole, begin, end)
 
     assert_reply_begins(t, "ZRANGE z 0 -1", TOO_MANY_READ);
     assert_reply_begins(t, "ZRANGE z 0 100000 WITHSCORES", TOO_MANY_READ);
-    assert_reply_begins(t, "ZRANGESTORE d z 0 25000", TOO_MANY_CHANGED);
-    assert_reply_begins(t, "ZPOPMAX z 25001", TOO_MANY_CHANGED);
+    assert_reply_begins(t, "ZRANGESTORE d z 0 65536", TOO_MANY_CHANGED);
+    assert_reply_begins(t, "ZPOPMAX z 65537", TOO_MANY_CHANGED);
     assert_reply_begins(t, "ZUNION 2 few z", TOO_MANY_CHANGED);
     assert_reply_begins(t, "ZINTERCARD 2 z z", TOO_MANY_CHANGED);
     assert_reply_begins(t, "ZDIFF 2 z few", TOO_MANY_CHANGED);
@@ -211,8 +211,8 @@ TEST_WITH(a_large_tree_is_served_in_parts_and_refused_as_a_whole, begin, end)
     assert_reply_begins(t, "ZRANGE z 1 -1", "*200000\r\n$6\r\n000001\r\n");
     assert_true(t->work > 200000);
     assert_reply_begins(t, "ZREVRANGE z 0 99999 WITHSCORES", "*200000\r\n$6\r\n200000\r\n");
-    assert_says(t, "ZRANGESTORE d z 0 24999", ":25000");
-    assert_says(t, "ZUNIONSTORE d 1 d", ":25000");
+    assert_says(t, "ZRANGESTORE d z 0 65535", ":65536");
+    assert_says(t, "ZUNIONSTORE d 1 d", ":65536");
     assert_reply_begins(t, "ZUNIONSTORE d 2 d few", TOO_MANY_CHANGED);
     assert_says(t, "ZPOPMIN z", "*2 $6 000000 $1 0");
     assert_says(t, "ZREMRANGEBYSCORE z 5 (1005", ":999");

@@ -12,7 +12,8 @@ static struct test_run run;
 
 static int create_engine(void **state)
 {
-    engine = script_engine_create(SCRIPT_MEMORY_BYTES, SCRIPT_BLOCK_BYTES);
+    /* Lower limits than a node's are reached sooner. */
+    engine = script_engine_create(SCRIPT_MEMORY_BYTES / 2, SCRIPT_BLOCK_BYTES / 4);
     return 0;
 }
 

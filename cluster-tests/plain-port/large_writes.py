@@ -1,0 +1,99 @@
+"""Writes at the limits of size: a string of 16 MiB, and transactions of 65,536 keys."""
+
+import os
+import signal
+import subprocess
+import time
+
+from failover import leader_killed
+from large import sql
+from plain import pairs, refused, same, until
+
+MIB = 1024 * 1024
+KEYS = ["many.%d" % i for i in range(65536)]
+STRING = os.urandom(16 * MIB)
+PIECE = b"v" * 256  # all keys together have 16 MiB
+
+
+def wbclient(site, *words, stdin=b""):
+    return subprocess.run([site.build + "/wbclient", "--cluster", site.nodes, "--deadline", "60000", *words],
+                          input=stdin, capture_output=True)
+
+
+def check_values(client):
+    assert client.call("GET", "string") == STRING
+    assert client.call("MGET", *KEYS) == [PIECE] * len(KEYS)
+
+
+def large_writes_cause_no_election(site):
+    site.wbclient("flush", "pause")
+    client, terms = site.follower(), site.terms()
+    same(client.pipeline(["SET", "string", STRING[:-1]], ["APPEND", "string", STRING[-1:]]), ["OK", 16 * MIB])
+    same(client.pipeline("MULTI", *(["SET", key, PIECE] for key in KEYS), "EXEC")[-1], ["OK"] * len(KEYS))
+    check_values(client)
+    same(site.terms(), terms)
+
+
+def a_leader_that_has_announced_work_may_be_silent(site):
+    leader, terms = site.leader(), site.terms()
+    client = site.client(leader)
+    same(client.ask(["SET", "announced", STRING[:MIB]]), "OK")
+    site.signal(leader, signal.SIGSTOP)
+    time.sleep(1.1)  # more than two election timeouts
+    site.signal(leader, signal.SIGCONT)
+    same(client.ask("DEL announced"), 1)
+    same(site.terms(), terms)
+
+
+def larger_writes_are_refused(site):
+    client = site.follower()
+    refused(client.ask("APPEND string x"), "ERR", "16777217", "16777216")
+    refused(client.ask(["SET", "string", STRING + STRING[:4 * MIB]]), "ERR", "too long", "20971520")
+    refused(client.ask(["MSET", *pairs(KEYS + ["one more"], "")]), "ERR", "65536", "65537")
+    refused(client.pipeline("MULTI", "COPY string a", "COPY string b", "EXEC")[-1], "TOOBIG", "20971520")
+    same(client.ask("EXISTS a b"), 0)
+
+
+def a_snapshot_carries_large_writes(site):
+    late = site.followers()[0]
+    site.kill(late)
+    leader = site.leader(without=late)
+    client, log = site.client(leader), site.path(leader, "log")
+    same(client.ask(["EVAL", "return redis.call('set', KEYS[1], ARGV[1])", 1, "second", STRING]), "OK")
+    for _ in range(70):  # the leader keeps 64 entries behind a snapshot
+        client.call("INCR", "filler")
+    snapshots = log.read_text().count(" snapshot ")
+    while log.read_text().count(" snapshot ") == snapshots:
+        client.call("SET", "filler", os.urandom(MIB))
+    site.start(late)
+    site.await_ready(late)
+    assert " restored " in site.path(late, "log").read_text().rsplit(" started ", 1)[-1]
+    reader = site.cluster_client(late)
+    assert reader.pipeline("READONLY", "GET second")[1] == STRING
+    with leader_killed(site):
+        check_values(site.client(late))
+
+
+def large_values_are_flushed_and_loaded(site):
+    site.wbclient("flush", "resume")
+    same(wbclient(site, "set", "native", "-", stdin=STRING).returncode, 0)
+    site.wbclient("flush")
+    same(sql(site, "SELECT count(DISTINCT xmin::text) FROM wb.entry WHERE key LIKE 'many.%'"), [(b"1",)])
+    same(wbclient(site, "verify").returncode, 0)
+    site.wbclient("forget", "string", "native", *KEYS[:10000])
+    check_values(site.follower())
+    assert wbclient(site, "get", "native").stdout == STRING
+
+
+def a_transaction_changes_65536_members(site):
+    sql(site, "CREATE TABLE scores (player int PRIMARY KEY, points int NOT NULL);"
+              "INSERT INTO scores VALUES (-1, 0);"
+              "SELECT wb.map('board', 'scores', members => 'player', score => 'points')")
+    client = site.follower()
+    until("the mapping is known", lambda: client.ask("ZCARD board") == 1)
+    terms = site.terms()
+    same(client.ask(["ZADD", "board", *(word for i in range(65536) for word in (i, i))]), 65536)
+    refused(client.ask("DEL board"), "TOOBIG", "65537", "65536")
+    refused(client.pipeline("MULTI", *["ZREMRANGEBYRANK board 0 3999"] * 17, "EXEC")[-1], "TOOBIG", "68000")
+    same(client.pipeline("ZREM board -1", "DEL board"), [1, 1])
+    same(site.terms(), terms)
