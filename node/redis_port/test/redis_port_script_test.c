@@ -1,5 +1,6 @@
 /* Scripts in the port: loads, order, long scripts and all that can happen while they run. */
 #include "node/group/group_private.h"
+#include "node/redis_port/parts.h"
 #include "node/redis_port/test/redis_port_test_help.h"
 
 /* Runs until the test calls let_scripts_go. */
