@@ -322,7 +322,8 @@ def a_restore_beyond_the_retention_keeps_the_members_of_the_backup(site):
             site.wbclient("flush")
     assert int(site.group_state(site.leader())["lost"]) > 0
     kind, members = content(ours, "set")
-    assert all(name(n, 200) in members for n in [*range(6000), *range(44000, 46000)]) and len(members) < 46000
+    same([n for n in [*range(6000), *range(44000, 46000)] if name(n, 200) not in members], [])
+    assert len(members) < 46000
     site.wbclient("flush")
     same(content_in_sql(site, "set"), (kind, members))
     ours.call("DEL", "set")

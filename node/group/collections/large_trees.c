@@ -1,9 +1,9 @@
 /* Nothing writes the buckets while their tree is assembled, because a write needs the tree. A step checks that
  * the head is still the same, and the steps go from the last bucket to the first.
  *
- * A database that was restored beyond the retention may have a bucket as it was before its split, beside a
- * newer head. That bucket has *strays*: members that belong to a bucket with a higher number. The step moves
- * them there, unless that bucket exists, and so is newer. */
+ * A database that was restored beyond the retention may lack a split that the head has. The tree then has
+ * other members than the head says, and the steps go on through the numbers of the buckets that were split.
+ * Such a bucket is split again; but where one of its parts exists, that part is newer, and stays. */
 #include "node/group/collections/large_trees.h"
 
 #include <stdio.h>
@@ -27,8 +27,10 @@ struct tree_step {
     struct collection *collection; /* NULL: dropped */
     struct large_head head;
     bool copies;
-    uint32_t first, end;    /* the numbers of its buckets */
-    struct value *repaired; /* a reference to the tree with the strays, which counts once they are written */
+    uint32_t first, end; /* the numbers of its buckets */
+    uint32_t last;       /* the number at which the steps end */
+    struct value
+        *repaired; /* a reference to the tree with the members of lost splits, until they are written */
     bool done;
     char message[LIMIT_REFUSAL_BYTES + 1];
     struct bytes keys[1 + STEP_BUCKETS_MAX]; /* the owner, and then the buckets */
@@ -67,61 +69,55 @@ static uint32_t bucket_of_field(const struct large_head *head, struct field fiel
     return large_bucket_of(head, member_name_hash(field.name));
 }
 
-/* Add the members of the @bucket with @number to @tree. Returns whether the bucket has strays. */
-static bool add_bucket(
+/* Add to @tree the members of the @bucket with @number. */
+static void add_bucket(
     const struct large_head *head, uint32_t number, const struct value *bucket, struct value *tree)
 {
     if (head->type == VALUE_LIST) {
         if (!large_bucket_has_members(head, number, tree)) { /* the function may run twice */
             list_trees_fill_stretch(value_trees(tree), large_bucket_start(head, number), bucket);
         }
-        return false;
+        return;
     }
-    bool has_strays = false;
     struct field field;
     for (size_t at = FIELDS_HEADER_BYTES, end = at; fields_next(value_bytes(bucket), &end, &field);
          at = end) {
         if (bucket_of_field(head, field) == number) {
             value_trees_add(value_trees(tree), head->type, field, bytes_of(bucket->data + at, end - at));
-        } else {
-            has_strays = true;
         }
     }
-    return has_strays;
 }
 
-/* Add the strays of the @bucket with @number to step->repaired, and write each bucket that changes. */
-static void move_strays(
+/* Repeat the lost split of the @bucket with @number, and add its members to step->repaired. */
+static void split_again(
     struct tree_step *step, struct transaction *t, uint32_t number, const struct value *bucket)
 {
     const struct large_head *head = &step->head;
-    struct value *before = step->repaired;
+    struct value *before = step->repaired != NULL ? step->repaired : value_ref(step->collection->value);
     step->repaired = value_create_tree(value_trees(before));
     struct field field;
     for (size_t at = FIELDS_HEADER_BYTES, end = at; fields_next(value_bytes(bucket), &end, &field);
          at = end) {
-        uint32_t home = bucket_of_field(head, field);
-        if (home > number && !large_bucket_has_members(head, home, before)) {
+        if (!large_bucket_has_members(head, bucket_of_field(head, field), before)) {
             value_trees_add(
                 value_trees(step->repaired), head->type, field, bytes_of(bucket->data + at, end - at));
         }
     }
     for (size_t at = 0; fields_next(value_bytes(bucket), &at, &field);) {
-        uint32_t home = bucket_of_field(head, field);
-        if (home > number && !large_bucket_has_members(head, home, before)) {
-            large_write_bucket(t, head, home, step->repaired);
+        if (!large_bucket_has_members(head, bucket_of_field(head, field), before)) {
+            large_write_bucket(t, head, bucket_of_field(head, field), step->repaired);
         }
     }
-    large_write_bucket(t, head, number, step->repaired);
+    large_write_inner(t, INNER_BUCKET, head->id, number, VALUE_STRING, NULL);
     value_unref(before);
 }
 
-/* The @i'th bucket of @step, or NULL. */
+/* The @i'th bucket of @step from the end, or NULL. */
 static const struct value *read_bucket(const struct tree_step *step, struct transaction *t, uint32_t i)
 {
     struct transaction_value bucket;
     transaction_get(t, step->keys[1 + i], &bucket);
-    return bucket.type == step->head.type && !bucket.own ? bucket.value : NULL;
+    return bucket.type == step->head.type ? bucket.value : NULL;
 }
 
 static enum status assemble_buckets(struct tree_step *step, struct transaction *t)
@@ -133,17 +129,16 @@ static enum status assemble_buckets(struct tree_step *step, struct transaction *
         !large_id_equal(head.id, step->head.id) || head.serial != step->head.serial) {
         return STATUS_CONDITION_FAILED;
     }
-    struct value *tree = step->collection->value;
-    bool has_strays[STEP_BUCKETS_MAX];
-    for (uint32_t i = 0; i < step->end - step->first; i++) {
-        const struct value *bucket = read_bucket(step, t, i);
-        has_strays[i] = bucket != NULL && add_bucket(&head, step->first + i, bucket, tree);
+    for (uint32_t number = step->end; number-- > step->first;) {
+        const struct value *bucket = read_bucket(step, t, step->end - 1 - number);
         transaction_add_work(t, (uint64_t)value_count(bucket) * MEMBER_WORK_BYTES);
-    }
-    for (uint32_t i = step->end - step->first; i-- > 0;) {
-        if (has_strays[i]) {
-            step->repaired = step->repaired != NULL ? step->repaired : value_ref(tree);
-            move_strays(step, t, step->first + i, read_bucket(step, t, i));
+        if (bucket != NULL && number >= head.first) {
+            add_bucket(&head, number, bucket, step->collection->value);
+        } else if (bucket != NULL) {
+            split_again(step, t, number, bucket);
+        }
+        if (transaction_written_bytes(t) > LIMIT_VALUE_BYTES) {
+            step->first = number;
         }
     }
     return STATUS_OK;
@@ -197,7 +192,7 @@ static void tree_step_renewed(struct group_request *r)
 /* Begin the loads of the @n buckets before those of @step. */
 static void read_ahead(struct group_context *g, const struct tree_step *step, uint32_t n)
 {
-    for (uint32_t number = step->first; number > step->head.first && n > 0; n--) {
+    for (uint32_t number = step->first; number > step->last && n > 0; n--) {
         struct inner_key room;
         struct key_lookup k;
         struct bytes key = inner_key_make(INNER_BUCKET, step->head.id, --number, &room);
@@ -215,11 +210,11 @@ static void submit_tree_step(struct large_trees *l, struct tree_step *step)
     uint32_t most = g->config.collection_page_rows != 0 ? g->config.collection_page_rows : STEP_BUCKETS_MAX;
     CHECK(most <= STEP_BUCKETS_MAX);
     step->end = step->first;
-    step->first = step->end - step->head.first > most ? step->end - most : step->head.first;
+    step->first = step->end - step->last > most ? step->end - most : step->last;
     step->r.n = 1;
     for (uint32_t i = 0; !step->copies && i < step->end - step->first; i++) {
         step->keys[step->r.n++] =
-            inner_key_make(INNER_BUCKET, step->head.id, step->first + i, &step->rooms[i]);
+            inner_key_make(INNER_BUCKET, step->head.id, step->end - 1 - i, &step->rooms[i]);
     }
     if (!step->copies) {
         read_ahead(g, step, STEPS_READ_AHEAD * most);
@@ -238,6 +233,7 @@ static void begin_tree_steps(struct large_trees *l, struct collection *c)
     step->head = c->large->head;
     step->copies = c->large->is_copy;
     step->first = step->head.end;
+    step->last = step->head.first;
     step->keys[0] = bytes_of(step->owner, c->load->after.len);
     if (c->load->after.len > 0) {
         memcpy(step->owner, c->load->after.data, c->load->after.len);
@@ -264,7 +260,12 @@ static void end_tree_step(struct large_trees *l, struct tree_step *step)
         collection_replace(collections, c, value_ref(step->repaired != NULL ? step->repaired : c->value));
         value_unref(step->repaired);
         step->repaired = NULL;
-        if (step->first > step->head.first) {
+        if (step->first == step->head.first && step->head.type != VALUE_LIST &&
+            (value_count(c->value) != step->head.members ||
+                value_flat_bytes(c->value) != step->head.flat_bytes)) {
+            step->last = 1;
+        }
+        if (step->first > step->last) {
             request_queue_renew_collecting(l->queue, c->key);
             submit_tree_step(l, step);
             return;

@@ -24,18 +24,6 @@ enum {
 
 /* ---- The limits ---- */
 
-/* The length of the flat form of what @key has. */
-static uint64_t present_flat_bytes(struct transaction *t, struct bytes key)
-{
-    struct transaction_value now;
-    struct large_head head;
-    transaction_get(t, key, &now);
-    if (value_type_is_large(now.type) && large_head_decode(now.type, now.value, &head)) {
-        return head.flat_bytes;
-    }
-    return value_flat_bytes(now.value);
-}
-
 /* May @key get @tree, which is above the line? A value above its limit may still shrink. */
 static bool tree_has_room(struct transaction *t, struct bytes key, uint8_t type, const struct value *tree)
 {
@@ -45,7 +33,10 @@ static bool tree_has_room(struct transaction *t, struct bytes key, uint8_t type,
             t, "the list has too many bytes", value_flat_bytes(tree), LIMIT_LARGE_VALUE_BYTES, ": use LTRIM");
         return false;
     }
-    if (type != VALUE_LIST && !collections_has_room(collections, present_flat_bytes(t, key), tree)) {
+    struct transaction_value now;
+    transaction_get(t, key, &now);
+    if (type != VALUE_LIST &&
+        !collections_has_room(collections, large_flat_bytes(now.type, now.value), tree)) {
         transaction_refuse_size(t, "the value takes too many bytes of memory", value_memory(tree),
             collections->bytes_max, collections_limit_cause);
         return false;
@@ -58,8 +49,7 @@ struct value *large_shape(
 {
     const bool may_be_large = map == NULL && t->context->state.level >= LEVEL_LARGE_VALUES;
     const uint32_t line = may_be_large ? t->context->collections.line_bytes : LIMIT_VALUE_BYTES;
-    uint64_t bytes = value_flat_bytes(value);
-    struct large_head head;
+    const uint64_t bytes = large_flat_bytes(type, value);
     if (!value->is_tree && !value_type_is_large(type) && bytes <= line) {
         return value;
     }
@@ -77,7 +67,6 @@ struct value *large_shape(
     } else if (!value_type_is_large(type) && bytes <= line) {
         shaped = value_to_flat(value, type);
     } else {
-        bytes = value_type_is_large(type) && large_head_decode(type, value, &head) ? head.flat_bytes : bytes;
         transaction_refuse_size(
             t, "the value has too many bytes", bytes, line, transaction_string_limit_cause(t, key));
     }
@@ -125,13 +114,16 @@ struct large_write {
     bool same_key; /* `base` is the head in `key` */
 };
 
-static uint32_t wanted_buckets(const struct large_write *w, uint64_t most)
+/* Give w->head, which is no list's, as many buckets as w->tree should have, but from @least to @most. */
+static void choose_buckets(struct large_write *w, uint32_t least, uint32_t most)
 {
     uint32_t bucket_bytes = w->t->context->collections.line_bytes / BUCKETS_AT_LINE;
     uint64_t n =
         value_flat_bytes(w->tree) / (bucket_bytes > BUCKET_BYTES_MIN ? bucket_bytes : BUCKET_BYTES_MIN);
-    most = most < LARGE_BUCKETS_MAX ? most : LARGE_BUCKETS_MAX;
-    return (uint32_t)(n < most ? n + 1 : most);
+    most = most < LARGE_BUCKETS_MAX / 2 ? most : LARGE_BUCKETS_MAX / 2;
+    n = n > least ? n : least;
+    w->head.first = n < most ? (uint32_t)n : most;
+    w->head.end = 2 * w->head.first;
 }
 
 /* Make w->head describe w->tree, and the tree know its head. */
@@ -149,15 +141,14 @@ static void describe_tree(struct large_write *w)
 }
 
 /* Give @w a new id, and at most @buckets_max buckets unless it is a list. */
-static void begin_new_value(struct large_write *w, uint64_t buckets_max)
+static void begin_new_value(struct large_write *w, uint32_t buckets_max)
 {
     struct group_context *g = w->t->context;
     w->head.id =
         large_id_make(slot_of(w->key), g->term, collections_next_number(&g->collections, w->t->stamp_ms));
     w->base = (struct large_head){0};
     if (w->head.type != VALUE_LIST) {
-        w->head.first = 0;
-        w->head.end = wanted_buckets(w, buckets_max);
+        choose_buckets(w, 1, buckets_max);
     } else if (!large_head_span_list(&w->head, w->tree)) {
         struct value *flat = value_to_flat(w->tree, VALUE_LIST);
         value_unref(w->tree);
@@ -168,43 +159,52 @@ static void begin_new_value(struct large_write *w, uint64_t buckets_max)
     describe_tree(w);
 }
 
-static void write_all_buckets(struct large_write *w)
+/* Write those of the buckets from @first to @end that have members in w->tree. */
+static void write_new_buckets(struct large_write *w, uint32_t first, uint32_t end)
 {
-    begin_new_value(w, NEW_BUCKETS_MAX);
-    for (uint32_t number = w->head.first; number < w->head.end; number++) {
+    for (uint32_t number = first; number < end; number++) {
         if (large_bucket_has_members(&w->head, number, w->tree)) {
             large_write_bucket(w->t, &w->head, number, w->tree);
         }
     }
 }
 
-/* Write the buckets that have the tree's key @key, and that had it. */
-static void write_buckets_of_key(void *data, double key)
+static void write_all_buckets(struct large_write *w)
+{
+    begin_new_value(w, NEW_BUCKETS_MAX);
+    write_new_buckets(w, w->head.first, w->head.end);
+}
+
+static void write_bucket_of_key(void *data, double key)
 {
     struct large_write *w = data;
     large_write_bucket(w->t, &w->head, large_bucket_of(&w->head, key), w->tree);
-    if (w->head.type != VALUE_LIST && w->head.end != w->base.end) {
-        large_write_bucket(w->t, &w->head, large_bucket_of(&w->base, key), w->tree);
+}
+
+/* Replace the buckets that w->base has, and w->head has not, by their parts. */
+static void write_splits(struct large_write *w)
+{
+    for (uint32_t number = w->base.first; number < w->head.first && number < w->base.end; number++) {
+        if (large_bucket_has_members(&w->base, number, w->base_tree)) {
+            large_write_inner(w->t, INNER_BUCKET, w->head.id, number, VALUE_STRING, NULL);
+        }
     }
+    write_new_buckets(w, w->base.end > w->head.first ? w->base.end : w->head.first, w->head.end);
 }
 
 static void write_changed_buckets(struct large_write *w)
 {
     w->head = w->base;
     if (w->head.type != VALUE_LIST) {
-        uint32_t wanted = wanted_buckets(w, (uint64_t)w->base.end + SPLITS_MAX);
-        w->head.end = wanted > w->base.end ? wanted : w->base.end;
+        choose_buckets(w, w->base.first, w->base.first + SPLITS_MAX);
     } else if (!large_head_span_list(&w->head, w->tree)) {
         write_all_buckets(w);
         return;
     }
     describe_tree(w);
-    tree_compare(
-        &value_trees(w->base_tree)->by_hash, &value_trees(w->tree)->by_hash, write_buckets_of_key, w);
-    for (uint32_t number = w->base.end; w->head.type != VALUE_LIST && number < w->head.end; number++) {
-        if (large_bucket_has_members(&w->head, number, w->tree)) {
-            write_buckets_of_key(w, large_bucket_start(&w->head, number));
-        }
+    tree_compare(&value_trees(w->base_tree)->by_hash, &value_trees(w->tree)->by_hash, write_bucket_of_key, w);
+    if (w->head.type != VALUE_LIST) {
+        write_splits(w);
     }
 }
 

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/state/values/large_value.h"
 #include "proto/base/alloc.h"
 #include "proto/base/integer.h"
 #include "proto/fields.h"
@@ -23,16 +22,6 @@ static void report_future_version(struct transaction *t, struct bytes key, struc
 }
 
 /* ---- Reads ---- */
-
-/* The length that the value in @now has in the flat form, also if @now has a head. */
-static uint64_t whole_bytes(const struct transaction_value *now)
-{
-    struct large_head head;
-    if (value_type_is_large(now->type) && large_head_decode(now->type, now->value, &head)) {
-        return head.flat_bytes;
-    }
-    return value_flat_bytes(now->value);
-}
 
 static bool read_takes_type(const struct group_read *read, uint8_t type)
 {
@@ -92,11 +81,12 @@ static enum status read_key(struct group_request *r, uint32_t i, struct transact
         if (!read_takes_type(read, value_type_seen(now.type))) {
             return STATUS_WRONG_TYPE;
         }
-        if (!read->page && !read->has_field && whole_bytes(&now) > LIMIT_LARGE_VALUE_BYTES) {
+        if (!read->page && !read->has_field &&
+            large_flat_bytes(now.type, now.value) > LIMIT_LARGE_VALUE_BYTES) {
             group_explain_refusal(r,
                 "the %s has too many bytes for one answer: %" PRIu64 ", and the limit is %d; read it in "
                 "pages, or with `wbclient export`",
-                value_type_name(now.type), whole_bytes(&now), LIMIT_LARGE_VALUE_BYTES);
+                value_type_name(now.type), large_flat_bytes(now.type, now.value), LIMIT_LARGE_VALUE_BYTES);
             r->message = r->progress.refusal;
             return STATUS_TOO_BIG;
         }
@@ -112,7 +102,7 @@ static enum status read_key(struct group_request *r, uint32_t i, struct transact
         .version = now.version,
         .expires_at_ms = now.expires_at_ms};
     if (read->inspect) {
-        uint64_t bytes = whole_bytes(&now);
+        uint64_t bytes = large_flat_bytes(now.type, now.value);
         result->has_length = true;
         result->length = bytes < UINT32_MAX ? (uint32_t)bytes : UINT32_MAX;
     } else {

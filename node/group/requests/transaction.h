@@ -8,6 +8,7 @@
 #ifndef WB_NODE_TRANSACTION_H
 #define WB_NODE_TRANSACTION_H
 
+#include "node/state/values/large_value.h"
 #include "node/state/values/value_hash.h"
 #include "node/state/values/value_list.h"
 #include "node/state/values/value_set.h"

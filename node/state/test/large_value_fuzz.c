@@ -36,7 +36,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (large_head_decode(VALUE_LARGE_SET, encoded, &head)) {
         const double key = member_name_hash(bytes_of(data, size));
         const uint32_t number = large_bucket_of(&head, key);
-        CHECK(number < head.end && large_bucket_start(&head, number) <= key);
+        CHECK(number >= head.first && number < head.end && large_bucket_start(&head, number) <= key);
         CHECK(large_anchor_of(&head, bytes_of(NULL, 0)).end >= head.end);
     }
     value_unref(encoded);

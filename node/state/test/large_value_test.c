@@ -160,7 +160,8 @@ static void grow_and_shrink(uint8_t type)
     struct twins t = {.type = type};
     struct store *s = calloc(1, sizeof *s);
     struct value *empty = value_create_empty_tree(type);
-    s->head = (struct large_head){.type = type, .end = 1 + draw(300)};
+    s->head = (struct large_head){.type = type, .first = 1 + draw(300)};
+    s->head.end = 2 * s->head.first;
     for (int round = 0; round < 600; round++) {
         struct value *old = value_ref(t.tree != NULL ? t.tree : empty);
         change_twins(&t, round % 300 < 150);
@@ -228,9 +229,9 @@ TEST_WITH(a_scan_misses_no_field_while_the_hash_changes_its_form, draw_seed, NUL
 /* These numbers are stored: a change would hide the members of existing values. */
 TEST(the_buckets_of_members_never_change)
 {
-    const struct large_head head = {.type = VALUE_SET, .end = 5000};
-    assert_int_equal(large_bucket_of(&head, member_name_hash(bytes_from_text("ann"))), 1042);
-    assert_int_equal(large_bucket_of(&head, member_name_hash(bytes_from_text("member:0000042"))), 1833);
+    const struct large_head head = {.type = VALUE_SET, .first = 5000, .end = 10000};
+    assert_int_equal(large_bucket_of(&head, member_name_hash(bytes_from_text("ann"))), 5250);
+    assert_int_equal(large_bucket_of(&head, member_name_hash(bytes_from_text("member:0000042"))), 6478);
 }
 
 TEST(a_head_is_read_as_it_was_written_and_a_damaged_one_is_refused)
@@ -248,7 +249,7 @@ TEST(a_head_is_read_as_it_was_written_and_a_damaged_one_is_refused)
     assert_true(
         read.serial == head.serial && read.first == 7 && read.end == head.end && read.flat_bytes == 9);
     assert_int_equal(large_id_slot(read.id), 0x3fab);
-    assert_false(large_head_decode(VALUE_LARGE_SET, encoded, &read)); /* only a list has a first bucket */
+    assert_false(large_head_decode(VALUE_LARGE_SET, encoded, &read)); /* its end is not twice its first */
     static const char *const damages[][2] = {
         {"id", "3fff"}, {"serial", "0"}, {"end", "7"}, {"end", "268435457"}};
     for (size_t i = 0; i < sizeof damages / sizeof damages[0]; i++) {

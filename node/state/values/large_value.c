@@ -39,7 +39,7 @@ bool large_head_decode(uint8_t type, const struct value *value, struct large_hea
     uint64_t first, end, members;
     out->type = value_type_seen(type);
     if (!head_read_id(fields, &out->id) || !head_read_number(fields, "serial", INT64_MAX, &out->serial) ||
-        !head_read_number(fields, "first", type == VALUE_LARGE_LIST ? LARGE_BUCKETS_MAX : 0, &first) ||
+        !head_read_number(fields, "first", LARGE_BUCKETS_MAX, &first) ||
         !head_read_number(fields, "end", LARGE_BUCKETS_MAX, &end) ||
         !head_read_number(fields, "members", UINT32_MAX, &members) ||
         !head_read_number(fields, "bytes", INT64_MAX, &out->flat_bytes)) {
@@ -48,7 +48,16 @@ bool large_head_decode(uint8_t type, const struct value *value, struct large_hea
     out->first = (uint32_t)first;
     out->end = (uint32_t)end;
     out->members = (uint32_t)members;
-    return out->serial != 0 && first < end;
+    return out->serial != 0 && first < end && (type == VALUE_LARGE_LIST || end == 2 * first);
+}
+
+uint64_t large_flat_bytes(uint8_t type, const struct value *value)
+{
+    struct large_head head;
+    if (value_type_is_large(type) && large_head_decode(type, value, &head)) {
+        return head.flat_bytes;
+    }
+    return value_flat_bytes(value);
 }
 
 static void head_add_number(struct buf *out, const char *name, uint64_t number)
@@ -90,18 +99,10 @@ bool large_head_span_list(struct large_head *head, const struct value *list)
 
 /* ---- Buckets ---- */
 
-static uint32_t reverse_bits(uint32_t x)
+/* How often the range of all hashes was halved for the bucket @number, which is not 0. */
+static int bucket_depth(uint32_t number)
 {
-    x = (x & 0x55555555u) << 1 | (x >> 1 & 0x55555555u);
-    x = (x & 0x33333333u) << 2 | (x >> 2 & 0x33333333u);
-    x = (x & 0x0f0f0f0fu) << 4 | (x >> 4 & 0x0f0f0f0fu);
-    return __builtin_bswap32(x);
-}
-
-/* The number of buckets with which the present round of splits began: a power of two. */
-static uint32_t buckets_of_round(const struct large_head *head)
-{
-    return UINT32_C(1) << (31 - __builtin_clz(head->end));
+    return 31 - __builtin_clz(number);
 }
 
 uint32_t large_bucket_of(const struct large_head *head, double key)
@@ -109,8 +110,14 @@ uint32_t large_bucket_of(const struct large_head *head, double key)
     if (head->type == VALUE_LIST) {
         return (uint32_t)(LIST_ORIGIN + list_stretch_of(key));
     }
-    const uint32_t round = buckets_of_round(head), number = reverse_bits((uint32_t)key) % (2 * round);
-    return number < head->end ? number : number - round;
+    const uint32_t number = (uint32_t)((uint64_t)(key + 0x1p32) >> (32 - bucket_depth(head->end - 1)));
+    return number < head->end ? number : number / 2;
+}
+
+static double bucket_width(const struct large_head *head, uint32_t number)
+{
+    return head->type == VALUE_LIST ? LIST_STRETCH_WIDTH
+                                    : (double)(UINT64_C(1) << (32 - bucket_depth(number)));
 }
 
 double large_bucket_start(const struct large_head *head, uint32_t number)
@@ -118,17 +125,12 @@ double large_bucket_start(const struct large_head *head, uint32_t number)
     if (head->type == VALUE_LIST) {
         return ((double)number - LIST_ORIGIN) * LIST_STRETCH_WIDTH;
     }
-    return reverse_bits(number);
+    return number * bucket_width(head, number) - 0x1p32;
 }
 
 static double large_bucket_end(const struct large_head *head, uint32_t number)
 {
-    if (head->type == VALUE_LIST) {
-        return large_bucket_start(head, number) + LIST_STRETCH_WIDTH;
-    }
-    const uint32_t round = buckets_of_round(head);
-    const bool is_half = number >= round || number + round < head->end;
-    return large_bucket_start(head, number) + 0x1p32 / (is_half ? 2 * round : round);
+    return large_bucket_start(head, number) + bucket_width(head, number);
 }
 
 bool large_bucket_has_members(const struct large_head *head, uint32_t number, const struct value *tree)

@@ -7,9 +7,13 @@
  *             then leads the sweep to the buckets that were left behind.
  *
  * A bucket has the members of a range of keys in the value's tree (value_form.h). The buckets of a list are its
- * stretches. Other types use linear hashing (Litwin, 1980) on the reversed bits of member_name_hash: each new
- * bucket takes the upper half of an older one's range. Buckets are never merged, so after a database restore
- * a member is always in a bucket that the newest head names. Pure. */
+ * stretches. Other types use linear hashing (Litwin, 1980) on member_name_hash. The number 1 stands for all
+ * hashes, and the halves of the number k have the numbers 2k and 2k + 1. A value with n buckets has the numbers
+ * from n up to 2n, and grows by splitting the first.
+ *
+ * A split deletes the old bucket instead of rewriting it, and buckets are never merged. So if a database restore
+ * loses a split, no retained write overwrites the members that the backup has: see collections/large_trees.c in
+ * node/group. Pure. */
 #ifndef WB_NODE_LARGE_VALUE_H
 #define WB_NODE_LARGE_VALUE_H
 
@@ -22,7 +26,7 @@ struct large_head {
     uint8_t type; /* VALUE_HASH to VALUE_LIST */
     struct large_id id;
     uint64_t serial;     /* not 0; different for each content that the id has had */
-    uint32_t first, end; /* the numbers of its buckets; `first` is 0 unless it is a list */
+    uint32_t first, end; /* the numbers of its buckets */
     uint32_t members;
     uint64_t flat_bytes;
 };
@@ -31,6 +35,8 @@ struct large_head {
 bool large_head_decode(uint8_t type, const struct value *value, struct large_head *out);
 /* The caller gets a reference. */
 struct value *large_head_encode(const struct large_head *head);
+/* The length in the flat form of the value that @value (may be NULL) of any @type is, or is the head of. */
+uint64_t large_flat_bytes(uint8_t type, const struct value *value);
 /* Set the `first` and `end` of @head to the stretches of the tree @list. False: they have drifted out of the
  * numbers of buckets, or are mostly empty; then the list must be built anew. */
 bool large_head_span_list(struct large_head *head, const struct value *list);

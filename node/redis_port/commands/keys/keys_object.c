@@ -3,7 +3,6 @@
  * piece. */
 #include "node/redis_port/commands/sets/container.h"
 #include "node/redis_port/commands/number.h"
-#include "node/state/values/large_value.h"
 
 enum {
     EMBEDDED_BYTES_MAX = 44,
@@ -170,9 +169,8 @@ void redis_memory_usage(struct redis_call *c)
     if (check_samples(c) && get_object(c, &now)) {
         uint64_t bytes = value_is_tree(now.value) ? c->args[2].len + value_memory(now.value)
                                                   : transaction_entry_bytes(c->args[2], now.value);
-        struct large_head head;
-        if (value_type_is_large(now.type) && large_head_decode(now.type, now.value, &head)) {
-            bytes += head.flat_bytes; /* without the load that the size of its tree would take */
+        if (value_type_is_large(now.type)) {
+            bytes += large_flat_bytes(now.type, now.value); /* the size of its tree would take a load */
         }
         resp_integer(c->out, (int64_t)bytes);
     }
