@@ -282,13 +282,19 @@ def a_mapped_hash_has_no_wall_either(site):
     ours.call("DEL", "copy")
 
 
+def start_database(site):
+    site.tool("pg-start")
+    client = site.follower()
+    until("the leader reads the database", lambda: not is_error(client.ask("KEYS none*")))
+
+
 @contextmanager
 def database_restored_afterwards(site):
     data = Path(re.search(r"\bpg_dir=(\S+)", Path(site.folder, "cluster.conf").read_text())[1], "data")
     site.wbclient("flush")
     site.tool("pg-stop")
     subprocess.run(["cp", "-a", data, data.with_name("backup")], check=True)
-    site.tool("pg-start")
+    start_database(site)
     yield
     site.wbclient("flush")
     site.tool("pg-stop")
@@ -298,6 +304,7 @@ def database_restored_afterwards(site):
     rewinds = log.read_text().count(" database-back-in-time ")
     site.tool("pg-start")
     until("a rewind", lambda: log.read_text().count(" database-back-in-time ") > rewinds)
+    start_database(site)
 
 
 def a_restored_database_gets_the_buckets_again(site):
