@@ -334,6 +334,7 @@ def a_restore_beyond_the_retention_keeps_the_members_of_the_backup(site):
     site.wbclient("flush")
     same(content_in_sql(site, "set"), (kind, members))
     ours.call("DEL", "set")
+    site.wbclient("flush", "acknowledge-loss")
 
 
 def a_split_and_a_rescue_keep_large_values(site):

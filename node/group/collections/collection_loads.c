@@ -235,7 +235,7 @@ static void want_next_page(
     }
 }
 
-static void take_page(struct collection_loads *l, struct collection *c, const struct page_query *q,
+static void take_member_page(struct collection_loads *l, struct collection *c, const struct page_query *q,
     const struct load_page *page)
 {
     struct group_context *g = l->context;
@@ -335,7 +335,7 @@ static void end_page_query(struct collection_loads *l, struct page_query *q, con
         c->load->slot = NULL;
         if (message == NULL) {
             c->ahead_batch = c->ahead_batch == UINT64_MAX ? result->last_batch : c->ahead_batch;
-            take_page(l, c, q, &result->pages[i]);
+            take_member_page(l, c, q, &result->pages[i]);
         } else if (postponed && c->load->attempts++ < LOAD_POSTPONED_MAX) {
             list_push_back(&l->postponed, &c->link);
             l->resume_at_ms = l->context->now_ms + LOAD_POSTPONE_MS;

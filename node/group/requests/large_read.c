@@ -73,7 +73,6 @@ struct collection *large_find_tree(struct transaction *t, const struct large_hea
  * @key, once the value's @flat form has cost about as much as the conversion does. */
 static void view_as_tree(struct transaction *t, struct bytes key, struct transaction_value *flat)
 {
-    enum { CONVERSION_WORK_BYTES = 256 }; /* for each member */
     if (t->views == NULL) {
         t->views = xmalloc(sizeof *t->views);
         write_set_init(t->views, t->context->config.hash_seed);
@@ -82,7 +81,7 @@ static void view_as_tree(struct transaction *t, struct bytes key, struct transac
     if (view == NULL) {
         view = write_set_put(t->views, write_set_copy_key(t->views, key), NULL, flat->type, 0);
     }
-    const uint64_t conversion = (uint64_t)value_count(flat->value) * CONVERSION_WORK_BYTES;
+    const uint64_t conversion = (uint64_t)value_count(flat->value) * LARGE_CONVERSION_WORK_BYTES;
     if (view->value != NULL && !flat->own) {
         t->work -= flat->value->len; /* transaction_get has counted a walk */
         flat->value = view->value;

@@ -5,6 +5,8 @@
 
 #include "node/group/requests/transaction_internal.h"
 
+enum { LARGE_CONVERSION_WORK_BYTES = 256 }; /* of putting one member into a tree: see transaction_work */
+
 /* Decode a head that @t has read. If that fails, @t is refused. */
 bool large_read_head(struct transaction *t, uint8_t type, const struct value *value, struct large_head *out);
 /* The collection with the tree for the id and the serial of @head. NULL: @t is refused, or it lacks keys; its

@@ -202,24 +202,23 @@ TEST(commands_over_all_keys_are_spread_over_turns)
     redis_bench_deinit(&b);
 }
 
-TEST(transaction_fails_if_it_reads_large_hashes_too_often)
+TEST(transaction_fails_if_it_reads_large_strings_too_often)
 {
     enum { BIG = 1000 * 1000 };
     static char value[BIG];
-    struct bytes set[] = {
-        bytes_from_text("HSET"), bytes_from_text("h"), bytes_from_text("f"), bytes_of(value, BIG)};
+    struct bytes set[] = {bytes_from_text("SET"), bytes_from_text("h"), bytes_of(value, BIG)};
     struct redis_bench b;
     redis_bench_init(&b, 1);
     b.port->context.config.client_bytes = 1 << 20;
     b.f.group->context.config.dirty_bytes_max = 64 << 20;
-    redis_bench_send_args(&b, b.conn, set, 4);
+    redis_bench_send_args(&b, b.conn, set, 3);
     redis_bench_settle(&b);
     for (int many = 0; many < 2; many++) {
         redis_bench_forget(&b);
         assert_asked(&b, "MULTI", OK);
         assert_asked(&b, "SET {h}2 x", QUEUED);
-        for (int i = 0; i < (many ? 180 : 60); i++) {
-            assert_reply(redis_bench_send(&b, b.conn, "HEXISTS h g"), QUEUED);
+        for (int i = 0; i < (many ? 600 : 60); i++) {
+            assert_reply(redis_bench_send(&b, b.conn, "STRLEN h"), QUEUED);
         }
         assert_begins(redis_bench_ask(&b, b.conn, "EXEC"), many ? "-TOOBIG " : "*61\r\n");
         assert_asked(&b, "GETDEL {h}2", many ? "$-1\r\n" : "$1\r\nx\r\n"); /* none of its commands has run */

@@ -182,36 +182,19 @@ TEST_WITH(arguments_are_checked_before_the_type_of_the_key, begin, end)
     assert_says(t, "HRANDFIELD s 1 x", "-ERR syntax error");
 }
 
-TEST_WITH(too_large_hash_is_an_error, begin, end)
+TEST_WITH(a_small_command_cannot_have_a_reply_of_any_size, begin, end)
 {
-    enum { HEADER = 4 + 1 + 1 + 3 }; /* the count; "a" with its length; the value's length */
     struct transaction *t = *state;
     uint8_t *big = xcalloc(1, LIMIT_VALUE_BYTES);
     struct bytes args[] = {bytes_from_text("HSET"), bytes_from_text("h"), bytes_from_text("a"),
-        bytes_of(big, LIMIT_VALUE_BYTES - HEADER + 1)};
-    struct bytes reply = fake_run_args(t, 2, args, 4);
-    const char *refusal = "-ERR hash exceeds maximum allowed size (1048576 bytes with all of its fields)\r\n";
-    assert_int_equal(reply.len, strlen(refusal));
-    assert_memory_equal(reply.data, refusal, reply.len);
-    assert_int_equal(t->writes, 0);
-    args[3].len--;
-    assert_memory_equal(fake_run_args(t, 2, args, 4).data, ":1\r\n", 4);
-    assert_int_equal(t->keys[0].value->len, LIMIT_VALUE_BYTES);
-    assert_says(
-        t, "HINCRBY h n 1", "-ERR hash exceeds maximum allowed size (1048576 bytes with all of its fields)");
-    assert_says(
-        t, "HSETNX h n 1", "-ERR hash exceeds maximum allowed size (1048576 bytes with all of its fields)");
-    assert_says(t, "HSET h a 1", ":0");
-
-    /* a small command cannot have a reply of any size */
-    args[0] = bytes_from_text("HSET");
-    args[3].len = LIMIT_VALUE_BYTES / 2;
+        bytes_of(big, LIMIT_VALUE_BYTES / 2)};
     fake_run_args(t, 2, args, 4);
     struct bytes many[64] = {bytes_from_text("HMGET"), bytes_from_text("h")};
     for (uint32_t i = 2; i < 64; i++) {
         many[i] = bytes_from_text("a");
     }
-    refusal = "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time\r\n";
+    const char *refusal =
+        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time, or use HSCAN\r\n";
     assert_memory_equal(fake_run_args(t, 2, many, 64).data, refusal, strlen(refusal));
     assert_memory_equal(fake_run_args(t, 2, many, 34).data, "*32\r\n", 5);
     assert_says(t, "HRANDFIELD h -1000 WITHVALUES",

@@ -9,8 +9,7 @@
 #include "proto/limits.h"
 #include "proto/test/test.h"
 
-#define NOW_MS    UINT64_C(1700000000000)
-#define TOO_LARGE "-ERR list exceeds maximum allowed size (1048576 bytes): shorten it with LTRIM"
+#define NOW_MS UINT64_C(1700000000000)
 
 enum { EMPTY_ITEMS_MAX = (LIMIT_VALUE_BYTES - FIELDS_HEADER_BYTES) / 2 };
 
@@ -76,28 +75,10 @@ TEST_WITH(a_list_is_encoded_like_a_hash_with_empty_values, begin, end)
     buf_deinit(&want);
 }
 
-TEST_WITH(a_full_list_takes_nothing_more, begin, end)
-{
-    struct transaction *t = *state;
-    push_many(t, 1, 0);
-    push_many(t, 1, LIMIT_VALUE_BYTES - FIELDS_HEADER_BYTES - 2 - 4);
-    assert_int_equal(t->keys[0].value->len, LIMIT_VALUE_BYTES);
-    assert_says(t, "RPUSH other x", ":1");
-    assert_says(t, "LPUSH l \"\"", TOO_LARGE);
-    assert_says(t, "RPUSHX l \"\"", TOO_LARGE);
-    assert_says(t, "LSET l 0 x", TOO_LARGE);
-    assert_says(t, "LINSERT l AFTER \"\" \"\"", TOO_LARGE);
-    assert_says(t, "LMOVE other l LEFT LEFT", TOO_LARGE);
-    assert_says(t, "LLEN other", ":1");
-    assert_says(t, "LMOVE l l LEFT RIGHT", "$0 ");
-    assert_says(t, "LPOS l \"\"", ":1");
-}
-
-TEST_WITH(the_longest_list_can_be_read_and_popped_at_once, begin, end)
+TEST_WITH(the_longest_flat_list_can_be_read_and_popped_at_once, begin, end)
 {
     struct transaction *t = *state;
     push_many(t, EMPTY_ITEMS_MAX, 0);
-    assert_says(t, "LPUSH l \"\"", TOO_LARGE);
     assert_begins(t, "*524286\r\n$0\r\n", "LRANGE", "l", "0", "-1");
     assert_begins(t, "*200000\r\n", "LPOS", "l", "", "COUNT", "200000");
     assert_begins(t, "-TOOBIG", "LPOS", "l", "", "COUNT", "200001");

@@ -64,20 +64,14 @@ TEST(a_command_that_changes_nothing_writes_nothing)
     fake_transaction_deinit(&t);
 }
 
-TEST(a_move_to_a_full_set_leaves_the_source_as_it_is)
+TEST(draws_of_a_long_name_meet_the_limit_of_bytes)
 {
     struct transaction t;
     fake_transaction_init(&t, 1000);
     char *name = xcalloc(LIMIT_VALUE_BYTES / 2 + 1, 1);
     assert_string_equal(
         fake_run(&t, 2, "SADD", "a", memset(name, 'a', LIMIT_VALUE_BYTES / 2), NULL), ":1\r\n");
-    assert_string_equal(
-        fake_run(&t, 2, "SADD", "b", memset(name, 'b', LIMIT_VALUE_BYTES / 2), NULL), ":1\r\n");
-    assert_non_null(strstr(fake_run(&t, 2, "SMOVE", "b", "a", name, NULL), "wb.map"));
-    assert_non_null(strstr(fake_run(&t, 2, "SADD", "a", name, NULL), "wb.map"));
-    assert_non_null(strstr(fake_run(&t, 2, "SUNIONSTORE", "c", "a", "b", NULL), "wb.map"));
     assert_too_big(fake_run(&t, 2, "SRANDMEMBER", "a", "-100", NULL));
-    assert_says(&t, "SCARD b", ":1");
     free(name);
     fake_transaction_deinit(&t);
 }

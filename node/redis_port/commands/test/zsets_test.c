@@ -227,8 +227,7 @@ TEST_WITH(long_names_meet_the_limits_of_bytes, begin, end)
     assert_reply_begins(t, "ZRANGE z 1 -1", "*4096\r\n");
     assert_reply_begins(t, "ZRANGE z 0 -1", TOO_MANY_READ);
     assert_reply_begins(t, "ZUNION 1 z", TOO_MANY_READ);
-    assert_reply_begins(t, "ZRANGESTORE d z 0 1100", "-ERR zset exceeds maximum allowed size");
-    assert_says(t, "ZRANGESTORE d z 0 1000", ":1001");
+    assert_says(t, "ZRANGESTORE d z 0 1100", ":1101");
 }
 
 TEST_WITH(a_range_of_names_is_found_in_a_tree, begin, end)
@@ -261,7 +260,6 @@ TEST_WITH(the_largest_flat_value_can_be_read_and_trimmed, begin, end)
     assert_true(2 * (LIMIT_VALUE_BYTES / SHORTEST_MEMBER_BYTES + 257) <= COLLECTION_MEMBERS_MAX);
     struct transaction *t = *state;
     put_zset(t, "z", numbered_zset(69904, 5));
-    assert_reply_begins(t, "ZADD z 1 extra", "-ERR zset exceeds maximum allowed size");
     assert_reply_begins(t, "ZRANGE z 0 -1 WITHSCORES", "*139808\r\n");
     assert_says(t, "ZREMRANGEBYRANK z 2 30001", ":30000");
     assert_says(t, "ZRANGE z 1 2 WITHSCORES", "*4 $5 00001 $1 1 $5 30002 $5 30002");
