@@ -68,8 +68,8 @@ struct expired_page {
     uint64_t before_ms;
     uint32_t keys_max;
     /* Begin behind the last row that the previous search of this table has found. A few rows may be passed
-     * over, or found twice. Among thousands of rows with one expiry, the answer may then have the keys of several
-     * pages; only the last page of all is short. */
+     * over, or found twice. Among thousands of rows with one expiry, the answer may then have the keys of
+     * several pages; only the last page of all is short. */
     bool goes_on;
 };
 

@@ -271,8 +271,8 @@ static inline bool request_has_open_keys(const struct group_request *r)
     return r->op == GROUP_TRANSACTION && r->transaction.open_keys;
 }
 
-/* Is it worth renewing @deadline_ms at @now_ms? Only after an eighth of @patience_ms, so that most requests are
- * never renewed, and the others seldom. */
+/* Is it worth renewing @deadline_ms at @now_ms? Only after an eighth of @patience_ms, so that most requests
+ * are never renewed, and the others seldom. */
 static inline bool deadline_wants_renewal(uint64_t deadline_ms, uint64_t patience_ms, uint64_t now_ms)
 {
     return patience_ms != 0 && deadline_ms + patience_ms / 8 < now_ms + patience_ms;

@@ -11,7 +11,8 @@
 
 /* How soon to retry when this node leads the group but is not ready to serve yet. */
 enum { RETRY_MS = 10 };
-/* Shorter replies than this part of a round do not count: the limit on a connection's commands bounds them. */
+/* Shorter replies than this part of a round do not count: the limit on a connection's commands bounds
+ * them. */
 enum { ROUND_LARGE_REPLIES = 512 };
 
 /* The commands that wait until one group has a leader. */

@@ -290,8 +290,8 @@ void state_apply_tie(struct state *s, struct bytes key);
  * While the queue has tied keys, a batch begins only when no other is in flight, and ends at a transaction
  * boundary: the last one within the limits, or else the first one beyond them. Without a boundary within
  * STATE_WHOLE_ROWS_MAX and STATE_WHOLE_BYTES_MAX, a transaction is split: a larger batch would stall the
- * event loop, because it is applied and sent in one turn. LEVEL_LARGE_WRITES doubles both numbers: the largest
- * transaction must fit together with the rows that lie between its keys in the queue. */
+ * event loop, because it is applied and sent in one turn. LEVEL_LARGE_WRITES doubles both numbers: the
+ * largest transaction must fit together with the rows that lie between its keys in the queue. */
 enum { STATE_WHOLE_ROWS_MAX = 65536, STATE_WHOLE_BYTES_MAX = 32 << 20 };
 struct state_batch *state_apply_flush_begin(struct state *s, uint32_t rows_max, uint64_t bytes_max);
 /* Like state_apply_flush_begin, but the batch may split transactions. The leader uses this to find the bad

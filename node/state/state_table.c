@@ -305,7 +305,8 @@ bool state_table_drain(
  * dictScan promises less: its cursor names whole buckets, and it visits some entries twice when a table
  * shrinks.
  *
- * With several databases, the largest table sets the interval of a call, and the others visit that interval. */
+ * With several databases, the largest table sets the interval of a call, and the others visit that
+ * interval. */
 
 static uint64_t bits_reversed(uint64_t bits)
 {
@@ -342,7 +343,8 @@ static size_t table_buckets(const struct state_table *t)
     return t->main.count > t->old.count ? t->main.count : t->old.count;
 }
 
-/* Visit the ranks of @whole in @t alone, but stop after about @steps. Returns the last rank that was covered. */
+/* Visit the ranks of @whole in @t alone, but stop after about @steps. Returns the last rank that was
+ * covered. */
 static uint64_t scan_table(const struct state_table *t, struct scan whole, uint64_t steps)
 {
     /* A bucket's last rank minus its first rank. */

@@ -5,8 +5,8 @@
  * `main`, bucket by bucket in rising order. New entries always go to `main`. Look-ups move nothing, so they
  * work on a const table.
  *
- * The keys of the databases 1 to 15 (key_database.h) are in tables of their own, so that a scan of one database
- * does not pass the keys of the others. The functions below cover those tables, too. */
+ * The keys of the databases 1 to 15 (key_database.h) are in tables of their own, so that a scan of one
+ * database does not pass the keys of the others. The functions below cover those tables, too. */
 #ifndef WB_NODE_STATE_TABLE_H
 #define WB_NODE_STATE_TABLE_H
 

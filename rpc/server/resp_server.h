@@ -88,8 +88,8 @@ enum status resp_server_start(uv_loop_t *loop, const struct resp_server_config *
  * connection would hold more than its share. */
 void resp_reply(struct resp_request *request);
 
-/* Has the client of @request read enough for more replies: are at most output_max bytes unsent? Replies that wait
- * for earlier ones count, unless they wait for @request. True if the connection is gone. */
+/* Has the client of @request read enough for more replies: are at most output_max bytes unsent? Replies that
+ * wait for earlier ones count, unless they wait for @request. True if the connection is gone. */
 bool resp_request_has_room(const struct resp_request *request);
 
 /* What CLIENT LIST shows of a connection. */

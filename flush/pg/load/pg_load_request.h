@@ -94,8 +94,8 @@ void pg_load_request_send_search(const struct pg_load_request *r, struct pg_conn
 /* Add the two parameters that say where the search @r begins. The previous search has ended at @last. */
 void pg_load_request_add_place(
     const struct pg_load_request *r, const struct pg_expired_place *last, struct pg_params *ps);
-/* Return how many rows the search @r asks for: about as many as it must read again, in whole pages. So the rows of
- * one instant are read a few times each, and not once for each page. */
+/* Return how many rows the search @r asks for: about as many as it must read again, in whole pages. So the
+ * rows of one instant are read a few times each, and not once for each page. */
 uint32_t pg_load_request_search_rows(const struct pg_load_request *r, const struct pg_expired_place *last);
 /* Note where the search @r has ended, by the last two columns of its @result. */
 void pg_load_request_note_place(

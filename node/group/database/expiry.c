@@ -200,7 +200,8 @@ static uint64_t expiry_pass_rest_ms(const struct expiry_pass *pass, unsigned int
 }
 
 /* Handle one page of @pass, and decide when and where the next begins. */
-static void take_page(struct expiry_search *s, struct expiry_pass *pass, const struct bytes *keys, uint32_t n)
+static void take_expired_page(
+    struct expiry_search *s, struct expiry_pass *pass, const struct bytes *keys, uint32_t n)
 {
     const struct group_siblings *groups = s->groups;
     uint32_t rows[EXPIRED_ROW_GOES + 1] = {0};
@@ -230,7 +231,7 @@ static void take_page_ahead(struct expiry_search *s, struct expiry_pass *pass)
     struct bytes *ahead = pass->ahead, *keys = ahead + pass->ahead_at;
     uint32_t left = pass->ahead_n - pass->ahead_at, n = left < s->page_keys ? left : s->page_keys;
     pass->ahead_at += n;
-    take_page(s, pass, keys, n);
+    take_expired_page(s, pass, keys, n);
     if (n == left || !pass->goes_on) {
         free(ahead);
         pass->ahead = NULL;
@@ -315,7 +316,7 @@ void expiry_search_on_found(struct expiry_search *s, uint64_t token, const struc
         s->unanswered--;
     }
     uint32_t first = n < s->page_keys ? n : s->page_keys;
-    take_page(s, pass, keys, first);
+    take_expired_page(s, pass, keys, first);
     if (first < n && pass->goes_on) {
         pass->ahead = copy_keys(keys + first, n - first);
         pass->ahead_at = 0;

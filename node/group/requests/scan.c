@@ -197,8 +197,8 @@ static bool is_in_skipped_database(const struct group_scan *scan, struct bytes k
     return (scan->skipped_databases >> key_database(key) & 1) != 0;
 }
 
-/* Let the next page of wb.entry begin behind @last, the key in `from`; or behind the database of @last, if that
- * is skipped. The keys of each database but 0 are one range: those that begin with "~dbN:". So are the
+/* Let the next page of wb.entry begin behind @last, the key in `from`; or behind the database of @last, if
+ * that is skipped. The keys of each database but 0 are one range: those that begin with "~dbN:". So are the
  * inner keys, whose prefix also ends with a colon. */
 static void listing_pass_key(const struct group_scan *scan, struct bytes last)
 {

@@ -212,8 +212,8 @@ static bool decode_back_commands(struct back_request *b, const struct relay_mess
     return true;
 }
 
-/* A new flow has no round, and so defers commands until one opens a round. Otherwise a command could overtake one
- * that a dropped flow has deferred. */
+/* A new flow has no round, and so defers commands until one opens a round. Otherwise a command could overtake
+ * one that a dropped flow has deferred. */
 static void join_round(struct redis_envelope *e, struct redis_flow *flow, size_t opened_bytes)
 {
     if (opened_bytes != 0) {

@@ -11,7 +11,8 @@
 
 struct redis_back {
     struct redis_dispatcher *dispatcher;
-    /* Deliver @answer to the front of @node_id. Called by redis_back_send_answers; with RELAY_RENEWED, in any turn. */
+    /* Deliver @answer to the front of @node_id. Called by redis_back_send_answers; with RELAY_RENEWED, in any
+     * turn. */
     void (*answer)(void *data, uint64_t node_id, const struct relay_message *answer);
     void *data;
 

@@ -22,12 +22,12 @@
  * log, and so is like a read: repeated, the first of DEL k, SET k 1 would delete the value. Such a part fails
  * with TRYAGAIN.
  *
- * Replies are made only as fast as their client reads them. The parts of a client in one lane, its *flow*, go in
- * *rounds*. A part opens a round if none of its flow is SENT, and may do so only while the client has room for
- * replies. When the large replies of a round have taken `round_bytes`, the back *defers* the rest: it answers "not
- * run". Such parts, and all later ones, are PARKED outside the lane's order, where they delay no other client.
- * When all parts of the flow are PARKED and the client has room, as many as the last round has served are UNSENT
- * again; twice as many if that round had room for all.
+ * Replies are made only as fast as their client reads them. The parts of a client in one lane, its *flow*, go
+ * in *rounds*. A part opens a round if none of its flow is SENT, and may do so only while the client has room
+ * for replies. When the large replies of a round have taken `round_bytes`, the back *defers* the rest: it
+ * answers "not run". Such parts, and all later ones, are PARKED outside the lane's order, where they delay no
+ * other client. When all parts of the flow are PARKED and the client has room, as many as the last round has
+ * served are UNSENT again; twice as many if that round had room for all.
  *
  * A group that has split refuses all parts that were routed before. Its lane stops sending until each part
  * that was sent has ended or is known not to have run, so a question always goes to the group that got the
