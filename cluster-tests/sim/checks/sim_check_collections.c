@@ -58,8 +58,9 @@ static bool content_add(struct fake_collection *content, struct bytes name, int6
 
 static bool content_of_hash(struct value *hash, struct fake_collection *out)
 {
-    struct field field;
-    for (size_t at = 0; fields_next(value_bytes(hash), &at, &field);) {
+    struct value_cursor cursor;
+    for (value_seek(hash, 0, &cursor); cursor.index < value_count(hash);) {
+        const struct field field = value_next(&cursor);
         int64_t value;
         if (!integer_parse(field.value, &value) || !content_add(out, field.name, value)) {
             return false;

@@ -29,6 +29,15 @@ struct large_anchor __wrap_large_anchor_of(const struct large_head *head, struct
     return anchor;
 }
 
+/* In other runs a sweep would find nothing, but shift the draws on which the seeds of rare cases depend. */
+__typeof__(large_sweep_turn) __real_large_sweep_turn, __wrap_large_sweep_turn;
+void __wrap_large_sweep_turn(struct large_sweep *s)
+{
+    if (s->context->config.large_line_bytes != 0) {
+        __real_large_sweep_turn(s);
+    }
+}
+
 __typeof__(large_anchor_decode) __real_large_anchor_decode, __wrap_large_anchor_decode;
 bool __wrap_large_anchor_decode(struct bytes encoded, struct large_anchor *out)
 {
@@ -209,9 +218,8 @@ static void await_sweep(struct sim *sim)
     }
     const struct fake_row *orphan = sim_large_find_orphan(sim->large);
     if (orphan != NULL) {
-        char hex[2 * INNER_KEY_BYTES + 1];
-        bytes_to_hex(buf_bytes(&orphan->key), hex);
-        sim_history_fail(&sim->history, "the sweep has left the row %s, which belongs to no head", hex);
+        sim_history_fail(&sim->history, "the sweep has left the row %.*s, which belongs to no head",
+            (int)orphan->key.len, (const char *)orphan->key.data);
     }
 }
 
