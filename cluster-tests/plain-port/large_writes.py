@@ -80,8 +80,12 @@ def large_values_are_flushed_and_loaded(site):
     site.wbclient("flush")
     same(sql(site, "SELECT count(DISTINCT xmin::text) FROM wb.entry WHERE key LIKE 'many.%'"), [(b"1",)])
     same(wbclient(site, "verify").returncode, 0)
-    site.wbclient("forget", "string", "native", *KEYS[:10000])
-    check_values(site.follower())
+    site.wbclient("forget", "string", "native")
+    sql(site, "INSERT INTO wb.entry (key, value, version) "
+              "SELECT 'cold.' || key, value, version FROM wb.entry WHERE key LIKE 'many.%'")
+    client = site.follower()
+    assert client.call("GET", "string") == STRING
+    assert client.call("MGET", *("cold." + key for key in KEYS)) == [PIECE] * len(KEYS)
     assert wbclient(site, "get", "native").stdout == STRING
 
 
