@@ -314,6 +314,7 @@ void collections_on_written(
     CHECK(c->state == COLLECTION_READY);
     if (c->large != NULL) {
         c->large->is_copy = false;
+        c->large->was_written = true;
     }
     if (list_empty(&c->changed)) {
         list_push_back(&cs->changed, &c->changed);

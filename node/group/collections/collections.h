@@ -41,6 +41,7 @@ struct collection_load {
 struct collection_large {
     struct large_head head; /* at the time when the collection was added */
     bool is_copy;           /* its buckets are written from its tree, and it has no head yet */
+    bool was_written;       /* since the collection was added */
     struct large_id copy;   /* of the newest copy of this value */
 };
 

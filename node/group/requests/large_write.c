@@ -112,7 +112,7 @@ struct large_write {
     struct value *tree;     /* a reference; NULL: the members stay as they are */
     struct large_head base; /* what is stored; `serial` is 0 if nothing is */
     const struct value *base_tree;
-    bool same_key; /* `base` is the head in `key` */
+    bool anchored; /* the anchor is known to be that of `base` in `key` */
 };
 
 /* Give w->head, which is no list's, as many buckets as w->tree should have, but from @least to @most. */
@@ -244,6 +244,8 @@ static bool write_buckets(struct large_write *w, bool *copied)
             return false;
         }
         w->base_tree = stored->value;
+        /* A database restore may have lost the anchor, or its change by a RENAME. */
+        w->anchored = w->anchored && stored->large->was_written;
     } else if (w->head.serial != 0 && value_flat_bytes(w->tree) > bytes_max && !*copied) {
         *copied = true; /* a value has one copy at a time, so a second would replace the first for ever */
         if (!build_on_copy(w)) {
@@ -266,7 +268,7 @@ static void write_anchor_if_changed(struct large_write *w)
 {
     const struct large_anchor anchor = large_anchor_of(&w->head, w->key),
                               old = large_anchor_of(&w->base, w->key);
-    if (!w->same_key || w->base.serial == 0 || anchor.first != old.first || anchor.end != old.end) {
+    if (!w->anchored || w->base.serial == 0 || anchor.first != old.first || anchor.end != old.end) {
         large_write_inner(w->t, INNER_ANCHOR, w->head.id, 0, VALUE_STRING, large_anchor_encode(anchor));
     }
 }
@@ -342,7 +344,7 @@ static void pass_on_id(
     }
     if (heir != NULL) {
         heir->base = *stored;
-        heir->same_key = bytes_equal(heir->key, key);
+        heir->anchored = bytes_equal(heir->key, key);
     }
 }
 
