@@ -7,7 +7,7 @@ enum {
     /* A mapped row, and the flat form of a hash, set, sorted set or list. Below LEVEL_LARGE_WRITES, any
      * value. */
     LIMIT_VALUE_BYTES = 1024 * 1024,
-    /* A string without a mapping. No value in the log, a snapshot or wb.entry is larger, whatever its type. */
+    /* A string without a mapping. No value in the log, a snapshot or wb.entry is larger, of any type. */
     LIMIT_LARGE_VALUE_BYTES = 16 * 1024 * 1024,
     /* The hash of an event. LIMIT_VALUE_BYTES are for the values of its fields; the rest is for names. */
     LIMIT_EVENT_BYTES = LIMIT_VALUE_BYTES + 2048,
@@ -27,7 +27,7 @@ enum {
     LIMIT_ENTRY_WRITES = 16384,
     /* A frame of the client protocol that every release accepts: an answer with many values, for example. */
     LIMIT_FRAME_BYTES = 4 * 1024 * 1024,
-    /* A frame with a large write, or with a large value for a client that accepts it (Request.large_answer). */
+    /* A frame with a large write, or with a large value for a client that sends Request.large_answer. */
     LIMIT_LARGE_FRAME_BYTES = LIMIT_TRANSACTION_BYTES,
     /* The keys of a native request, and of a load. */
     LIMIT_REQUEST_KEYS = 4096,

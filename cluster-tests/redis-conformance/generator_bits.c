@@ -15,7 +15,7 @@ static void word_bit(struct generator *g, struct step *step)
     add_bit_number(g, step, "", generator_chance(g, 96) ? (int)generator_draw(g, 2) : 2);
 }
 
-/* Add an offset that is small or invalid, also without its last digit: only Redis has strings above 16 MiB. */
+/* Add an offset that is small or invalid, also without its last digit: our strings end at 16 MiB. */
 static void word_bit_offset(struct generator *g, struct step *step)
 {
     static const char *const odd[] = {"-1", "99999999999", "9223372036854775807", "abc", "", "#1", "#-1"};

@@ -450,7 +450,7 @@ void replica_set_patient(struct replica *r, bool patient)
     r->p->patient = patient;
 }
 
-/* A follower's tick could only start an election, so it is withheld. A leader's tick also sends heartbeats. */
+/* A follower's tick could only start an election, so it is withheld. A leader's tick sends heartbeats. */
 static void tick_patiently(struct replica *r)
 {
     struct raft *raft = &r->raft;

@@ -84,8 +84,8 @@ static void port_reply(struct server_conn *conn, const Wbrpc__Request *msg, Wbrp
     if (size > most - 16) { /* `size` was computed before the id was set */
         char words[LIMIT_REFUSAL_BYTES];
         snprintf(words, sizeof words,
-            "the answer is too big for one message: %zu bytes, and the limit is %zu; %sask for fewer keys, or "
-            "not for their old values",
+            "the answer is too big for one message: %zu bytes, and the limit is %zu; %sask for fewer keys, "
+            "or not for their old values",
             size, most, msg->large_answer ? "" : "upgrade libwbcache, or ");
         port_answer_instead(conn, msg, STATUS_TOO_BIG, words);
         return;

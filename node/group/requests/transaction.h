@@ -56,9 +56,9 @@ const char *transaction_string_limit_cause(const struct transaction *t, struct b
 bool transaction_check_members(struct transaction *t, uint64_t n);
 /* Has a write of @t been refused? Then none is done, and the function should return at once. */
 bool transaction_is_refused(const struct transaction *t);
-/* Write @key, one of the request's keys. Takes over the reference to @value. An expiry that is not after transaction_now_ms makes it a delete. Only the last write of
- * a key is logged, unless transaction_pin_version was called for an earlier one. Not allowed in a stale or
- * read-only request. */
+/* Write @key, one of the request's keys. Takes over the reference to @value. An expiry that is not after
+ * transaction_now_ms makes it a delete. Only the last write of a key is logged, unless
+ * transaction_pin_version was called for an earlier one. Not allowed in a stale or read-only request. */
 void transaction_put(
     struct transaction *t, struct bytes key, uint8_t type, struct value *value, uint64_t expires_at_ms);
 void transaction_delete(struct transaction *t, struct bytes key);
@@ -108,8 +108,8 @@ uint64_t transaction_work(const struct transaction *t);
 void transaction_add_work(struct transaction *t, uint64_t bytes);
 /* The size of the values that the transaction has written so far. */
 uint64_t transaction_written_bytes(const struct transaction *t);
-/* Do these values fit into a log entry? Otherwise like transaction_check_members. A function need not ask, but
- * can stop early if it does. */
+/* Do these values fit into a log entry? Otherwise like transaction_check_members. Asking is optional: it
+ * lets a function stop early. */
 bool transaction_check_written_bytes(struct transaction *t);
 /* If the group would refuse the writes so far with TOO_BIG, drop them, so that the function can write
  * something else, and return the reason. Otherwise return NULL. Only for strings, and not in a draft. */
