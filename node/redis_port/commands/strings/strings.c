@@ -19,6 +19,10 @@ bool redis_string_fits_key(struct redis_call *c, struct bytes key, uint64_t byte
     if (bytes <= LIMIT_VALUE_BYTES || bytes <= transaction_string_bytes_max(c->t, key)) {
         return true;
     }
+    if (bytes > 512 * 1024 * 1024) { /* Redis refuses this size too, in exactly these words */
+        resp_error(c->out, "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+        return false;
+    }
     resp_error_of(c->out,
         "ERR string exceeds maximum allowed size (proto-max-bulk-len): %" PRIu64
         " bytes, and the limit is %zu%s",

@@ -408,7 +408,8 @@ TEST_WITH(setrange_checks_offset_then_type_then_length, begin, end)
     assert_says(t, "SETRANGE hash 9223372036854775807 \"\"", WRONGTYPE);
     assert_says(t, "SETRANGE none 9223372036854775807 \"\"", ":0"); /* writes nothing, whatever the offset */
     assert_says(t, "EXISTS none", ":0");
-    assert_says(t, "SETRANGE none 9223372036854775807 v", TOO_LONG(9223372036854775808));
+    assert_says(t, "SETRANGE none 9223372036854775807 v",
+        "-ERR string exceeds maximum allowed size (proto-max-bulk-len)");
     assert_says(t, "SET k abc", "+OK");
     assert_says(t, "SETRANGE k 9223372036854775807 \"\"", ":3");
 }
