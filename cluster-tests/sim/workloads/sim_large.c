@@ -193,7 +193,10 @@ const char *sim_large_find_unsettled(struct sim *sim)
         if (leader == NULL || group_state(leader->group)->quarantined > 0) {
             return "a group has no leader, or rows in quarantine,";
         }
-        if (row != NULL && row->expires_at_ms != 0 &&
+        /* After a loss the leader may have a newer copy than the row, and that copy decides. */
+        const bool is_shadowed =
+            (sim->large->lost >> i & 1) != 0 && state_find(group_state(leader->group), large_key(i)) != NULL;
+        if (row != NULL && !is_shadowed && row->expires_at_ms != 0 &&
             row->expires_at_ms < sim->history.groups[group].stamp_ms + SOON_MS) {
             return "a key of large values has not expired";
         }

@@ -127,6 +127,7 @@ static void run_large_command(struct large_client *client, unsigned i, struct tr
         add_argument(&words, c, bytes_of(word, len));
         word += len;
     }
+    CHECK(words.n > 0);
     CHECK(redis_command_run(&(struct redis_call){.command = redis_command_find(words.all[0]),
         .args = words.all,
         .n = words.n,
