@@ -2,7 +2,8 @@
  * values grow and shrink across a small line.
  *
  * A model (sim_large_model.c) runs the same commands in the order of the log. What all keys have after a
- * transaction is a *moment*. Each function that takes a `struct sim` or a replica does nothing in other runs. */
+ * transaction is a *moment*. Each function that takes a `struct sim` or a replica does nothing in other
+ * runs. */
 #ifndef WB_SIM_LARGE_H
 #define WB_SIM_LARGE_H
 

@@ -31,7 +31,8 @@ COMMENT ON VIEW wb.entry_text IS
     'Table entry with key and value as text, for all who may read that table. Bytes that are no text are '
     'written as bytea is, in hexadecimal digits.';
 
--- The members of each value, whether its own row has them or its buckets do (node/state/values/large_value.h).
+-- The members of each value, whether its own row has them or its buckets do
+-- (node/state/values/large_value.h).
 CREATE OR REPLACE FUNCTION wb.entry_member_rows()
 RETURNS TABLE (key bytea, type text, member text, value text, ordinal bigint, expires_at timestamptz)
 LANGUAGE sql STABLE AS $$

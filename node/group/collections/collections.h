@@ -9,8 +9,8 @@
  * - A follower has a collection only if it is about to become leader. That collection follows the applied
  *   log.
  *
- * The tree of a large value (large_trees.h) is a collection, too. It has no mapping, and its key is an inner key
- * of the kind INNER_TREE. */
+ * The tree of a large value (large_trees.h) is a collection, too. It has no mapping, and its key is an inner
+ * key of the kind INNER_TREE. */
 #ifndef WB_NODE_COLLECTIONS_H
 #define WB_NODE_COLLECTIONS_H
 
@@ -104,8 +104,8 @@ struct collection *collections_find_of_row(
     const struct collections *cs, const struct maps *maps, struct bytes key, struct bytes *member);
 /* Add an empty collection in COLLECTION_PAGING. */
 struct collection *collections_add(struct collections *cs, const struct map *map, struct bytes key);
-/* The same for the large value with @head in the key @owner. Takes over the reference to @copied, the tree of a
- * copy; NULL: the tree is to be assembled. */
+/* The same for the large value with @head in the key @owner. Takes over the reference to @copied, the tree of
+ * a copy; NULL: the tree is to be assembled. */
 struct collection *collections_add_large(
     struct collections *cs, const struct large_head *head, struct bytes owner, struct value *copied);
 struct collection *collections_find_large(const struct collections *cs, struct large_id id);
@@ -125,7 +125,8 @@ uint64_t collections_evict_one(struct collections *cs, uint64_t used_ms);
 
 /* Give the collection @value (may be NULL) of @map the form that fits its size. Takes over the reference. */
 struct value *collections_shape(const struct collections *cs, const struct map *map, struct value *value);
-/* May a command turn a hash, a set or a sorted set of @old_bytes in the flat form into @value (may be NULL)? */
+/* May a command turn a hash, a set or a sorted set of @old_bytes in the flat form into @value (may be
+ * NULL)? */
 bool collections_has_room(const struct collections *cs, uint64_t old_bytes, const struct value *value);
 /* May @value (may be NULL) be the value of a mapped collection? */
 bool collections_fit(const struct collections *cs, const struct value *value);

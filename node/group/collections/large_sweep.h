@@ -1,10 +1,10 @@
 /* Deletes the buckets of large values (node/state/values/large_value.h) whose head is gone: it was deleted,
  * overwritten, has expired, or was never written.
  *
- * A pass lists the group's anchors in wb.entry. For each, a transaction of the leader's own reads the key that
- * the anchor names. If that key has no head of the anchor's id, it never will. Then the transaction deletes
- * some of the buckets, and leaves the range of the others in the anchor, so any later leader can go on.
- * Passes end when a group has no large value. Pure. */
+ * A pass lists the group's anchors in wb.entry. For each, a transaction of the leader's own reads the key
+ * that the anchor names. If that key has no head of the anchor's id, it never will. Then the transaction
+ * deletes some of the buckets, and leaves the range of the others in the anchor, so any later leader can go
+ * on. Passes end when a group has no large value. Pure. */
 #ifndef WB_NODE_LARGE_SWEEP_H
 #define WB_NODE_LARGE_SWEEP_H
 

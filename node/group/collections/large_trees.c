@@ -1,5 +1,5 @@
-/* Nothing writes the buckets while their tree is assembled, because a write needs the tree. A step checks that
- * the head is still the same, and the steps go from the last bucket to the first.
+/* Nothing writes the buckets while their tree is assembled, because a write needs the tree. A step checks
+ * that the head is still the same, and the steps go from the last bucket to the first.
  *
  * A database that was restored beyond the retention may lack a split that the head has. The tree then has
  * other members than the head says, and the steps go on through the numbers of the buckets that were split.

@@ -1,7 +1,7 @@
-/* The buckets of an id belong to one head. A key keeps the id of the head that it had. It takes over the id of
- * another key of its slot that the transaction overwrites, so a RENAME writes no bucket. Any other tree gets a
- * new id, and all its buckets are written: in this transaction if they are few, else beforehand, as a *copy*
- * that has no head yet (collections/large_trees.h). */
+/* The buckets of an id belong to one head. A key keeps the id of the head that it had. It takes over the id
+ * of another key of its slot that the transaction overwrites, so a RENAME writes no bucket. Any other tree
+ * gets a new id, and all its buckets are written: in this transaction if they are few, else beforehand, as a
+ * *copy* that has no head yet (collections/large_trees.h). */
 #include "node/group/requests/large_write.h"
 
 #include <stdlib.h>
@@ -307,8 +307,8 @@ static void store_large_value(struct large_write *w, bool *copied)
 
 /* ---- All writes ---- */
 
-/* Fill in @out if @write is to be a large value. A tree that is too small for that becomes flat. A value stays
- * large down to three quarters of the line, so that no series of writes converts it back and forth. */
+/* Fill in @out if @write is to be a large value. A tree that is too small for that becomes flat. A value
+ * stays large down to three quarters of the line, so that no series of writes converts it back and forth. */
 static bool begin_large_write(struct transaction *t, struct transaction_write *write, struct large_write *out)
 {
     *out = (struct large_write){.t = t, .key = write->key, .head.type = write->type};

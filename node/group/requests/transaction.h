@@ -37,8 +37,8 @@ struct transaction_value {
  * (node/state/values/large_value.h) this returns the head, with the head's type; it can be written to any key
  * like other values. A hash, a set, a sorted set or a list may also be a tree (value_form.h). */
 void transaction_get(struct transaction *t, struct bytes key, struct transaction_value *out);
-/* The same, for a function that looks at the members: it gets a tree with the ordinary type in place of a head.
- * If the tree must be assembled first, the key seems not to exist, and transaction_lacks_keys holds. */
+/* The same, for a function that looks at the members: it gets a tree with the ordinary type in place of a
+ * head. If the tree must be assembled first, the key seems not to exist, and transaction_lacks_keys holds. */
 void transaction_get_members(struct transaction *t, struct bytes key, struct transaction_value *out);
 /* For a key whose version is not known: return the ordinal (position) that its newest write has, or will
  * have, in the open log entry. This *pins* the write: it is not coalesced with later ones, because a client

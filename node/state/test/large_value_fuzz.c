@@ -1,4 +1,5 @@
-/* The input is an anchor, and also the texts of a head, between commas: rows that other programs can change. */
+/* The input is an anchor, and also the texts of a head, between commas: rows that other programs can
+ * change. */
 #include "node/state/values/large_value.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,5 +1,5 @@
-/* A head is encoded as a hash of texts, so that SQL can read it. An anchor is `first` and `end`, written like the
- * number in an inner key, and then the owner. */
+/* A head is encoded as a hash of texts, so that SQL can read it. An anchor is `first` and `end`, written like
+ * the number in an inner key, and then the owner. */
 #include "node/state/values/large_value.h"
 
 #include <inttypes.h>

@@ -1,19 +1,19 @@
-/* How a *large value* is stored: a hash, a set, a sorted set or a list above LIMIT_VALUE_BYTES. It consists of
- * ordinary keys of one slot (proto/inner_key.h), so a write logs and flushes only those that it changes:
+/* How a *large value* is stored: a hash, a set, a sorted set or a list above LIMIT_VALUE_BYTES. It consists
+ * of ordinary keys of one slot (proto/inner_key.h), so a write logs and flushes only those that it changes:
  *
  *   head      the value's own key. It has the expiry, and names the buckets. Each change writes it.
  *   buckets   inner keys with a few members each, as a flat value of the same type. An empty one is absent.
  *   anchor    an inner key that names the head's key. A blind SET or DEL writes only the head; the anchor
  *             then leads the sweep to the buckets that were left behind.
  *
- * A bucket has the members of a range of keys in the value's tree (value_form.h). The buckets of a list are its
- * stretches. Other types use linear hashing (Litwin, 1980) on member_name_hash. The number 1 stands for all
- * hashes, and the halves of the number k have the numbers 2k and 2k + 1. A value with n buckets has the numbers
- * from n up to 2n, and grows by splitting the first.
+ * A bucket has the members of a range of keys in the value's tree (value_form.h). The buckets of a list are
+ * its stretches. Other types use linear hashing (Litwin, 1980) on member_name_hash. The number 1 stands for
+ * all hashes, and the halves of the number k have the numbers 2k and 2k + 1. A value with n buckets has the
+ * numbers from n up to 2n, and grows by splitting the first.
  *
- * A split deletes the old bucket instead of rewriting it, and buckets are never merged. So if a database restore
- * loses a split, no retained write overwrites the members that the backup has: see collections/large_trees.c in
- * node/group. Pure. */
+ * A split deletes the old bucket instead of rewriting it, and buckets are never merged. So if a database
+ * restore loses a split, no retained write overwrites the members that the backup has: see
+ * collections/large_trees.c in node/group. Pure. */
 #ifndef WB_NODE_LARGE_VALUE_H
 #define WB_NODE_LARGE_VALUE_H
 

@@ -1,5 +1,5 @@
-/* Find, set and remove the fields of a hash, in both forms (value_form.h). In a large flat hash, an index spares
- * the walk over all fields. In all functions, @hash NULL is a hash without fields. Pure. */
+/* Find, set and remove the fields of a hash, in both forms (value_form.h). In a large flat hash, an index
+ * spares the walk over all fields. In all functions, @hash NULL is a hash without fields. Pure. */
 #ifndef WB_NODE_VALUE_HASH_H
 #define WB_NODE_VALUE_HASH_H
 
@@ -10,14 +10,14 @@ bool value_hash_find(struct value *hash, struct bytes name, struct bytes *value)
 void value_hash_find_all(struct value *hash, const struct bytes *names, uint32_t n, struct bytes *values);
 
 /* Visit about @steps fields from @cursor on (0: from the start), and return the next cursor, or 0 at the end.
- * A field that is there from the first call to the last is visited at least once, also if the hash changes its
- * form, or is built anew on another node, between the calls. Any number is a valid cursor. */
+ * A field that is there from the first call to the last is visited at least once, also if the hash changes
+ * its form, or is built anew on another node, between the calls. Any number is a valid cursor. */
 typedef void field_visit_fn(void *data, struct field field);
 uint64_t value_hash_scan(
     const struct value *hash, uint64_t cursor, uint32_t steps, field_visit_fn *visit, void *data);
 
-/* Like fields_set and fields_remove. Both return a reference to the result, which has the form of @hash and may
- * exceed LIMIT_VALUE_BYTES, or NULL if no field is left. @hash keeps its content. */
+/* Like fields_set and fields_remove. Both return a reference to the result, which has the form of @hash and
+ * may exceed LIMIT_VALUE_BYTES, or NULL if no field is left. @hash keeps its content. */
 struct value *value_hash_set(struct value *hash, const struct field *fields, uint32_t n, uint32_t *added);
 struct value *value_hash_remove(struct value *hash, const struct bytes *names, uint32_t n, uint32_t *removed);
 

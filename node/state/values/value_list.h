@@ -13,8 +13,8 @@ struct value_cursor {
     struct tree_cursor in_tree;
 };
 
-/* Put @cursor before the field or item @index, which is at most the count. In the flat form this takes a walk,
- * unless @index is the count. */
+/* Put @cursor before the field or item @index, which is at most the count. In the flat form this takes a
+ * walk, unless @index is the count. */
 void value_seek(const struct value *value, uint32_t index, struct value_cursor *cursor);
 /* Read the next field, which must exist. An item of a list is the name of a field. */
 static inline struct field value_next(struct value_cursor *cursor)

@@ -67,8 +67,8 @@ void redis_lset(struct redis_call *c)
     }
 }
 
-/* Read the list args[1], and find its *@n items from the index args[2] to the index args[3]. Returns false after
- * replying with an error. */
+/* Read the list args[1], and find its *@n items from the index args[2] to the index args[3]. Returns false
+ * after replying with an error. */
 static bool read_item_range(
     struct redis_call *c, struct container *list, struct value_cursor *place, uint32_t *n)
 {

@@ -86,8 +86,8 @@ void redis_linsert(struct redis_call *c)
     resp_integer(c->out, count + 1);
 }
 
-/* Return the indexes of the next @wanted matches of @search, or of all if it has fewer, and set *@n. The caller
- * frees them. */
+/* Return the indexes of the next @wanted matches of @search, or of all if it has fewer, and set *@n. The
+ * caller frees them. */
 static uint32_t *item_search_collect(struct item_search *search, uint64_t wanted, uint32_t *n)
 {
     const uint32_t left = search->end - search->next.index;

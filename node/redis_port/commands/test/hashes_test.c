@@ -194,7 +194,8 @@ TEST_WITH(a_small_command_cannot_have_a_reply_of_any_size, begin, end)
         many[i] = bytes_from_text("a");
     }
     const char *refusal =
-        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time, or use HSCAN\r\n";
+        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time, "
+        "or use HSCAN\r\n";
     assert_memory_equal(fake_run_args(t, 2, many, 64).data, refusal, strlen(refusal));
     assert_memory_equal(fake_run_args(t, 2, many, 34).data, "*32\r\n", 5);
     assert_says(t, "HRANDFIELD h -1000 WITHVALUES",
