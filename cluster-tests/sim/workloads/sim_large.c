@@ -102,17 +102,6 @@ static void disturb_large_values(struct sim_large *l)
 
 /* ---- The run ---- */
 
-/* A small budget makes the sweep take several steps, but leaves no room for the search for expired rows. */
-static void restore_dirty_budget(struct sim *sim)
-{
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
-        struct sim_replica *s = sim_ready_leader(sim, g);
-        if (s != NULL) {
-            s->group->context.config.dirty_entries_max = sim->large->dirty_entries_max;
-        }
-    }
-}
-
 static void on_large_tick(struct sim_event *event)
 {
     struct sim_large *l = list_entry(event, struct sim_large, tick);
@@ -120,7 +109,6 @@ static void on_large_tick(struct sim_event *event)
     if (sim->faults_over) { /* the last reads must find the trees that the run has left */
         sim->group_memory_bytes = UINT64_MAX;
         sim->evict_permille = 0;
-        restore_dirty_budget(sim);
     } else {
         disturb_large_values(l);
     }
@@ -145,7 +133,6 @@ static void configure_for_large_values(struct sim *sim)
     config->large_line_bytes = (uint32_t)sim_between(clock, 600, 1500);
     config->collection_page_rows = (uint32_t)sim_between(clock, 2, 20);
     config->dirty_bytes_max = 1000000;
-    sim->large->dirty_entries_max = config->dirty_entries_max;
     config->dirty_entries_max = sim_chance(clock, 300) ? 120 : config->dirty_entries_max;
     config->flush.batch_rows *= MORE;
     config->flush.batch_bytes = (config->flush.batch_bytes + 200) * MORE;
@@ -168,7 +155,7 @@ void sim_large_start(struct sim *sim)
     l->sim = sim;
     l->evict_permille = sim_chance(clock, 700) ? (unsigned)sim_random(clock, 300) : 0;
     l->sweep_permille = sim_chance(clock, 800) ? (unsigned)sim_random(clock, 300) : 0;
-    l->log_full_permille = sim->config->seed % 2 == 0 ? (unsigned)sim_between(clock, 10, 60) : 0;
+    l->log_full_permille = sim_chance(clock, 500) ? (unsigned)sim_random(clock, 60) : 0;
     l->moments = xmalloc(sizeof *l->moments);
     arena_init(&l->contents);
     for (unsigned i = 0; i < LARGE_KEYS; i++) {

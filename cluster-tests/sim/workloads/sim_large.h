@@ -92,7 +92,6 @@ struct sim_large {
     unsigned evict_permille, sweep_permille; /* in a tick */
     unsigned log_full_permille;              /* of an entry */
     uint64_t refused_until_us;               /* the database refuses some rows */
-    uint64_t dirty_entries_max;              /* of a plain run */
 
     /* sim_check_large.c */
     struct large_moment {

@@ -122,10 +122,17 @@ void expiry_turn(struct expiry *x)
 
 /* ---- Rows in the database ---- */
 
+/* Has the dirty budget room for the deletes of a page? Half of a smaller budget is enough. */
+static bool group_has_room_for_page(const struct group_context *g)
+{
+    uint64_t half = g->config.dirty_entries_max / 2;
+    return !group_over_budget(g, 0, half < SEARCH_KEYS ? half : SEARCH_KEYS);
+}
+
 static bool group_takes_expired_rows(const struct group_context *g)
 {
     return group_serves(g) && !group_requests_are_held(g) && g->loads.n < EXPIRY_LOADS_MAX &&
-           !group_over_budget(g, 0, SEARCH_KEYS);
+           group_has_room_for_page(g);
 }
 
 static bool group_has_budget_to_spare(const struct group_context *g)
@@ -172,7 +179,7 @@ static enum expired_row take_expired_row(struct group_context *g, struct bytes k
     struct key_lookup k;
     key_lookup(g, key, VIEW_NEWEST, g->state.stamp_ms, &k);
     if ((k.entry != NULL && state_entry_quarantine(k.entry) != NULL) ||
-        (map != NULL && group_table_exceeds_share(g, map, 0)) || group_over_budget(g, 0, SEARCH_KEYS)) {
+        (map != NULL && group_table_exceeds_share(g, map, 0)) || !group_has_room_for_page(g)) {
         return EXPIRED_ROW_STAYS;
     }
     if (k.state != KEY_NOT_LOADED && k.pending == NULL && k.entry != NULL && !state_entry_dirty(k.entry)) {

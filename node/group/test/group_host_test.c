@@ -94,6 +94,17 @@ TEST_WITH(one_search_finds_the_expired_rows_of_all_groups, setup, teardown)
     }
 }
 
+TEST_WITH(a_group_with_a_small_dirty_budget_takes_expired_rows_too, setup, teardown)
+{
+    struct two *t = *state;
+    const struct bytes key = bytes_from_text("b");
+    t->active.group->context.config.dirty_entries_max = 64;
+    pass(t, 6000);
+    group_loader_events.expired_found(t->resting.group, 0, &key, 1);
+    pass(t, 0);
+    assert_int_equal(t->active.load_keys, 1);
+}
+
 /* Answer the search with @n keys of group 1. */
 static void find_keys_of_group_1(struct two *t, uint32_t n)
 {
