@@ -125,7 +125,7 @@ class Sequence:
                      ["HSETNX", key, field, "x"], ["HINCRBY", key, "n%d" % (n % 5), n], ["HDEL", key, field],
                      ["HSET", key, field, "y" * self.chance.choice([0, 20000])], ["HSTRLEN", key, field]],
             "set": [["SISMEMBER", key, member], ["SCARD", key], ["SMOVE", key, other, member],
-                    ["SINTERCARD", 2, key, other], ["SUNIONSTORE", other, key, other], ["SADD", key, n]],
+                    ["SINTERCARD", 2, key, other], ["SUNIONSTORE", other, key], ["SADD", key, n]],
             "zset": [["ZRANK", key, member], ["ZINCRBY", key, 3, member], ["ZRANGE", key, index, index + 2],
                      ["ZCOUNT", key, n, 9 * n], ["ZPOPMAX", key, 2], ["ZSCORE", key, member],
                      ["ZRANGESTORE", other, key, 0, n], ["ZREMRANGEBYRANK", key, index, index + 9]],

@@ -174,9 +174,9 @@ def scripts_have_the_rights_of_their_user(site):
 def every_native_operation_is_guarded(site):
     for_all = {"status", "flush", "wait"}
     reads = {"get", "exists", "inspect", "hget", "scan", "scan_all", "key_status", "incr", "hincr",
-             "members"}
+             "members", "page"}
     writes = {"set", "del", "append", "expire", "hset", "hreplace", "hdel", "incr", "hincr", "forget_key",
-              "open_session", "add", "append_row", "replace_members"}
+              "open_session", "add", "append_row", "replace_members", "add_members"}
     body = {"key": FOREIGN, "keys": [OWN, FOREIGN], "value": "1", "fields": "\1\0\0\0\1f\0", "type": 2,
             "entries": [{"key": OWN, "value": "1"}, {"key": FOREIGN, "value": "1"}]}
     assert for_all | reads | writes < set(OPERATIONS)

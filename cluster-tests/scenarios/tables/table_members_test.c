@@ -249,9 +249,10 @@ APP_TEST(a_large_board_is_copied_to_a_value)
     cache(a, "COPY board:9 {board:9}copy", "1");
     cache(a, "ZREVRANGE {board:9}copy 0 0 WITHSCORES", "p11999 11999");
     sql(a, "INSERT INTO scores SELECT 10, rpad(n::text, 500, '.'), n FROM generate_series(1, 2200) AS n", "");
-    cache(a, "RENAME board:10 {board:10}old", "TOOBIG*cannot be copied or renamed*");
-    cache(a, "ZCARD board:10", "2200");
+    cache(a, "RENAME board:10 {board:10}old", "OK");
+    cache(a, "ZCARD board:10", "0");
     all_flushed(a);
+    sql(a, "SELECT count(*) FROM wb.entry_member WHERE key = '{board:10}old'", "2200");
 }
 
 APP_TEST(a_row_that_others_make_too_large_ends_its_hash)
