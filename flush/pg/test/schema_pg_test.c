@@ -198,7 +198,7 @@ TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_the_last_ste
     assert_text(
         "SELECT array_agg(proname ORDER BY proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
         " AND has_function_privilege('public', oid, 'EXECUTE')",
-        "{entry_escape,entry_text_rows}");
+        "{entry_escape,entry_member_rows,entry_text_rows}");
 }
 
 TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, create_roles, drop_roles)
