@@ -10,13 +10,6 @@
 #include "proto/base/check.h"
 #include "proto/slot.h"
 
-static void transaction_announce_work(const struct transaction *t)
-{
-    if (t->context->env.announce_work != NULL) {
-        t->context->env.announce_work(t->context->env.data);
-    }
-}
-
 void transaction_begin(struct transaction *t, struct group_request *r)
 {
     /* Set each member instead of zeroing the struct: the write set is large. */
@@ -49,11 +42,6 @@ void transaction_deinit(struct transaction *t)
     }
 }
 
-const struct map *transaction_map(const struct transaction *t, struct bytes key)
-{
-    return maps_find(t->context->state.maps, key);
-}
-
 uint64_t transaction_now_ms(const struct transaction *t)
 {
     return t->stamp_ms;
@@ -69,28 +57,9 @@ uint64_t transaction_work(const struct transaction *t)
     return t->work;
 }
 
-void transaction_add_work(struct transaction *t, uint64_t bytes)
-{
-    enum { LONG_WORK_BYTES = 4 * LIMIT_VALUE_BYTES };
-    t->work += bytes;
-    if (t->work >= LONG_WORK_BYTES && t->work - bytes < LONG_WORK_BYTES) {
-        transaction_announce_work(t);
-    }
-}
-
 uint64_t transaction_written_bytes(const struct transaction *t)
 {
     return t->writes.value_bytes;
-}
-
-bool transaction_check_written_bytes(struct transaction *t)
-{
-    if (t->writes.value_bytes <= transaction_bytes_max(t)) {
-        return true;
-    }
-    transaction_refuse_size(t, "the command or transaction writes too many bytes", t->writes.value_bytes,
-        transaction_bytes_max(t), transaction_level_cause(t));
-    return false;
 }
 
 /* ---- Writes ---- */
@@ -101,11 +70,6 @@ size_t transaction_string_bytes_max(const struct transaction *t, struct bytes ke
     return large ? LIMIT_LARGE_VALUE_BYTES : LIMIT_VALUE_BYTES;
 }
 
-const char *transaction_string_limit_cause(const struct transaction *t, struct bytes key)
-{
-    return transaction_map(t, key) != NULL ? " for a mapped row" : transaction_level_cause(t);
-}
-
 static bool transaction_check_string(struct transaction *t, struct bytes key, size_t bytes)
 {
     if (bytes <= LIMIT_VALUE_BYTES || bytes <= transaction_string_bytes_max(t, key)) {
@@ -114,11 +78,6 @@ static bool transaction_check_string(struct transaction *t, struct bytes key, si
     transaction_refuse_size(t, "the string has too many bytes", bytes, transaction_string_bytes_max(t, key),
         transaction_string_limit_cause(t, key));
     return false;
-}
-
-bool transaction_is_refused(const struct transaction *t)
-{
-    return t->refused || t->too_big != NULL;
 }
 
 /* May @key, which has no mapping, get a value? A key like user:007 must not be created beside the rows

@@ -1,9 +1,50 @@
-/* What the writes of transaction.c and of member_write.c share. */
+/* What the reads and the writes of a transaction share: its mappings, its work, and its refusal. */
 #include "node/group/requests/transaction_internal.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
+
+void transaction_announce_work(const struct transaction *t)
+{
+    if (t->context->env.announce_work != NULL) {
+        t->context->env.announce_work(t->context->env.data);
+    }
+}
+
+const struct map *transaction_map(const struct transaction *t, struct bytes key)
+{
+    return maps_find(t->context->state.maps, key);
+}
+
+void transaction_add_work(struct transaction *t, uint64_t bytes)
+{
+    enum { LONG_WORK_BYTES = 4 * LIMIT_VALUE_BYTES };
+    t->work += bytes;
+    if (t->work >= LONG_WORK_BYTES && t->work - bytes < LONG_WORK_BYTES) {
+        transaction_announce_work(t);
+    }
+}
+
+bool transaction_check_written_bytes(struct transaction *t)
+{
+    if (t->writes.value_bytes <= transaction_bytes_max(t)) {
+        return true;
+    }
+    transaction_refuse_size(t, "the command or transaction writes too many bytes", t->writes.value_bytes,
+        transaction_bytes_max(t), transaction_level_cause(t));
+    return false;
+}
+
+const char *transaction_string_limit_cause(const struct transaction *t, struct bytes key)
+{
+    return transaction_map(t, key) != NULL ? " for a mapped row" : transaction_level_cause(t);
+}
+
+bool transaction_is_refused(const struct transaction *t)
+{
+    return t->refused || t->too_big != NULL;
+}
 
 void transaction_refuse(struct transaction *t, const char *format, ...)
 {

@@ -180,7 +180,7 @@ TEST(damage_with_a_valid_checksum_is_rejected_or_harmless)
 /* ---- Snapshots that no replica can have written ---- */
 
 static Wbsnap__Batch no_places = {.base = PROTOBUF_C_MESSAGE_INIT(&wbsnap__batch__descriptor), .id = 10};
-static uint8_t big[LIMIT_EVENT_BYTES + 1];
+static uint8_t big[LIMIT_LARGE_VALUE_BYTES + 1];
 static ProtobufCMessageUnknownField unknown_field = {
     .tag = 99, .wire_type = PROTOBUF_C_WIRE_TYPE_VARINT, .len = 1, .data = (uint8_t *)"\1"};
 
@@ -234,7 +234,7 @@ static ProtobufCMessageUnknownField unknown_field = {
         m->queue[0]->base.unknown_fields = &unknown_field)                                                   \
     X("key twice in the queue", m->queue[2]->key = m->queue[1]->key)                                         \
     X("too big a key", m->queue[2]->key = pb_borrow(bytes_of(big, LIMIT_KEY_BYTES + 1)))                     \
-    X("too big a value", m->queue[1]->value = pb_borrow(bytes_of(big, LIMIT_EVENT_BYTES + 1)))               \
+    X("too big a value", m->queue[1]->value = pb_borrow(bytes_of(big, LIMIT_LARGE_VALUE_BYTES + 1)))         \
     X("too big a type", m->queue[1]->type = 256)                                                             \
     X("default type written out", m->queue[0]->has_type = 1)                                                 \
     X("tied as false", m->queue[0]->has_tied = 1)                                                            \

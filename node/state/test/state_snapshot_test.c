@@ -347,7 +347,7 @@ TEST(a_value_is_restored_only_if_it_has_the_encoding_of_its_type)
         ROW(VALUE_ZSET, TWO "\1x" SCORE("\0\0") "\1x" SCORE("\0\x40"), false),
         ROW(VALUE_ZSET, ONE "\1x" SCORE("\xf8\x7f"), false), /* NaN */
         ROW(VALUE_ZSET, ONE "\1x\1y", false),
-        ROW(VALUE_LIST + 1, ONE "\1x\0", false),
+        ROW(VALUE_LARGE_LIST + 1, ONE "\1x\0", false),
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct state s, other;

@@ -132,6 +132,8 @@ def write_completion(program, help_text, commands):
     for text in (help_text, *commands.values()):
         for option, value in re.findall(r"(?m)^(--[a-z-]+) (\S+)", "\n".join(terms(text))):
             choices = value.replace("|", " ") if "|" in value else ""
+            if choices and choices in values.get(option, ""):
+                continue  # another command has these choices and more
             values[option] = "files=yes" if value in ("FILE", "FOLDER") else f"offer='{choices}'"
     for short, option in re.findall(r"(-\w), (--[a-z-]+) [A-Z]", help_text):
         values[short] = values[option]

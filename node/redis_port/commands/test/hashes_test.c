@@ -199,9 +199,9 @@ TEST_WITH(a_small_command_cannot_have_a_reply_of_any_size, begin, end)
     assert_memory_equal(fake_run_args(t, 2, many, 64).data, refusal, strlen(refusal));
     assert_memory_equal(fake_run_args(t, 2, many, 34).data, "*32\r\n", 5);
     assert_says(t, "HRANDFIELD h -1000 WITHVALUES",
-        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time");
+        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time, or use HSCAN");
     assert_says(t, "HRANDFIELD h -9223372036854775807",
-        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time");
+        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time, or use HSCAN");
     free(big);
 }
 

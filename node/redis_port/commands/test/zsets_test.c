@@ -261,13 +261,13 @@ TEST_WITH(the_largest_flat_value_can_be_read_and_trimmed, begin, end)
     struct transaction *t = *state;
     put_zset(t, "z", numbered_zset(69904, 5));
     assert_reply_begins(t, "ZRANGE z 0 -1 WITHSCORES", "*139808\r\n");
-    assert_says(t, "ZREMRANGEBYRANK z 2 30001", ":30000");
-    assert_says(t, "ZRANGE z 1 2 WITHSCORES", "*4 $5 00001 $1 1 $5 30002 $5 30002");
-    assert_says(t, "ZREVRANK z 00000", ":39903");
     t->map = &(struct map){0};
     assert_reply_begins(t, "ZPOPMAX z 100000", TOO_MANY_CHANGED);
     t->map = NULL;
-    assert_reply_begins(t, "ZPOPMAX z 100000", "*79808\r\n$5\r\n69903\r\n");
+    assert_says(t, "ZREMRANGEBYRANK z 2 66001", ":66000");
+    assert_says(t, "ZRANGE z 1 2 WITHSCORES", "*4 $5 00001 $1 1 $5 66002 $5 66002");
+    assert_says(t, "ZREVRANK z 00000", ":3903");
+    assert_reply_begins(t, "ZPOPMAX z 100000", "*7808\r\n$5\r\n69903\r\n");
     assert_says(t, "EXISTS z", ":0");
 }
 
