@@ -366,7 +366,9 @@ def processor_us(site):
         return sum(int(task.read_text().split()[0]) for task in tasks)
     server = int(site._env("WBCACHE_PG_PID"))
     backends = Path("/proc/%d/task/%d/children" % (server, server)).read_text().split()
-    return [sum(map(of, pids)) / 1000 for pids in (map(site.pid, site.members), map(int, backends))]
+    ended_ticks = sum(map(int, Path("/proc/%d/stat" % server).read_text().split()[15:17]))
+    return [sum(map(of, map(site.pid, site.members))) / 1000,
+            sum(map(of, map(int, backends))) / 1000 + ended_ticks * 1e6 / os.sysconf("SC_CLK_TCK")]
 
 
 def print_cost_of_a_write(site, client, kind, key, first):

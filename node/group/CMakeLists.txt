@@ -16,7 +16,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   requests/operation.c requests/operation_hash.c requests/outcome.c requests/ready_queue.c
   requests/request_order.c requests/request_queue.c requests/row_write.c requests/scan.c
   requests/stopwatches.c requests/transaction.c requests/write_set.c stamp.c
-  requests/own_writes.c near_limits.c)
+  requests/own_writes.c near_limits.c near_limits_measure.c)
 target_link_libraries(group_core PUBLIC state_core flush_core)
 
 if(BUILD_TESTING)

@@ -22,6 +22,11 @@ struct near_limit {
     uint64_t bytes, limit;
 };
 
+static inline bool is_near_limit(uint64_t bytes, uint64_t limit)
+{
+    return bytes > 0 && bytes >= limit / 4 * 3;
+}
+
 void near_limits_deinit(struct near_limits *near);
 /* @key has @bytes of a @limit. */
 void near_limits_note(struct near_limits *near, struct bytes key, uint64_t bytes, uint64_t limit);

@@ -253,6 +253,8 @@ APP_TEST(a_large_board_is_copied_to_a_value)
     cache(a, "ZCARD board:10", "0");
     all_flushed(a);
     sql(a, "SELECT count(*) FROM wb.entry_member WHERE key = '{board:10}old'", "2200");
+    cache(a, "DEL {board:10}old", "1");
+    sql_soon(a, "SELECT count(*) FROM wb.entry WHERE key LIKE '~part~:%'", "0");
 }
 
 APP_TEST(a_row_that_others_make_too_large_ends_its_hash)

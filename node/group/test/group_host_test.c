@@ -1,7 +1,7 @@
 /* Two groups of one node: which get a turn, and the search and the heartbeat that they share. */
 #include "node/group/group_host.h"
 
-#include "node/group/group_context.h"
+#include "node/group/group_private.h"
 #include "node/group/test/group_fixture.h"
 
 struct two {

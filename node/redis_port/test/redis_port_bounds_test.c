@@ -204,7 +204,7 @@ TEST(commands_over_all_keys_are_spread_over_turns)
 
 TEST(transaction_fails_if_it_reads_large_strings_too_often)
 {
-    enum { BIG = 4000 * 1000 };
+    enum { BIG = 1000 * 1000 };
     static char value[BIG];
     struct bytes set[] = {bytes_from_text("SET"), bytes_from_text("h"), bytes_of(value, BIG)};
     struct redis_bench b;
@@ -218,7 +218,7 @@ TEST(transaction_fails_if_it_reads_large_strings_too_often)
         assert_asked(&b, "MULTI", OK);
         assert_asked(&b, "SET {h}2 x", QUEUED);
         for (int i = 0; i < (many ? 180 : 60); i++) {
-            assert_reply(redis_bench_send(&b, b.conn, "STRLEN h"), QUEUED);
+            assert_reply(redis_bench_send(&b, b.conn, "EXISTS h h h h"), QUEUED);
         }
         assert_begins(redis_bench_ask(&b, b.conn, "EXEC"), many ? "-TOOBIG " : "*61\r\n");
         assert_asked(&b, "GETDEL {h}2", many ? "$-1\r\n" : "$1\r\nx\r\n"); /* none of its commands has run */
