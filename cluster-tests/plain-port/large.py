@@ -168,11 +168,11 @@ def random_sequences_cross_the_line_in_both_directions(site):
             sequence, forms = Sequence(kind, random.Random(seed)), [""]
             key = sequence.keys[0]
             while len(forms) < 2 + 2 * site.rounds:
-                if real.call("TYPE", key) == "string":
-                    real.call("DEL", key), ours.call("DEL", key)
                 commands = sequence.commands(real.call(LENGTH[kind], key))
                 same(plain_errors(ours.pipeline(*commands)), plain_errors(real.pipeline(*commands)),
                      [command[:4] for command in commands])
+                if real.call("TYPE", key) == "string":
+                    real.call("DEL", key), ours.call("DEL", key)
                 form = "large" if (ours.call("MEMORY", "USAGE", key) or 0) > 1.1 * MIB else forms[-1]
                 if real.call(LENGTH[kind], key) < 600 and (ours.call("MEMORY", "USAGE", key) or 0) < MIB // 2:
                     form = "flat"
@@ -345,6 +345,7 @@ def a_split_and_a_rescue_keep_large_values(site):
     with real_redis(site) as real:
         for key in keys:
             fill([ours, real], key.split(":")[0], key, 0, 5500)
+        site.wbclient("scale", "--groups", "3", "--force")  # earlier tests have used several slots at once
         site.tool("scale", "3")
         site.wbclient("flush", "pause")
         for key in keys:
