@@ -43,6 +43,7 @@ struct reading {
     struct source_link *link;
     const struct source_database *database;
     bool has_usage, has_expiretime; /* the server runs MEMORY USAGE; PEXPIRETIME, from Redis 7.0 on */
+    uint64_t asked_ms;              /* the time of the newest expiry_ask, from which a PTTL counts */
     char progress[64];
     struct buf stored; /* the result of reading_stored_name */
 };
@@ -190,6 +191,7 @@ static size_t page_write(struct reading *r, const redisReply *members, unsigned 
 
 static void expiry_ask(struct reading *r, struct bytes name)
 {
+    r->asked_ms = session_wall_ms();
     source_link_send(r->link, r->has_expiretime ? "PEXPIRETIME %b" : "PTTL %b", name.data, name.len);
 }
 
@@ -199,7 +201,7 @@ static uint64_t expiry_in_reply(const struct reading *r, const redisReply *reply
     if (reply->integer < 0) {
         return reply->integer == -1 ? 0 : 1;
     }
-    return (uint64_t)reply->integer + (r->has_expiretime ? 0 : session_wall_ms());
+    return (uint64_t)reply->integer + (r->has_expiretime ? 0 : r->asked_ms);
 }
 
 static void reading_write_string(

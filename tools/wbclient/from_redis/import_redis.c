@@ -80,10 +80,18 @@ static bool word_has_from(struct bytes word)
     return bytes_begin_with(word, bytes_from_text("--from="));
 }
 
+/* Such as a mistyped option with a URL. The messages about files would repeat the password. */
+static bool word_may_have_password(struct bytes word)
+{
+    const char *scheme_end = strstr((const char *)word.data, "://");
+    return scheme_end != NULL && strchr(scheme_end, '@') != NULL;
+}
+
 bool import_redis_is_meant(const struct bytes *args, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
-        if (args_is(args[i], "--from") || word_has_from(args[i]) || source_url_has_scheme(args[i])) {
+        if (args_is(args[i], "--from") || word_has_from(args[i]) || source_url_has_scheme(args[i]) ||
+            (word_may_have_password(args[i]) && (i == 0 || !args_is(args[i - 1], "--pattern")))) {
             return true;
         }
     }
@@ -220,13 +228,30 @@ static int redis_prepare(struct redis_import *im)
 
 /* ---- The steps ---- */
 
+/* The keys of a database above 15 were imported under another number, where --prune would not expect them. */
+static bool redis_may_prune(struct redis_import *im)
+{
+    for (size_t i = 0; i < im->source.n_servers; i++) {
+        const struct source_server *server = &im->source.servers[i];
+        if (im->source.access.url.database == SOURCE_ALL_DATABASES && server->n_databases > 0 &&
+            server->databases[server->n_databases - 1].number >= KEY_DATABASES) {
+            import_writer_stop(&im->writer, 0, WBCACHE_INVALID,
+                "the source has a database above 15, and --prune would delete what --into has made of it: "
+                "import each database alone, as redis://HOST/0");
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool redis_run_steps(struct redis_import *im)
 {
     struct import_writer *w = &im->writer;
     if (im->s->cache != NULL) {
         import_writer_learn_cluster(w, 0);
     }
-    if (w->stopped_at != 0 || !source_survey(&im->source) || !copy_keys(&im->copy)) {
+    if (w->stopped_at != 0 || !source_survey(&im->source) || (im->copy.prune && !redis_may_prune(im)) ||
+        !copy_keys(&im->copy)) {
         return false;
     }
     import_writer_run(w);
@@ -308,16 +333,20 @@ static void redis_print_notes(const struct redis_import *im)
     if (im->s->cache == NULL && im->writer.stopped_at == 0) {
         session_say(im->s, "note: without a cluster, the default limits apply, and no mapping is checked");
     }
+    if (im->writer.dry_run && im->writer.stopped_at == 0 && json_object_size(im->source.calls) == 0) {
+        session_say(im->s, "note: the source does not tell which commands it has run, so none was checked");
+    }
     if (im->source_written && !im->writer.dry_run) {
-        session_say(
-            im->s, "note: the source was written meanwhile: stop its writers, and repeat with --prune");
+        session_say(im->s,
+            "note: the source was written or saved meanwhile: stop its writers, and repeat with --prune");
     }
 }
 
 static void redis_print_report(const struct redis_import *im)
 {
     const struct import_writer *w = &im->writer;
-    json_t *lacking = w->dry_run && w->stopped_at == 0 ? redis_lacking_commands(im) : NULL;
+    const bool knows_calls = w->stopped_at == 0 && json_object_size(im->source.calls) > 0;
+    json_t *lacking = w->dry_run && knows_calls ? redis_lacking_commands(im) : NULL;
     if (im->s->json) {
         session_print_json(json_pack("{s:b, s:b, s:b, s:I, s:I, s:I, s:I, s:I, s:b, s:o*}", "ok",
             w->worst == EXIT_DONE, "dry_run", w->dry_run, "finished", w->stopped_at == 0, "imported",

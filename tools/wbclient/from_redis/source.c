@@ -24,6 +24,17 @@ static uint64_t info_changes(const redisReply *info)
     return info_number(info->str, info->len, "\nrdb_changes_since_last_save:");
 }
 
+static uint64_t info_saved_at(const redisReply *info)
+{
+    return info_number(info->str, info->len, "\nrdb_last_save_time:");
+}
+
+static void info_run_id(const redisReply *info, char run_id[RUN_ID_BYTES])
+{
+    const char *line = strstr(info->str, "\nrun_id:"), *id = line != NULL ? line + strlen("\nrun_id:") : "";
+    snprintf(run_id, RUN_ID_BYTES, "%.*s", (int)strcspn(id, "\r\n"), id);
+}
+
 static redisReply *info_ask(struct source_link *link)
 {
     if (!source_link_is_open(link) && !source_link_open(link)) {
@@ -31,6 +42,25 @@ static redisReply *info_ask(struct source_link *link)
     }
     source_link_send(link, "INFO all");
     return source_link_expect(link, REDIS_REPLY_STRING, "INFO");
+}
+
+/* After the survey. A server that has restarted may be empty, and its cursors mean nothing. */
+static redisReply *info_ask_again(struct source_server *server)
+{
+    redisReply *info = info_ask(&server->link);
+    char run_id[RUN_ID_BYTES];
+    if (info == NULL) {
+        return NULL;
+    }
+    info_run_id(info, run_id);
+    if (strcmp(run_id, server->run_id) != 0) {
+        source_link_fail(&server->link, WBCACHE_UNAVAILABLE,
+            "it has restarted, or another server has answered: see that it still has its keys, and repeat "
+            "the import");
+        freeReplyObject(info);
+        return NULL;
+    }
+    return info;
 }
 
 /* Such a line is like "db3:keys=5,expires=0". Redis 8 has other lines that begin with "db3". */
@@ -70,11 +100,17 @@ static bool info_read(struct source *source, struct source_server *server, const
         return source_link_fail(link, WBCACHE_UNAVAILABLE,
             "it is still loading its data, or is a replica without its master: repeat the import later");
     }
+    if (info_has(info, "\nwbcache_version:")) { /* maybe the target, whose values the import would cut off */
+        return source_link_fail(link, WBCACHE_INVALID,
+            "it is a wbcache, not a Redis: copy another cluster with `wbclient export` and `import`");
+    }
     if (!info_has(info, "# Keyspace")) {
         return source_link_fail(link, WBCACHE_INVALID,
             "its INFO lists no databases: give the address of the server, not of a sentinel or a proxy");
     }
     server->changes = info_changes(info);
+    server->saved_at = info_saved_at(info);
+    info_run_id(info, server->run_id);
     for (const char *line = info->str; *line != '\0'; line += strspn(line, "\r\n")) {
         size_t len = strcspn(line, "\r\n");
         if (info_is_database(line)) {
@@ -217,10 +253,10 @@ bool source_confirm(struct source *source, bool *written)
     bool good = !source->is_cluster || slots_are_unchanged(source);
     for (size_t i = 0; good && i < source->n_servers; i++) {
         struct source_server *server = &source->servers[i];
-        redisReply *info = info_ask(&server->link);
+        redisReply *info = info_ask_again(server);
         good = info != NULL && (!source->is_cluster || slots_are_at_rest(&server->link));
-        /* A save resets the counter, so a lower number leaves it open. */
-        if (good && info_changes(info) != server->changes && info_changes(info) != 0) {
+        /* A save resets the counter, and so may hide writes. */
+        if (good && (info_changes(info) != server->changes || info_saved_at(info) != server->saved_at)) {
             *written = true;
         }
         freeReplyObject(info);
@@ -232,8 +268,12 @@ bool source_confirm(struct source *source, bool *written)
 bool source_select(struct source_server *server, int database)
 {
     struct source_link *link = &server->link;
-    if (!source_link_is_open(link) && !source_link_open(link)) {
-        return false;
+    if (!source_link_is_open(link)) {
+        redisReply *info = info_ask_again(server);
+        if (info == NULL) {
+            return false;
+        }
+        freeReplyObject(info);
     }
     source_link_send(link, "SELECT %d", database);
     redisReply *reply = source_link_receive(link);

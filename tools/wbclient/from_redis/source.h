@@ -6,6 +6,8 @@
 #include "proto/limits.h"
 #include "tools/wbclient/from_redis/source_link.h"
 
+enum { RUN_ID_BYTES = 41 };
+
 /* A database that has keys. */
 struct source_database {
     int number;
@@ -17,7 +19,9 @@ struct source_server {
     struct source_link link; /* open only while the server is read, because Redis may close idle links */
     struct source_database *databases;
     size_t n_databases;
-    uint64_t changes; /* rdb_changes_since_last_save when the import began */
+    /* From INFO, when the import began: rdb_changes_since_last_save, rdb_last_save_time, and run_id */
+    uint64_t changes, saved_at;
+    char run_id[RUN_ID_BYTES];
 };
 
 /* To begin, zero it and set `access`. */
@@ -33,10 +37,10 @@ struct source {
 /* Find the servers, their databases, and the commands that they have run. */
 bool source_survey(struct source *source);
 /* Call after the last key. Fails if keys may have moved between servers, and so may have been missed.
- * *@written: a client has written to the source since the survey. */
+ * *@written: a client may have written to the source since the survey. */
 bool source_confirm(struct source *source, bool *written);
 /* Open the link of @server if it is closed, and select @database. If the server has no such database, the
- * call fails with the code NOT_FOUND, and the link stays usable. */
+ * call fails with the code NOT_FOUND, and the link stays usable. Also fails if the server has restarted. */
 bool source_select(struct source_server *server, int database);
 void source_deinit(struct source *source);
 

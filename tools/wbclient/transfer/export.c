@@ -36,7 +36,7 @@ struct walk {
     struct wbcache_item items[BATCH_CALLS];
     struct batch page; /* the read of one page of a large value */
     struct record_parts parts;
-    unsigned database; /* for record_write_redis */
+    unsigned selected; /* for record_write_redis */
 };
 
 /* ---- Writing records. Each function returns an exit code. ---- */
@@ -52,7 +52,7 @@ static int export_write(struct walk *w, const struct record *record)
     if (w->format == RECORD_CSV) {
         record_write_csv(w->file.out, record);
     } else if (w->format == RECORD_REDIS) {
-        record_write_redis(w->file.out, record, &w->database);
+        record_write_redis(w->file.out, record, &w->selected);
     } else {
         record_write_json(w->file.out, record);
     }

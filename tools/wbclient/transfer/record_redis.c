@@ -43,16 +43,16 @@ static void resp_write_members(FILE *out, struct bytes key, const struct record 
     }
 }
 
-void record_write_redis(FILE *out, const struct record *record, unsigned *database)
+void record_write_redis(FILE *out, const struct record *record, unsigned *selected)
 {
     char number[24];
     if (record->error != NULL) { /* no server has this command, so redis-cli reports it, and fails */
         resp_write_start(out, "WBCLIENT-ERROR", bytes_from_text(record->error), 0);
         return;
     }
-    if (key_database(record->key) != *database) {
-        *database = key_database(record->key);
-        snprintf(number, sizeof number, "%u", *database);
+    if (1 + key_database(record->key) != *selected) {
+        *selected = 1 + key_database(record->key);
+        snprintf(number, sizeof number, "%u", key_database(record->key));
         resp_write_start(out, "SELECT", bytes_from_text(number), 0);
     }
     struct bytes key = key_without_database(record->key);
