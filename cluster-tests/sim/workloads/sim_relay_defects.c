@@ -18,7 +18,7 @@ void __wrap_redis_lanes_on_answer(
     struct redis_lanes *all, uint64_t node_id, const struct relay_message *answer)
 {
     struct relay_message changed = *answer;
-    struct hash_link *link = hash_table_first(&all->by_id, answer->id);
+    struct hash_link *link = hash_table_first(&all->totals.by_id, answer->id);
     bool overtakes_unseen =
         sim_defect_is_on(answer->wrote != 0 ? SIM_WRITES_PASS_UNSEEN : SIM_READS_PASS_UNSEEN);
     if (link != NULL && answer->kind == RELAY_DONE && overtakes_unseen) {

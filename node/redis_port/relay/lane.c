@@ -1,9 +1,7 @@
 #include "node/redis_port/relay/lane.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#include "node/redis_port/keyed.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -28,302 +26,28 @@ enum {
 
 static const char client_has_gone[] = "-ERR the client has gone\r\n"; /* only the statistics see this reply */
 
-/* The answer to a part that has written nothing, while an earlier write of its client is in doubt. */
-struct held_answer {
-    struct relay_message answer;
-    uint8_t bytes[]; /* its body and its versions */
-};
-
 struct redis_lane {
     struct redis_lanes *all;
     uint32_t group;
-    struct list parts;
-    struct list parked_flows;                 /* of redis_flow.link */
-    uint64_t in_state[REDIS_PART_PARKED + 1]; /* how many parts are in each state */
-    uint64_t node_id;                         /* the last known leader, which has all SENT and ASKED parts */
-    enum relay_state route;                   /* to the leader; CLOSED also while no leader is known */
-    uint64_t retry_ms;                        /* nothing is sent before this time */
-    bool due;                                 /* an answer may have allowed the lane to go on */
-    bool round_due;     /* all parts of a flow have become PARKED since the last begin_rounds */
-    bool congested;     /* the UNSENT parts wait only for those that were sent */
-    uint64_t served_ms; /* when the leader last served or renewed a part */
-    bool doubted;       /* parts were returned, and settle_lane has not run since */
+    struct part_queue queue;
+    uint64_t node_id;       /* the last known leader, which has all SENT and ASKED parts */
+    enum relay_state route; /* to the leader; CLOSED also while no leader is known */
+    uint64_t retry_ms;      /* nothing is sent before this time */
+    bool congested;         /* the UNSENT parts wait only for those that were sent */
+    bool doubted;           /* parts were returned, and settle_lane has not run since */
 
     uint64_t session;       /* 0: none */
     uint64_t opening_id;    /* of the RELAY_OPEN_SESSION that has no answer yet; 0: none */
     uint64_t last_sequence; /* of `session` */
     struct list numbered;   /* the writes of `session` whose outcome the front may still ask for, in order */
     uint64_t results_max;   /* as the leader has last told it; 0: unknown */
-    size_t window_bytes;    /* its share of redis_lanes.window_bytes */
 };
-
-/* ---- Parts ---- */
-
-static bool part_is_long(const struct redis_part *p)
-{
-    return p->kind == REDIS_PART_LONG_READ || p->kind == REDIS_PART_CLEAR;
-}
-
-/* The arrows of the drawing in lane.h. An answer can return a part from any state, also late or twice. */
-static bool part_may_move(const struct redis_part *p, enum redis_part_state to)
-{
-    switch (to) {
-    case REDIS_PART_UNSENT:
-        return true;
-    case REDIS_PART_SENT:
-        return p->state == REDIS_PART_UNSENT && !p->overtaken;
-    case REDIS_PART_DOUBTFUL:
-        return p->state != REDIS_PART_UNSENT && p->kind == REDIS_PART_WRITE;
-    case REDIS_PART_ASKED:
-        return p->state == REDIS_PART_DOUBTFUL && p->session != 0;
-    case REDIS_PART_PARKED:
-        return p->state == REDIS_PART_UNSENT && !part_is_long(p);
-    }
-    return false;
-}
-
-/* Add @change to the counts that include @p in its present state. */
-static void count_part(struct redis_lane *lane, const struct redis_part *p, int change)
-{
-    lane->in_state[p->state] += (uint64_t)change;
-    if (part_is_long(p)) {
-        return;
-    }
-    p->flow->n += (uint32_t)change;
-    if (p->state == REDIS_PART_SENT) {
-        p->flow->sent += (uint32_t)change;
-    } else if (p->state == REDIS_PART_PARKED) {
-        p->flow->parked += (uint32_t)change;
-    }
-    if (p->flow->parked > 0 && p->flow->parked == p->flow->n) {
-        lane->round_due = true;
-    }
-}
-
-static void part_move(struct redis_lane *lane, struct redis_part *p, enum redis_part_state to)
-{
-    CHECK(part_may_move(p, to) && lane->in_state[p->state] > 0);
-    lane->all->window_bytes -= p->window_bytes;
-    lane->window_bytes -= p->window_bytes;
-    p->window_bytes = 0;
-    count_part(lane, p, -1);
-    p->state = to;
-    count_part(lane, p, 1);
-}
-
-static uint64_t part_key_bits(const struct redis_part *p)
-{
-    uint64_t bits = 0;
-    for (uint32_t i = 0; i < p->n_keys && bits != UINT64_MAX; i++) {
-        bits |= UINT64_C(1) << (bytes_hash(p->keys[i].key, 0) % 64);
-    }
-    return bits;
-}
-
-static bool parts_share_key(const struct redis_part *a, const struct redis_part *b)
-{
-    if ((a->key_bits & b->key_bits) == 0) {
-        return false;
-    }
-    const struct redis_part *fewer = a->n_keys < b->n_keys ? a : b, *more = fewer == a ? b : a;
-    for (uint32_t i = 0; i < fewer->n_keys; i++) {
-        if (bsearch(&fewer->keys[i], more->keys, more->n_keys, sizeof *more->keys, redis_compare_key_uses) !=
-            NULL) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* @p has run, or may have. Mark the earlier parts of its client that must not run after it.
- * @scripts_share: take a script to share a key with every part. */
-static void mark_overtaken(struct redis_part *p, bool scripts_share)
-{
-    for (struct list *it = p->flow->parts.next; it != &p->flow_link; it = it->next) {
-        struct redis_part *earlier = list_entry(it, struct redis_part, flow_link);
-        if (earlier->state == REDIS_PART_PARKED && p->state == REDIS_PART_SENT) {
-            continue; /* they are of one round, and the back defers all that must follow a deferred command */
-        }
-        if (parts_share_key(earlier, p) || (scripts_share && (p->has_script || earlier->has_script))) {
-            earlier->overtaken = !part_is_long(earlier);
-        }
-    }
-}
-
-/* Has the client of @p an earlier part that would change what @p reads, or could read something newer? */
-static bool part_must_follow(const struct redis_part *p)
-{
-    for (const struct list *it = p->flow->parts.next; it != &p->flow_link; it = it->next) {
-        const struct redis_part *earlier = list_entry(it, const struct redis_part, flow_link);
-        bool may_share = p->has_script || earlier->has_script || parts_share_key(earlier, p);
-        if (earlier->kind == REDIS_PART_WRITE || (may_share && !part_is_long(earlier))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Ignore all answers about the last try of @p. */
-static void forget_try(struct redis_lane *lane, struct redis_part *p)
-{
-    if (p->id != 0) {
-        hash_table_remove(&lane->all->by_id, &p->in_table);
-        p->id = 0;
-    }
-    free(p->held);
-    p->held = NULL;
-}
-
-static void hold_answer(struct redis_part *p, const struct relay_message *answer)
-{
-    struct bytes body = answer->body, versions = answer->versions;
-    free(p->held);
-    p->held = xmalloc(sizeof *p->held + body.len + versions.len);
-    p->held->answer = *answer;
-    p->held->answer.user = (struct bytes){0};
-    p->held->answer.body = bytes_of(memcpy(p->held->bytes, body.data, body.len), body.len);
-    if (versions.len > 0) {
-        p->held->answer.versions.data = memcpy(p->held->bytes + body.len, versions.data, versions.len);
-    }
-}
-
-static void unlink_part(struct redis_lane *lane, struct redis_part *p)
-{
-    forget_try(lane, p);
-    list_remove(&p->link);
-    list_remove(&p->numbered);
-    list_remove(&p->flow_link);
-    count_part(lane, p, -1);
-    lane->all->window_bytes -= p->window_bytes;
-    lane->window_bytes -= p->window_bytes;
-    lane->all->parts_n--;
-    lane->due = true;
-}
-
-static void finish_part(struct redis_lane *lane, struct redis_part *p, const struct relay_message *answer)
-{
-    unlink_part(lane, p);
-    p->done(p, answer);
-}
-
-/* @reply is an error with its minus and its line end. */
-static void fail_part(struct redis_lane *lane, struct redis_part *p, const char *reply)
-{
-    finish_part(lane, p, &(struct relay_message){.decided = false, .body = bytes_from_text(reply)});
-}
-
-static void fail_late_part(struct redis_lane *lane, struct redis_part *p)
-{
-    if (p->kind == REDIS_PART_WRITE && p->state != REDIS_PART_UNSENT) {
-        mark_overtaken(p, true);
-        fail_part(
-            lane, p, "-UNKNOWN no leader has confirmed the write in time; it may still be executed\r\n");
-    } else if (p->kind == REDIS_PART_CLEAR && p->was_sent) {
-        fail_part(lane, p, "-UNKNOWN not all keys were deleted, because no leader has answered in time\r\n");
-    } else {
-        fail_part(lane, p, "-CLUSTERDOWN no leader has answered in time; nothing was done\r\n");
-    }
-}
-
-/* Let the time of @p start again at @from_ms, unless it has started later. */
-static void renew_part(const struct redis_lane *lane, struct redis_part *p, uint64_t from_ms)
-{
-    uint64_t deadline_ms = from_ms + lane->all->context->config.request_timeout_ms;
-    if (deadline_ms > p->deadline_ms) {
-        p->deadline_ms = deadline_ms;
-    }
-}
-
-/* @p has not run. */
-static void return_part(struct redis_lane *lane, struct redis_part *p)
-{
-    const struct redis_context *context = lane->all->context;
-    if (part_is_long(p) && p->state == REDIS_PART_SENT && p->deadline_ms <= context->now_ms) {
-        renew_part(lane, p, context->now_ms);
-    }
-    part_move(lane, p, REDIS_PART_UNSENT);
-    list_remove(&p->numbered);
-    lane->due = true;
-}
-
-/* ---- Rounds ---- */
-
-static bool client_has_room(const struct redis_lane *lane, const struct redis_part *p)
-{
-    const struct redis_port_config *config = &lane->all->context->config;
-    return config->ops->client_has_room(config->data, p->request);
-}
-
-static bool part_must_park(const struct redis_lane *lane, const struct redis_part *p)
-{
-    return !part_is_long(p) && (p->flow->stopped || (p->flow->sent == 0 && !client_has_room(lane, p)));
-}
-
-static void park_part(struct redis_lane *lane, struct redis_part *p)
-{
-    if (p->flow->parked == 0) {
-        list_push_back(&lane->parked_flows, &p->flow->link);
-    }
-    forget_try(lane, p);
-    part_move(lane, p, REDIS_PART_PARKED);
-    list_remove(&p->link);
-}
-
-/* Put the first @n short parts of @flow at the end of the lane, in their order. */
-static void release_parts(struct redis_lane *lane, struct redis_flow *flow, uint32_t n)
-{
-    for (struct list *it = flow->parts.next; it != &flow->parts && n > 0; it = it->next) {
-        struct redis_part *p = list_entry(it, struct redis_part, flow_link);
-        if (part_is_long(p)) {
-            continue;
-        }
-        if (p->state == REDIS_PART_PARKED) {
-            part_move(lane, p, REDIS_PART_UNSENT);
-            renew_part(lane, p, flow->blocked_ms > lane->served_ms ? flow->blocked_ms : lane->served_ms);
-        }
-        list_remove(&p->link);
-        list_push_back(&lane->parts, &p->link);
-        n--;
-    }
-    flow->stopped = flow->deferred = false;
-    if (flow->parked == 0) {
-        list_remove(&flow->link);
-    }
-}
-
-static const struct redis_part *first_short_part(const struct redis_flow *flow)
-{
-    const struct list *it = flow->parts.next;
-    while (part_is_long(list_entry(it, const struct redis_part, flow_link))) {
-        it = it->next;
-    }
-    return list_entry(it, const struct redis_part, flow_link);
-}
-
-static void begin_rounds(struct redis_lane *lane)
-{
-    list_for_each (it, next, &lane->parked_flows) {
-        struct redis_flow *flow = list_entry(it, struct redis_flow, link);
-        if (flow->parked < flow->n) {
-            continue;
-        }
-        if (!client_has_room(lane, first_short_part(flow))) {
-            flow->blocked_ms = lane->all->context->now_ms;
-            continue;
-        }
-        uint32_t n = flow->deferred ? flow->answered : 2 * flow->released;
-        n = n < flow->parked ? n : flow->parked;
-        flow->released = n > 0 ? n : 1;
-        release_parts(lane, flow, flow->released);
-    }
-    lane->round_due = false;
-}
 
 /* ---- Sending ---- */
 
 static bool lane_has_doubts(const struct redis_lane *lane)
 {
-    return lane->in_state[REDIS_PART_DOUBTFUL] + lane->in_state[REDIS_PART_ASKED] > 0;
+    return lane->queue.in_state[REDIS_PART_DOUBTFUL] + lane->queue.in_state[REDIS_PART_ASKED] > 0;
 }
 
 /* Return the time that the back gets if a part has @left_ms. */
@@ -359,17 +83,11 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
     struct redis_lanes *all = lane->all;
     CHECK(lane->route == RELAY_OPEN &&
           !lane_has_doubts(lane)); /* or @p could pass a write that must be repeated */
-    forget_try(lane, p);
-    p->id = ++all->last_id;
-    p->was_sent = true;
-    hash_table_insert(&all->by_id, &p->in_table, p->id);
-    bool opens_round = !part_is_long(p) && p->flow->sent == 0;
-    part_move(lane, p, REDIS_PART_SENT);
+    bool opens_round = part_begin_try(&lane->queue, p, ++all->last_id);
 
     struct relay_message m = part_request(all, p, RELAY_RUN, now_ms);
     if (opens_round) {
         m.round_bytes = all->context->config.round_bytes;
-        p->flow->answered = 0;
     }
     m.protocol = p->protocol;
     m.patience_ms = time_of_back_ms(all->context->config.request_timeout_ms);
@@ -387,9 +105,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
     m.body = buf_bytes(&all->body);
     redis_announce_work(all->context, m.body.len);
     if (!part_is_long(p)) { /* waits for a paused flush must not close the window */
-        p->window_bytes = PART_BYTES + m.body.len;
-        all->window_bytes += p->window_bytes;
-        lane->window_bytes += p->window_bytes;
+        part_take_window(&lane->queue, p, PART_BYTES + m.body.len);
     }
     all->send(all->data, lane->node_id, &m);
     if (all->body.cap > BODY_KEEP_BYTES) {
@@ -403,7 +119,7 @@ static void ask_about_part(struct redis_lane *lane, struct redis_part *p)
     m.session = p->session;
     m.sequence = p->sequence;
     m.first_awaited = FRONT_TAG + 1;
-    part_move(lane, p, REDIS_PART_ASKED);
+    part_move(&lane->queue, p, REDIS_PART_ASKED);
     lane->all->send(lane->all->data, lane->node_id, &m);
 }
 
@@ -426,7 +142,7 @@ static bool lane_session_is_clogged(const struct redis_lane *lane)
     }
     uint64_t kept =
         lane->last_sequence - list_entry(lane->numbered.next, struct redis_part, numbered)->sequence;
-    return lane->results_max != 0 && kept > lane->in_state[REDIS_PART_SENT] + lane->results_max;
+    return lane->results_max != 0 && kept > lane->queue.in_state[REDIS_PART_SENT] + lane->results_max;
 }
 
 /* Return whether the lane can number a write. */
@@ -451,17 +167,17 @@ static void open_lane_session(struct redis_lane *lane, const struct redis_part *
 static void on_session_answer(struct redis_lane *lane, const struct relay_message *answer)
 {
     lane->opening_id = 0;
-    lane->due = true;
+    lane->queue.due = true;
     if (answer->kind != RELAY_DONE || (answer->session == 0 && answer->body.len == 0)) {
         lane->retry_ms = lane->all->context->now_ms + LANE_RETRY_MS;
     } else if (answer->session != 0) {
         lane->session = answer->session;
         lane->last_sequence = FRONT_TAG;
     } else { /* the leader refuses all writes, for example with a full disk: let the reads go on */
-        list_for_each (it, next, &lane->parts) {
+        list_for_each (it, next, &lane->queue.parts) {
             struct redis_part *p = list_entry(it, struct redis_part, link);
             if (p->kind == REDIS_PART_WRITE && p->state == REDIS_PART_UNSENT) {
-                finish_part(lane, p, answer);
+                part_finish(&lane->queue, p, answer);
             }
         }
     }
@@ -473,18 +189,18 @@ static void on_session_answer(struct redis_lane *lane, const struct relay_messag
 static void doubt_lane(struct redis_lane *lane)
 {
     lane->opening_id = 0;
-    if (lane->in_state[REDIS_PART_SENT] + lane->in_state[REDIS_PART_ASKED] == 0) {
+    if (lane->queue.in_state[REDIS_PART_SENT] + lane->queue.in_state[REDIS_PART_ASKED] == 0) {
         return;
     }
-    list_for_each (it, next, &lane->parts) {
+    list_for_each (it, next, &lane->queue.parts) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
         if (p->state == REDIS_PART_SENT && p->kind != REDIS_PART_WRITE) {
-            return_part(lane, p);
+            part_return(&lane->queue, p);
         } else if (p->state != REDIS_PART_UNSENT) {
-            part_move(lane, p, REDIS_PART_DOUBTFUL);
+            part_move(&lane->queue, p, REDIS_PART_DOUBTFUL);
         }
     }
-    lane->due = lane->doubted = true;
+    lane->queue.due = lane->doubted = true;
 }
 
 static bool lanes_have_ended(const struct redis_lanes *all)
@@ -514,13 +230,13 @@ static void follow_leader(struct redis_lane *lane)
 static bool lane_is_congested(const struct redis_lane *lane)
 {
     const struct redis_port_config *config = &lane->all->context->config;
-    if (lane->all->window_bytes > config->client_bytes / WINDOW_SHARE) {
+    if (lane->all->totals.window_bytes > config->client_bytes / WINDOW_SHARE) {
         return true;
     }
     /* A leader must have room for the lanes of all nodes, in each of the groups that it leads. */
     unsigned nodes = lane->all->context->n_nodes, groups = lane->all->map.groups;
     if (nodes > WINDOW_SHARE + 1 &&
-        lane->window_bytes > config->client_bytes / nodes / ((groups + nodes - 1) / nodes)) {
+        lane->queue.window_bytes > config->client_bytes / nodes / ((groups + nodes - 1) / nodes)) {
         return true;
     }
     return lane->node_id != config->node_id &&
@@ -536,7 +252,8 @@ static bool lane_must_split(const struct redis_lane *lane)
 
 static void ask_about_doubtful(struct redis_lane *lane)
 {
-    for (struct list *it = lane->parts.next; lane->in_state[REDIS_PART_DOUBTFUL] > 0; it = it->next) {
+    for (struct list *it = lane->queue.parts.next; lane->queue.in_state[REDIS_PART_DOUBTFUL] > 0;
+         it = it->next) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
         if (p->state == REDIS_PART_DOUBTFUL) {
             ask_about_part(lane, p);
@@ -544,24 +261,12 @@ static void ask_about_doubtful(struct redis_lane *lane)
     }
 }
 
-/* No write is in doubt any more, and nothing has been sent again. What a part has read counts if all earlier
- * writes of its client, and all earlier reads of its keys, have ended. Otherwise it must run again behind
- * them. */
+/* No write is in doubt any more, and nothing has been sent again. */
 static void settle_lane(struct redis_lane *lane)
 {
     CHECK(!lane_has_doubts(lane));
     lane->doubted = false;
-    list_for_each (it, next, &lane->parts) {
-        struct redis_part *p = list_entry(it, struct redis_part, link);
-        if (part_must_follow(p)) {
-            forget_try(lane, p);
-        } else if (p->held != NULL) {
-            struct held_answer *held = p->held;
-            p->held = NULL;
-            finish_part(lane, p, &held->answer);
-            free(held);
-        }
-    }
+    part_queue_settle(&lane->queue);
 }
 
 /* Is @p too large for the leader? A node of an older release would close the connection. */
@@ -578,29 +283,28 @@ static bool part_exceeds_leader(const struct redis_lane *lane, const struct redi
 
 static void send_unsent(struct redis_lane *lane)
 {
-    list_for_each (it, next, &lane->parts) {
+    list_for_each (it, next, &lane->queue.parts) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
         if (p->state != REDIS_PART_UNSENT) {
             continue;
         }
         if (lane->route == RELAY_UNSUPPORTED) {
-            fail_part(lane, p,
+            part_fail(&lane->queue, p,
                 "-CLUSTERDOWN the leader runs an older release, which cannot serve the plain port: finish "
                 "the upgrade; nothing was done\r\n");
         } else if (p->overtaken) {
-            fail_part(lane, p,
+            part_fail(&lane->queue, p,
                 "-TRYAGAIN the leader was lost, and a later command of this connection has used the key "
                 "already; nothing was done\r\n");
         } else if (p->conn->closed && p->kind == REDIS_PART_READ && p->flow->released > 0) {
-            fail_part(lane, p, client_has_gone);
-        } else if (part_must_park(lane, p)) {
-            p->flow->stopped = true;
-            park_part(lane, p);
+            part_fail(&lane->queue, p, client_has_gone);
+        } else if (part_must_park(&lane->queue, p)) {
+            part_stop_flow(&lane->queue, p);
         } else if (lane_is_congested(lane)) {
             lane->congested = true;
             return;
         } else if (part_exceeds_leader(lane, p)) {
-            fail_part(lane, p,
+            part_fail(&lane->queue, p,
                 "-TOOBIG the leader runs an older release, which takes at most 4 MiB of commands: finish the "
                 "upgrade; nothing was done\r\n");
         } else if (p->kind == REDIS_PART_WRITE && !lane_has_session(lane)) {
@@ -623,11 +327,11 @@ static void advance_lane(struct redis_lane *lane)
         if (lane->route == RELAY_OPEN) {
             ask_about_doubtful(lane);
         }
-        if (!lane_has_doubts(lane) && !lane_must_split(lane) && lane->in_state[REDIS_PART_UNSENT] > 0) {
+        if (!lane_has_doubts(lane) && !lane_must_split(lane) && lane->queue.in_state[REDIS_PART_UNSENT] > 0) {
             send_unsent(lane);
         }
     }
-    lane->due = false;
+    lane->queue.due = false;
 }
 
 /* ---- Splits ---- */
@@ -636,10 +340,10 @@ static void advance_lane(struct redis_lane *lane)
  * awaited. */
 static bool drain_lane(struct redis_lane *lane)
 {
-    list_for_each (it, next, &lane->parts) {
+    list_for_each (it, next, &lane->queue.parts) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
         if (p->state == REDIS_PART_SENT && part_is_long(p)) {
-            return_part(lane, p);
+            part_return(&lane->queue, p);
         } else if (p->state != REDIS_PART_UNSENT) {
             return false;
         }
@@ -651,14 +355,12 @@ static bool drain_lane(struct redis_lane *lane)
 static void reroute_parts(struct redis_lane *lane)
 {
     /* A write that may have run must never go to another group, which could not know of it. */
-    CHECK(lane->in_state[REDIS_PART_SENT] == 0 && !lane_has_doubts(lane));
-    list_for_each (it, next, &lane->parked_flows) {
-        release_parts(lane, list_entry(it, struct redis_flow, link), UINT32_MAX);
-    }
+    CHECK(lane->queue.in_state[REDIS_PART_SENT] == 0 && !lane_has_doubts(lane));
+    part_queue_unpark(&lane->queue, UNPARK_ALL);
     struct list parts;
     list_init(&parts);
-    list_for_each (it, next, &lane->parts) {
-        unlink_part(lane, list_entry(it, struct redis_part, link));
+    list_for_each (it, next, &lane->queue.parts) {
+        part_unlink(&lane->queue, list_entry(it, struct redis_part, link));
         list_push_back(&parts, it);
     }
     lane->retry_ms = 0;
@@ -682,45 +384,30 @@ static void lanes_follow_splits(struct redis_lanes *all)
 
 /* ---- Events ---- */
 
-static void link_part(struct redis_lane *lane, struct redis_part *p)
-{
-    CHECK(p->group == lane->group && p->group < lane->all->map.groups);
-    p->state = REDIS_PART_UNSENT;
-    p->window_bytes = 0;
-    p->key_bits = part_key_bits(p);
-    list_init(&p->numbered);
-    list_push_back(&lane->parts, &p->link);
-    p->flow = redis_conn_flow(p->conn, p->group);
-    list_push_back(&p->flow->parts, &p->flow_link);
-    count_part(lane, p, 1);
-    lane->all->parts_n++;
-    if (p->flow->parked > 0 && !part_is_long(p)) {
-        park_part(lane, p);
-    }
-}
-
 void redis_lanes_add_again(struct redis_lanes *all, struct redis_part *p)
 {
-    link_part(&all->lanes[p->group], p);
-    all->lanes[p->group].due = true;
+    CHECK(p->group < all->map.groups);
+    part_link(&all->lanes[p->group].queue, p);
+    all->lanes[p->group].queue.due = true;
 }
 
 void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now_ms)
 {
+    CHECK(p->group < all->map.groups);
     struct redis_lane *lane = &all->lanes[p->group];
-    if (list_empty(&lane->parts)) {
+    if (list_empty(&lane->queue.parts)) {
         follow_leader(lane); /* the turns skip an empty lane */
     }
-    bool goes_at_once = lane->route == RELAY_OPEN && lane->in_state[REDIS_PART_UNSENT] == 0 &&
+    bool goes_at_once = lane->route == RELAY_OPEN && lane->queue.in_state[REDIS_PART_UNSENT] == 0 &&
                         !lane->doubted && !lane_has_doubts(lane) && !lane_must_split(lane) &&
                         !lane_is_congested(lane) && (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
     p->added_ms = now_ms;
-    link_part(lane, p);
-    if (goes_at_once && p->state == REDIS_PART_UNSENT && !part_must_park(lane, p) &&
+    part_link(&lane->queue, p);
+    if (goes_at_once && p->state == REDIS_PART_UNSENT && !part_must_park(&lane->queue, p) &&
         !part_exceeds_leader(lane, p)) {
         send_part(lane, p, now_ms);
     } else {
-        lane->due = true;
+        lane->queue.due = true;
     }
 }
 
@@ -729,13 +416,13 @@ static void on_part_answer(
 {
     if (answer->kind == RELAY_RENEWED) {
         if (p->state == REDIS_PART_SENT) {
-            lane->served_ms = lane->all->context->now_ms;
-            renew_part(lane, p, lane->served_ms);
+            lane->queue.served_ms = lane->all->context->now_ms;
+            part_renew(&lane->queue, p, lane->queue.served_ms);
         }
         return;
     }
     if (answer->kind == RELAY_DONE && answer->decided && answer->status == STATUS_OK) {
-        lane->served_ms = lane->all->context->now_ms;
+        lane->queue.served_ms = lane->all->context->now_ms;
     }
     if (answer->status == STATUS_SESSION_EXPIRED && p->session == lane->session) {
         drop_lane_session(lane);
@@ -749,11 +436,11 @@ static void on_part_answer(
          * write must not count: see settle_lane. */
         if (wrote || p->state == REDIS_PART_SENT || !part_must_follow(p)) {
             /* A read does not fail a lost script on other keys, unless the scripts hide their keys. */
-            mark_overtaken(p, wrote || answer->adds_keys != 0);
+            part_mark_overtaken(p, wrote || answer->adds_keys != 0);
             p->flow->answered++;
-            finish_part(lane, p, answer);
+            part_finish(&lane->queue, p, answer);
         } else if (lane->doubted) {
-            hold_answer(p, answer);
+            part_hold_answer(p, answer);
         }
         return;
     }
@@ -764,16 +451,13 @@ static void on_part_answer(
         if (p->state == REDIS_PART_SENT) {
             p->overtaken = false;
         }
-        return_part(lane, p);
+        part_return(&lane->queue, p);
         lane->retry_ms = lane->all->context->now_ms + LANE_RETRY_MS;
         return;
     }
     if (answer->kind == RELAY_NOT_RUN && answer->deferred != 0 && p->state == REDIS_PART_SENT &&
         !part_is_long(p)) {
-        p->overtaken = false; /* as above: the group has kept the later parts that have run off its keys */
-        p->flow->stopped = p->flow->deferred = true;
-        return_part(lane, p);
-        park_part(lane, p);
+        part_defer(&lane->queue, p);
         return;
     }
     /* "Not run" is what a question is asked for. Any other answer that is not done means that the leader is
@@ -785,13 +469,13 @@ static void on_part_answer(
         lane->retry_ms = lane->all->context->now_ms + LANE_RETRY_MS;
     }
     if (answer->kind == RELAY_NOT_RUN) {
-        return_part(lane, p);
+        part_return(&lane->queue, p);
     }
 }
 
 void redis_lanes_on_answer(struct redis_lanes *all, uint64_t node_id, const struct relay_message *answer)
 {
-    struct hash_link *link = hash_table_first(&all->by_id, answer->id);
+    struct hash_link *link = hash_table_first(&all->totals.by_id, answer->id);
     if (link != NULL) {
         struct redis_part *p = list_entry(link, struct redis_part, in_table);
         on_part_answer(&all->lanes[p->group], p, node_id, answer);
@@ -820,7 +504,7 @@ static void abandon_part(struct redis_lane *lane, struct redis_part *p)
         struct relay_message m = {.kind = RELAY_CLIENT_GONE, .client = p->conn->client->id};
         lane->all->send(lane->all->data, lane->node_id, &m);
     }
-    fail_part(lane, p, client_has_gone);
+    part_fail(&lane->queue, p, client_has_gone);
 }
 
 /* End the parts that are late. If a client has gone, its short parts go on, as a client may close right after
@@ -828,22 +512,19 @@ static void abandon_part(struct redis_lane *lane, struct redis_part *p)
 static void sweep_lane(struct redis_lane *lane)
 {
     const struct redis_context *context = lane->all->context;
-    list_for_each (it, next, &lane->parked_flows) {
-        struct redis_flow *flow = list_entry(it, struct redis_flow, link);
-        if (lanes_have_ended(lane->all) || (context->closing && first_short_part(flow)->conn->closed)) {
-            release_parts(lane, flow, UINT32_MAX); /* to be ended below */
-        }
+    if (lanes_have_ended(lane->all) || context->closing) { /* to be ended below */
+        part_queue_unpark(&lane->queue, lanes_have_ended(lane->all) ? UNPARK_ALL : UNPARK_CLOSED);
     }
-    list_for_each (it, next, &lane->parts) {
+    list_for_each (it, next, &lane->queue.parts) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
         if (p->state == REDIS_PART_UNSENT && lane->congested) {
-            renew_part(lane, p, lane->served_ms);
+            part_renew(&lane->queue, p, lane->queue.served_ms);
         }
         if (p->conn->closed && (context->closing || part_is_long(p))) {
             abandon_part(lane, p);
         } else if (lanes_have_ended(lane->all) ||
                    (p->deadline_ms <= context->now_ms && !(part_is_long(p) && p->state == REDIS_PART_SENT))) {
-            fail_late_part(lane, p);
+            part_fail_late(&lane->queue, p);
         }
     }
 }
@@ -857,13 +538,13 @@ void redis_lanes_turn(struct redis_lanes *all)
     lanes_follow_splits(all);
     uint32_t groups = all->map.groups;
     all->first_lane = (all->first_lane + 1) % groups;
-    for (uint32_t i = 0; all->parts_n > 0 && i < groups; i++) {
+    for (uint32_t i = 0; all->totals.parts_n > 0 && i < groups; i++) {
         struct redis_lane *lane = &all->lanes[(all->first_lane + i) % groups];
         if (sweeps) {
             sweep_lane(lane);
         }
-        begin_rounds(lane);
-        if (!list_empty(&lane->parts)) {
+        part_queue_begin_rounds(&lane->queue);
+        if (!list_empty(&lane->queue.parts)) {
             advance_lane(lane);
         }
     }
@@ -871,18 +552,18 @@ void redis_lanes_turn(struct redis_lanes *all)
 
 uint64_t redis_lanes_wake_ms(const struct redis_lanes *all)
 {
-    uint64_t now_ms = all->context->now_ms, wake_ms = all->parts_n > 0 ? all->sweep_ms : UINT64_MAX;
-    for (uint32_t i = 0; all->parts_n > 0 && i < all->map.groups; i++) {
+    uint64_t now_ms = all->context->now_ms, wake_ms = all->totals.parts_n > 0 ? all->sweep_ms : UINT64_MAX;
+    for (uint32_t i = 0; all->totals.parts_n > 0 && i < all->map.groups; i++) {
         const struct redis_lane *lane = &all->lanes[i];
-        if (lane->round_due) {
+        if (lane->queue.round_due) {
             return now_ms;
         }
-        if (lane->in_state[REDIS_PART_UNSENT] + lane->in_state[REDIS_PART_DOUBTFUL] == 0) {
+        if (lane->queue.in_state[REDIS_PART_UNSENT] + lane->queue.in_state[REDIS_PART_DOUBTFUL] == 0) {
             continue;
         }
         if (lane->retry_ms > now_ms) {
             wake_ms = lane->retry_ms < wake_ms ? lane->retry_ms : wake_ms;
-        } else if (lane->due) {
+        } else if (lane->queue.due) {
             return now_ms;
         }
     }
@@ -891,21 +572,22 @@ uint64_t redis_lanes_wake_ms(const struct redis_lanes *all)
 
 void redis_lanes_init(struct redis_lanes *all, struct redis_context *context)
 {
-    *all = (struct redis_lanes){
-        .context = context, .map = context->map, .lanes = xcalloc(LIMIT_GROUPS, sizeof *all->lanes)};
+    *all = (struct redis_lanes){.context = context,
+        .totals.context = context,
+        .map = context->map,
+        .lanes = xcalloc(LIMIT_GROUPS, sizeof *all->lanes)};
     all->last_id = redis_next_random(context) >> 24; /* so that no answer to an earlier process fits */
     for (uint32_t i = 0; i < LIMIT_GROUPS; i++) {
         all->lanes[i] = (struct redis_lane){.all = all, .group = i};
-        list_init(&all->lanes[i].parts);
-        list_init(&all->lanes[i].parked_flows);
+        part_queue_init(&all->lanes[i].queue, &all->totals);
         list_init(&all->lanes[i].numbered);
     }
 }
 
 void redis_lanes_deinit(struct redis_lanes *all)
 {
-    CHECK(all->parts_n == 0);
-    hash_table_deinit(&all->by_id);
+    CHECK(all->totals.parts_n == 0);
+    hash_table_deinit(&all->totals.by_id);
     buf_deinit(&all->body);
     free(all->lanes);
 }
