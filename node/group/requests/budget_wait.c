@@ -13,6 +13,28 @@ static bool flush_will_make_room(const struct budget_wait *w, uint64_t within_ms
            group_stamp(g) < state_oldest_dirty_stamp_ms(&g->state) + within_ms;
 }
 
+/* The oldest waiter, if younger writes leave the room to it. They do so only in the first half of its time,
+ * because the room may never suffice. */
+static const struct group_request *preferred_waiter(const struct budget_wait *w)
+{
+    const struct list *waiting = &w->order->queue->over_budget;
+    if (list_empty(waiting)) {
+        return NULL;
+    }
+    const struct group_request *r = list_entry(waiting->next, struct group_request, link);
+    return w->order->context->now_ms + r->patience_ms / 2 < r->deadline_ms ? r : NULL;
+}
+
+bool budget_wait_yield(struct budget_wait *w, struct group_request *r)
+{
+    const struct group_request *first = preferred_waiter(w);
+    if (first == NULL || first->progress.number > r->progress.number || !budget_wait_begin(w, r)) {
+        return false;
+    }
+    w->has_yielders = true;
+    return true;
+}
+
 bool budget_wait_begin(struct budget_wait *w, struct group_request *r)
 {
     if (!flush_will_make_room(w, r->patience_ms)) {
@@ -32,12 +54,14 @@ void budget_wait_turn(struct budget_wait *w)
         w->term = g->term;
         w->moved_ms = g->now_ms;
     }
+    const bool yielding_ends = w->has_yielders && preferred_waiter(w) == NULL;
     if (list_empty(waiting) ||
-        (!moved &&
+        (!moved && !yielding_ends &&
             flush_will_make_room(w, list_entry(waiting->next, struct group_request, link)->patience_ms))) {
         return;
     }
-    /* The requests return to their places by age, so they need not be blockers, and no client starves. */
+    w->has_yielders = false;
+    /* The requests return to their places by age, so they need not be blockers. */
     list_for_each (it, next, waiting) {
         list_remove(&list_entry(it, struct group_request, link)->blocking);
     }

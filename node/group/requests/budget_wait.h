@@ -10,10 +10,13 @@ struct budget_wait {
     struct request_order *order;
     /* The flush counts as moving when a batch is flushed, and when a term begins. */
     uint64_t last_batch, term, moved_ms;
+    bool has_yielders; /* some requests wait only for the sake of an older one */
 };
 
 /* Let @r, for which the dirty budget has no room, wait. False: @r must be refused. */
 bool budget_wait_begin(struct budget_wait *w, struct group_request *r);
+/* The dirty budget has room for @r. True: @r waits nevertheless, lest an older, larger write starve. */
+bool budget_wait_yield(struct budget_wait *w, struct group_request *r);
 /* Make the waiting requests ready if the flush has moved or stopped. Call this before the evaluations. */
 void budget_wait_turn(struct budget_wait *w);
 

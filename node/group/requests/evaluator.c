@@ -284,8 +284,11 @@ static bool stop_if_over_budget(struct evaluator *e, struct transaction *t)
             more_bytes += STATE_ADDITION_BYTES;
         }
     }
-    if (more_bytes + more_entries == 0 || !group_over_budget(t->context, more_bytes, more_entries)) {
+    if (more_bytes + more_entries == 0) {
         return false;
+    }
+    if (!group_over_budget(t->context, more_bytes, more_entries)) {
+        return budget_wait_yield(&e->budget_wait, t->request);
     }
     if (refuse_if_budget_is_too_small(t, more_bytes, more_entries)) {
         request_finish(t->request, STATUS_TOO_BIG, t->too_big);

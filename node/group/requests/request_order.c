@@ -308,7 +308,8 @@ static bool wait_for_loads(
         o->misses++;
     }
     request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
-    if (!r->stale && (r->n > 1 || has_member || request_has_open_keys(r) || r->progress.follows_cascade)) {
+    if (!r->stale && (r->n > 1 || has_member || request_has_open_keys(r) || r->progress.follows_cascade ||
+                         find_blocker(o, r) != NULL)) {
         add_blocker(o, r);
     }
     return true;
