@@ -206,7 +206,7 @@ static bool log_read_tag(struct bytes *in, uint8_t tag)
     return true;
 }
 
-static bool log_read_number(struct bytes *in, uint8_t tag, uint64_t *out)
+static inline bool log_read_number(struct bytes *in, uint8_t tag, uint64_t *out)
 {
     return log_read_tag(in, tag) && varint_read(in, out);
 }

@@ -32,6 +32,11 @@ static inline uint8_t *varint_write(uint8_t *at, uint64_t value)
  * longer than 10 bytes. Like protobuf, this accepts padding bytes and ignores bits above the 64th. */
 static inline bool varint_read(struct bytes *in, uint64_t *out)
 {
+    if (in->len > 0 && in->data[0] < 0x80) { /* the usual case */
+        *out = in->data[0];
+        *in = bytes_of(in->data + 1, in->len - 1);
+        return true;
+    }
     uint64_t value = 0;
     for (size_t i = 0; i < VARINT_BYTES_MAX && i < in->len; i++) {
         value |= (uint64_t)(in->data[i] & 0x7f) << (7 * i);

@@ -171,12 +171,8 @@ static bool resp_keep_argument(struct resp_parser *p, size_t index, size_t len)
     return keeps;
 }
 
-/* Start skipping if the command exceeds the limit, counting the @more bytes that are certain to follow. */
-static void resp_check_size(struct resp_parser *p, struct bytes input, size_t more)
+static void resp_begin_skipping(struct resp_parser *p, struct bytes input)
 {
-    if (p->skipping || (p->at + more <= p->command_bytes_max && p->args_left <= RESP_COMMAND_ARGS_MAX)) {
-        return;
-    }
     p->skipping = true;
     p->skipped = 0;
     if (p->n > 0) {
@@ -186,6 +182,14 @@ static void resp_check_size(struct resp_parser *p, struct bytes input, size_t mo
         if (resp_keep_argument(p, i, p->spans[i].len)) {
             buf_append(&p->kept, input.data + p->spans[i].at, p->spans[i].len);
         }
+    }
+}
+
+/* Start skipping if the command exceeds the limit, counting the @more bytes that are certain to follow. */
+static inline void resp_check_size(struct resp_parser *p, struct bytes input, size_t more)
+{
+    if (!p->skipping && (p->at + more > p->command_bytes_max || p->args_left > RESP_COMMAND_ARGS_MAX)) {
+        resp_begin_skipping(p, input);
     }
 }
 

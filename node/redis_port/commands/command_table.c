@@ -92,7 +92,8 @@ uint32_t redis_command_stated_keys(const struct redis_command *command, const st
     return (uint32_t)count;
 }
 
-static uint32_t count_command_keys(const struct redis_command *command, const struct bytes *args, uint32_t n)
+static inline uint32_t count_command_keys(
+    const struct redis_command *command, const struct bytes *args, uint32_t n)
 {
     if (command->first_key <= 0) {
         return 0;
@@ -103,6 +104,9 @@ static uint32_t count_command_keys(const struct redis_command *command, const st
             return 1 + stated;
         }
         return stated == 0 && command->run != NULL ? 1 : stated;
+    }
+    if (command->last_key == command->first_key) { /* the usual case needs no division */
+        return (uint32_t)command->first_key < n;
     }
     int64_t last = command->last_key >= 0 ? command->last_key : (int64_t)n + command->last_key;
     if (last >= n) {

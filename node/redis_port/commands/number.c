@@ -110,7 +110,8 @@ bool redis_word_is(struct bytes text, const char *word)
 {
     for (size_t i = 0;; i++) {
         /* Redis compares C strings, so a NUL ends the word. */
-        int c = i < text.len ? tolower(text.data[i]) : '\0';
+        int c = i < text.len ? text.data[i] : '\0';
+        c = c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; /* tolower is a call, and a look-up */
         if (c != (unsigned char)word[i]) {
             return false;
         }

@@ -270,7 +270,7 @@ static void settle_lane(struct redis_lane *lane)
 }
 
 /* Is @p too large for the leader? A node of an older release would close the connection. */
-static bool part_exceeds_leader(const struct redis_lane *lane, const struct redis_part *p)
+static inline bool part_exceeds_leader(const struct redis_lane *lane, const struct redis_part *p)
 {
     enum { OLD_FRAME_BYTES = 12 * 1024 * 1024 }; /* leaves room for the watched keys */
     const struct redis_port_config *config = &lane->all->context->config;

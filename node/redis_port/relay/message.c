@@ -21,10 +21,19 @@ static void put_relay_number(struct buf *out, uint64_t number)
     }
 }
 
+/* @at has room for VARINT_BYTES_MAX and @bytes. Returns the end of what was written. */
+static uint8_t *write_relay_bytes(uint8_t *at, struct bytes bytes)
+{
+    at = varint_write(at, bytes.len);
+    return bytes.len > 0 ? (uint8_t *)memcpy(at, bytes.data, bytes.len) + bytes.len : at;
+}
+
 static void put_relay_bytes(struct buf *out, struct bytes bytes)
 {
-    put_relay_number(out, bytes.len);
-    buf_append(out, bytes.data, bytes.len);
+    uint8_t *at = buf_reserve(out, VARINT_BYTES_MAX + bytes.len);
+    if (at != NULL) {
+        out->len += (size_t)(write_relay_bytes(at, bytes) - at);
+    }
 }
 
 static bool take_relay_bytes(struct bytes *in, struct bytes *out)
@@ -56,27 +65,34 @@ void relay_message_encode_head(const struct relay_message *m, struct buf *out)
     while (n > 0 && numbers[n - 1] == 0) {
         n--;
     }
-    uint8_t raw[(1 + NUMBERS) * VARINT_BYTES_MAX];
-    uint8_t *at = varint_write(raw, n);
+    uint8_t *begin =
+        buf_reserve(out, (size_t)(3 + NUMBERS) * VARINT_BYTES_MAX + m->user.len + m->versions.len);
+    if (begin == NULL) {
+        return;
+    }
+    uint8_t *at = varint_write(begin, n);
     for (unsigned i = 0; i < n; i++) {
         at = varint_write(at, numbers[i]);
     }
-    buf_append(out, raw, (size_t)(at - raw));
-    put_relay_bytes(out, m->user);
-    put_relay_bytes(out, m->versions);
+    out->len += (size_t)(write_relay_bytes(write_relay_bytes(at, m->user), m->versions) - begin);
 }
 
 bool relay_message_decode(struct bytes frame, struct relay_message *out)
 {
-    uint64_t numbers[NUMBERS] = {0}, n, later;
-    if (!varint_read(&frame, &n)) {
+    uint64_t numbers[NUMBERS] = {0}, n, number;
+    struct bytes rest = frame; /* its address does not escape, so it stays in registers */
+    if (!varint_read(&rest, &n)) {
         return false;
     }
     for (uint64_t i = 0; i < n; i++) {
-        if (!varint_read(&frame, i < NUMBERS ? &numbers[i] : &later)) {
+        if (!varint_read(&rest, &number)) {
             return false;
         }
+        if (i < NUMBERS) {
+            numbers[i] = number;
+        }
     }
+    frame = rest;
     memcpy(out, numbers, sizeof numbers);
     if (!take_relay_bytes(&frame, &out->user) || !take_relay_bytes(&frame, &out->versions)) {
         return false;

@@ -34,7 +34,7 @@ static bool part_may_move(const struct redis_part *p, enum redis_part_state to)
 }
 
 /* Add @change to the counts that include @p in its present state. */
-static void count_part(struct part_queue *q, const struct redis_part *p, int change)
+static inline void count_part(struct part_queue *q, const struct redis_part *p, int change)
 {
     q->in_state[p->state] += (uint64_t)change;
     if (part_is_long(p)) {
