@@ -150,6 +150,18 @@ def a_pipeline_keeps_its_order_around_listings(site):
         same(replies[2:], ["OK", "OK", [None] * (len(keys) - 1) + [b"2"], "OK", 0, "OK", 1])
 
 
+def a_listing_sees_a_write_that_waits_behind_a_large_reply(site):
+    for client in site.clients():
+        large, script = fresh("large"), "return redis.call('KEYS', ARGV[1])"
+        client.call("SET", large, b"v" * (3 << 20))
+        for form in (lambda key: [["EVAL", script, 0, key]], lambda key: [["KEYS", key]],
+                     lambda key: ["MULTI", ["KEYS", key], "EXEC"]):
+            key = fresh("behind").encode()
+            listed = client.pipeline(["GET", large], ["SET", key, 1], *form(key))[-1]
+            assert listed in ([key], [[key]]), (form(key), listed)
+        client.call("DEL", large)
+
+
 def the_commands_of_this_cache_work_at_a_follower(site):
     client, key = site.follower(), site.key_of_group(0, "own")
     same(client.pipeline("HELLO 3", "SELECT 4")[1], "OK")

@@ -37,6 +37,7 @@ SUITES = {
         one_server.a_scan_may_change_the_node_at_each_step,
         one_server.databases_are_separate,
         one_server.a_pipeline_keeps_its_order_around_listings,
+        one_server.a_listing_sees_a_write_that_waits_behind_a_large_reply,
         one_server.the_commands_of_this_cache_work_at_a_follower,
         one_server.commands_that_change_the_connection_are_refused_in_a_transaction,
         one_server.clients_may_leave_before_their_replies,

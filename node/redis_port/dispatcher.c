@@ -400,8 +400,12 @@ static bool must_wait_for_replies(const struct redis_dispatch *d, struct route r
     if ((c->jobs > 0 || c->relays > 0) && (d->command->flags & REDIS_NO_AUTH) != 0) {
         return true; /* AUTH, HELLO and RESET would change the user under a script or a relayed command */
     }
-    return ((route.rules & RUN_AFTER_WATCH) != 0 && c->watching) ||
-           ((route.rules & RUN_AFTER_REPLIES) != 0 && (!list_empty(&c->pending) || c->relays > 0));
+    if ((route.rules & RUN_AFTER_WATCH) != 0 && c->watching) {
+        return true;
+    }
+    return (!list_empty(&c->pending) || c->relays > 0) &&
+           ((route.rules & RUN_AFTER_REPLIES) != 0 ||
+               (route.target == TO_EXEC && c->client->multi_lists_keys && !c->client->relayed));
 }
 
 /* Return why the command cannot be queued in a transaction, or NULL. */

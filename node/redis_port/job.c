@@ -219,6 +219,10 @@ static bool list_keys_for_job(void *data, const struct redis_queued *command, st
     if (job->fiber == NULL || !await_earlier_commands(job)) {
         return false;
     }
+    if (!job_has_keys(job) && redis_defer_if_round_is_over(d)) { /* an earlier write may be deferred */
+        d->request->not_run = true;
+        return false;
+    }
     struct redis_script_listing *listing =
         redis_script_listing_start(job->all->walks, d, command, job->draft, &job->due_ms);
     bool goes_on = true;

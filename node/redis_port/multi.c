@@ -111,6 +111,9 @@ void redis_queue_command(struct redis_dispatch *d)
         return;
     }
     redis_client_queue(d->conn->client, d->command, d->request->args, d->request->n);
+    if (d->command->local != NULL && (d->command->flags & REDIS_READONLY) != 0) {
+        d->conn->client->multi_lists_keys = true;
+    }
     redis_conn_update_multi_bytes(d->conn);
     unsigned database;
     if (d->conn->client->plain && d->command->local == redis_local_select &&
@@ -355,7 +358,6 @@ static uint32_t exec_keys(
     for (const struct redis_queued *q = e->queue; q != NULL; q = q->next) {
         if (q->command->local != NULL) {
             e->has_local = true;
-            e->lists_keys = e->lists_keys || (q->command->flags & REDIS_READONLY) != 0;
         }
         if (q->command->script != REDIS_NO_SCRIPT) {
             e->has_script = true;
@@ -452,11 +454,12 @@ void redis_dispatch_exec(struct redis_pendings *pendings, struct redis_jobs *job
         redis_reply_error(d, "ERR EXEC without MULTI");
         return;
     }
-    bool failed = client->multi_failed;
+    bool failed = client->multi_failed, lists_keys = client->multi_lists_keys;
     struct exec *e = arena_alloc(&d->request->arena, sizeof *e);
     struct redis_key_use *uses;
     uint16_t slot = 0;
     exec_take_queue(e, d);
+    e->lists_keys = lists_keys;
     const char *error = NULL;
     uint32_t n = exec_keys(d, e, &uses, &slot, &error);
     if (error == NULL && failed) {

@@ -185,8 +185,7 @@ static const struct state_quarantine *find_key_refusal(const struct state *s, st
         map = maps_find_collection(s->maps, key);
     }
     if (map == NULL) {
-        const struct state_entry *e = state_find(s, key);
-        return e != NULL ? state_entry_quarantine(e) : NULL;
+        return state_next_refusal(s, key, NULL);
     }
     if (s->quarantined_rows[map->index] == 0) {
         return NULL;

@@ -434,6 +434,17 @@ static struct redis_pending *create_pending(
     return p;
 }
 
+bool redis_defer_if_round_is_over(const struct redis_dispatch *d)
+{
+    struct redis_envelope *envelope = redis_envelope_of(d);
+    const struct redis_flow *flow = envelope != NULL ? envelope->flow : NULL;
+    if (flow == NULL || (envelope->round == flow->round && flow->reply_bytes < flow->round_bytes)) {
+        return false;
+    }
+    envelope->deferred = true;
+    return true;
+}
+
 static enum status evaluate_relayed(struct group_request *r, struct transaction *t)
 {
     struct redis_pending *p = redis_pending_of(r);
@@ -441,12 +452,10 @@ static enum status evaluate_relayed(struct group_request *r, struct transaction 
         return STATUS_NOT_LEADER;
     }
     /* A command that was evaluated once is never deferred, because later ones may have run on its keys. */
-    struct redis_envelope *envelope = redis_envelope_of(&p->d);
-    struct redis_flow *flow = p->evaluated ? NULL : envelope->flow;
-    if (flow != NULL && (envelope->round != flow->round || flow->reply_bytes >= flow->round_bytes)) {
-        envelope->deferred = true;
+    if (!p->evaluated && redis_defer_if_round_is_over(&p->d)) {
         return STATUS_NOT_LEADER;
     }
+    struct redis_flow *flow = p->evaluated ? NULL : redis_envelope_of(&p->d)->flow;
     enum status status = p->evaluate(r, t);
     if (status != STATUS_AGAIN && !transaction_lacks_keys(t)) {
         p->evaluated = true;

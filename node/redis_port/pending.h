@@ -134,6 +134,8 @@ enum status redis_pending_exceeds(struct redis_pending *p, const char *what, uin
 
 /* Return when the command @d times out. */
 uint64_t redis_deadline_ms(const struct redis_dispatch *d);
+/* True: @d is relayed, and must not run, because its round has no room for more replies. */
+bool redis_defer_if_round_is_over(const struct redis_dispatch *d);
 /* Write the error for @status. @message is the group's explanation, or NULL. */
 void redis_write_status_error(struct resp_writer *w, enum status status, const char *message);
 

@@ -85,7 +85,7 @@ void redis_client_fail_multi(struct redis_client *client)
 void redis_client_end_multi(struct redis_client *client)
 {
     client->in_multi = false;
-    client->multi_failed = false;
+    client->multi_failed = client->multi_lists_keys = false;
     client->queue = client->queue_last = NULL;
     client->queued = 0;
     /* Free the memory of a large transaction: the connection may never have another one. */

@@ -70,7 +70,8 @@ struct redis_client {
     bool relayed; /* it stands for a `plain` client of a front, and has no socket */
     /* MULTI */
     bool in_multi;
-    bool multi_failed; /* a command could not be queued, so EXEC will fail */
+    bool multi_failed;     /* a command could not be queued, so EXEC will fail */
+    bool multi_lists_keys; /* a queued command, such as KEYS, sees only the writes that are applied */
     struct arena multi_arena;
     struct redis_queued *queue, *queue_last;
     uint32_t queued;
