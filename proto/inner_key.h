@@ -40,10 +40,20 @@ struct inner_key {
     uint8_t data[INNER_KEY_BYTES];
 };
 
-/* All keys with the prefix are reserved. */
+/* All keys that begin with the prefix, a kind and an id are reserved. Others with the prefix are not: clients
+ * of releases may have written them. */
 static inline bool key_is_inner(struct bytes key)
 {
-    return key.len >= INNER_KEY_KIND_AT && memcmp(key.data, INNER_KEY_PREFIX, INNER_KEY_KIND_AT) == 0;
+    if (key.len < INNER_KEY_NUMBER_AT || memcmp(key.data, INNER_KEY_PREFIX, INNER_KEY_KIND_AT) != 0) {
+        return false;
+    }
+    for (const uint8_t *c = key.data + INNER_KEY_ID_AT; c < key.data + INNER_KEY_NUMBER_AT; c++) {
+        if ((*c < '0' || *c > '9') && (*c < 'a' || *c > 'f')) {
+            return false;
+        }
+    }
+    const uint8_t kind = key.data[INNER_KEY_KIND_AT];
+    return kind == INNER_ANCHOR || kind == INNER_BUCKET || kind == INNER_TREE;
 }
 
 static inline bool key_is_inner_of(struct bytes key, enum inner_kind kind)

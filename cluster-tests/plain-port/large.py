@@ -1,5 +1,6 @@
 """Hashes, sets, sorted sets and lists above 1 MiB, compared with a real Redis."""
 
+import json
 import os
 import random
 import re
@@ -10,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from failover import leader_killed
-from plain import Client, is_error, refused, same, until
+from plain import Client, is_error, memory_capped, refused, same, until
 
 MIB = 1 << 20
 KINDS = ("hash", "set", "zset", "list")
@@ -39,6 +40,12 @@ def sql(site, query):
                          capture_output=True)
     assert run.returncode == 0, run.stderr
     return [tuple(line.split(b"|")) for line in run.stdout.splitlines()]
+
+
+def sql_error(site, query):
+    run = subprocess.run(["psql", "-Xq", site.database, "-c", query], capture_output=True, text=True)
+    assert run.returncode != 0, query
+    return run.stderr
 
 
 def content(client, key):
@@ -254,7 +261,11 @@ def a_transaction_may_change_one_value_many_times(site):
 
 def limits_are_told_and_leave_the_value(site):
     """The suite has limits.memory_max of 192 MiB, so a set may take 24."""
-    ours = site.follower()
+    with memory_capped(site, 320):
+        fill_beyond_the_limits(site.follower())
+
+
+def fill_beyond_the_limits(ours):
     for kind, limit in (("list", 16 * MIB), ("set", 24 * MIB)):
         count = 0
         while not is_error(reply := ours.ask(addition(kind, kind, [count], MIB - 100))):
@@ -262,9 +273,12 @@ def limits_are_told_and_leave_the_value(site):
         refused(reply, "TOOBIG", "the limit is %d" % limit)
         assert limit // MIB - 1 <= count <= limit // MIB, count
         same(ours.call(LENGTH[kind], kind), count)
+        ours.call(*addition(kind, "source", [count], MIB - 100))
+        move = ["LMOVE", "LEFT", "LEFT"] if kind == "list" else ["SMOVE", name(count, MIB - 100)]
+        refused(ours.ask([move[0], "source", kind, *move[1:]]), "TOOBIG", "the limit is %d" % limit)
+        same(ours.pipeline([LENGTH[kind], "source"], "DEL source"), [1, 1])
         ours.call("LPOP" if kind == "list" else "SPOP", kind)
         ours.call(*addition(kind, kind, [count], MIB - 100))
-    refused(ours.ask(["SET", "~part~:b", "x"]), "ERR", "parts of large values")
     ours.call("DEL", "list", "set")
 
 
@@ -281,6 +295,90 @@ def a_mapped_hash_has_no_wall_either(site):
     site.wbclient("flush")
     same(sql(site, "SELECT min(id), max(id) FROM notes"), [(b"2", b"9001")])
     ours.call("DEL", "copy")
+
+
+def only_the_exact_form_of_an_inner_key_is_reserved(site):
+    """A release let clients write any key."""
+    ours, keys = site.follower(), [b"~part~:", b"~part~:a", b"~part~:b" + b"g" * 28, b"~part~:c" + b"0" * 28]
+    fill([ours], "set", "set", 0, 6000)
+    for key in keys:
+        sql(site, "INSERT INTO wb.entry (key, value, version) VALUES ('%s', 'old', 1)" % key.decode())
+    site.wbclient("flush")
+    same(sorted(ours.call("KEYS", "~*")), keys)
+    same(sql(site, "SELECT key FROM wb.entry_text WHERE key LIKE '~%' ORDER BY key::bytea"), list(zip(keys)))
+    same(ours.pipeline(["APPEND", keys[0], "er"], ["DEL", *keys]), [5, 4])
+    refused(ours.ask(["SET", "~part~:b" + "0" * 28, "x"]), "ERR", "parts of large values")
+    same(ours.ask(["GET", "~part~:t" + "0" * 28]), None)
+    assert "RENAME" in sql_error(site, "UPDATE wb.entry SET key = 'other' WHERE key = 'set'")
+    ours.call("DEL", "set")
+
+
+def quarantined(site):
+    site.wbclient("flush", check=False)
+    return [json.loads(line)["key"] for line in site.wbclient("--json", "quarantine", "list").splitlines()]
+
+
+def await_sweep_of_another(site, ours):
+    """Two values are swept in turn. So the sweep has been at all anchors in between."""
+    for _ in range(2):
+        fill([ours], "list", "another", 0, 6000)
+        site.wbclient("flush", check=False)
+        (id,), = sql(site, "SELECT fields ->> 'id' FROM wb.entry WHERE key = 'another'")
+        ours.call("DEL", "another")
+        until("a sweep", lambda: not sql(site, "SELECT 1 FROM wb.entry WHERE key LIKE '~part~:_%s%%' LIMIT 1"
+                                         % id.decode()))
+
+
+def a_refused_row_of_a_large_value_is_told_and_loses_no_other(site):
+    ours = site.follower()
+    fill([ours], "hash", "hash", 0, 6000)
+    want = content(ours, "hash")
+    site.wbclient("flush")
+    sql(site, "ALTER TABLE wb.entry ADD CONSTRAINT picky"
+              "  CHECK (NOT fields ? 'bad' AND value <> 'bad' AND expires_at IS NULL) NOT VALID")
+    assert "QUARANTINED" in site.wbclient_error("--flushed", "hset", "hash", "bad", "1")
+    refused(ours.ask("WB.WAITFLUSH hash 0"), "QUARANTINED", "picky")
+    assert "picky" in site.wbclient("key-status", "hash", check=False)
+    bucket, = quarantined(site)
+    assert "other members" in site.wbclient_error("quarantine", "drop", bucket, "--yes")
+    same(ours.pipeline("HDEL hash bad", "EXPIRE hash 9000"), [1, 1])
+    until("only the head is refused", lambda: quarantined(site) == ["hash"])
+    assert "a large hash" in site.wbclient("quarantine", "show", "hash")
+    assert "other members" in site.wbclient_error("quarantine", "drop", "hash", "--yes")
+    ours.call("PERSIST", "hash")
+    until("nothing is refused", lambda: quarantined(site) == [])
+
+    ours.call("SET", "hash", "bad")
+    until("the string is refused", lambda: quarantined(site) == ["hash"])
+    site.wbclient("flush", "pause")
+    fill([ours], "zset", "hidden", 0, 6000)
+    ours.call("SET", "long:1", "x" * (MIB + 1))
+    sql(site, "CREATE TABLE ranks (id text PRIMARY KEY, n int NOT NULL);"
+              "CREATE TABLE texts (id int PRIMARY KEY, body text);"
+              "SELECT wb.map('hidden', 'ranks', members => 'id', score => 'n');"
+              "SELECT wb.map('long:<id>', 'texts', value => 'body')")
+    site.wbclient("flush", "resume")
+    until("the mappings refuse their keys", lambda: sorted(quarantined(site)) == ["hash", "hidden", "long:1"])
+    await_sweep_of_another(site, ours)
+    site.wbclient("quarantine", "drop", "hash", "--yes")
+    same(content(ours, "hash"), want)
+    sql(site, "SELECT wb.unmap('hidden'), wb.unmap('long:<id>'); ALTER TABLE wb.entry DROP CONSTRAINT picky")
+    until("nothing is refused", lambda: quarantined(site) == [])
+    same(len(content_in_sql(site, "hidden")[1]), 6000)
+    assert "1 MiB" in sql_error(site, "SELECT wb.map('long:<id>', 'texts', value => 'body', moves => true)")
+    ours.call("DEL", "hash", "hidden", "long:1")
+
+
+def a_repair_says_how_to_write_a_large_value_again(site):
+    ours = site.follower()
+    fill([ours], "set", "set", 0, 6000)
+    site.wbclient("flush")
+    sql(site, "DELETE FROM wb.entry WHERE key = 'set'")
+    assert "COPY it" in site.wbclient_error("verify", "--repair", "--prefix", "set")
+    same(ours.pipeline("COPY set copy", "RENAME copy set"), [1, "OK"])
+    site.wbclient("flush")
+    same(len(content_in_sql(site, "set")[1]), 6000)
+    ours.call("DEL", "set")
 
 
 def start_database(site):

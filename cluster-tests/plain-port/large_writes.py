@@ -2,12 +2,14 @@
 
 import os
 import signal
+import socket
 import subprocess
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 from failover import leader_killed
 from large import sql
-from plain import pairs, refused, same, until
+from plain import is_error, memory_capped, pairs, refused, same, until
 
 MIB = 1024 * 1024
 KEYS = ["many.%d" % i for i in range(65536)]
@@ -45,13 +47,44 @@ def a_leader_that_has_announced_work_may_be_silent(site):
     same(site.terms(), terms)
 
 
-def larger_writes_are_refused(site):
+def last_reply(client, commands):
+    """The node may answer, and close the connection, before it has read all."""
+    with ThreadPoolExecutor() as pool:
+        pool.submit(client.send, *commands)
+        for _ in commands:
+            if is_error(reply := client.receive()):
+                break
+        client.socket.shutdown(socket.SHUT_RDWR)
+    return reply
+
+
+def larger_writes_are_refused_under_a_memory_cap(site):
+    """Just beyond each limit, and far beyond it."""
+    sql(site, "CREATE TABLE ranks (player int PRIMARY KEY, points int NOT NULL);"
+              "INSERT INTO ranks SELECT i, i FROM generate_series(0, 65536) AS i;"
+              "SELECT wb.map('ranks', 'ranks', members => 'player', score => 'points')")
     client = site.follower()
-    refused(client.ask("APPEND string x"), "ERR", "16777217", "16777216")
-    refused(client.ask(["SET", "string", STRING + STRING[:4 * MIB]]), "ERR", "too long", "20971520")
-    refused(client.ask(["MSET", *pairs(KEYS + ["one more"], "")]), "ERR", "65536", "65537")
-    refused(client.pipeline("MULTI", "COPY string a", "COPY string b", "EXEC")[-1], "TOOBIG", "20971520")
-    same(client.ask("EXISTS a b"), 0)
+    until("the mapping is known", lambda: client.ask("ZCARD ranks") == 65537)
+    numbers = range(450000)
+    with memory_capped(site, 192):
+        for commands, *said in [
+            (["APPEND string x"], "ERR", "16777217", "16777216"),
+            (["SETRANGE string 500000000 x"], "ERR", "16777216"),
+            (["SETBIT a 4000000000 1"], "ERR"),
+            ([["SET", "string", STRING + STRING[:4 * MIB]]], "ERR", "too long", "20971520"),
+            ([["SET", "string", STRING * 13]], "ERR", "too long", "20971520"),
+            ([["RPUSH", "a", STRING, "x"]], "TOOBIG", "16777216"),
+            ([["MSET", *pairs(KEYS + ["one more"], "")]], "ERR", "65536", "65537"),
+            ([["MSET", *pairs(numbers, "")]], "ERR", "65536", "450000"),
+            ([["ZADD", "a", *pairs(numbers, 1)]], "TOOBIG", "65536"),
+            (["MULTI", "COPY string a", "COPY string b", "EXEC"], "TOOBIG", "20971520"),
+            (["MULTI", *("BITOP NOT a%d string" % i for i in range(100)), "EXEC"], "TOOBIG"),
+            (["MULTI", *[["SET", "a", STRING]] * 16, "EXEC"], "ERR", "33554432"),
+            ([["EVAL", "for i = 1, 100 do redis.call('setrange', 'a' .. i, 16e6, 'x') end", 0]], "TOOBIG"),
+            (["ZREMRANGEBYRANK ranks 0 -1"], "TOOBIG", "65537", "65536"),
+        ]:
+            refused(last_reply(site.follower(), commands), *said)
+        same(client.pipeline("EXISTS a b a1", "STRLEN string", "ZCARD ranks"), [0, 16 * MIB, 65537])
 
 
 def a_snapshot_carries_large_writes(site):

@@ -1,13 +1,12 @@
 """A full dirty budget, a lost majority, and replies that nobody reads."""
 
-import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from failover import leader_killed
 from load import Crowd
-from plain import fresh, is_error, same, until
+from plain import fresh, is_error, memory_mib, same, until
 from proxy import DOWN
 
 TIMEOUT_S = 3
@@ -99,11 +98,6 @@ def without_a_majority_each_command_ends_in_time(site):
         replies = [reply for command, reply in zip(commands, future.result()) if command != ["MULTI"]]
         assert all(is_error(reply) or reply == "QUEUED" for reply in replies), replies
         assert int(client.call("GET", key)) <= sum(is_error(reply, "UNKNOWN") for reply in replies), replies
-
-
-def memory_mib(site, node, field):
-    status = Path("/proc/%d/status" % site.pid(node)).read_text()
-    return int(re.search(field + r":\s*(\d+)", status)[1]) // 1024
 
 
 def large_and_unread_replies_cause_no_election_and_take_bounded_memory(site):

@@ -3,9 +3,11 @@
 import itertools
 import os
 import re
+import resource
 import signal
 import subprocess
 import time
+from contextlib import contextmanager
 from pathlib import Path
 
 from cluster import Cluster
@@ -45,6 +47,25 @@ def fresh(name):
 
 def pairs(keys, value):
     return [word for key in keys for word in (key, value)]
+
+
+def memory_mib(site, node, field):
+    status = Path("/proc/%d/status" % site.pid(node)).read_text()
+    return int(re.search(field + r":\s*(\d+)", status)[1]) // 1024
+
+
+@contextmanager
+def memory_capped(site, more_mib):
+    """A node that allocates more than this, beyond what it has, ends. Sanitizers get no cap."""
+    sanitized = b"__asan_init" in Path(site.build, "wbnode").read_bytes()
+    before = {node: resource.prlimit(site.pid(node), resource.RLIMIT_DATA) for node in site.members}
+    for node, (soft, hard) in before.items():
+        cap = (memory_mib(site, node, "VmData") + more_mib) << 20
+        resource.prlimit(site.pid(node), resource.RLIMIT_DATA, (soft if sanitized else cap, hard))
+    yield
+    for node, limits in before.items():
+        site.client(node).call("PING")
+        resource.prlimit(site.pid(node), resource.RLIMIT_DATA, limits)
 
 
 class Client(Connection):
@@ -163,6 +184,12 @@ class Site(Cluster):
                               *words], capture_output=True, text=True, stdin=subprocess.DEVNULL)
         assert run.returncode == 0 or not check, run
         return run.stdout
+
+    def wbclient_error(self, *words):
+        run = subprocess.run([self.build + "/wbclient", "--cluster", self.nodes, "--deadline", "60000",
+                              *words], capture_output=True, text=True, stdin=subprocess.DEVNULL)
+        assert run.returncode != 0, run
+        return run.stdout + run.stderr
 
     def change_members(self, *words):
         """A change is refused until the leader has noticed which nodes run."""

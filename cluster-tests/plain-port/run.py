@@ -88,6 +88,9 @@ SUITES = {
         large.a_transaction_may_change_one_value_many_times,
         large.limits_are_told_and_leave_the_value,
         large.a_mapped_hash_has_no_wall_either,
+        large.only_the_exact_form_of_an_inner_key_is_reserved,
+        large.a_refused_row_of_a_large_value_is_told_and_loses_no_other,
+        large.a_repair_says_how_to_write_a_large_value_again,
         large.a_restored_database_gets_the_buckets_again,
         large.a_restore_beyond_the_retention_keeps_the_members_of_the_backup,
         large.a_split_and_a_rescue_keep_large_values]),
@@ -95,7 +98,7 @@ SUITES = {
                          "raft.snapshot_trailing=64"], [
         large_writes.large_writes_cause_no_election,
         large_writes.a_leader_that_has_announced_work_may_be_silent,
-        large_writes.larger_writes_are_refused,
+        large_writes.larger_writes_are_refused_under_a_memory_cap,
         large_writes.a_snapshot_carries_large_writes,
         large_writes.large_values_are_flushed_and_loaded,
         large_writes.a_transaction_changes_65536_members]),

@@ -36,7 +36,7 @@ BEGIN
                             'map_create_trigger_function, map_replace_old_functions, upgrade_triggers, map, '
                             'map_check_merges, map_has_member_fields, map_needs_version_8, map_advice, '
                             'map_refuse_moved_counts, map_orphan_sql, '
-                            'entry_member_rows, '
+                            'entry_member_rows, entry_refuse_rename, '
                             'suggest, map_suggestion, map_guess_columns, map_guess_shapes, map_guess_roles, '
                             'map_quote_word, map_quote_literal}'))
                AS objects (kind, names), unnest(names) AS name
@@ -46,6 +46,7 @@ BEGIN
           FROM (VALUES ('flush_advance', '{flush_advance_batch, change_source, change_read, change_trim, '
                             'change_keep}'::text[]),
                        ('map_encode', '{map_has_member_fields, map_needs_version_8, map_orphan_sql}'),
+                       ('entry_changed', '{entry_refuse_rename}'),
                        ('map_7', '{change_add, map_create_trigger_function, map_replace_old_functions, '
                             'upgrade_triggers, map, map_check_merges, map_advice, map_refuse_moved_counts, '
                             'suggest, map_suggestion, map_guess_columns, map_guess_shapes, map_guess_roles, '
@@ -72,6 +73,7 @@ COMMENT ON COLUMN wb.flush_state.adopting_nodes IS
     'take this database over. NULL: no node has told yet.';
 COMMENT ON COLUMN wb.flush_state.progress IS
     'For nodes: which unflushed writes the batches up to last_batch have taken.';
+\ir current/entry_triggers.sql
 -- This also lets each call of a function of version 7 end before its inner function is gone: the caller has
 -- read this table in its transaction.
 ALTER TABLE wb.mapping ADD COLUMN merges jsonb NOT NULL DEFAULT '{}', ADD COLUMN from_zero text[],

@@ -108,8 +108,9 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
     out->entry = state_find(&g->state, key);
     out->pending = view == VIEW_NEWEST ? overlay_find(&g->overlay, key) : NULL;
     /* A key that is being loaded stays unknown: else a request could overtake one that waits for the load. */
-    if (out->entry == NULL && out->pending == NULL && group_filter_lacks(g, key) &&
-        loads_find(&g->loads, key) == NULL) {
+    if (out->entry == NULL && out->pending == NULL &&
+        ((group_filter_lacks(g, key) && loads_find(&g->loads, key) == NULL) ||
+            key_is_inner_of(key, INNER_TREE))) {
         out->entry = g->absence;
     }
     if (!lookup_knows_value(g, out, view)) {

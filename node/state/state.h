@@ -316,6 +316,11 @@ bool state_apply_flush_abort(struct state *s, uint64_t from_batch);
  * STATE_FAULT_MESSAGE_MAX. */
 bool state_apply_quarantine(
     struct state *s, uint64_t batch, struct bytes key, const char *sqlstate, const char *message);
+/* Walk over what keeps the value of @key out of the database: the quarantine of the key itself, and that of
+ * its inner keys. If @key is not in memory, all inner keys of its slot count. Begin with @after NULL; NULL is
+ * the end. */
+const struct state_quarantine *state_next_refusal(
+    const struct state *s, struct bytes key, const struct state_quarantine *after);
 /* Discard the quarantined value of @key, and forget the key. False: the key is not in quarantine, is being
  * retried, or its newest version is not @version. */
 bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version);

@@ -159,6 +159,11 @@ static inline uint32_t state_entry_value_len(const struct state_entry *e)
     void *part = entry_value_part(e);
     return e->value_inside ? ((struct value *)part)->len : ((struct entry_outside *)part)->len;
 }
+/* Is @e the head of a large value (values/large_value.h)? */
+static inline bool state_entry_is_head(const struct state_entry *e)
+{
+    return e->has_value && value_type_is_large(e->type);
+}
 /* When @e expires; 0: never. */
 static inline uint64_t state_entry_expires_at_ms(const struct state_entry *e)
 {

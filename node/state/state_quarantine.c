@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "node/state/state_internal.h"
+#include "node/state/values/large_value.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/slot.h"
 
 uint64_t state_quarantine_bytes(const struct state_quarantine *q)
 {
@@ -236,4 +238,28 @@ bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64
     }
     buf_deinit(&value);
     return true;
+}
+
+const struct state_quarantine *state_next_refusal(
+    const struct state *s, struct bytes key, const struct state_quarantine *after)
+{
+    const struct state_entry *e = state_find(s, key);
+    const struct state_quarantine *own = e != NULL ? state_entry_quarantine(e) : NULL;
+    if (after == NULL && own != NULL) {
+        return own;
+    }
+    struct large_head head;
+    if (e != NULL && (!state_entry_is_head(e) || !large_head_decode(e->type, state_entry_value(e), &head))) {
+        return NULL;
+    }
+    for (const struct list *it = after == own ? s->quarantine.next : after->link.next; it != &s->quarantine;
+         it = it->next) {
+        const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        const struct bytes part = state_entry_key(q->entry);
+        if (key_is_inner(part) &&
+            (e != NULL ? large_id_equal(inner_key_id(part), head.id) : slot_of(part) == slot_of(key))) {
+            return q;
+        }
+    }
+    return NULL;
 }

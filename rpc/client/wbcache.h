@@ -722,7 +722,8 @@ WBCACHE_API const void *wbcache_quarantined_bounds(
 /* Is such a @row an orphan or a duplicate that the `discards` of its mapping give up, if it stays refused? */
 WBCACHE_API bool wbcache_quarantined_to_discard(
     const struct wbcache *cache, const struct wbcache_quarantined *row);
-/* The type of the value of such a @row, as in wbcache_result. NULL for a delete, or from an older node. */
+/* The type of the value of such a @row, as in wbcache_result. NULL for a delete, or from an older node.
+ * With a type like "large hash", the row's value only describes where the members are. */
 WBCACHE_API const char *wbcache_quarantined_type(
     const struct wbcache *cache, const struct wbcache_quarantined *row);
 /* Write these keys to PostgreSQL again at the next opportunity; with @n 0, all keys in quarantine. Does not

@@ -171,7 +171,7 @@ bool wbcache_quarantined_to_discard(const struct wbcache *cache, const struct wb
 const char *wbcache_quarantined_type(const struct wbcache *cache, const struct wbcache_quarantined *row)
 {
     const Wbrpc__QuarantinedKey *from = quarantine_find_row(cache, row);
-    return from != NULL && from->has_type ? value_type_name(from->type) : NULL;
+    return from != NULL && from->has_type ? value_type_stored_name(from->type) : NULL;
 }
 
 /* ---- Retry and drop ---- */

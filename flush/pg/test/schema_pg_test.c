@@ -205,8 +205,8 @@ TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, crea
 {
     static const char state_sql[] =
         "SELECT (wb.map_encode_all(), ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
-        " ARRAY(SELECT (oid, xmin) FROM pg_trigger ORDER BY oid), 'calls'::regclass,"
-        " has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m";
+        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname <> 'wbcache_renamed' ORDER BY oid),"
+        " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m";
     create_released_schema(SCHEMA_VERSION - 1);
     execute_as("nodes",
         "CREATE TABLE t (id int PRIMARY KEY, n int);"

@@ -164,3 +164,13 @@ END
 $$;
 COMMENT ON FUNCTION wb.watch(boolean) IS
     'Have the nodes hear of what others change in table entry, or not.';
+
+-- The anchor of a large value names its key (node/state/values/large_value.h). If the head is not there, the
+-- sweep deletes the members.
+CREATE OR REPLACE FUNCTION wb.entry_refuse_rename() RETURNS trigger
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RAISE EXCEPTION 'key % has a value above 1 MiB, which would lose its members', encode(OLD.key, 'escape')
+        USING ERRCODE = 'feature_not_supported', HINT = 'Use the Redis command RENAME.';
+END
+$$;

@@ -23,7 +23,7 @@ CREATE OR REPLACE FUNCTION wb.entry_text_rows()
 RETURNS TABLE (key text, value text, version bigint, expires_at timestamptz, fields jsonb, type text)
 LANGUAGE sql STABLE AS $$
 SELECT wb.entry_escape(e.key), wb.entry_escape(e.value), e.version, e.expires_at, e.fields, e.type
-  FROM wb.entry AS e WHERE substr(e.key, 1, 7) <> '~part~:'
+  FROM wb.entry AS e WHERE encode(substr(e.key, 1, 28), 'escape') !~ '^~part~:[abt][0-9a-f]{20}'
 $$;
 
 CREATE OR REPLACE VIEW wb.entry_text AS SELECT * FROM wb.entry_text_rows();
@@ -52,7 +52,7 @@ SELECT e.key, replace(coalesce(e.type, 'hash'), 'large ', ''), m.member, m.value
          FROM part,
               jsonb_array_elements_text(CASE WHEN jsonb_typeof(part.fields) = 'array' THEN part.fields END)
               WITH ORDINALITY AS i (item, n)) AS m (member, value, ordinal)
- WHERE e.fields IS NOT NULL AND substr(e.key, 1, 7) <> '~part~:'
+ WHERE e.fields IS NOT NULL AND encode(substr(e.key, 1, 28), 'escape') !~ '^~part~:[abt][0-9a-f]{20}'
 $$;
 
 CREATE OR REPLACE VIEW wb.entry_member AS SELECT * FROM wb.entry_member_rows();

@@ -3,6 +3,7 @@
 \ir change_tables.sql
 \ir fact_types.sql
 \ir functions.sql
+\ir entry_triggers.sql
 
 -- Functions raise readable_from when a feature is first used that older nodes would mishandle.
 INSERT INTO wb.meta (schema_version, readable_from, maps) VALUES (8, 5, 0);

@@ -112,8 +112,12 @@ static void describe_key(
     out->flushed_in = state_entry_flushed(e) == NULL ? 0 : state_entry_flushed(e)->id;
     out->evictable = state_entry_evictable(e);
     describe_dirty(e, stamp_ms, out);
-    if (state_entry_quarantine(e) != NULL) {
-        describe_quarantined(ad, state_entry_quarantine(e), stamp_ms, out);
+    const struct state_quarantine *q = state_next_refusal(&ad->context->state, key, NULL);
+    if (q != NULL && q->entry != e) {
+        describe_dirty(q->entry, stamp_ms, out);
+    }
+    if (q != NULL) {
+        describe_quarantined(ad, q, stamp_ms, out);
     }
 }
 
@@ -300,6 +304,18 @@ static void admin_wait_for_entries(struct admin *ad, struct group_request *r)
     }
 }
 
+/* The other rows of a large value are flushed, and no longer fit the one that PostgreSQL has. */
+static bool drop_would_break_large_value(const struct group_context *g, const struct group_admin *a)
+{
+    for (uint32_t i = a->next; i < a->n; i++) {
+        const struct state_quarantine *q = quarantine_of(g, a->keys[i]);
+        if (q != NULL && (key_is_inner(a->keys[i]) || (state_entry_is_head(q->entry) && !q->entry->mapped))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void eval_quarantine_drop(struct admin *ad, struct group_request *r)
 {
     struct group_context *g = ad->context;
@@ -312,6 +328,12 @@ static void eval_quarantine_drop(struct admin *ad, struct group_request *r)
         request_finish(r, STATUS_INVALID,
             "dropping one field needs feature level 5: finish the upgrade (`wbclient upgrade`), or write "
             "another value to the field");
+        return;
+    }
+    if (drop_would_break_large_value(g, a)) {
+        request_finish(r, STATUS_INVALID,
+            "dropping a row of a value above 1 MiB would lose other members: remove the refused member, or "
+            "delete the value");
         return;
     }
     for (unsigned entries = 0; a->next < a->n && entries < ENTRIES_AT_ONCE; a->next++) {

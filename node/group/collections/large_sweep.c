@@ -28,10 +28,19 @@ static bool copy_is_in_use(const struct group_context *g, struct large_id id)
     return c != NULL && c->large->is_copy && (c->load != NULL || g->now_ms < c->used_ms + COPY_KEPT_MS);
 }
 
+/* Can @owner still get its head back? Dropping a refused write shows the row that PostgreSQL has, and
+ * wb.unmap shows a dirty head that a mapping hides. */
+static bool head_may_return(const struct state *s, struct bytes owner)
+{
+    const struct state_entry *e = state_find(s, owner);
+    return e != NULL && (state_entry_quarantine(e) != NULL || (e->mapped && state_entry_is_head(e)));
+}
+
 /* Is it certain that the key @owner has no head of @id? */
 static bool head_is_gone(struct transaction *t, struct bytes owner, struct large_id id)
 {
-    if (!state_owns_key(&t->context->state, owner) || !transaction_use_key(t, &owner, false) ||
+    const struct state *s = &t->context->state;
+    if (!state_owns_key(s, owner) || head_may_return(s, owner) || !transaction_use_key(t, &owner, false) ||
         transaction_lacks_keys(t)) {
         return false;
     }

@@ -73,20 +73,19 @@ static const struct state_quarantine *request_find_refused(
     const struct state_quarantine *refused = NULL;
     for (uint32_t i = 0; i < r->n; i++) {
         uint8_t room[LIMIT_KEY_BYTES];
-        const struct state_entry *e = state_find(s, update_written_key(r, i, room));
-        if (e == NULL || state_entry_quarantine(e) == NULL) {
-            continue;
-        }
-        refused = state_entry_quarantine(e);
-        if (state_entry_batch(e) != NULL || refused->refused_version != e->version) {
-            *retried = true;
+        const struct bytes key = update_written_key(r, i, room);
+        for (const struct state_quarantine *q = NULL; (q = state_next_refusal(s, key, q)) != NULL;) {
+            refused = q;
+            if (state_entry_batch(q->entry) != NULL || q->refused_version != q->entry->version) {
+                *retried = true;
+            }
         }
     }
     return refused;
 }
 
 /* Is a write that @r waits for set aside, because its row is locked? An update waits only for its own
- * keys. */
+ * keys, unless one is a large value, whose buckets it does not know. */
 static bool request_waits_for_aside(const struct state *s, const struct group_request *r)
 {
     uint64_t index = r->progress.flush_index;
@@ -99,7 +98,8 @@ static bool request_waits_for_aside(const struct state *s, const struct group_re
     for (uint32_t i = 0; i < r->n; i++) {
         uint8_t room[LIMIT_KEY_BYTES];
         const struct state_entry *e = state_find(s, update_written_key(r, i, room));
-        if (e != NULL && state_entry_aside(e) != NULL && state_entry_aside(e)->first_dirty <= index) {
+        if (e != NULL && (state_entry_is_head(e) ||
+                             (state_entry_aside(e) != NULL && state_entry_aside(e)->first_dirty <= index))) {
             return true;
         }
     }

@@ -59,7 +59,8 @@ struct value *large_shape(
         if (value_type_is_large(type)) {
             return value;
         }
-        t->work += value->is_tree ? 0 : (uint64_t)value_count(value) * LARGE_CONVERSION_WORK_BYTES;
+        transaction_add_work(
+            t, value->is_tree ? 0 : (uint64_t)value_count(value) * LARGE_CONVERSION_WORK_BYTES);
         shaped = value_to_tree(value, type);
         if (bytes > line && !tree_has_room(t, key, type, shaped)) {
             value_unref(shaped);

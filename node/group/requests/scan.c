@@ -199,11 +199,14 @@ static bool is_in_skipped_database(const struct group_scan *scan, struct bytes k
 
 /* Let the next page of wb.entry begin behind @last, the key in `from`; or behind the database of @last, if
  * that is skipped. The keys of each database but 0 are one range: those that begin with "~dbN:". So are the
- * inner keys, whose prefix also ends with a colon. */
+ * buckets of a large value. */
 static void listing_pass_key(const struct group_scan *scan, struct bytes last)
 {
     struct key_listing *at = scan->listing;
-    if (key_is_inner(last) || (key_database(last) != 0 && is_in_skipped_database(scan, last))) {
+    if (key_is_inner(last)) {
+        at->from_len = INNER_KEY_NUMBER_AT;
+        at->from[at->from_len - 1]++;
+    } else if (key_database(last) != 0 && is_in_skipped_database(scan, last)) {
         uint8_t *colon = memchr(at->from, ':', at->from_len);
         (*colon)++;
         at->from_len = (uint32_t)(colon + 1 - at->from);

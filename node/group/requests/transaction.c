@@ -224,7 +224,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     }
     if (key_is_inner(key)) {
         value_unref(value);
-        transaction_refuse(t, "keys that begin with " INNER_KEY_PREFIX " hold the parts of large values");
+        transaction_refuse(t, "keys of this form hold the parts of large values");
         return false;
     }
     if (value != NULL && type == VALUE_STRING && !transaction_check_string(t, key, value->len)) {

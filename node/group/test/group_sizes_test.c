@@ -3,6 +3,7 @@
 #include "node/group/requests/transaction.h"
 #include "node/group/test/group_fixture.h"
 #include "proto/base/alloc.h"
+#include "proto/fields.h"
 #include "proto/level.h"
 
 enum { MIB = 1024 * 1024, KEYS_MAX = LIMIT_TRANSACTION_KEYS + 1, KEY_BYTES = 4 };
@@ -132,4 +133,43 @@ GROUP_TEST(large_entries_are_far_apart_and_only_one_is_in_flight)
     assert_int_equal(f->last_index, before + 16);
     fixture_commit(f, UINT32_MAX);
     assert_true(first.done && second.done && small.done);
+}
+
+static unsigned announcements;
+
+static void count_announcement(void *data)
+{
+    announcements++;
+}
+
+/* The list is just above the line, so only its conversion is much work. */
+static enum status write_long_list(struct group_request *r, struct transaction *t)
+{
+    struct buf list = {0};
+    fields_begin(&list);
+    for (unsigned i = 0; i < MIB / 16; i++) {
+        fields_add(&list, bytes_from_text("fifteen letters"), bytes_of(NULL, 0));
+    }
+    fields_end(&list, MIB / 16);
+    transaction_put(t, r->keys[0], VALUE_LIST, value_create(buf_bytes(&list)), 0);
+    buf_deinit(&list);
+    return STATUS_OK;
+}
+
+GROUP_TEST(the_conversion_to_a_large_value_is_announced)
+{
+    prepare_group(f, LEVEL_LARGE_VALUES);
+    f->group->context.env.announce_work = count_announcement;
+    struct bytes key = bytes_from_text("list");
+    struct bulk b = {.r = {.op = GROUP_TRANSACTION,
+                         .n = 1,
+                         .keys = &key,
+                         .transaction = {.blind = (const bool[]){true}, .evaluate = write_long_list},
+                         .done = bulk_done}};
+    group_submit(f->group, &b.r);
+    fixture_turn(f);
+    const unsigned announced = announcements;
+    fixture_commit(f, UINT32_MAX);
+    assert_true(b.done && b.r.status == STATUS_OK);
+    assert_int_equal(announced, 1);
 }

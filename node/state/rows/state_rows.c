@@ -207,6 +207,9 @@ const char *state_row_misfit(const struct state_entry *e)
     if (e->type != map->kind->row_type) {
         return "the value has another type";
     }
+    if (state_entry_value_len(e) > map->kind->row_bytes_max) {
+        return "the value is too large for a row";
+    }
     if (state_entry_expires_at_ms(e) != 0 && map->def->sql_expires == NULL) {
         return "there is no column for the expiry";
     }

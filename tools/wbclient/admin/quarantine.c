@@ -292,8 +292,12 @@ static int quarantine_show(struct session *s, struct bytes key)
      * shown as a hash. --json also has the raw bytes. */
     const char *type_name = wbcache_quarantined_type(s->cache, &row);
     uint8_t type = record_fields_type(type_name);
-    bool has_fields = (type_name == NULL || strcmp(type_name, "string") != 0) && fields_valid_as(type, value);
+    bool is_head =
+        type_name != NULL && bytes_begin_with(bytes_from_text(type_name), bytes_from_text("large "));
+    bool has_fields =
+        !is_head && (type_name == NULL || strcmp(type_name, "string") != 0) && fields_valid_as(type, value);
     if (s->json) {
+        row.value = is_head ? NULL : row.value;
         json_t *o = quarantine_json(&row, &details);
         if (has_fields) {
             output_set_fields(o, type, value);
@@ -307,6 +311,8 @@ static int quarantine_show(struct session *s, struct bytes key)
     quarantine_print(&row, &details);
     if (row.deleted) {
         puts("  value         none: what is refused is a delete");
+    } else if (is_head) {
+        printf("  value         a %s: read it with `wbclient export --prefix KEY`\n", type_name);
     } else if (has_fields) {
         printf("  value         a %s:\n", value_type_name(type));
         output_fields(type, value);

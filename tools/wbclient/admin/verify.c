@@ -6,6 +6,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
+#include "proto/inner_key.h"
 #include "proto/limits.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
@@ -90,6 +91,25 @@ static int repair_send_value(struct wbcache *cache, struct wbcache_op op, const 
     return code;
 }
 
+/* *@is_large: the value is too large to be written again, or lacks members that its head counts. */
+static int repair_read_fields(
+    struct wbcache *cache, const struct wbcache_difference *d, struct wbcache_result *r, bool *is_large)
+{
+    struct wbcache_op inspect = {.kind = WBCACHE_OP_INSPECT, .key = d->key, .key_len = d->key_len};
+    int code = wbcache_do(cache, &inspect, r);
+    if (code != WBCACHE_OK || r->version != d->version) {
+        return code;
+    }
+    const size_t length = r->length;
+    if (length <= LIMIT_VALUE_BYTES) {
+        code = key_call_read_fields(cache, bytes_of(d->key, d->key_len), r);
+    }
+    const bool is_partial =
+        code == WBCACHE_OK ? r->version == d->version && r->value_len != length : code == WBCACHE_NOT_FOUND;
+    *is_large = length > LIMIT_VALUE_BYTES || (length > LIMIT_VALUE_BYTES / 2 && is_partial);
+    return code;
+}
+
 /* Write the cached value again, so that it is flushed under a new version. Does nothing if the key has
  * changed since it was compared. */
 static enum repaired repair_write_value(struct verification *v, const struct wbcache_difference *d)
@@ -104,9 +124,18 @@ static enum repaired repair_write_value(struct verification *v, const struct wbc
     struct wbcache_op get = {.kind = WBCACHE_OP_GET, .key = d->key, .key_len = d->key_len};
     struct wbcache_result r;
     int code = wbcache_do(cache, &get, &r);
-    if (code == WBCACHE_WRONG_TYPE) {
-        code = key_call_read_fields(cache, bytes_of(d->key, d->key_len), &r);
+    bool is_large = key_is_inner(bytes_of(d->key, d->key_len));
+    if (code == WBCACHE_WRONG_TYPE && !is_large) {
+        code = repair_read_fields(cache, d, &r, &is_large);
         op.kind = key_call_replace_kind(record_fields_type(r.type));
+    }
+    if (is_large) {
+        hide_progress(v);
+        v->result = output_worse(v->result,
+            session_fail(v->s, WBCACHE_TOO_BIG,
+                "--repair cannot write a value above 1 MiB: COPY it to another key, check the copy, "
+                "and RENAME it back"));
+        return REPAIRED_FAILED;
     }
     if (code == WBCACHE_OK) {
         code = r.version == d->version ? repair_send_value(cache, op, &r) : WBCACHE_CONDITION_FAILED;

@@ -50,6 +50,8 @@ BEGIN
     SELECT * INTO e FROM wb.entry WHERE key = p_key;
     IF m.is_string <> (e.fields IS NULL) THEN
         PERFORM wb.map_refuse('it is a %s', CASE WHEN m.is_string THEN 'hash' ELSE 'string' END);
+    ELSIF octet_length(e.value) > 1048576 THEN
+        PERFORM wb.map_refuse('it has more than 1 MiB, the limit of a mapped row');
     ELSIF e.expires_at < 'infinity' AND 'expires' <> ALL (m.roles) THEN
         PERFORM wb.map_refuse('it expires, and the mapping has no column for that');
     END IF;
