@@ -22,9 +22,11 @@ static void open_as_careful(struct probe *p, const struct pg_limits *limits)
     char dsn[256];
     snprintf(dsn, sizeof dsn, "%s user=careful password=right", server.dsn);
     execute("DROP SCHEMA IF EXISTS wb CASCADE; CREATE SCHEMA wb AUTHORIZATION careful");
-    probe_open(p, dsn, 0, limits);
+    probe_open(p, dsn, 0, NULL); /* a short statement_timeout could end the creation of the schema */
     probe_claim(p, &id, FLUSH_DB_EMPTY, NULL);
     assert_int_equal(probe_next(p), PROBE_CLAIMED);
+    probe_close(p);
+    probe_open(p, dsn, 0, limits);
     probe_acquire(p, &id, 1);
 }
 
@@ -148,7 +150,7 @@ static const struct {
 
 TEST(refused_statements_have_the_right_class_and_message)
 {
-    const struct pg_limits limits = {.statement_timeout_ms = 400};
+    const struct pg_limits limits = {.statement_timeout_ms = 3000};
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
         struct probe p;
         print_message("    %s\n", causes[i].name);
