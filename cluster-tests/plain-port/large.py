@@ -310,6 +310,11 @@ def only_the_exact_form_of_an_inner_key_is_reserved(site):
     refused(ours.ask(["SET", "~part~:b" + "0" * 28, "x"]), "ERR", "parts of large values")
     same(ours.ask(["GET", "~part~:t" + "0" * 28]), None)
     assert "RENAME" in sql_error(site, "UPDATE wb.entry SET key = 'other' WHERE key = 'set'")
+    copy = "INSERT INTO wb.entry (key, version, fields, type) SELECT %s, version, fields, type FROM %s"
+    assert "COPY" in sql_error(site, copy % ("'other'", "wb.entry WHERE key = 'set'"))
+    move = "WITH gone AS (DELETE FROM wb.entry WHERE key = 'set' RETURNING *) " + copy
+    assert "RENAME" in sql_error(site, move % ("'other'", "gone"))
+    sql(site, move % ("key", "gone"))  # as a restore puts it back
     ours.call("DEL", "set")
 
 

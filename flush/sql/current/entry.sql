@@ -165,12 +165,18 @@ $$;
 COMMENT ON FUNCTION wb.watch(boolean) IS
     'Have the nodes hear of what others change in table entry, or not.';
 
--- The anchor of a large value names its key (node/state/values/large_value.h). If the head is not there, the
--- sweep deletes the members.
+-- The anchor of a large value names its key, behind 16 bytes (node/state/values/large_value.h). If the head
+-- is not there, the sweep deletes the members, and so would rob a renamed or copied head.
 CREATE OR REPLACE FUNCTION wb.entry_refuse_rename() RETURNS trigger
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
-    RAISE EXCEPTION 'key % has a value above 1 MiB, which would lose its members', encode(OLD.key, 'escape')
-        USING ERRCODE = 'feature_not_supported', HINT = 'Use the Redis command RENAME.';
+    IF OLD.key <> NEW.key OR EXISTS (
+        SELECT FROM wb.entry AS anchor
+         WHERE anchor.key = convert_to('~part~:a' || (NEW.fields ->> 'id') || '00000000', 'UTF8')
+           AND substr(anchor.value, 17) <> NEW.key) THEN
+        RAISE EXCEPTION 'key % would lose the members of its value above 1 MiB', encode(NEW.key, 'escape')
+            USING ERRCODE = 'feature_not_supported', HINT = 'Use the Redis command RENAME or COPY.';
+    END IF;
+    RETURN NULL;
 END
 $$;
