@@ -75,15 +75,20 @@ def cluster(folder: Path, *words: object) -> None:
 
 
 @contextlib.contextmanager
-def new_cluster(rows: int, settings: list[str]) -> Iterator[Path]:
+def new_cluster(rows: int, settings: list[str], groups: int = 1,
+                wbnode: Path | None = None) -> Iterator[Path]:
     """Yields the folder for `cluster` and for scratch files. PostgreSQL's buffers suffice for the rows."""
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         folder.chmod(0o711)  # PostgreSQL's user must get through
         try:
-            # The shipped configurations have these two. Without balancing, the leader stays where it is.
-            settings = ["sole_writer=true", "watch=true", "raft.spread_stable_ms=0", *settings]
-            cluster(folder, "start", "--groups", 1, *(word for one in settings for word in ("--set", one)))
+            shipped = ["sole_writer=true", "watch=true"]
+            if b"age_max_ms" in (wbnode or BUILD / "wbnode").read_bytes():  # older releases lack it
+                shipped.append("flush.age_max_ms=2000")
+            # Without balancing, the only leader stays where it is.
+            settings = [*shipped, *(["raft.spread_stable_ms=0"] if groups == 1 else []), *settings]
+            cluster(folder, "start", "--groups", groups, *(["--wbnode", wbnode] if wbnode else []),
+                    *(word for one in settings for word in ("--set", one)))
             sql(f"ALTER SYSTEM SET shared_buffers = '{512 + rows // 4000}MB'",
                 "ALTER SYSTEM SET max_wal_size = '100GB'", "ALTER SYSTEM SET checkpoint_timeout = '1d'",
                 "ALTER SYSTEM SET autovacuum = off")
@@ -91,6 +96,27 @@ def new_cluster(rows: int, settings: list[str]) -> Iterator[Path]:
             yield folder
         finally:
             run(ROOT / "tools/cluster", "destroy", "--dir", folder / "cluster")
+
+
+@contextlib.contextmanager
+def synchronous_standbys(folder: Path) -> Iterator[None]:
+    """Give PostgreSQL two standbys, and let each commit wait for one of them."""
+    programs = Path(os.readlink(f"/proc/{os.environ['WBCACHE_PG_PID']}/exe")).parent
+    owner = ["runuser", "-u", "postgres", "--"] if os.geteuid() == 0 else []
+    with contextlib.ExitStack() as stack:
+        for name in ("one", "two"):
+            data = (folder / "cluster/pg").resolve() / name
+            run(*owner, programs / "pg_basebackup", "-d", os.environ["WBCACHE_DATABASE"], "-D", data, "-R",
+                "--checkpoint=fast")
+            run(*owner, programs / "pg_ctl", "start", "-w", "-D", data, "-l", data / "log", "-o",
+                f"-c listen_addresses= -c cluster_name={name} "
+                f"-c unix_socket_directories=@wbcache-{os.getpid()}-{name}")
+            stack.callback(run, *owner, programs / "pg_ctl", "stop", "-D", data, "-m", "immediate")
+        sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (one, two)'", "SELECT pg_reload_conf()")
+        stack.callback(sql, "ALTER SYSTEM RESET synchronous_standby_names", "SELECT pg_reload_conf()")
+        wait_until("the standbys",
+                   lambda: sql("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'") == "2")
+        yield
 
 
 @contextlib.contextmanager
