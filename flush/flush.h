@@ -20,6 +20,7 @@ struct flush_row {
     struct bytes value; /* unless it is a string: its encoded fields (proto/fields.h) */
     uint8_t type;       /* enum value_type */
     bool deleted;
+    bool is_new; /* a hint: table entry probably lacks the key. Only from schema version 8 on */
     uint64_t version;
     uint64_t expires_at_ms; /* since 1970; 0: never */
 };
@@ -42,6 +43,7 @@ struct flush_table_row {
     uint64_t made_ms; /* for the column of `created`, since 1970; 0: the time of the flush */
     /* The rounds of the batch (tables/table_write.h) in which the row is deleted, and written. */
     uint32_t delete_round, write_round;
+    bool blind;         /* with CHANGED_BARE: the copy is a guess, and need not be compared with the row */
     bool awaits_parent; /* refuse the write, as a foreign key would if the row's parent were missing */
     /* Encoded (proto/maps/sums.h): what to add to counters. Their bits are among the changed columns. A
      * counter with its bit and without a sum is set to its text. An insert gives every other counter its
@@ -119,6 +121,7 @@ struct flush_batch {
     struct buf versions; /* int8[] */
     struct buf expires;  /* timestamptz[], NULL for never */
     struct buf fields;   /* bytea[], JSON text (fields_json.h), NULL for a string; empty without hashes */
+    struct buf news;     /* bool[]: flush_row.is_new; without any bytes unless a plain INSERT pays */
     struct buf deleted;  /* bytea[]: keys to delete */
     /* The rows of mapped tables, unsorted, and borrowed until flusher_ops.send returns. Their mappings equal
      * fence_row.maps of the last acquire. */

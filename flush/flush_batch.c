@@ -105,6 +105,7 @@ void flush_batch_init(struct flush_batch *b)
     buf_init(&b->versions);
     buf_init(&b->expires);
     buf_init(&b->fields);
+    buf_init(&b->news);
     buf_init(&b->deleted);
 }
 
@@ -115,6 +116,7 @@ void flush_batch_deinit(struct flush_batch *b)
     buf_deinit(&b->versions);
     buf_deinit(&b->expires);
     buf_deinit(&b->fields);
+    buf_deinit(&b->news);
     buf_deinit(&b->deleted);
 }
 
@@ -141,6 +143,26 @@ static void batch_reserve(struct flush_batch *b, const struct flush_row *rows, u
     }
     buf_reserve(&b->versions, PG_ARRAY_HEADER_BYTES + (size_t)b->upserts * 12);
     buf_reserve(&b->expires, PG_ARRAY_HEADER_BYTES + (size_t)b->upserts * 12);
+}
+
+/* A plain INSERT saves a third of an upsert. But it is a statement of its own, which reads all arrays. */
+static void batch_mark_new_rows(struct flush_batch *b, const struct sorted_row *sorted, uint32_t n)
+{
+    enum { NEW_ROWS_MIN = 32, NEW_SHARE_DIVISOR = 3 };
+    uint32_t new_rows = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        new_rows += sorted[i].row->is_new && !sorted[i].row->deleted;
+    }
+    if (new_rows < NEW_ROWS_MIN || new_rows < b->upserts / NEW_SHARE_DIVISOR) {
+        return;
+    }
+    pg_array_begin(&b->news, PG_OID_BOOL, b->upserts, false);
+    for (uint32_t i = 0; i < n; i++) {
+        if (!sorted[i].row->deleted) {
+            pg_array_bool(&b->news, sorted[i].row->is_new);
+        }
+    }
+    CHECK(!b->news.failed);
 }
 
 void flush_batch_build(
@@ -193,6 +215,7 @@ void flush_batch_build(
             batch_append_expiry(&b->expires, row->expires_at_ms);
         }
     }
+    batch_mark_new_rows(b, sorted, n);
     free(sorted);
     CHECK(!b->keys.failed && !b->values.failed && !b->versions.failed && !b->expires.failed &&
           !b->fields.failed && !b->deleted.failed);

@@ -2,7 +2,7 @@
 
 enum { GROWTH_MAX = 4 }; /* a few rows say little about the time of many */
 
-static bool budget_half_used(const struct flush_demand *d)
+bool flush_plan_budget_is_half_used(const struct flush_demand *d)
 {
     return d->dirty_bytes > d->dirty_bytes_max / 2 || d->dirty_entries > d->dirty_entries_max / 2;
 }
@@ -10,7 +10,7 @@ static bool budget_half_used(const struct flush_demand *d)
 bool flush_plan_row_due(const struct flush_settings *settings, const struct flush_demand *demand,
     uint64_t first_dirty, uint64_t dirty_stamp_ms, uint64_t now_stamp_ms)
 {
-    return first_dirty <= demand->upto_index || budget_half_used(demand) ||
+    return first_dirty <= demand->upto_index || flush_plan_budget_is_half_used(demand) ||
            (now_stamp_ms >= dirty_stamp_ms && now_stamp_ms - dirty_stamp_ms >= settings->age_ms);
 }
 
@@ -19,9 +19,9 @@ uint64_t flush_plan_along_ms(const struct flush_settings *settings)
     return settings->age_ms - settings->age_ms / 4;
 }
 
-uint32_t flush_plan_locked_rows(uint32_t rows, int64_t held_us)
+uint32_t flush_plan_locked_rows(uint32_t rows, int64_t held_us, unsigned most_ms)
 {
-    const uint64_t target_us = (uint64_t)FLUSH_LOCKED_MS * 1000;
+    const uint64_t target_us = (uint64_t)most_ms * 1000;
     if (held_us <= 0) { /* the server's clock was set back */
         return FLUSH_LOCKED_ROWS_MIN;
     }

@@ -19,12 +19,14 @@ enum { FLUSH_IN_FLIGHT_MAX = 16 };
 
 struct flush_settings {
     unsigned age_ms;       /* how long a row may wait for more writes */
+    unsigned age_max_ms;   /* if above age_ms: the age follows the load up to this (flush_age.h) */
     uint32_t batch_rows;   /* in one transaction at most, unless that would cut a client's transaction */
     uint64_t batch_bytes;  /* keys and values in one transaction; a single row may exceed it */
     unsigned in_flight;    /* batches that have begun and are not settled, 1 to FLUSH_IN_FLIGHT_MAX */
     unsigned retry_min_ms; /* back-off after a failure, doubled up to the maximum, with jitter */
     unsigned retry_max_ms;
-    unsigned note_ms; /* interval of the fence heartbeat while no batch is written; 0: 1,000 */
+    unsigned note_ms;              /* interval of the fence heartbeat while no batch is written; 0: 1,000 */
+    unsigned busy_rows_per_second; /* for the simulator; 0: FLUSH_BUSY_ROWS_PER_SECOND */
 };
 
 /* What makes rows due before they reach the flush age: a waiting request, or the use of the dirty budget. */
@@ -35,6 +37,8 @@ struct flush_demand {
     uint64_t dirty_entries;
     uint64_t dirty_entries_max;
 };
+
+bool flush_plan_budget_is_half_used(const struct flush_demand *demand);
 
 /* Whether a row is due. The log entry with the index @first_dirty made the row dirty, at the log timestamp
  * @dirty_stamp_ms. @now_stamp_ms is the leader's current log timestamp. The queue is ordered by first_dirty,
@@ -50,10 +54,14 @@ uint64_t flush_plan_along_ms(const struct flush_settings *settings);
 /* Large batches cost PostgreSQL a third less for each row, mostly because their rows share pages. But the
  * application waits for the rows that a batch has locked. So batches lock FLUSH_LOCKED_ROWS_MIN rows of
  * mapped tables at first, and more while that takes less than FLUSH_LOCKED_MS. That time is below the lock
- * timeout of a batch, because triggers can make one group's batch wait for another's. */
-enum { FLUSH_LOCKED_ROWS_MIN = 500, FLUSH_LOCKED_MS = 40 };
+ * timeout of a batch, because triggers can make one group's batch wait for another's.
+ *
+ * A server that is short of processor time would so get the batches that cost it most. So a flush that has
+ * fallen behind may lock rows for FLUSH_LOCKED_BEHIND_MS, except those of tables with AFTER triggers. */
+enum { FLUSH_LOCKED_ROWS_MIN = 500, FLUSH_LOCKED_MS = 40, FLUSH_LOCKED_BEHIND_MS = 160 };
 
-/* How many rows of mapped tables the next batch may lock, after a batch has locked @rows for @held_us. */
-uint32_t flush_plan_locked_rows(uint32_t rows, int64_t held_us);
+/* How many rows of mapped tables the next batch may lock for @most_ms, after a batch has locked @rows for
+ * @held_us. */
+uint32_t flush_plan_locked_rows(uint32_t rows, int64_t held_us, unsigned most_ms);
 
 #endif

@@ -158,7 +158,8 @@ struct flush_limits {
     uint32_t retry_rows_max; /* like rows_max, for batches of quarantined keys */
     bool lock_met;           /* another application's lock was met since the last batch began */
     uint64_t contended_until_ms; /* see flush_batch.contended */
-    uint32_t locked_rows;        /* see flush_session_locked_rows; valid before locked_rows_until_ms */
+    uint32_t locked_rows; /* by flusher_events.timed, like held_us; valid before locked_rows_until_ms */
+    int64_t held_us;
     uint64_t locked_rows_until_ms;
     unsigned single_slow; /* consecutive batches of a single row that timed out */
     uint64_t condemned;   /* a batch of one row that cannot be written, and will be quarantined; 0: none */
@@ -304,7 +305,7 @@ const struct flush_command *flush_session_command(const struct flush_session *s)
 void flush_session_pop(struct flush_session *s);
 
 /* How many rows of mapped tables a batch that begins at @now_ms may lock (flush_plan_locked_rows). */
-uint32_t flush_session_locked_rows(const struct flush_session *s, uint64_t now_ms);
+uint32_t flush_session_locked_rows(const struct flush_session *s, uint64_t now_ms, unsigned most_ms);
 
 /* Call when this leader's BEGIN has applied. @begun tells whether it moved any rows into @batch. If the
  * result is true, build the batch with *@predecessor and pass it to flush_session_send. Otherwise do not send

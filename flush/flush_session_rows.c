@@ -149,13 +149,16 @@ static uint32_t *session_rows_max(struct flush_session *s)
 void session_on_timed(void *data, uint32_t rows, int64_t held_us)
 {
     struct flush_session *s = data;
-    s->limits.locked_rows = flush_plan_locked_rows(rows, held_us);
+    s->limits.locked_rows = rows;
+    s->limits.held_us = held_us;
     s->limits.locked_rows_until_ms = s->now_ms + TIMING_VALID_MS;
 }
 
-uint32_t flush_session_locked_rows(const struct flush_session *s, uint64_t now_ms)
+uint32_t flush_session_locked_rows(const struct flush_session *s, uint64_t now_ms, unsigned most_ms)
 {
-    return now_ms < s->limits.locked_rows_until_ms ? s->limits.locked_rows : FLUSH_LOCKED_ROWS_MIN;
+    const struct flush_limits *l = &s->limits;
+    return now_ms < l->locked_rows_until_ms ? flush_plan_locked_rows(l->locked_rows, l->held_us, most_ms)
+                                            : FLUSH_LOCKED_ROWS_MIN;
 }
 
 bool session_meet_lock(struct flush_session *s, const struct flush_error *error)

@@ -54,9 +54,15 @@ static bool fields_read_field(struct bytes in, size_t *at, struct field *out)
 static void fields_put_run(struct buf *out, struct bytes run)
 {
     CHECK(run.len <= UINT32_MAX);
-    uint8_t length[VARINT_BYTES_MAX];
-    buf_append(out, length, (size_t)(varint_write(length, run.len) - length));
-    buf_append(out, run.data, run.len);
+    uint8_t *at = buf_reserve(out, VARINT_BYTES_MAX + run.len);
+    if (at == NULL) {
+        return;
+    }
+    at = varint_write(at, run.len);
+    if (run.len > 0) {
+        memcpy(at, run.data, run.len);
+    }
+    out->len = (size_t)(at - out->data) + run.len;
 }
 
 /* ---- The index: from a name to its number, which is its position in the order of adding ---- */

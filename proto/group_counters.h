@@ -60,7 +60,9 @@
     DETAIL(key_filter, "group_key_filter_ready", "1: this node knows new keys without asking PostgreSQL.")   \
     DETAIL(discarded_orphans, "group_discarded_orphans_total", "Rows given up: they had no parent.")         \
     DETAIL(discarded_duplicates, "group_discarded_duplicates_total", "Rows given up: they were not unique.") \
-    DETAIL(quarantined_to_discard, "group_quarantined_to_discard_keys", "Refused keys that discards covers.")
+    DETAIL(                                                                                                  \
+        quarantined_to_discard, "group_quarantined_to_discard_keys", "Refused keys that discards covers.")   \
+    DETAIL(writes_per_100_rows, "group_writes_per_100_rows", "Of the last 5 s; 0: no rows, or a follower.")
 
 /* Pass this to GROUP_COUNTERS for a kind of row that is not wanted. */
 #define SKIP_COUNTER(field, metric, help)

@@ -300,6 +300,12 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     if (config->lean) {
         make_lean(sim);
     }
+    if (config->changing_age) {
+        struct flush_settings *flush = &sim->group_config.flush;
+        flush->age_ms = (unsigned)sim_between(&sim->clock, 20, 100);
+        flush->age_max_ms = flush->age_ms + (unsigned)sim_between(&sim->clock, 1, 700);
+        flush->busy_rows_per_second = (unsigned)sim_between(&sim->clock, 1, 30);
+    }
     if (config->slow_connects) {
         sim->db.connect_us = 700 * 1000;
     }

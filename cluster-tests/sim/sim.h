@@ -38,6 +38,7 @@ struct sim_config {
     bool relay;                 /* with clients of the plain port: see sim_relay.h */
     bool lean;                  /* short, with few requests and no faults of the database */
     bool slow_connects;         /* a new leader takes the fence late, as its connection opens slowly */
+    bool changing_age;          /* the flush age follows the load: see flush/flush_age.h */
     enum fake_db_defect defect; /* a defect of the database that the checks must find */
     enum sim_defect node_defect; /* a defect of the nodes or clients that the checks must find */
     FILE *trace;                 /* gets every line of the trace; may be NULL */
@@ -286,6 +287,7 @@ struct sim_config {
     X(ready_at_stop, "stale reads whose script was ready to go on when their node stopped")                  \
     X(copies_deferred, "copies that stayed outdated after their batch, until the flush had passed it")       \
     X(keys_beside_sweep, "changed keys in a batch while a sweep of one table waited for that batch")         \
+    X(ages_raised, "entries applied on a leader whose flush age had risen")                                  \
     X(resignations, "leaders that resigned to be elected by emptied nodes")                                  \
     X(elected_by_emptied, "leaders that needed the vote of an emptied node that still lagged elsewhere")
 

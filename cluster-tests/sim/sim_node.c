@@ -285,6 +285,11 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
     }
     uint32_t in_flight = group_state(s->group)->batch_count;
     sim->result->deep_pipelines += in_flight > 1;
+    if (sim->config->changing_age && !group_state(s->group)->control.has_age_ms) {
+        struct group_info info;
+        group_info(s->group, sim_node_now_ms(s->node), &info);
+        sim->result->ages_raised += info.settings.age_ms > sim->group_config.flush.age_ms;
+    }
 }
 
 static void on_snapshot(void *data, struct buf *out)

@@ -13,7 +13,7 @@ static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
     "             [--tables | --shop | --counters | --merges | --collections | --large] [--members]\n"
     "             [--scale] [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
-    "             [--scripts] [--forks] [--watch] [--relay] [--recover] [--slow-connects]\n"
+    "             [--scripts] [--forks] [--watch] [--relay] [--recover] [--slow-connects] [--changing-age]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
     "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters, --collections,\n"
@@ -35,6 +35,7 @@ static const char usage[] =
     "  --filter       with the key filter of sole_writer\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
     "  --slow-connects  a new leader takes the fence late, as its connection opens slowly\n"
+    "  --changing-age   with a flush age that follows the load\n"
     "  --verbose      print the whole trace\n"
     "  --counts       print what the seeds reached together\n"
     "  --history F    write what the clients of the last seed saw to the file F, for wbcheck\n"
@@ -147,6 +148,7 @@ static const struct option options[] = {
     {"defect", required_argument, NULL, 'd'},
     {"counts", no_argument, NULL, 'c'},
     {"history", required_argument, NULL, 'h'},
+    {"changing-age", no_argument, NULL, 'A'},
     {NULL, 0, NULL, 0},
 };
 
@@ -208,6 +210,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
             break;
         case 'S':
             a->config.collections = true;
+            break;
+        case 'A':
+            a->config.changing_age = true;
             break;
         case 'B':
             a->config.large = true;
@@ -300,6 +305,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     }
     if (a->config.slow_connects) {
         printf(" --slow-connects");
+    }
+    if (a->config.changing_age) {
+        printf(" --changing-age");
     }
     if (a->config.steps != 0) {
         printf(" --steps %u", a->config.steps);

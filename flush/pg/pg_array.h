@@ -5,6 +5,8 @@
 
 #include <stdbool.h>
 
+#include <string.h>
+
 #include "proto/base/buf.h"
 
 /* The object IDs of the elements' types, from PostgreSQL's pg_type.dat. */
@@ -34,10 +36,15 @@ static inline void pg_array_begin(struct buf *b, uint32_t type, uint32_t n, bool
 
 static inline void pg_array_bytes(struct buf *b, struct bytes element)
 {
-    buf_append_be32(b, (uint32_t)element.len);
-    if (element.len > 0) {
-        buf_append(b, element.data, element.len);
+    uint8_t *at = buf_reserve(b, 4 + element.len);
+    if (at == NULL) {
+        return;
     }
+    store_be32(at, (uint32_t)element.len);
+    if (element.len > 0) {
+        memcpy(at + 4, element.data, element.len);
+    }
+    b->len += 4 + element.len;
 }
 
 /* Begin an element that is appended in pieces. Returns the element's position, for pg_array_end_element. */

@@ -36,7 +36,7 @@ BEGIN
                             'map_create_trigger_function, map_replace_old_functions, upgrade_triggers, map, '
                             'map_check_merges, map_has_member_fields, map_needs_version_8, map_advice, '
                             'map_refuse_moved_counts, map_orphan_sql, '
-                            'entry_member_rows, entry_refuse_rename, '
+                            'entry_member_rows, entry_refuse_rename, flush_insert_new, '
                             'suggest, map_suggestion, map_guess_columns, map_guess_shapes, map_guess_roles, '
                             'map_quote_word, map_quote_literal}'))
                AS objects (kind, names), unnest(names) AS name
@@ -44,7 +44,7 @@ BEGIN
         SELECT format('GRANT EXECUTE ON FUNCTION %s.%s TO %s', home.schema, name,
                    CASE WHEN a.grantee = 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END)
           FROM (VALUES ('flush_advance', '{flush_advance_batch, change_source, change_read, change_trim, '
-                            'change_keep}'::text[]),
+                            'change_keep, flush_insert_new}'::text[]),
                        ('map_encode', '{map_has_member_fields, map_needs_version_8, map_orphan_sql}'),
                        ('entry_changed', '{entry_refuse_rename}'),
                        ('map_7', '{change_add, map_create_trigger_function, map_replace_old_functions, '

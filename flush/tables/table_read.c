@@ -28,6 +28,13 @@ static const char *column_name(const struct map *map, uint32_t i)
     return map->fields[i].def->sql_column;
 }
 
+/* Is the length of the text of field @i known without making that text? */
+static bool field_is_text(const struct map *map, uint32_t i)
+{
+    uint32_t type = map->fields[i].def->type_oid;
+    return type == PG_OID_TEXT || type == OID_VARCHAR || type == PG_OID_BYTEA;
+}
+
 /* ---- Expressions on the row t ---- */
 
 /* Append @column as a value of @type, or NULL if @column is NULL. COALESCE makes the statement fail if the
@@ -151,10 +158,9 @@ static void sql_add_value_fits(struct buf *sql, const struct map *map)
     bool hash = map->kind->row_type == VALUE_HASH;
     buf_printf(sql, "%d::pg_catalog.int8", hash ? 4 : 0);
     for (uint32_t i = hash ? 0 : map->n_keys; i < map->n_fields; i++) {
-        uint32_t type = map->fields[i].def->type_oid;
         const char *column = column_name(map, i);
         buf_printf(sql, " + CASE WHEN t.%s IS NULL THEN 0", column);
-        if (type != PG_OID_TEXT && type != OID_VARCHAR && type != PG_OID_BYTEA) {
+        if (!field_is_text(map, i)) {
             buf_printf(sql,
                 " WHEN pg_catalog.pg_column_size(t.%s) > 8192 THEN pg_catalog.pg_column_size(t.%s)", column,
                 column);
@@ -237,6 +243,68 @@ static void sql_add_look_up(struct buf *sql, const struct map *map)
 {
     sql_add_where_key(sql, map, map->n_keys);
     buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first_in_index(map, map->n_keys)));
+}
+
+static bool field_is_short(const struct map *map, uint32_t i)
+{
+    switch (map->fields[i].def->type_oid) {
+    case MAP_TYPE_BOOL:
+    case MAP_TYPE_INT2:
+    case MAP_TYPE_INT4:
+    case MAP_TYPE_INT8:
+    case MAP_TYPE_FLOAT4:
+    case MAP_TYPE_FLOAT8:
+    case MAP_TYPE_DATE:
+    case MAP_TYPE_TIMESTAMP:
+    case MAP_TYPE_TIMESTAMPTZ:
+    case MAP_TYPE_UUID:
+        return true;
+    default:
+        return false;
+    }
+}
+
+bool table_read_has_flat_load(const struct map *map)
+{
+    Wbmap__Field__KeyType key = map->fields[0].def->key_type;
+    bool flat =
+        map->n_keys == 1 && (key == WBMAP__FIELD__KEY_TYPE__INT2 || key == WBMAP__FIELD__KEY_TYPE__INT4 ||
+                                key == WBMAP__FIELD__KEY_TYPE__INT8 || key == WBMAP__FIELD__KEY_TYPE__UUID);
+    for (uint32_t i = map->n_keys; flat && i < map->n_fields; i++) {
+        flat = field_is_text(map, i) || field_is_short(map, i);
+    }
+    return flat;
+}
+
+/* One scan of the index finds all keys, which saves a fifth. ORDER BY has the purpose that it has in
+ * sql_add_look_up, and also makes the server compute `fits` only once. */
+char *table_read_flat_load_sql(const struct map *map, const char *fence)
+{
+    struct buf sql = {0};
+    buf_printf(&sql, "SELECT f.*, r.n, r.version, r.expires, r.fits");
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        buf_printf(&sql, ", CASE WHEN r.fits THEN r.c%u END", i);
+    }
+    buf_printf(&sql, ", NOT r.live, r.c0 FROM (%s) AS f LEFT JOIN (SELECT 1::pg_catalog.int8 AS n, ", fence);
+    sql_add_version_and_expiry(&sql, map);
+    sql_add_texts(&sql, map, 0, map->n_fields);
+    buf_printf(&sql, ", ");
+    sql_add_live(&sql, map);
+    buf_printf(&sql, " AS live, ");
+    sql_add_live(&sql, map);
+    buf_printf(&sql, " AND 0::pg_catalog.int8");
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        if (field_is_text(map, i)) {
+            buf_printf(&sql, " + COALESCE(pg_catalog.octet_length(");
+            sql_add_text(&sql, map, i);
+            buf_printf(&sql, "), 0)");
+        }
+    }
+    buf_printf(&sql,
+        " <= $4 AS fits FROM %s AS t WHERE t.%s OPERATOR(pg_catalog.=) ANY ($5::%s[])"
+        " ORDER BY t.%s) AS r ON true",
+        map->def->sql_table, column_name(map, 0), map->fields[0].def->sql_type, column_name(map, 0));
+    return (char *)sql.data;
 }
 
 /* The test for deleted rows is outside the look-up, so that the planner is not tempted by a partial index on

@@ -22,6 +22,10 @@ enum {
 /* Load rows by key. The last column says whether the row is marked as deleted; its texts are then NULL.
  * $4 int4: the most bytes of a row's texts; then a text[] for each column of the key. */
 char *table_read_load_sql(const struct map *map, const char *fence);
+/* A cheaper form of that, for mappings with simple types. It has the key's text as one more column, and no
+ * position in TABLE_READ_NUMBER. Not for a partitioned table: each partition is searched for each key. */
+bool table_read_has_flat_load(const struct map *map);
+char *table_read_flat_load_sql(const struct map *map, const char *fence);
 
 /* List a page of rows. $4 int8: rows_max; then, if @after, a text for each column of the key to continue
  * after. Rows that are marked as deleted count towards rows_max, so that a page has a bounded cost. Rows

@@ -54,7 +54,7 @@ static struct table_write_row *write_add_row(struct table_write *w, const struct
 static void write_add_entries(struct table_write *w, const struct flush_batch *b, bool deletes)
 {
     const struct buf *arrays[] = {
-        deletes ? &b->deleted : &b->keys, &b->values, &b->versions, &b->expires, &b->fields};
+        deletes ? &b->deleted : &b->keys, &b->values, &b->versions, &b->expires, &b->fields, &b->news};
     uint32_t n = deletes ? b->deletes : b->upserts;
     if (n == 0) {
         return;
@@ -62,7 +62,9 @@ static void write_add_entries(struct table_write *w, const struct flush_batch *b
     struct table_part *part = write_add_part(w, NULL, deletes);
     struct table_write_row *rows = &w->rows[w->n_rows];
     uint32_t n_params = 1; /* how many of `arrays` the statement takes */
-    if (!deletes) {
+    if (!deletes && b->news.len > 0 && !b->isolate) {
+        n_params = 6;
+    } else if (!deletes) {
         n_params = b->hashes == 0 ? 4 : 5;
     }
     part->n_params = n_params;
@@ -72,6 +74,9 @@ static void write_add_entries(struct table_write *w, const struct flush_batch *b
     for (uint32_t param = 0; param < n_params; param++) {
         const uint8_t *at = b->isolate ? write_copy(w, buf_bytes(arrays[param])).data : arrays[param]->data;
         part->types[param] = load_be32(at + 8); /* see pg_array_begin */
+        if (arrays[param] == &b->fields && b->hashes == 0) {
+            continue;
+        }
         at += PG_ARRAY_HEADER_BYTES;
         for (uint32_t i = 0; i < n; i++) {
             uint32_t len = load_be32(at);
@@ -168,8 +173,10 @@ static void write_fill_sum(
     }
 }
 
-/* Set the elements from *@at on to the sums of @from. Returns the flags that follow from the sums. */
-static uint64_t write_fill_sums(struct table_write *w, const struct flush_table_row *from, struct bytes **at)
+/* Set the elements from *@at on to the sums of @from, and *@summed to their columns. Returns the flags that
+ * follow from the sums. */
+static uint64_t write_fill_sums(
+    struct table_write *w, const struct flush_table_row *from, struct bytes **at, uint64_t *summed)
 {
     const struct map *map = from->map;
     struct sums sums;
@@ -177,6 +184,7 @@ static uint64_t write_fill_sums(struct table_write *w, const struct flush_table_
     CHECK(sums_add_encoded(&sums, from->sums) && (sums.counters & ~map->sum_bits) == 0);
     /* Isolation could accept the second statement of such a row and refuse the first, and would add twice. */
     CHECK(sums.counters == 0 || !flush_table_row_deletes(from));
+    *summed = sums.counters;
     uint64_t flags = 0, incremented = 0;
     for (uint32_t i = map->n_keys; map->sum_bits != 0 && i < map->n_fields; i++) {
         const struct sum *sum = sums_find(&sums, map->fields[i].bit);
@@ -197,7 +205,8 @@ static uint64_t write_fill_sums(struct table_write *w, const struct flush_table_
     return flags;
 }
 
-static void write_fill_values(
+/* Returns whether the row changes nothing but the columns that it has sums for. */
+static bool write_fill_values(
     struct table_write *w, struct table_write_row *row, const struct flush_table_row *from, bool copy)
 {
     const struct map *map = row->part->map;
@@ -206,7 +215,10 @@ static void write_fill_values(
         from->changed_columns & ~(CHANGED_BARE | TABLE_WRITE_BARE | TABLE_WRITE_ADDS | TABLE_WRITE_SPARES);
     bool bare = (from->changed_columns & CHANGED_BARE) != 0;
     /* The statement of a mapping without counters knows no bare rows: it just gets no unchanged columns. */
-    bool only_changed = bare && map->sum_bits == 0, withheld = only_changed;
+    bool only_changed = bare && map->sum_bits == 0;
+    /* A blind copy is needed only to revive a row. */
+    only_changed = only_changed || (bare && from->blind && map->def->sql_deleted == NULL);
+    bool withheld = only_changed;
     map_split_value(map, row->key, copy ? write_copy(w, from->row.value) : from->row.value, texts);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         /* The server validates every text parameter, even for a column that the update does not change. So
@@ -224,7 +236,8 @@ static void write_fill_values(
         }
         rest++;
     }
-    changed_columns |= write_fill_sums(w, from, &rest);
+    uint64_t summed;
+    changed_columns |= write_fill_sums(w, from, &rest, &summed);
     if (map->def->sql_created != NULL && from->made_ms != 0) {
         *rest = write_number(w, (uint64_t)pg_time_from_unix_ms(from->made_ms), 8);
     }
@@ -237,6 +250,7 @@ static void write_fill_values(
         changed_columns |= TABLE_WRITE_INCOMPLETE;
     }
     row->elements[PARAM_CONDITION] = write_number(w, changed_columns, 8);
+    return summed != 0 && (from->changed_columns & ~(CHANGED_MADE | CHANGED_BARE)) == summed;
 }
 
 static void write_fill_delete(
@@ -271,11 +285,10 @@ static void write_add_event(
 {
     const struct map *map = part->map;
     struct table_write_row *row = write_add_row(w, part);
-    struct bytes stream;
-    uint64_t stamp;
+    uint64_t stamp = map_event_stamp_ms(from->row.key);
     row->key = copy ? write_copy(w, from->row.key) : from->row.key;
-    row->version = from->row.version;
-    CHECK(!part->deletes && map_split_event_key(map, row->key, &stream, &stamp));
+    row->rank = from->row.version;
+    CHECK(!part->deletes);
     map_split_value(map, row->key, copy ? write_copy(w, from->row.value) : from->row.value, row->elements);
     write_encode_key(w, row);
     if (part->types[map->n_fields] == PG_OID_TIMESTAMPTZ) {
@@ -285,7 +298,7 @@ static void write_add_event(
 }
 
 static void write_add_table_row(
-    struct table_write *w, const struct table_part *part, const struct flush_table_row *from, bool copy)
+    struct table_write *w, struct table_part *part, const struct flush_table_row *from, bool copy)
 {
     struct table_write_row *row = write_add_row(w, part);
     row->key = copy ? write_copy(w, from->row.key) : from->row.key;
@@ -297,12 +310,76 @@ static void write_add_table_row(
     }
     if (part->deletes) {
         write_fill_delete(w, row, from);
-    } else {
-        write_fill_values(w, row, from, copy);
+    } else if (!write_fill_values(w, row, from, copy)) {
+        part->only_sums = false;
     }
     write_encode_key(w, row);
+    if (part->types[PARAM_FIELDS] == PG_OID_INT8) {
+        row->rank = load_be64(row->elements[PARAM_FIELDS].data) ^ UINT64_C(1) << 63;
+    }
     if (part_has_version(part)) {
         row->elements[part->n_params - 1] = write_number(w, from->row.version, 8);
+    }
+}
+
+/* List the parameters of @part that table_write_sums_sql takes as integers. Returns their number. */
+static uint32_t part_integer_params(const struct table_part *part, uint32_t params[TABLE_WRITE_PARAMS_MAX])
+{
+    const struct map *map = part->map;
+    uint32_t n = 0, sum_param = PARAM_FIELDS + map->n_fields + (map->def->sql_expires != NULL);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        if (table_write_is_integer(field)) {
+            params[n++] = PARAM_FIELDS + i;
+        }
+        if (table_write_is_integer(field) && field->merge->adds) {
+            params[n++] = sum_param;
+        }
+        sum_param += (uint32_t)field->merge->adds + (field->merge->bound != BOUND_NONE);
+    }
+    return n;
+}
+
+/* Replace the texts of integers in the @n @rows of @part by their binary form. False, and nothing has
+ * changed: a text is not how PostgreSQL prints an integer, or is so long that a sum might overflow int8. */
+static bool write_encode_integers(
+    struct table_write *w, struct table_part *part, struct table_write_row *rows, uint32_t n)
+{
+    uint32_t params[TABLE_WRITE_PARAMS_MAX], n_params = part_integer_params(part, params);
+    uint8_t *numbers = arena_alloc(&w->arena, (size_t)n * n_params * 8 + 1);
+    for (size_t i = 0, at = 0; i < n; i++) {
+        for (uint32_t k = 0; k < n_params; k++, at += 8) {
+            struct bytes text = rows[i].elements[params[k]];
+            bool is_amount = params[k] >= PARAM_FIELDS + part->map->n_fields;
+            int64_t number = 0;
+            if (text.data != NULL &&
+                ((is_amount && text.len > TABLE_WRITE_INT8_AMOUNT_BYTES) || !integer_parse(text, &number))) {
+                return false;
+            }
+            store_be32(numbers + at, (uint32_t)((uint64_t)number >> 32));
+            store_be32(numbers + at + 4, (uint32_t)number);
+        }
+    }
+    for (size_t i = 0, at = 0; i < n; i++) {
+        for (uint32_t k = 0; k < n_params; k++, at += 8) {
+            if (rows[i].elements[params[k]].data != NULL) {
+                rows[i].elements[params[k]] = bytes_of(numbers + at, 8);
+            }
+            part->types[params[k]] = PG_OID_INT8;
+        }
+    }
+    return true;
+}
+
+/* Like qsort, for elements that are often in order already. */
+static void sort_if_needed(
+    void *elements, size_t n, size_t size, int (*compare)(const void *a, const void *b))
+{
+    for (const char *at = elements; at + size < (char *)elements + n * size; at += size) {
+        if (compare(at, at + size) > 0) {
+            qsort(elements, n, size, compare);
+            return;
+        }
     }
 }
 
@@ -311,6 +388,9 @@ static void write_add_table_row(
 static int write_compare_rows(const void *a, const void *b)
 {
     const struct table_write_row *x = a, *y = b;
+    if (x->rank != y->rank) {
+        return x->rank < y->rank ? -1 : 1;
+    }
     for (uint32_t i = PARAM_FIELDS; i < PARAM_FIELDS + x->part->map->n_keys; i++) {
         int order = bytes_compare(x->elements[i], y->elements[i]);
         if (order != 0) {
@@ -325,7 +405,7 @@ static int write_compare_rows(const void *a, const void *b)
 static int write_compare_events(const void *a, const void *b)
 {
     const struct table_write_row *x = a, *y = b;
-    return (x->version > y->version) - (x->version < y->version);
+    return (x->rank > y->rank) - (x->rank < y->rank);
 }
 
 static void write_add_table(struct table_write *w, const struct flush_batch *b, const struct map *map,
@@ -336,6 +416,7 @@ static void write_add_table(struct table_write *w, const struct flush_batch *b, 
     part_set_types(part);
     /* Isolation needs the general statement, because that tells why an existing row is refused. */
     part->all_new = !b->isolate;
+    part->only_sums = !b->isolate && !part->deletes && table_write_has_sums_sql(map);
     for (uint32_t i = 0; i < n; i++) {
         const struct flush_table_row *row = steps[i].row;
         if (map->kind->appended) {
@@ -351,7 +432,8 @@ static void write_add_table(struct table_write *w, const struct flush_batch *b, 
             part->all_new = false;
         }
     }
-    qsort(&w->rows[first], w->n_rows - first, sizeof *w->rows,
+    part->only_sums = part->only_sums && write_encode_integers(w, part, &w->rows[first], n);
+    sort_if_needed(&w->rows[first], w->n_rows - first, sizeof *w->rows,
         map->kind->appended ? write_compare_events : write_compare_rows);
 }
 
@@ -426,7 +508,7 @@ static uint32_t write_list_steps(
             steps[n++] = step_of(row, false);
         }
     }
-    qsort(steps, n, sizeof *steps, write_compare_steps);
+    sort_if_needed(steps, n, sizeof *steps, write_compare_steps);
     return n;
 }
 

@@ -15,9 +15,10 @@
 struct table_part {
     const struct map *map; /* NULL: table entry */
     bool deletes;
-    bool creates; /* some row is to be inserted if it is missing */
-    bool all_new; /* no row may exist yet, and the batch is not isolating: a plain INSERT will do */
-    bool final;   /* no later statement or trigger of the batch can change these rows */
+    bool creates;   /* some row is to be inserted if it is missing */
+    bool all_new;   /* no row may exist yet, and the batch is not isolating: a plain INSERT will do */
+    bool only_sums; /* the batch is not isolating, and table_write_sums_sql will do */
+    bool final;     /* no later statement or trigger of the batch can change these rows */
     uint32_t n_params;
     uint32_t *types; /* of each parameter's elements */
 };
@@ -25,8 +26,8 @@ struct table_part {
 struct table_write_row {
     const struct table_part *part;
     struct bytes key;
-    uint64_t version;       /* only of an event */
-    uint32_t place;         /* only of a mapped row that is no event */
+    uint64_t rank;  /* for sorting: an event's version; a key's first column if that is an integer; else 0 */
+    uint32_t place; /* only of a mapped row that is no event */
     bool awaits_parent;     /* see flush_table_row */
     struct bytes *elements; /* one for each parameter; data is NULL for NULL */
 };

@@ -84,6 +84,18 @@ uint32_t table_write_stamp_type(const struct map *map)
     return map->def->stamps_type == MAP_TYPE_INT8 ? PG_OID_INT8 : PG_OID_TIMESTAMPTZ;
 }
 
+bool table_write_is_integer(const struct map_field *field)
+{
+    uint32_t type = field->def->type_oid;
+    return field->def->role != WBMAP__FIELD__ROLE__KEY &&
+           (type == MAP_TYPE_INT2 || type == MAP_TYPE_INT4 || type == MAP_TYPE_INT8);
+}
+
+bool table_write_has_sums_sql(const struct map *map)
+{
+    return map->sum_bits != 0 && map->def->sql_deleted == NULL && map->kind->columns != MAP_COLUMNS_SCORE;
+}
+
 bool table_write_needs_bitmap_scan(const struct map *map)
 {
     return map->n_keys > 1;
@@ -91,36 +103,54 @@ bool table_write_needs_bitmap_scan(const struct map *map)
 
 /* ---- Parts of several statements ---- */
 
+/* How the fields with table_write_is_integer, and their amounts, are sent, and what they are in r. */
+enum integers { INTEGERS_TEXT, INTEGERS_INT8, INTEGERS_INT8_TO_TEXT };
+
+/* Append the column of r whose name is @letter and @i, from the array in parameter @param. */
+static void put_array(
+    struct buf *out, uint32_t param, uint32_t type, enum integers integers, char letter, uint32_t i)
+{
+    const char *name = type == PG_OID_TEXT ? "text" : "bytea";
+    if (type == PG_OID_INT8 || integers != INTEGERS_TEXT) {
+        name = "int8";
+    }
+    buf_printf(out, ", pg_catalog.unnest($%u::%s[])%s AS %c%u", param, name,
+        integers == INTEGERS_INT8_TO_TEXT ? "::text" : "", letter, i);
+}
+
+static enum integers integers_of(const struct map_field *field, enum integers integers)
+{
+    return table_write_is_integer(field) ? integers : INTEGERS_TEXT;
+}
+
 /* Append the columns of r for the first @n fields, whose arrays begin at parameter @param. Returns the number
  * of the next parameter. */
-static uint32_t put_field_arrays(struct buf *out, const struct map *map, uint32_t n, uint32_t param)
+static uint32_t put_field_arrays(
+    struct buf *out, const struct map *map, uint32_t n, uint32_t param, enum integers integers)
 {
     for (uint32_t i = 0; i < n; i++) {
-        uint32_t type = table_write_field_type(&map->fields[i]);
-        const char *other = type == PG_OID_INT8 ? "int8" : "bytea";
-        buf_printf(
-            out, ", pg_catalog.unnest($%u::%s[]) AS c%u", param++, type == PG_OID_TEXT ? "text" : other, i);
+        const struct map_field *field = &map->fields[i];
+        put_array(out, param++, table_write_field_type(field), integers_of(field, integers), 'c', i);
     }
     return param;
 }
 
-/* Append the definition of r. unnest is cheaper in the select list than in FROM, where it first copies the
- * elements. */
-static void put_rows(struct buf *out, const struct map *map, bool deletes)
+/* Append the query for the sent rows, in parentheses. unnest is cheaper in the select list than in FROM,
+ * where it first copies the elements. */
+static void put_sent_rows(struct buf *out, const struct map *map, bool deletes, enum integers integers)
 {
-    buf_printf(out,
-        "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n, pg_catalog.unnest($2::%s",
+    buf_printf(out, "(SELECT pg_catalog.unnest($1::int4[]) AS n, pg_catalog.unnest($2::%s",
         deletes ? "timestamptz[]) AS e" : "int8[]) AS m");
-    uint32_t param = put_field_arrays(out, map, deletes ? map->n_keys : map->n_fields, 3);
+    uint32_t param = put_field_arrays(out, map, deletes ? map->n_keys : map->n_fields, 3, integers);
     if (map->def->sql_expires != NULL && !deletes) {
         buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS e", param++);
     }
     for (uint32_t i = map->n_keys; i < map->n_fields && !deletes; i++) {
         if (map->fields[i].merge->adds) {
-            buf_printf(out, ", pg_catalog.unnest($%u::text[]) AS s%u", param++, i);
+            put_array(out, param++, PG_OID_TEXT, integers_of(&map->fields[i], integers), 's', i);
         }
         if (map->fields[i].merge->bound != BOUND_NONE) {
-            buf_printf(out, ", pg_catalog.unnest($%u::text[]) AS b%u", param++, i);
+            put_array(out, param++, PG_OID_TEXT, INTEGERS_TEXT, 'b', i);
         }
     }
     if (map->def->sql_created != NULL && !deletes) {
@@ -130,6 +160,13 @@ static void put_rows(struct buf *out, const struct map *map, bool deletes)
         buf_printf(out, ", pg_catalog.unnest($%u::int8[]) AS v", param);
     }
     buf_printf(out, ")");
+}
+
+/* Begin a statement with the definition of r. */
+static void put_rows(struct buf *out, const struct map *map, bool deletes, enum integers integers)
+{
+    buf_printf(out, "WITH r AS NOT MATERIALIZED ");
+    put_sent_rows(out, map, deletes, integers);
 }
 
 /* Append the condition that t has the key of r. Even with sequential scans off, the planner would read a
@@ -296,8 +333,8 @@ static void put_plus_amount(
 /* Append the result of the sum of field @i for a value, which is @prefix followed by @base. A counter counts
  * NULL as 0, and only its result has to fit the column. So an amount that may be too long for an int8 is
  * added as a numeric, which is slower. */
-static void put_summed(
-    struct buf *out, const struct map *map, uint32_t i, const char *prefix, const char *base)
+static void put_summed(struct buf *out, const struct map *map, uint32_t i, const char *prefix,
+    const char *base, enum integers integers)
 {
     const struct map_merge *merge = map->fields[i].merge;
     const Wbmap__Field *def = map->fields[i].def;
@@ -313,8 +350,10 @@ static void put_summed(
         put_plus_amount(out, map, i, old, "float8");
     } else if (def->type_oid == MAP_TYPE_NUMERIC) {
         put_plus_amount(out, map, i, old, "numeric");
+    } else if (integers_of(&map->fields[i], integers) == INTEGERS_INT8) {
+        put_plus_amount(out, map, i, old, "int8");
     } else {
-        buf_printf(out, "CASE WHEN octet_length(r.s%u) < 19 THEN ", i);
+        buf_printf(out, "CASE WHEN octet_length(r.s%u) <= %d THEN ", i, TABLE_WRITE_INT8_AMOUNT_BYTES);
         put_plus_amount(out, map, i, old, "int8");
         buf_printf(out, " ELSE ");
         put_plus_amount(out, map, i, old, "numeric");
@@ -334,7 +373,7 @@ static void put_new_value(struct buf *out, const struct map *map, const char *sc
         buf_printf(out, "CASE WHEN ");
         put_has_sum(out, map, i);
         buf_printf(out, " THEN ");
-        put_summed(out, map, i, "", def->adds ? initial : "NULL");
+        put_summed(out, map, i, "", def->adds ? initial : "NULL", INTEGERS_TEXT);
         buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0 THEN ", map->fields[i].bit);
         put_value(out, map, schema, i, sent_field(i).text, true);
         if (!def->adds) { /* after a rewind, the copy may be all that is left of the row */
@@ -381,16 +420,27 @@ static void put_as_sent(
     buf_printf(out, " COLLATE \"C\"");
 }
 
-/* Append the condition that row t is exactly what was sent in r. With @renamed, t has the column names of
- * put_stored, and its key is already known to match. */
-static void put_exact(struct buf *out, const struct map *map, const char *schema, bool renamed)
+enum exact_form {
+    EXACT_TABLE,
+    EXACT_RENAMED, /* t has the column names of put_stored, and its key is already known to match */
+    EXACT_INT8,    /* r has INTEGERS_INT8 */
+};
+
+/* Append the condition that row t is exactly what was sent in r. */
+static void put_exact(struct buf *out, const struct map *map, const char *schema, enum exact_form form)
 {
     const Wbmap__Map *def = map->def;
+    bool renamed = form == EXACT_RENAMED;
     buf_printf(out, "r.m >= 0");
     for (uint32_t i = renamed ? map->n_keys : 0; i < map->n_fields; i++) {
         char name[16];
         snprintf(name, sizeof name, "c%u", i);
         const char *column = renamed ? name : map->fields[i].def->sql_column;
+        if (form == EXACT_INT8 && table_write_is_integer(&map->fields[i])) {
+            buf_printf(out, " AND coalesce(t.%s::int8 = r.%s, t.%s IS NULL AND r.%s IS NULL)", column, name,
+                column, name);
+            continue;
+        }
         buf_printf(out, " AND coalesce(");
         if (map->kind->columns == MAP_COLUMNS_SCORE && i == map->n_keys) {
             table_sql_same_score(out, map->fields[i].def, column, sent_field(i).text);
@@ -477,7 +527,7 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
             buf_printf(out, " WHEN ");
             put_has_sum(out, map, i);
             buf_printf(out, " THEN ");
-            put_summed(out, map, i, "t.", field->def->sql_column);
+            put_summed(out, map, i, "t.", field->def->sql_column, INTEGERS_TEXT);
         }
         put_when_named(out, def, field->bit);
         put_value(out, map, schema, i, sent_field(i).text, field->def->not_null);
@@ -520,7 +570,7 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
     put_assignments(&set, map, schema);
     if (set.len == 0) {
         buf_printf(out, ",\ndone AS (SELECT r.n, found.exact FROM r, LATERAL (SELECT ");
-        put_exact(out, map, schema, false);
+        put_exact(out, map, schema, EXACT_TABLE);
         buf_printf(out, " AS exact FROM %s AS t WHERE ", def->sql_table);
         put_key_matches(out, map);
         buf_printf(out, " OFFSET 0) AS found)");
@@ -540,7 +590,41 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
         put_live_row_matches(out, map);
     }
     buf_printf(out, "\nRETURNING r.n, ");
-    put_exact(out, map, schema, false);
+    put_exact(out, map, schema, EXACT_TABLE);
+    buf_printf(out, " AS exact)");
+}
+
+/* Like put_update, for table_write_sums_sql. It names the same columns, so that the same triggers with
+ * UPDATE OF fire. */
+static void put_update_sums(struct buf *out, const struct map *map, const char *schema)
+{
+    buf_printf(out, ",\ndone AS (UPDATE %s AS t SET ", map->def->sql_table);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const Wbmap__Field *def = map->fields[i].def;
+        if (map->fields[i].bit == 0 || map->fields[i].merge->only_inserted) {
+            continue;
+        }
+        if (!has_sums(map, i)) {
+            buf_printf(out, "%s = t.%s, ", def->sql_column, def->sql_column);
+            continue;
+        }
+        buf_printf(out, "%s = CASE WHEN ", def->sql_column);
+        put_has_sum(out, map, i);
+        buf_printf(out, " THEN ");
+        put_summed(out, map, i, "t.", def->sql_column, INTEGERS_INT8);
+        buf_printf(out, " ELSE t.%s::%s END, ", def->sql_column, def->sql_type);
+    }
+    if (map->def->sql_expires != NULL) {
+        buf_printf(out, "%s = t.%s, ", map->def->sql_expires, map->def->sql_expires);
+    }
+    put_version_and_bumps(out, map->def);
+    end_list(out);
+    buf_printf(out, "\nFROM ");
+    put_sent_rows(out, map, false, INTEGERS_INT8);
+    buf_printf(out, " AS r WHERE ");
+    put_key_matches(out, map);
+    buf_printf(out, "\nRETURNING r.n, ");
+    put_exact(out, map, schema, EXACT_INT8);
     buf_printf(out, " AS exact)");
 }
 
@@ -678,7 +762,7 @@ static void put_keep_skipped(struct buf *out, const struct map *map, const char 
         buf_printf(out, "true");
     } else {
         buf_printf(out, "r.m & %" PRIu64 " <> 0 OR ", TABLE_WRITE_BARE);
-        put_exact(out, map, schema, false);
+        put_exact(out, map, schema, EXACT_TABLE);
     }
     buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
     put_live_row_matches(out, map);
@@ -721,7 +805,7 @@ static void put_refuse_skipped_sums(struct buf *out, const struct map *map, cons
 char *table_write_update_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, false);
+    put_rows(out, map, false, INTEGERS_TEXT);
     put_update(out, map, schema);
     put_result_begin(out, map->def->time_zone, EXACT_ROWS);
     put_refuse_skipped_sums(out, map, schema);
@@ -770,14 +854,14 @@ static void put_exact_inserts(struct buf *out, const struct map *map, const char
         "\nWHERE CASE WHEN t.c0 IS NULL THEN %s.map_refuse_row('" SQLSTATE_SWALLOWED
         "', 'a trigger skipped the new row, or its key was stored differently') ELSE ",
         schema);
-    put_exact(out, map, schema, true);
+    put_exact(out, map, schema, EXACT_RENAMED);
     buf_printf(out, " END");
 }
 
 char *table_write_insert_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, false);
+    put_rows(out, map, false, INTEGERS_TEXT);
     buf_printf(out, ",\nmissing AS (SELECT * FROM r WHERE CASE");
     put_refuse_upper_case(out, map, schema);
     put_insert_missing(out, map, schema);
@@ -786,13 +870,9 @@ char *table_write_insert_sql(const struct map *map, const char *schema)
     return put_result_end(out);
 }
 
-/* The statement updates the rows that exist (`done`), inserts the rest (`missing`, `made`), and returns the
- * places of the exact rows. Its subqueries with ANY cannot become nested loops. */
-char *table_write_sql(const struct map *map, const char *schema)
+/* Append the queries that insert the rows which `done` has not found, if they are to be inserted. */
+static void put_insert_not_done(struct buf *out, const struct map *map, const char *schema)
 {
-    struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, false);
-    put_update(out, map, schema);
     buf_printf(out,
         ",\nmissing AS (SELECT * FROM r"
         " WHERE " SOME_ROWS_NOT_DONE " AND CASE WHEN m & %" PRIu64
@@ -802,11 +882,39 @@ char *table_write_sql(const struct map *map, const char *schema)
     put_keep_spared(out, map);
     put_keep_skipped(out, map, schema);
     put_insert_missing(out, map, schema);
+}
+
+/* The statement updates the rows that exist (`done`), inserts the rest (`missing`, `made`), and returns the
+ * places of the exact rows. Its subqueries with ANY cannot become nested loops. */
+char *table_write_sql(const struct map *map, const char *schema)
+{
+    struct buf sql = {0}, *out = &sql;
+    put_rows(out, map, false, INTEGERS_TEXT);
+    put_update(out, map, schema);
+    put_insert_not_done(out, map, schema);
     put_result_begin(out, map->def->time_zone, EXACT_ROWS);
     put_refuse_skipped_sums(out, map, schema);
     put_refuse_taken(out, map, schema);
     buf_printf(out, " UNION ALL ");
     put_exact_inserts(out, map, schema);
+    return put_result_end(out);
+}
+
+/* Only `done` reads the integers as such. The other queries run if rows are missing, and see the usual r. */
+char *table_write_sums_sql(const struct map *map, const char *schema, bool creates)
+{
+    struct buf sql = {0}, *out = &sql;
+    put_rows(out, map, false, INTEGERS_INT8_TO_TEXT);
+    put_update_sums(out, map, schema);
+    if (creates) {
+        put_insert_not_done(out, map, schema);
+    }
+    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    put_refuse_skipped_sums(out, map, schema);
+    if (creates) {
+        buf_printf(out, " UNION ALL ");
+        put_exact_inserts(out, map, schema);
+    }
     return put_result_end(out);
 }
 
@@ -819,7 +927,7 @@ char *table_write_append_sql(const struct map *map, const char *schema)
     struct buf sql = {0}, *out = &sql;
     buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($%u::%s[]) AS e", map->n_fields + 1,
         table_write_stamp_type(map) == PG_OID_INT8 ? "int8" : "timestamptz");
-    put_field_arrays(out, map, map->n_fields, 1);
+    put_field_arrays(out, map, map->n_fields, 1, INTEGERS_TEXT);
     buf_printf(out, "),\nmade AS (");
     put_insert_begin(out, map, schema, false);
     if (!map->def->skips_duplicates) {
@@ -842,7 +950,7 @@ char *table_write_delete_sql(const struct map *map)
 {
     const Wbmap__Map *def = map->def;
     struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, true);
+    put_rows(out, map, true, INTEGERS_TEXT);
     if (def->sql_deleted == NULL) {
         buf_printf(out, ",\ndone AS (DELETE FROM %s AS t USING r WHERE ", def->sql_table);
     } else {
@@ -879,7 +987,7 @@ char *table_write_delete_sql(const struct map *map)
 static void put_probe_begin(struct buf *out, const struct map *map, uint32_t n)
 {
     buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n");
-    put_field_arrays(out, map, n, 2);
+    put_field_arrays(out, map, n, 2, INTEGERS_TEXT);
     buf_printf(out, ")");
     put_result_begin(out, NULL, "SELECT n FROM r");
 }

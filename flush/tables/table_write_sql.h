@@ -43,6 +43,13 @@ char *table_write_update_sql(const struct map *map, const char *schema);
 /* Like table_write_sql, but only inserts, without looking for the rows first. If a row exists, the statement
  * fails with 23505. */
 char *table_write_insert_sql(const struct map *map, const char *schema);
+/* Like table_write_sql, or unless it @creates like table_write_update_sql, for rows without CHANGED_NEW that
+ * change nothing but the columns that they have sums for. It takes each field with
+ * table_write_is_integer as an int8, and also its amount, whose text has at most so many bytes. */
+enum { TABLE_WRITE_INT8_AMOUNT_BYTES = 18 };
+char *table_write_sums_sql(const struct map *map, const char *schema, bool creates);
+bool table_write_has_sums_sql(const struct map *map);
+bool table_write_is_integer(const struct map_field *field);
 char *table_write_delete_sql(const struct map *map);
 char *table_write_append_sql(const struct map *map, const char *schema);
 

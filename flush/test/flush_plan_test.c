@@ -47,11 +47,11 @@ TEST(rows_near_the_flush_age_go_with_older_ones)
 }
 TEST(a_batch_locks_as_many_rows_as_fit_into_its_time)
 {
-    assert_int_equal(flush_plan_locked_rows(2000, 20000), 4000);
-    assert_int_equal(flush_plan_locked_rows(2000, 80000), 1000);
-    assert_int_equal(flush_plan_locked_rows(2000, 1), 8000);
-    assert_int_equal(flush_plan_locked_rows(2000, INT64_MAX), 500);
-    assert_int_equal(flush_plan_locked_rows(2000, 0), 500);
-    assert_int_equal(flush_plan_locked_rows(2000, -1), 500);
-    assert_int_equal(flush_plan_locked_rows(1, 1000), 500);
+    assert_int_equal(flush_plan_locked_rows(2000, 20000, 40), 4000);
+    assert_int_equal(flush_plan_locked_rows(2000, 80000, 40), 1000);
+    assert_int_equal(flush_plan_locked_rows(2000, 1, 40), 8000);
+    assert_int_equal(flush_plan_locked_rows(2000, INT64_MAX, 40), 500);
+    assert_int_equal(flush_plan_locked_rows(2000, 0, 40), 500);
+    assert_int_equal(flush_plan_locked_rows(2000, -1, 40), 500);
+    assert_int_equal(flush_plan_locked_rows(1, 1000, 40), 500);
 }

@@ -60,6 +60,7 @@ static const struct number_option numbers[] = {
     {IN(raft, gather_ms), NUMBER_MS, 2, 0, 100},
     {IN(raft, state_check_ms), NUMBER_MS, 30000, 0, DAY_MS},
     {IN(flush, age_ms), NUMBER_MS, 500, 0, DAY_MS},
+    {IN(flush, age_max_ms), NUMBER_MS, 0, 0, DAY_MS},
     {IN(flush, batch_rows), NUMBER_COUNT, 5000, 1, 100 * 1000},
     {IN(flush, table_batch_rows), NUMBER_COUNT, DERIVED, 1, 100 * 1000},
     {IN(flush, batch_bytes), NUMBER_SIZE, 4 * MIB, 4 * KIB, 128 * MIB},

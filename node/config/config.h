@@ -38,6 +38,7 @@ struct config_raft {
 
 struct config_flush {
     unsigned age_ms;
+    unsigned age_max_ms;
     unsigned batch_rows;
     unsigned table_batch_rows; /* 0: not set; batches size themselves */
     uint64_t batch_bytes;

@@ -130,7 +130,7 @@ static uint64_t default_memory_max(const struct config *c, uint64_t memory_bytes
  *     dirty_bytes         a half, for what waits for the database
  *     dirty_entries       one per KiB, so that the overhead of each entry fits, too
  *     session_bytes       a sixteenth, for the results that sessions remember
- *     snapshot_log_bytes  a sixteenth, for the log in memory
+ *     snapshot_log_bytes  a sixty-fourth, raised to 8 MiB but not above a sixteenth, for the log in memory
  *     retention_bytes     a thirty-second, raised to 1 MiB but not above a quarter, for flushed keys, which
  *                         are written again when the database goes back in time */
 void config_derive_limits(struct config *c, uint64_t memory_bytes)
@@ -154,7 +154,8 @@ void config_derive_limits(struct config *c, uint64_t memory_bytes)
             clamp_u64(64 * KIB, clamp_u64(MIB, each / 32, TIB), clamp_u64(64 * KIB, each / 4, TIB));
     }
     if (c->raft.snapshot_log_bytes == DERIVED) {
-        c->raft.snapshot_log_bytes = clamp_u64(MIB, each / 16 / MIB * MIB, 128 * MIB);
+        uint64_t least = clamp_u64(MIB, each / 16, 8 * MIB);
+        c->raft.snapshot_log_bytes = clamp_u64(least, each / 64, 128 * MIB) / MIB * MIB;
     }
 }
 

@@ -550,7 +550,9 @@ void group_count_memory(struct group *group)
 {
     if (group->host != NULL) {
         group->host->memory -= group->memory_counted;
-        group->memory_counted = group_memory(group);
+        const struct state *s = &group->context.state;
+        group->memory_counted =
+            group_memory(group) + pool_spare_bytes(s->rows) + pool_spare_bytes(s->small_additions);
         group->host->memory += group->memory_counted;
     }
 }
@@ -664,6 +666,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .rows_flushed = group->flush.rows_flushed,
         .batches_flushed = group->flush.batches_flushed,
         .writes_applied = group->writes_applied,
+        .writes_per_100_rows = group->flush.coalescing.writes_per_100_rows,
         .loads = group->read_through.selects + group->collection_loads.selects,
         .hits = group->evaluator.hits,
         .misses = group->order.misses,

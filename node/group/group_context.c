@@ -1,11 +1,10 @@
 #include "node/group/group_context.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/integer.h"
 
 enum {
     /* libraft has at most 32 entries in flight to a follower, and slows down beyond that. Writes use only 8
@@ -121,8 +120,12 @@ void group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BYTES])
         g->event_ms = stamp_ms > g->event_ms ? stamp_ms : g->event_ms + 1;
         g->events_in_ms = 0;
     }
-    snprintf(id, MAP_EVENT_ID_BYTES, "%" PRIu64 "-%" PRIu64, g->event_ms,
-        g->term * EVENTS_IN_MS_MAX + g->events_in_ms++);
+    char room[MAP_EVENT_ID_BYTES], *end = room + sizeof room;
+    char *begin = integer_print_before(end, (int64_t)(g->term * EVENTS_IN_MS_MAX + g->events_in_ms++));
+    *--begin = '-';
+    begin = integer_print_before(begin, (int64_t)g->event_ms);
+    memcpy(id, begin, (size_t)(end - begin));
+    id[end - begin] = '\0';
 }
 
 /* ---- Proposing ---- */
@@ -237,9 +240,7 @@ struct flush_settings group_flush_settings(const struct group_context *g)
     if (c->has_batch_bytes) {
         settings.batch_bytes = c->batch_bytes;
     }
-    if (c->has_age_ms) {
-        settings.age_ms = c->age_ms;
-    }
+    settings.age_ms = c->has_age_ms ? c->age_ms : flush_age_ms(&g->age, &g->config.flush);
     return settings;
 }
 

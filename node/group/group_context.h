@@ -4,6 +4,7 @@
 #ifndef WB_NODE_GROUP_CONTEXT_H
 #define WB_NODE_GROUP_CONTEXT_H
 
+#include "flush/flush_age.h"
 #include "node/group/collections/changed_members.h"
 #include "node/group/database/loads.h"
 #include "node/group/database/refresh.h"
@@ -32,6 +33,7 @@ struct group_context {
     struct refreshes refreshes;
     struct loads loads;             /* keys that are being read from the database */
     struct flush_session flush;     /* the leader's connection to the database */
+    struct flush_age age;           /* of this leader */
     struct collections collections; /* of mapped collections */
     struct changed_members changed_members;
     struct near_limits near_limits;
@@ -58,6 +60,7 @@ struct group_context {
     uint64_t incremented_fields[MAPS_MAX];
     struct state_entry *absence;     /* what key_lookup finds for a key that is absent without a load */
     uint64_t event_ms, events_in_ms; /* the time in the last event's id, and how many ids have that time */
+    uint64_t writes_accepted;        /* as the leader, before they are coalesced */
 
     struct log_changes changes;
     struct buf encode_buf;

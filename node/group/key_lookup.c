@@ -96,7 +96,7 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
     struct key_lookup *out)
 {
     const struct maps *maps = g->state.maps;
-    if (maps != NULL && maps->any_appends && map_allows(maps_find(maps, key), MAP_USE_EVENT)) {
+    if (maps_is_stream_or_event(maps, key)) {
         *out = (struct key_lookup){.state = KEY_ABSENT, .now.version_known = true, .entry = g->absence};
         return;
     }

@@ -90,6 +90,8 @@ static json_t *shown_group(const Wbrpc__GroupStatus *g)
     SHOW_NUMBER(out, g, quarantined);
     SHOW_NUMBER(out, g, set_aside);
     SHOW_NUMBER(out, g, retention_covers_ms);
+    show_number(out, "age_ms", g->flush_settings != NULL ? g->flush_settings->age_ms : 0);
+    SHOW_NUMBER(out, g, writes_per_100_rows);
     SHOW_TEXT(out, g, flush_state);
     return out;
 }

@@ -432,6 +432,7 @@ static struct flush_settings config_flush_settings(const struct config *config)
 {
     return (struct flush_settings){
         .age_ms = config->flush.age_ms,
+        .age_max_ms = config->flush.age_max_ms,
         .batch_rows = config->flush.batch_rows,
         .batch_bytes = config->flush.batch_bytes,
         .in_flight = config->flush.in_flight,
@@ -592,7 +593,7 @@ void node_share_budgets(struct node *n)
         group_set_budgets(n->groups[i].group, &budgets);
     }
     raft_host_set_log_bytes(
-        n->raft, share_of_budget(n, most, n->config->raft.snapshot_log_bytes, memory / 16));
+        n->raft, share_of_budget(n, most, n->config->raft.snapshot_log_bytes, memory / 64));
 }
 
 void node_grow_groups(struct node *n, uint32_t groups)

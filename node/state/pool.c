@@ -169,6 +169,11 @@ uint64_t pool_bytes(const struct pool *p)
     return p->bytes;
 }
 
+uint64_t pool_spare_bytes(const struct pool *p)
+{
+    return p->spare * p->record_bytes;
+}
+
 /* ---- Compaction ---- */
 
 bool pool_is_sparse(const struct pool *p)

@@ -27,6 +27,8 @@ void pool_free(void *record);
 size_t pool_record_bytes(const void *record);
 /* Memory of all blocks, with their unused records. */
 uint64_t pool_bytes(const struct pool *p);
+/* The part of that which is unused. */
+uint64_t pool_spare_bytes(const struct pool *p);
 
 /* Does @p have room for more than about an eighth of its records in addition? */
 bool pool_is_sparse(const struct pool *p);

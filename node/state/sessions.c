@@ -137,7 +137,7 @@ static void session_add(struct sessions *s, uint64_t id, uint64_t floor)
 }
 
 /* Most results have a few bytes, and live for milliseconds. */
-enum { POOLED_RESULT_BYTES = 24 };
+enum { POOLED_RESULT_BYTES = 40 }; /* enough for the id of an event */
 
 static struct session_result *allocate_session_result(struct sessions *s, size_t len)
 {

@@ -42,6 +42,8 @@ void state_init(struct state *s, uint64_t hash_seed)
     s->sessions.hash_seed = hash_seed;
     s->evict = evict_create();
     s->pins = pool_create(sizeof(struct state_pin));
+    s->rows = pool_create(sizeof(struct state_row));
+    s->small_additions = pool_create(sizeof(struct state_addition) + STATE_SMALL_SUMS_BYTES);
     s->table = state_table_create(hash_seed);
     s->bytes = state_table_bytes(s->table) + evict_bytes(s->evict);
 }
@@ -54,6 +56,8 @@ void state_deinit(struct state *s)
     state_entries_free_all(s);
     state_collections_free_all(s);
     pool_release(s->pins);
+    pool_release(s->rows);
+    pool_release(s->small_additions);
     for (size_t i = 0; i < STATE_ENTRY_SIZES; i++) {
         pool_release(s->entry_pools[i]);
     }
@@ -172,6 +176,7 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
     /* The leader rejects larger ones before it proposes them; state_restore would reject them, too. */
     CHECK(key.len <= LIMIT_KEY_BYTES && (value == NULL || value->len <= LIMIT_LARGE_VALUE_BYTES));
     struct state_entry *e = state_find(s, key);
+    bool was_dirty = e != NULL && state_entry_dirty(e), had_value = state_entry_present(e);
     if (e == NULL) {
         /* Add an entry even for a delete: the database may have the row although this replica has no copy. */
         e = state_add(s, key, value, expires_at_ms);
@@ -187,6 +192,12 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
     e = state_assign(s, e, type, value, version, expires_at_ms);
     if (!e->pinned) {
         state_pin(s, e);
+    }
+    if (!was_dirty) {
+        e->pin->had_no_row = !had_value;
+    }
+    if (!e->has_value && !e->pin->created) {
+        e->pin->had_no_row = false;
     }
     if (e->mapped && state_entry_row(e) == NULL) {
         state_row_attach(s, e);

@@ -212,10 +212,10 @@ struct state {
     uint64_t listed_in[KEY_DATABASES], expiring_in[KEY_DATABASES];
     /* Estimate of all memory in use: entries, values, pins, buckets, batches, the heap of expiries,
      * the eviction policy. Without the sessions, which count their own, and without the room in entry_pools,
-     * which state_entries_compact bounds. */
+     * which state_entries_compact bounds, and in `rows` and `small_additions`, which the node adds. */
     uint64_t bytes;
     struct state_table *table;
-    struct pool *pins;
+    struct pool *pins, *rows, *small_additions;
     struct pool *entry_pools[STATE_ENTRY_SIZES]; /* by size in units of POOL_ALIGN; NULL: none yet */
     struct snapshot_writer *writer;              /* local: of the snapshot that is being taken; NULL: none */
 };
@@ -225,6 +225,12 @@ struct state {
 static inline uint64_t state_version(const struct state *s, uint64_t index, uint32_t ordinal)
 {
     return s->version_base + (index << 16 | ordinal);
+}
+
+/* The log index of the last write of @e, which is dirty. */
+static inline uint64_t state_entry_written(const struct state *s, const struct state_entry *e)
+{
+    return (e->version - s->version_base) >> 16;
 }
 
 /* How many groups this one knows to exist. 0 before Genesis. */

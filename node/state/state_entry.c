@@ -308,10 +308,10 @@ static void entry_destroy(void *unused, struct state_entry *e)
         free(e->pin->aside);
         if (e->pin->row != NULL) {
             list_for_each (link, tmp, &e->pin->row->additions) {
-                free(list_entry(link, struct state_addition, link));
+                state_addition_free_memory(list_entry(link, struct state_addition, link));
             }
+            pool_free(e->pin->row);
         }
-        free(e->pin->row);
         pool_free(e->pin);
     }
     entry_release(e, state_entry_value(e));

@@ -70,11 +70,6 @@ void state_enqueue_before(struct state *s, struct state_entry *e, struct list *p
 void state_batch_leave(struct state *s, struct state_entry *e);
 /* The database has the row of @e in its batch, whose record is @f. @exact: as it was sent. */
 void state_batch_store(struct state *s, struct retained_batch *f, struct state_entry *e, bool exact);
-/* The log index of the last write of @e, which is dirty. */
-static inline uint64_t state_entry_written(const struct state *s, const struct state_entry *e)
-{
-    return (e->version - s->version_base) >> 16;
-}
 /* The reach of the tied entry @e: the highest log index at which @e may have been tied to other keys. That is
  * the index of its last write, or of the log entry that last set it aside or resumed it, if that is later. */
 uint64_t state_entry_reach(const struct state *s, const struct state_entry *e);

@@ -211,6 +211,9 @@ struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_m
         if (b == NULL) {
             b = state_batch_add(s, s->applied_index);
         }
+        if (e->pin->row != NULL) {
+            state_prefetch((uintptr_t)e->pin->row, sizeof *e->pin->row); /* for state_rows_begin_flush */
+        }
         struct dirty_place place = e->pin->queued;
         bool tied = e->tied;
         state_unqueue(s, e);
@@ -265,6 +268,7 @@ void state_batch_store(struct state *s, struct retained_batch *f, struct state_e
         state_before_change(s, e);
         e->pin->created = false;
     }
+    e->pin->had_no_row = false;
     state_aside_leave(s, e);
     state_batch_leave(s, e);
     if (e->pin->quarantine != NULL) {

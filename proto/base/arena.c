@@ -1,6 +1,7 @@
 #include "proto/base/arena.h"
 
 #include <stdalign.h>
+#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 
@@ -9,10 +10,11 @@
 
 enum { ARENA_BLOCK_BYTES = 1024 };
 
-struct arena_block {
+struct __attribute__((may_alias)) arena_block {
     struct arena_block *older;
     size_t size;
     size_t used;
+    bool borrowed;
     alignas(max_align_t) uint8_t data[];
 };
 
@@ -21,12 +23,21 @@ void arena_init(struct arena *a)
     *a = (struct arena){0};
 }
 
+void arena_init_in(struct arena *a, struct arena_room *room)
+{
+    struct arena_block *block = (void *)room->bytes;
+    *block = (struct arena_block){.size = sizeof *room - sizeof *block, .borrowed = true};
+    *a = (struct arena){.blocks = block};
+}
+
 void arena_deinit(struct arena *a)
 {
     while (a->blocks != NULL) {
         struct arena_block *block = a->blocks;
         a->blocks = block->older;
-        free(block);
+        if (!block->borrowed) {
+            free(block);
+        }
     }
     a->bytes = 0;
 }
@@ -65,9 +76,7 @@ void *arena_alloc(struct arena *a, size_t size)
             room = size;
         }
         block = xmalloc(sizeof *block + room);
-        block->older = a->blocks;
-        block->size = room;
-        block->used = 0;
+        *block = (struct arena_block){.older = a->blocks, .size = room};
         a->blocks = block;
         a->bytes += room;
     }

@@ -11,7 +11,13 @@ struct arena {
     size_t bytes;               /* total size of all blocks */
 };
 
+struct arena_room {
+    _Alignas(max_align_t) unsigned char bytes[160];
+};
+
 void arena_init(struct arena *a);
+/* Like arena_init, but the first allocations are made in @room, to save a short-lived arena its malloc. */
+void arena_init_in(struct arena *a, struct arena_room *room);
 void arena_deinit(struct arena *a);
 /* Free all allocations. The newest block is kept for reuse if it has at most 64 KiB. */
 void arena_reset(struct arena *a);

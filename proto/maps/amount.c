@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "proto/base/decimal.h"
+#include "proto/base/integer.h"
 #include "proto/base/scan.h"
 #include "proto/maps/map_types.h"
 #include "proto/maps/maps.h"
@@ -97,6 +98,12 @@ static struct amount amount_rounded(struct decimal *d, int decimals)
 
 bool amount_parse(struct bytes text, int digits, int decimals, struct amount *out)
 {
+    int64_t whole;
+    if (text.len <= (size_t)digits && decimals >= 0 &&
+        integer_parse(text, &whole)) { /* the usual increment */
+        *out = (struct amount){.whole = whole};
+        return true;
+    }
     struct decimal d;
     if (!decimal_parse(text, &d) || (d.n > 0 && d.weight > digits)) {
         return false;

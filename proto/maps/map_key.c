@@ -55,14 +55,19 @@ static bool key_read_form(struct bytes rest, const char *form, size_t *len)
     return *len <= rest.len;
 }
 
-static bool key_read_integer(struct bytes rest, int64_t max, size_t *len)
+/* Every number of @safe_digits is within @max. */
+static bool key_read_integer(struct bytes rest, int64_t max, size_t safe_digits, size_t *len)
 {
-    int64_t number;
-    *len = rest.len > 0 && rest.data[0] == '-';
-    while (*len < rest.len && key_is_digit(rest.data[*len])) {
-        ++*len;
+    size_t sign = rest.len > 0 && rest.data[0] == '-', end = sign;
+    while (end < rest.len && key_is_digit(rest.data[end])) {
+        end++;
     }
-    return integer_parse(bytes_of(rest.data, *len), &number) && number <= max && number >= -max - 1;
+    *len = end;
+    if (end > sign && end - sign <= safe_digits) {
+        return rest.data[sign] != '0' || end == 1;
+    }
+    int64_t number;
+    return integer_parse(bytes_of(rest.data, end), &number) && number <= max && number >= -max - 1;
 }
 
 static int key_two_digits(const uint8_t *at)
@@ -250,11 +255,11 @@ static bool key_read_part(struct bytes rest, const struct map_field *field, bool
 {
     switch (field->def->key_type) {
     case WBMAP__FIELD__KEY_TYPE__INT2:
-        return key_read_integer(rest, INT16_MAX, len);
+        return key_read_integer(rest, INT16_MAX, 4, len);
     case WBMAP__FIELD__KEY_TYPE__INT4:
-        return key_read_integer(rest, INT32_MAX, len);
+        return key_read_integer(rest, INT32_MAX, 9, len);
     case WBMAP__FIELD__KEY_TYPE__INT8:
-        return key_read_integer(rest, INT64_MAX, len);
+        return key_read_integer(rest, INT64_MAX, 18, len);
     case WBMAP__FIELD__KEY_TYPE__UUID:
         return key_read_form(rest, "ffffffff-ffff-ffff-ffff-ffffffffffff", len);
     case WBMAP__FIELD__KEY_TYPE__DATE:
@@ -434,6 +439,14 @@ bool map_split_event_key(const struct map *map, struct bytes key, struct bytes *
     return key_split_event(map, stream, stamp_ms, parts);
 }
 
+uint64_t map_event_stamp_ms(struct bytes key)
+{
+    uint64_t stamp_ms;
+    CHECK(key_cut_digits(&key, '-').len > 0 &&
+          integer_parse_digits(key_cut_digits(&key, ':'), EVENT_STAMP_MAX_MS, &stamp_ms));
+    return stamp_ms;
+}
+
 /* ---- Collections ---- */
 
 bool map_collection_is_sound(const struct map *map, struct bytes collection)
@@ -522,19 +535,60 @@ bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *
     return same;
 }
 
-const struct map *maps_find(const struct maps *maps, struct bytes key)
+/* A quick test, by the first byte of @key, which is not empty. */
+static bool key_may_be_of(const struct map *map, struct bytes key)
+{
+    return key.data[0] == map->prefix.data[0] || (key.data[0] == '{' && map_allows(map, MAP_USE_EVENT)) ||
+           (map->collections != NULL && key.data[0] == map->collections->prefix.data[0]);
+}
+
+/* Look for @key in the first @n mappings. */
+static const struct map *maps_find_among(const struct maps *maps, uint32_t n, struct bytes key)
 {
     struct bytes parts[MAP_KEY_FIELDS_MAX];
-    for (uint32_t i = 0; i < maps_count(maps) && key.len > 0; i++) {
+    for (uint32_t i = 0; i < n && key.len > 0; i++) {
         const struct map *map = &maps->all[i];
-        bool possible = key.data[0] == map->prefix.data[0] ||
-                        (key.data[0] == '{' && map_allows(map, MAP_USE_EVENT)) ||
-                        (map->collections != NULL && key.data[0] == map->collections->prefix.data[0]);
-        if (possible && !key_is_inner(key) && map_split_key(map, key, parts)) {
+        if (key_may_be_of(map, key) && !key_is_inner(key) && map_split_key(map, key, parts)) {
             return map;
         }
     }
     return NULL;
+}
+
+const struct map *maps_find(const struct maps *maps, struct bytes key)
+{
+    return maps_find_among(maps, maps_count(maps), key);
+}
+
+const struct map *maps_find_of_mapped(const struct maps *maps, struct bytes key)
+{
+    uint32_t last = maps_count(maps);
+    CHECK(last > 0 && key.len > 0);
+    while (!key_may_be_of(&maps->all[--last], key)) {
+        CHECK(last > 0);
+    }
+    const struct map *earlier = maps_find_among(maps, last, key);
+    return earlier != NULL ? earlier : &maps->all[last];
+}
+
+bool map_event_key_is_sound(const struct map *map, struct bytes stream, struct bytes event)
+{
+    struct bytes found;
+    uint64_t stamp_ms;
+    return event.data != NULL && map_split_event_key(map, event, &found, &stamp_ms) &&
+           bytes_equal(found, stream) && key_may_be_of(map, event) && !key_is_inner(event) &&
+           maps_find_among(map->owner, map->index, event) == NULL &&
+           bytes_equal(slot_hashed_part(event), slot_hashed_part(stream));
+}
+
+bool maps_is_stream_or_event(const struct maps *maps, struct bytes key)
+{
+    for (uint32_t i = 0; maps != NULL && maps->any_appends && i < maps->n && key.len > 0; i++) {
+        if (map_allows(&maps->all[i], MAP_USE_EVENT) && key_may_be_of(&maps->all[i], key)) {
+            return map_allows(maps_find(maps, key), MAP_USE_EVENT);
+        }
+    }
+    return false;
 }
 
 const struct map *maps_find_stream(const struct maps *maps, struct bytes key)

@@ -138,6 +138,13 @@ bool map_parent_key(const struct map *map, size_t n, const struct bytes *texts, 
 struct bytes map_join_event_key(struct bytes stream, struct bytes id, uint8_t room[LIMIT_KEY_BYTES]);
 /* The mapping of @key if the key is a stream, or else NULL. */
 const struct map *maps_find_stream(const struct maps *maps, struct bytes key);
+bool maps_is_stream_or_event(const struct maps *maps, struct bytes key);
+/* Like maps_find, but quicker, for a @key that is known to be mapped. */
+const struct map *maps_find_of_mapped(const struct maps *maps, struct bytes key);
+/* Will @event, which map_join_event_key has made for @stream, be taken for that by every node? */
+bool map_event_key_is_sound(const struct map *map, struct bytes stream, struct bytes event);
+/* The time of the event with @key. */
+uint64_t map_event_stamp_ms(struct bytes key);
 /* Get the stream and the time of the event @key. Returns false if @key is not an event of @map. */
 bool map_split_event_key(const struct map *map, struct bytes key, struct bytes *stream, uint64_t *stamp_ms);
 

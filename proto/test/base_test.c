@@ -201,6 +201,17 @@ TEST(digits_are_parsed_up_to_a_maximum)
     assert_int_equal(n, 7);
 }
 
+TEST(a_printed_integer_is_parsed_as_itself)
+{
+    static const int64_t numbers[] = {0, 7, -1, 10, INT64_MAX, INT64_MIN};
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+        char room[INTEGER_CHARS_MAX];
+        int64_t parsed;
+        assert_true(integer_parse(integer_print(numbers[i], room), &parsed));
+        assert_true(parsed == numbers[i]);
+    }
+}
+
 TEST(hex_has_two_lower_case_digits_for_each_byte)
 {
     char hex[] = "???????";

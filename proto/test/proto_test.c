@@ -172,6 +172,18 @@ TEST(a_truncated_or_foreign_log_entry_is_refused)
     buf_deinit(&raw);
 }
 
+TEST(an_arena_begins_in_its_room_and_grows_beyond_it)
+{
+    struct arena a;
+    struct arena_room room;
+    arena_init_in(&a, &room);
+    char *first = memcpy(arena_alloc(&a, 7), "sevenby", 7);
+    assert_in_range((uintptr_t)first, (uintptr_t)&room, (uintptr_t)(&room + 1) - 7);
+    memset(arena_alloc(&a, sizeof room), 0xaa, sizeof room);
+    assert_memory_equal(first, "sevenby", 7);
+    arena_deinit(&a);
+}
+
 TEST(arena_memory_is_aligned_and_survives_growth)
 {
     struct arena a;

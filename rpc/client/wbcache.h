@@ -592,6 +592,7 @@ struct wbcache_group_details {
     /* Rows that the `discards` of mappings have given up, since the group began. */
     uint64_t discarded_orphans, discarded_duplicates;
     uint64_t quarantined_to_discard; /* those of wbcache_group_status.quarantined that wait for that */
+    uint64_t writes_per_100_rows;    /* from the leader, of the last seconds; 0: there were no rows */
 };
 /* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
  * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the

@@ -4,23 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/integer.h"
+
 enum { NUMBER_BYTES = 24, ERROR_BYTES = 1024 };
 
 /* ---- Pieces ---- */
-
-/* Write @number in decimal, ending before @end. Returns where it begins. */
-static char *resp_digits_before(char *end, int64_t number)
-{
-    uint64_t rest = number < 0 ? 0 - (uint64_t)number : (uint64_t)number;
-    do {
-        *--end = (char)('0' + rest % 10);
-        rest /= 10;
-    } while (rest > 0);
-    if (number < 0) {
-        *--end = '-';
-    }
-    return end;
-}
 
 /* Write a type's character, a number and the line's end, with one append. */
 static void resp_put_header(struct resp_writer *w, char type, int64_t number)
@@ -29,7 +17,7 @@ static void resp_put_header(struct resp_writer *w, char type, int64_t number)
     char *end = line + sizeof line;
     *--end = '\n';
     *--end = '\r';
-    char *begin = resp_digits_before(end, number);
+    char *begin = integer_print_before(end, number);
     *--begin = type;
     buf_append(w->out, begin, (size_t)(line + sizeof line - begin));
 }
@@ -102,7 +90,7 @@ void resp_bulk(struct resp_writer *w, struct bytes bytes)
         return;
     }
     *at++ = '$';
-    for (const char *digit = resp_digits_before(end, (int64_t)bytes.len); digit < end; digit++) {
+    for (const char *digit = integer_print_before(end, (int64_t)bytes.len); digit < end; digit++) {
         *at++ = (uint8_t)*digit;
     }
     *at++ = '\r';
@@ -125,7 +113,7 @@ void resp_number_text(struct resp_writer *w, int64_t number)
 {
     char text[NUMBER_BYTES];
     char *end = text + sizeof text;
-    char *begin = resp_digits_before(end, number);
+    char *begin = integer_print_before(end, number);
     resp_bulk(w, bytes_of(begin, (size_t)(end - begin)));
 }
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "cluster-tests/harness/postgres/row_watch.h"
+#include "cluster-tests/harness/program.h"
 #include "cluster-tests/harness/verify.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
@@ -111,6 +112,50 @@ SCENARIO(hot_keys_are_coalesced_and_flushed_in_time)
         scenario_measure_again(&tries, "the age of a hot key's row");
     }
     scenario_stop_load(s);
+    verify_all(c, s->ledger);
+    s->passed = true;
+}
+
+static bool age_is(struct cluster *c, void *data)
+{
+    struct wbcache_status *status = cluster_status(c);
+    const struct wbcache_group_status *g = status != NULL ? cluster_leader_of(status, 0, NULL) : NULL;
+    bool equal = g != NULL && g->settings.age_ms == *(uint32_t *)data;
+    wbcache_status_free(status);
+    return equal;
+}
+
+SCENARIO(the_flush_age_follows_the_load_through_a_failover)
+{
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    cluster_start(c,
+        &(struct cluster_options){.groups = "1", .settings = {"flush.age_ms=100", "flush.age_max_ms=200"}});
+    s->ledger = ledger_create("warm", 1000);
+    s->load = load_start(&(struct load_config){.cluster = c->addresses,
+        .ledger = s->ledger,
+        .groups = c->groups,
+        .threads = 1,
+        .pipeline = PIPELINE,
+        .shared_keys = true,
+        .deadline_ms = 10000});
+    program_wbclient_wait(c, "status", WORDS("group 0: the flush age is 200 ms", "writes become one row"));
+    unsigned leader = cluster_leader(c, 0);
+    cluster_kill(c, leader);
+    cluster_wait(c, "the next leader's longest age", AWAIT_MS, age_is, &(uint32_t){200});
+    cluster_restart(c, leader);
+
+    struct wbcache *cache = cluster_open_cache(c, AWAIT_MS);
+    const struct wbcache_flush_settings fixed = {.has_age_ms = true, .age_ms = 150}, none = {0};
+    struct wbcache_flush_state now;
+    assert_int_equal(wbcache_flush_control(cache, 0, &fixed, false, &now), WBCACHE_OK);
+    assert_int_equal(now.settings.age_ms, 150);
+    assert_int_equal(wbcache_flush_control(cache, 0, &none, true, NULL), WBCACHE_OK);
+    wbcache_close(cache);
+    cluster_wait(c, "the longest age again", AWAIT_MS, age_is, &(uint32_t){200});
+
+    scenario_stop_load(s);
+    cluster_wait(c, "the shortest age", AWAIT_MS, age_is, &(uint32_t){100});
     verify_all(c, s->ledger);
     s->passed = true;
 }

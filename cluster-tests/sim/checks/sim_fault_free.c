@@ -29,7 +29,9 @@ static void check_group_is_fresh(struct sim *sim, uint32_t group)
         return;
     }
     group_info(leader->group, sim_node_now_ms(leader->node), &info);
-    if (info.oldest_dirty_ms > sim->group_config.flush.age_ms + AGE_SLACK_MS) {
+    const struct flush_settings *flush = &sim->group_config.flush;
+    uint64_t flush_age_ms = flush->age_max_ms > flush->age_ms ? flush->age_max_ms : flush->age_ms;
+    if (info.oldest_dirty_ms > flush_age_ms + AGE_SLACK_MS) {
         sim_history_fail(&sim->history,
             "group %u: after a time without faults the oldest write that the database does not have is of "
             "%llu ms "
@@ -37,8 +39,7 @@ static void check_group_is_fresh(struct sim *sim, uint32_t group)
             group, (unsigned long long)info.oldest_dirty_ms, info.flush_state, info.flush_error);
     }
     uint64_t age_ms = (uint64_t)(fake_db_clock_us(&sim->db) - fence->fresh_as_of_us) / 1000;
-    uint64_t most_ms =
-        sim->group_config.flush.age_ms + 2 * sim->group_config.flush.note_ms + REST_MS + AGE_SLACK_MS;
+    uint64_t most_ms = flush_age_ms + 2 * flush->note_ms + REST_MS + AGE_SLACK_MS;
     if (fence->recovering || age_ms > most_ms) {
         sim_history_fail(&sim->history,
             "group %u: after a time without faults the database says that it is fresh as of %llu ms ago, %s",

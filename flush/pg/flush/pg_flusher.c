@@ -403,7 +403,8 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
         f->holder = (struct pg_holder){.id = ended.id,
             .epoch = ended.row.epoch,
             .lock = pg_fence_lock(f->fence.schema, &ended.id),
-            .advance_sql = f->fence.sql[SCHEMA_ADVANCE_BATCH]};
+            .advance_sql = f->fence.sql[SCHEMA_ADVANCE_BATCH],
+            .insert_sql = f->fence.sql[SCHEMA_INSERT_NEW]};
         if (ended.row.schema_version >= SCHEMA_VERSION_SUMS) {
             flusher_use_version_7(f);
         }

@@ -44,6 +44,8 @@ void pg_send_upsert(struct pg_connection *c, const struct pg_holder *holder, con
 {
     if (ps->n == 4) { /* only strings: a simpler statement, which costs less */
         pg_connection_execute(c, PG_STATEMENT_UPSERT, ps);
+    } else if (ps->n == 6) {
+        pg_connection_query(c, holder->insert_sql, ps);
     } else if (holder->typed_sql == NULL) {
         pg_connection_execute(c, PG_STATEMENT_UPSERT_HASHES, ps);
     } else { /* not prepared, because an acquire prepares before it knows the schema's version */
@@ -57,8 +59,11 @@ int pg_send_rows(struct pg_connection *c, const struct pg_holder *holder, const 
     if (b->upserts > 0) {
         struct pg_params ps = {.n = 0};
         add_upserts(&ps, b);
-        if (b->hashes > 0) {
+        if (b->hashes > 0 || b->news.len > 0) {
             pg_params_bytes(&ps, PG_OID_BYTEA_ARRAY, buf_bytes(&b->fields));
+        }
+        if (b->news.len > 0) {
+            pg_params_bytes(&ps, PG_OID_BOOL_ARRAY, buf_bytes(&b->news));
         }
         pg_send_upsert(c, holder, &ps);
         n++;

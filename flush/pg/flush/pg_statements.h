@@ -14,6 +14,7 @@ struct pg_holder {
     const char *sums_sql;  /* SCHEMA_UPDATE_QUARANTINE_SUMS, borrowed; NULL if the schema is too old for it */
     const char *typed_sql; /* SCHEMA_UPSERT_TYPED, likewise */
     const char *advance_sql; /* SCHEMA_ADVANCE_BATCH, borrowed */
+    const char *insert_sql;  /* SCHEMA_INSERT_NEW, borrowed */
 };
 
 /* Check that @holder holds the fence and that the last batch is @predecessor; then store @batch and
@@ -21,8 +22,8 @@ struct pg_holder {
  * is the server's clock. */
 void pg_send_advance(struct pg_connection *c, const struct pg_holder *holder, uint64_t predecessor,
     uint64_t batch, const struct flush_heartbeat *heartbeat);
-/* Upsert the rows in @ps, which has the parameters of SCHEMA_UPSERT or of SCHEMA_UPSERT_TYPED. Sends one
- * statement. */
+/* Upsert the rows in @ps, which has the parameters of SCHEMA_UPSERT, SCHEMA_UPSERT_TYPED or
+ * SCHEMA_INSERT_NEW. Sends one statement. */
 void pg_send_upsert(struct pg_connection *c, const struct pg_holder *holder, const struct pg_params *ps);
 /* Upsert and delete the rows of @b. Returns the number of statements. */
 int pg_send_rows(struct pg_connection *c, const struct pg_holder *holder, const struct flush_batch *b);

@@ -232,6 +232,9 @@ static uint32_t part_statement(const struct table_part *part, enum step_kind kin
     if (kind == STEP_PROBE) {
         return first + PG_TABLES_LOCK_TO_WRITE;
     }
+    if (part->only_sums) {
+        return first + (part->creates ? PG_TABLES_WRITE_SUMS : PG_TABLES_UPDATE_SUMS);
+    }
     if (part->all_new) {
         return first + PG_TABLES_INSERT;
     }
@@ -254,6 +257,9 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
     }
     if (part->map->kind->appended) {
         return table_write_append_sql(part->map, t->fence->schema);
+    }
+    if (part->only_sums) {
+        return table_write_sums_sql(part->map, t->fence->schema, part->creates);
     }
     if (part->all_new) {
         return table_write_insert_sql(part->map, t->fence->schema);

@@ -235,7 +235,7 @@ void pg_load_answer_reserve(struct pg_load_answer *a, size_t n, uint32_t later_m
     a->null_rows = xcalloc(n, sizeof *a->null_rows);
     a->bad = xcalloc(n, sizeof *a->bad);
     a->later = xcalloc(n + later_more, sizeof *a->later);
-    a->built = xcalloc(n, sizeof *a->built);
+    a->built = xcalloc(2 * n, sizeof *a->built); /* a key and a value */
     a->result.rows = a->rows;
     a->result.null_rows = a->null_rows;
     a->result.bad = a->bad;

@@ -66,6 +66,7 @@ struct pg_load_request {
     const struct map *map;      /* NULL: table entry */
     struct loader_table *table; /* set by the loader */
     unsigned results_due;       /* results that the loader still expects */
+    bool flat;                  /* it is sent as table_read_flat_load_sql; set by the loader */
     bool unreadable;            /* the first key has failed when loaded alone, and will be reported as bad */
 };
 

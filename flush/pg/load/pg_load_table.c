@@ -19,7 +19,7 @@ void pg_load_table_prepare(
     for (uint32_t i = 0; i < r->map->n_keys; i++) {
         types[n++] = PG_OID_TEXT_ARRAY;
     }
-    char *sql = table_read_load_sql(r->map, fence);
+    char *sql = r->flat ? table_read_flat_load_sql(r->map, fence) : table_read_load_sql(r->map, fence);
     pg_connection_prepare(c, name, sql, types, n);
     free(sql);
 }
@@ -174,10 +174,17 @@ static bool table_answer_read_load(
         a->bad[a->result.bad_n++] = keys[0];
     }
     for (int i = 0; good && i < n; i++) {
+        struct bytes key = {0};
         int64_t number;
-        good = pg_result_int8(result, i, TABLE_READ_NUMBER, &number) && number >= 1 && number <= r->asked;
+        if (r->flat) {
+            key = table_answer_key(a, r->map, result, i, PQnfields(result) - 1);
+        } else if (pg_result_int8(result, i, TABLE_READ_NUMBER, &number) && number >= 1 &&
+                   number <= r->asked) {
+            key = keys[number - 1];
+        }
+        good = key.len > 0;
         if (good) {
-            table_answer_add_loaded(a, r, result, i, keys[number - 1], &room);
+            table_answer_add_loaded(a, r, result, i, key, &room);
         }
     }
     a->absent = r->asked - a->result.n - a->result.bad_n - a->left_out;

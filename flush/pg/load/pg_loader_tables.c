@@ -17,6 +17,7 @@
 #include "flush/pg/load/pg_load_table.h"
 #include "flush/pg/load/pg_loader_internal.h"
 #include "flush/pg/pg_result.h"
+#include "flush/tables/table_read.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 
@@ -28,7 +29,7 @@ enum {
 };
 
 /* The statements that are prepared for a table, each before its first use. */
-enum table_statement { TABLE_LOAD, TABLE_FIRST_PAGES, TABLE_NEXT_PAGE, TABLE_STATEMENTS };
+enum table_statement { TABLE_LOAD, TABLE_FLAT_LOAD, TABLE_FIRST_PAGES, TABLE_NEXT_PAGE, TABLE_STATEMENTS };
 
 /* This connection's state for one mapping. A changed mapping has another hash, and gets a new struct. */
 struct loader_table {
@@ -36,6 +37,7 @@ struct loader_table {
     uint64_t hash;
     char statements[TABLE_STATEMENTS][40]; /* their names */
     bool prepared[TABLE_STATEMENTS];
+    bool flat;         /* loads can be flat */
     bool searching;    /* a search for expired rows is in the pipeline */
     uint32_t requests; /* held or sent */
     uint32_t sent;
@@ -127,7 +129,7 @@ static bool table_may_log(struct loader_table *t)
 static enum table_statement table_statement_of(const struct pg_load_request *r)
 {
     if (r->kind == PG_LOAD_KEYS) {
-        return TABLE_LOAD;
+        return r->flat ? TABLE_FLAT_LOAD : TABLE_LOAD;
     }
     return pg_load_members_continues(r) ? TABLE_NEXT_PAGE : TABLE_FIRST_PAGES;
 }
@@ -158,6 +160,23 @@ static void loader_begin_table_read(struct pg_loader *l, struct pg_load_request 
     }
 }
 
+static void table_on_kind(void *data, const PGresult *result)
+{
+    struct loader_table *t = data;
+    struct bytes kind;
+    t->flat = pg_result_bytes(result, 0, 0, &kind) && bytes_equal(kind, bytes_from_text("r"));
+}
+
+/* Learn whether later loads can be flat. The answer comes before that of @r, which keeps its table alive. */
+static void loader_ask_table_kind(struct pg_loader *l, const struct pg_load_request *r)
+{
+    char sql[128];
+    snprintf(sql, sizeof sql,
+        "SELECT relkind FROM pg_catalog.pg_class WHERE oid OPERATOR(pg_catalog.=) '%" PRIu32 "'",
+        r->map->def->table_oid);
+    pg_connection_ask(l->client.conn, sql, NULL, table_on_kind, r->table);
+}
+
 static void loader_send_table_request(struct pg_loader *l, struct pg_load_request *r)
 {
     struct loader_table *t = r->table;
@@ -183,14 +202,18 @@ static void loader_send_table_request(struct pg_loader *l, struct pg_load_reques
         }
         pg_load_members_send(r, l->client.conn, name);
     } else {
+        const char *name = t->statements[table_statement_of(r)];
+        if (table_must_prepare(r) && !r->flat && table_read_has_flat_load(r->map)) {
+            loader_ask_table_kind(l, r);
+        }
         loader_begin_table_read(l, r, 0);
         if (table_must_prepare(r)) {
             r->results_due++;
-            pg_load_table_prepare(r, l->client.conn, t->statements[TABLE_LOAD], fence);
+            pg_load_table_prepare(r, l->client.conn, name, fence);
         }
         uint32_t keys_max =
             r->keys_max == 0 || r->keys_max > t->keys_per_load ? t->keys_per_load : r->keys_max;
-        pg_load_table_send_keys(r, l->client.conn, t->statements[TABLE_LOAD], keys_max);
+        pg_load_table_send_keys(r, l->client.conn, name, keys_max);
     }
     pg_connection_sync(l->client.conn);
 }
@@ -204,6 +227,7 @@ static void loader_send_if_due(struct pg_loader *l, struct pg_load_request *r, u
 {
     const struct loader_table *t = r->table;
     bool search = r->kind == PG_LOAD_EXPIRED, locked = t->locked_since_ms != 0;
+    r->flat = t->flat;
     bool alone = locked || table_must_prepare(r);
     if (search && now_ms < t->next_search_ms) {
         loader_fail_table_request(l, r, &r->error);

@@ -123,6 +123,19 @@ WRITE_TEST(entries_are_written_and_their_triggers_run)
     assert_rows("SELECT what, count(*) FROM noted GROUP BY 1", "(copy,1) (entry,9)");
 }
 
+WRITE_TEST(new_entries_are_inserted_and_their_triggers_run)
+{
+    write_open_as("node", NULL,
+        APPLICATION "CREATE TRIGGER entry AFTER INSERT ON wb.entry FOR EACH ROW EXECUTE FUNCTION note()");
+    for (int i = 0; i < 40; i++) {
+        char key[16];
+        snprintf(key, sizeof key, "new%d", i);
+        write_make(key, "1")->row.is_new = i > 0;
+    }
+    write_commit(NULL);
+    assert_rows("SELECT what, count(*) FROM noted GROUP BY 1", "(entry,40)");
+}
+
 WRITE_TEST(tables_are_written_and_their_functions_run)
 {
     write_open_as("node", NULL, APPLICATION MAP_ITEM MAP_PAGE);

@@ -12,6 +12,41 @@ BEGIN
 END
 $$;
 
+-- Write a batch's rows, and spare those with p_new the cost of ON CONFLICT. If one of them exists after all,
+-- all rows are upserted. Users' triggers need the session's search_path, so every name has its schema.
+CREATE OR REPLACE FUNCTION wb.flush_insert_new(p_keys bytea[], p_values bytea[], p_versions bigint[],
+    p_expires timestamptz[], p_fields bytea[], p_new boolean[]) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+    BEGIN
+        INSERT INTO wb.entry (key, value, version, expires_at, fields, type)
+        SELECT u.k, CASE WHEN u.f IS NULL THEN u.v END, u.n, u.e,
+               pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.jsonb,
+               CASE WHEN u.f IS NULL OR u.v IS NULL THEN NULL
+                    WHEN (SELECT wb.flush_uses_types()) THEN pg_catalog.convert_from(u.v, 'UTF8') END
+          FROM (SELECT pg_catalog.unnest(p_keys), pg_catalog.unnest(p_values), pg_catalog.unnest(p_versions),
+                       pg_catalog.unnest(p_expires), pg_catalog.unnest(p_fields), pg_catalog.unnest(p_new))
+               AS u (k, v, n, e, f, is_new)
+         WHERE u.is_new;
+        IF true OPERATOR(pg_catalog.=) ALL (p_new) THEN
+            RETURN;
+        END IF;
+    EXCEPTION WHEN unique_violation THEN
+        p_new := NULL;
+    END;
+    INSERT INTO wb.entry AS e (key, value, version, expires_at, fields, type)
+    SELECT u.k, CASE WHEN u.f IS NULL THEN u.v END, u.n, u.e,
+           pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.jsonb,
+           CASE WHEN u.f IS NULL OR u.v IS NULL THEN NULL
+                WHEN (SELECT wb.flush_uses_types()) THEN pg_catalog.convert_from(u.v, 'UTF8') END
+      FROM (SELECT pg_catalog.unnest(p_keys), pg_catalog.unnest(p_values), pg_catalog.unnest(p_versions),
+                   pg_catalog.unnest(p_expires), pg_catalog.unnest(p_fields), pg_catalog.unnest(p_new))
+           AS u (k, v, n, e, f, is_new)
+     WHERE u.is_new IS NOT TRUE
+    ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
+        expires_at = excluded.expires_at, fields = excluded.fields, type = excluded.type;
+END
+$$;
+
 -- Write a batch's rows, except those that the database refuses, and return these with their errors. An error
 -- whose SQLSTATE does not match p_refusals is not a row's own, and is raised.
 --

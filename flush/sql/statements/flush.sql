@@ -72,6 +72,11 @@ SELECT u.k, CASE WHEN u.f IS NULL THEN u.v END, u.n, u.e,
 ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
     expires_at = excluded.expires_at, fields = excluded.fields, type = excluded.type;
 
+-- SCHEMA_INSERT_NEW
+-- Does what SCHEMA_UPSERT_TYPED does, from version 8 on.
+-- $1 to $5: as there ($5 may be empty), $6 bool[]: the table probably lacks the key
+SELECT wb.flush_insert_new($1::bytea[], $2::bytea[], $3::int8[], $4::timestamptz[], $5::bytea[], $6::bool[]);
+
 -- SCHEMA_DELETE
 -- $1 bytea[]: keys
 DELETE FROM wb.entry WHERE key = ANY ($1);

@@ -80,7 +80,7 @@ TEST(minimal_file_gets_all_defaults)
     assert_ptr_equal(config_self(&c), &c.nodes[1]);
     assert_int_equal(c.raft.election_timeout_ms, 300);
     assert_int_equal(c.raft.heartbeat_ms, 50);
-    assert_int_equal(c.raft.snapshot_log_bytes, 44040192);
+    assert_int_equal(c.raft.snapshot_log_bytes, 10 * 1024 * 1024);
     assert_int_equal(c.raft.snapshot_trailing, 8192);
     assert_int_equal(c.raft.spread_stable_ms, 3000);
     assert_int_equal(c.flush.age_ms, 500);
@@ -211,6 +211,7 @@ TEST(unset_limits_are_derived_from_memory_max)
     } rows[] = {
         {"groups = 1\nlimits { memory_max = \"16MiB\" }", 8 * MIB, 16 * 1024, MIB, MIB, MIB},
         {"groups = 3\nlimits { memory_max = \"64MiB\" }", 11184810, 21845, 1398101, MIB, MIB},
+        {"groups = 1\nlimits { memory_max = \"256MiB\" }", 128 * MIB, 262144, 16 * MIB, 8 * MIB, 8 * MIB},
         {"groups = 256\nlimits { memory_max = \"32MiB\" }", 64 * KIB, 128, 64 * KIB, MIB, 64 * KIB},
         {"groups = 1\nlimits { memory_max = \"1TiB\" }", 256 * MIB, 1000000, 16 * MIB, 128 * MIB,
             32768 * (uint64_t)MIB},
@@ -609,6 +610,8 @@ TEST(example_file_loads_and_shows_all_defaults)
     assert_int_equal(d.tls.mode, plain.tls.mode);
     assert_int_equal(d.tls.client_certificates, plain.tls.client_certificates);
     assert_memory_equal(&d.raft, &plain.raft, sizeof d.raft);
+    assert_true(d.flush.age_max_ms == 2000 && plain.flush.age_max_ms == 0);
+    d.flush.age_max_ms = 0;
     assert_memory_equal(&d.flush, &plain.flush, sizeof d.flush);
     assert_memory_equal(&d.redis, &plain.redis, sizeof d.redis);
     assert_memory_equal(&d.limits, &plain.limits, sizeof d.limits);

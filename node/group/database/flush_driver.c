@@ -10,6 +10,7 @@
 #include "proto/pb.h"
 
 enum { PROPOSE_AGAIN_MS = 10 }; /* after the log has refused a command */
+enum { COALESCING_MS = 5000 };
 
 void flush_driver_init(struct flush_driver *d, struct group_context *g)
 {
@@ -38,6 +39,8 @@ void flush_driver_on_leader_ready(struct flush_driver *d)
 void flush_driver_on_leader_ended(struct flush_driver *d)
 {
     quarantine_retries_end(&d->retries);
+    d->context->age = (struct flush_age){0};
+    d->coalescing = (struct coalescing){0};
 }
 
 /* ---- The session's commands ---- */
@@ -246,6 +249,21 @@ static void make_flush_view(struct flush_driver *d, uint64_t awaited_index, stru
     flush_due_count(&d->due, awaited_index > resumed_index ? awaited_index : resumed_index, view);
 }
 
+static void measure_coalescing(struct flush_driver *d)
+{
+    const struct group_context *g = d->context;
+    struct coalescing *c = &d->coalescing;
+    if (g->now_ms < c->until_ms) {
+        return;
+    }
+    uint64_t rows = d->rows_flushed + state_unflushed_entries(&g->state);
+    bool known = c->until_ms != 0 && rows > c->rows;
+    *c = (struct coalescing){.until_ms = g->now_ms + COALESCING_MS,
+        .writes = g->writes_accepted,
+        .rows = rows,
+        .writes_per_100_rows = known ? (g->writes_accepted - c->writes) * 100 / (rows - c->rows) : 0};
+}
+
 void flush_driver_turn(struct flush_driver *d, uint64_t awaited_index)
 {
     struct group_context *g = d->context;
@@ -254,6 +272,9 @@ void flush_driver_turn(struct flush_driver *d, uint64_t awaited_index)
         return;
     }
     heartbeat_handle_answer(g);
+    const struct flush_demand demand = flush_due_demand(g, 0);
+    flush_age_adapt(&g->age, &g->config.flush, &demand, g->now_ms);
+    measure_coalescing(d);
     g->flush.settings = group_flush_settings(g);
     struct flush_view view;
     enum flush_session_state before;

@@ -7,6 +7,13 @@
 #include "node/group/database/flush_due.h"
 #include "node/group/database/sent_batch.h"
 
+/* How many writes become one row, for the status. A row counts as soon as its key is dirty. */
+struct coalescing {
+    uint64_t until_ms;            /* the end of the present measurement; 0: there is none */
+    uint64_t writes, rows;        /* the totals at its begin */
+    uint64_t writes_per_100_rows; /* in the last measurement; 0: it had no row */
+};
+
 struct flush_driver {
     struct group_context *context;
     struct flush_due due;
@@ -18,6 +25,7 @@ struct flush_driver {
      * under a valid lease, which this leader lacks now. */
     bool needs_lease;
     uint64_t rows_flushed, batches_flushed;
+    struct coalescing coalescing;
 };
 
 void flush_driver_init(struct flush_driver *d, struct group_context *g);

@@ -5,6 +5,7 @@ enum {
     /* A row is overdue when its age exceeds twice the flush age plus this. Its batch then begins even if it
      * is not full and another batch is in flight. */
     OVERDUE_MS = 100,
+    BEHIND_MS = 100,    /* the flush has fallen behind when a row has been due for this long */
     BURST_DIVISOR = 10, /* under the rate limit, a batch has at most the rows of a tenth of a second */
 };
 
@@ -57,6 +58,12 @@ static bool flush_can_begin_batch(const struct group_context *g, const struct fl
     return view->n_in_flight < s->settings.in_flight;
 }
 
+static uint32_t table_rows_allowed(const struct group_context *g, unsigned locked_ms)
+{
+    uint32_t fixed = g->config.table_batch_rows;
+    return fixed != 0 ? fixed : flush_session_locked_rows(&g->flush, g->now_ms, locked_ms);
+}
+
 /* Count the due rows at the front of the queue, up to @rows_max. */
 static void count_queue_front(
     struct group_context *g, const struct flush_demand *demand, uint32_t rows_max, struct flush_view *view)
@@ -65,10 +72,9 @@ static void count_queue_front(
     /* Once the first row is due by its age, somewhat younger rows go along with it. */
     struct flush_settings row_settings = *settings;
     uint64_t stamp = group_stamp(g), bytes = 0;
-    uint32_t table_rows = 0, table_rows_max = g->config.table_batch_rows;
-    if (table_rows_max == 0) {
-        table_rows_max = flush_session_locked_rows(&g->flush, g->now_ms);
-    }
+    uint32_t table_rows = 0;
+    const uint32_t usual_rows_max = table_rows_allowed(g, FLUSH_LOCKED_MS);
+    uint32_t table_rows_max = usual_rows_max;
     list_for_each (it, next, &g->state.queue) {
         const struct state_entry *e = state_queue_entry(it);
         const struct dirty_place *place = &state_entry_pin(e)->queued;
@@ -88,16 +94,35 @@ static void count_queue_front(
         }
         if (view->rows_due == 0) {
             view->overdue = stamp > due_ms + settings->age_ms + OVERDUE_MS;
+            if (stamp > due_ms + BEHIND_MS || flush_plan_budget_is_half_used(demand)) {
+                table_rows_max = table_rows_allowed(g, FLUSH_LOCKED_BEHIND_MS);
+            }
+        }
+        bool locks_row = state_entry_row(e) != NULL && !state_entry_is_event(e);
+        if (locks_row && state_entry_row(e)->map->def->after_triggers) {
+            table_rows_max = usual_rows_max;
+        }
+        if (table_rows >= table_rows_max) {
+            view->due_full = true;
+            return;
         }
         view->rows_due++;
         bytes += (uint64_t)e->key_len + state_entry_value_len(e);
-        bool locks_row = state_entry_row(e) != NULL && !state_entry_is_event(e);
         bool table_rows_full = locks_row && ++table_rows == table_rows_max;
         if (view->rows_due >= rows_max || bytes >= settings->batch_bytes || table_rows_full) {
             view->due_full = true;
             return;
         }
     }
+}
+
+struct flush_demand flush_due_demand(const struct group_context *g, uint64_t urgent_index)
+{
+    return (struct flush_demand){.upto_index = urgent_index,
+        .dirty_bytes = g->state.dirty_bytes,
+        .dirty_bytes_max = g->config.dirty_bytes_max,
+        .dirty_entries = state_unflushed_entries(&g->state),
+        .dirty_entries_max = g->config.dirty_entries_max};
 }
 
 void flush_due_count(struct flush_due *d, uint64_t urgent_index, struct flush_view *view)
@@ -122,10 +147,6 @@ void flush_due_count(struct flush_due *d, uint64_t urgent_index, struct flush_vi
         view->rate_limited = true;
         return;
     }
-    const struct flush_demand demand = {.upto_index = urgent_index,
-        .dirty_bytes = g->state.dirty_bytes,
-        .dirty_bytes_max = g->config.dirty_bytes_max,
-        .dirty_entries = state_unflushed_entries(&g->state),
-        .dirty_entries_max = g->config.dirty_entries_max};
+    const struct flush_demand demand = flush_due_demand(g, urgent_index);
     count_queue_front(g, &demand, rows_max, view);
 }

@@ -15,6 +15,7 @@ struct flush_due {
     uint64_t tokens_ms; /* when `tokens` was computed; 0: there is no limit */
 };
 
+struct flush_demand flush_due_demand(const struct group_context *g, uint64_t urgent_index);
 /* Set the members of @view that say what is due. Rows up to the log index @urgent_index are due at once. If a
  * batch could begin, none is in flight and no row is due, the group wakes when the first row is due. */
 void flush_due_count(struct flush_due *d, uint64_t urgent_index, struct flush_view *view);

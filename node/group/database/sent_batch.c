@@ -42,6 +42,7 @@ static struct flush_table_row describe_row(
     if (state_entry_row(e) != NULL) {
         out.map = state_entry_row(e)->map;
         out.changed_columns = state_row_to_send(e);
+        out.blind = state_entry_row(e)->blind;
         out.delete_round = state_entry_row(e)->past.remake.delete_round;
         out.write_round = state_entry_row(e)->past.remake.write_round;
         /* Send the present time with a delete, or that of a blind SET. If the key has expired, the flush then
@@ -121,19 +122,24 @@ uint32_t sent_batch_begin(struct sent_batch *b, struct group_context *g, struct 
     }
     CHECK(batch != NULL);
     bool keep = flush_session_may_send_again(&g->flush);
+    bool may_insert = g->flush.schema_version >= level_schema_version(LEVEL_CREATED_KEYS);
     b->rows = xmalloc((batch->rows + 1) * sizeof *b->rows);
     b->sent_ms = g->now_ms;
     arena_init(&b->arena);
     list_for_each (it, next, &batch->places) {
         const struct state_entry *e = state_batch_entry(it);
         state_entry_fetch_ahead(e);
+        g->age.late_rows +=
+            flush_age_row_is_late(e->pin->batched.first_dirty, state_entry_written(&g->state, e), batch->id);
         b->rows[b->n] = describe_row(&g->state, e, &b->arena);
         struct flush_row *row = &b->rows[b->n++].row;
+        row->is_new = may_insert && e->pin->created && e->pin->had_no_row;
         if (keep) {
             row->key = copy_bytes(&b->arena, row->key);
             row->value = copy_bytes(&b->arena, row->value);
         }
     }
+    g->age.rows += b->n;
     uint32_t sent = send_rows(b, g, batch->id);
     if (!keep) {
         sent_batch_deinit(b);

@@ -9,6 +9,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/decimal.h"
+#include "proto/base/integer.h"
 #include "proto/base/scan.h"
 #include "proto/base/utf8.h"
 #include "proto/maps/map_types.h"
@@ -35,6 +36,9 @@ static bool text_is_word(struct bytes text, const char *word)
  * underscores, are accepted from PostgreSQL 16 on. */
 static bool text_read_magnitude(struct bytes rest, uint64_t *out)
 {
+    if (integer_parse_digits(rest, UINT64_MAX, out)) {
+        return true;
+    }
     int base = 10;
     if (scan_word(&rest, "0x")) {
         base = 16;

@@ -538,6 +538,7 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     for (uint32_t i = 0; i < t->writes.n; i++) {
         log_write(e, t, &t->writes.all[i]);
     }
+    e->context->writes_accepted += t->writes.n;
     update_copies(e, t);
     r->status = status;
     if (request_has_session(r)) {

@@ -46,9 +46,8 @@ bool operation_needs_current(const struct operation *op)
 
 static struct value *counter_value(int64_t number)
 {
-    char text[INTEGER_CHARS_MAX + 1];
-    int len = snprintf(text, sizeof text, "%" PRId64, number);
-    return value_create(bytes_of(text, (size_t)len));
+    char room[INTEGER_CHARS_MAX];
+    return value_create(integer_print(number, room));
 }
 
 /* ---- Expiry ---- */

@@ -122,9 +122,8 @@ static enum status increment_listed_field(
         return STATUS_OUT_OF_RANGE;
     }
     *sum = map_bound_integer(column, *sum);
-    char text[INTEGER_CHARS_MAX + 1];
-    snprintf(text, sizeof text, "%" PRId64, *sum);
-    field.value = bytes_from_text(text);
+    char room[INTEGER_CHARS_MAX];
+    field.value = integer_print(*sum, room);
     uint32_t added;
     *out = value_hash_set(old, &field, 1, &added);
     return STATUS_OK;

@@ -275,7 +275,9 @@ static void row_bound_by_default(struct row_write *w, const struct map_field *fi
 /* Make w->value of @texts, which may point into it. */
 static bool row_make_value(struct row_write *w, const struct bytes *texts)
 {
+    enum { USUAL_ROW_BYTES = 256 };
     struct buf value = {0};
+    buf_reserve(&value, USUAL_ROW_BYTES);
     map_join_value(w->map, texts, &value);
     if (w->value == NULL || !bytes_equal(buf_bytes(&value), value_bytes(w->value))) {
         value_unref(w->value);
@@ -314,6 +316,13 @@ static bool row_complete_value(struct row_write *w)
     return row_check_texts(w, texts) && row_merge_texts(w, texts, rooms) && row_make_value(w, texts);
 }
 
+/* Does the write only increment a counter that the copy has? Then there is nothing to complete. */
+static bool row_keeps_form(const struct row_write *w)
+{
+    return w->old_fits && w->type == VALUE_HASH && w->sums->counters != 0 &&
+           (w->changed_columns & w->map->field_bits) == 0 && value_count(w->value) == value_count(w->old);
+}
+
 bool row_write_check(struct row_write *w)
 {
     bool is_partial = row_write_is_partial(w);
@@ -339,7 +348,7 @@ bool row_write_check(struct row_write *w)
         write = MAP_WRITE_CHANGE;
     }
     w->changed_columns |= map_marks(w->map, write);
-    return row_complete_value(w);
+    return row_keeps_form(w) ? row_check_size(w) : row_complete_value(w);
 }
 
 /* ---- Writes that are made from a list of fields ---- */

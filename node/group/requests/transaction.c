@@ -8,7 +8,6 @@
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
-#include "proto/slot.h"
 
 void transaction_begin(struct transaction *t, struct group_request *r)
 {
@@ -22,6 +21,7 @@ void transaction_begin(struct transaction *t, struct group_request *r)
     t->too_big = NULL;
     t->seen = NULL;
     t->has_one_key = r->n == 1 && !request_has_open_keys(r);
+    t->only_map = t->has_one_key ? maps_find(t->context->state.maps, request_key(r, 0)) : NULL;
     t->lookup_cached = false;
     t->reads = t->views = NULL;
     t->has_trees = false;
@@ -174,6 +174,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
+    row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
     if (row->map->needs_old_texts && row->old == NULL && t->reads == NULL && !row_write_is_partial(row)) {
         struct transaction_value copy;
         row->blind = !transaction_find_copy(t, row->key, &copy);
@@ -434,16 +435,6 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     return accepted;
 }
 
-/* Will @event, a key made for an event of @stream, be taken for that by every node? */
-static bool event_key_is_sound(const struct map *map, struct bytes stream, struct bytes event)
-{
-    struct bytes found;
-    uint64_t stamp_ms;
-    return event.data != NULL && maps_find(map->owner, event) == map &&
-           map_split_event_key(map, event, &found, &stamp_ms) && bytes_equal(found, stream) &&
-           bytes_equal(slot_hashed_part(event), slot_hashed_part(stream));
-}
-
 bool transaction_append_row(
     struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n, char id[MAP_EVENT_ID_BYTES])
 {
@@ -461,7 +452,7 @@ bool transaction_append_row(
         transaction_refuse(t, "the key of a stream can have at most 980 bytes");
         return false;
     }
-    if (!event_key_is_sound(row.map, key, event)) {
+    if (!map_event_key_is_sound(row.map, key, event)) {
         transaction_refuse(t, "the stream's events can get no keys: its key has stray braces or is that of "
                               "an event, or another pattern covers {stream}:id");
         return false;

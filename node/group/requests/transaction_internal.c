@@ -14,6 +14,12 @@ void transaction_announce_work(const struct transaction *t)
 
 const struct map *transaction_map(const struct transaction *t, struct bytes key)
 {
+    if (t->has_one_key) {
+        struct bytes only = request_key(t->request, 0);
+        if (key.data == only.data && key.len == only.len) {
+            return t->only_map;
+        }
+    }
     return maps_find(t->context->state.maps, key);
 }
 
@@ -91,7 +97,7 @@ static bool parent_was_deleted(
 static bool write_follows_cascade(
     const struct transaction *t, const struct transaction_write *w, uint64_t bits)
 {
-    const struct map *map = maps_find(t->context->state.maps, w->key);
+    const struct map *map = transaction_map(t, w->key);
     if (map == NULL || map->def->n_references == 0 || !map->def->cascades || !map->def->creates) {
         return false;
     }

@@ -19,7 +19,8 @@ struct transaction {
     /* The last result of transaction_lookup. Most requests have one key, which is then looked up once. */
     struct key_lookup lookup;
     bool has_one_key, lookup_cached;
-    struct write_set *reads; /* what a draft has read; NULL: this is no draft */
+    const struct map *only_map; /* with has_one_key: the mapping of that key, or NULL */
+    struct write_set *reads;    /* what a draft has read; NULL: this is no draft */
     struct write_set writes;
     struct write_set collections; /* the new values of collections, whose rows or buckets are in `writes` */
     bool has_trees;               /* `writes` may have trees or heads: see large_write.h */

@@ -11,7 +11,7 @@ void write_set_init(struct write_set *s, uint64_t hash_seed)
     s->value_bytes = 0;
     s->buckets = NULL;
     s->hash_seed = hash_seed;
-    arena_init(&s->arena);
+    arena_init_in(&s->arena, &s->room);
 }
 
 void write_set_deinit(struct write_set *s)

@@ -34,6 +34,7 @@ struct write_set {
     uint32_t *buckets; /* `cap` of them in `arena`: index + 1; NULL while there are few writes */
     uint64_t hash_seed;
     struct arena arena;
+    struct arena_room room;
     struct transaction_write few[WRITE_SET_FEW];
 };
 

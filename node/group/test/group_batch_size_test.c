@@ -29,6 +29,19 @@ TABLES_TEST(a_batch_grows_after_a_quick_one, {PAGES})
     assert_asks_after(f, 100, 800);
 }
 
+TABLES_TEST(a_batch_grows_further_while_the_flush_is_behind, {PAGES})
+{
+    prepare_rows(f);
+    assert_asks_after(f, 500, 1000);
+}
+
+TABLES_TEST(a_batch_with_triggers_stays_short_while_the_flush_is_behind, {PAGES})
+{
+    prepare_rows(f);
+    ((Wbmap__Map *)(uintptr_t)group_state(f->group)->maps->all[0].def)->after_triggers = true;
+    assert_asks_after(f, 500, 800);
+}
+
 TABLES_TEST(a_batch_is_small_again_after_a_pause, {PAGES})
 {
     prepare_rows(f);

@@ -1,4 +1,6 @@
 /* Keys that were written before the leader knew their mapping. */
+#include "flush/pg/pg_array.h"
+#include "flush/schema.h"
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
 
@@ -86,4 +88,41 @@ TABLES_TEST(below_its_level_the_log_has_no_mark_of_a_created_key, {PAGES})
     f->group->context.state.level = LEVEL_CREATED_KEYS - 1;
     create_account(f);
     assert_true(new_mapping_replaces_row(f));
+}
+
+static void load_absent(struct fixture *f, const char *key)
+{
+    struct ask a;
+    ask_exists(f, &a, key, 1);
+    fixture_turn(f);
+    loader_answer_row(f, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_true(a.done && !a.result.found);
+}
+
+TABLES_TEST(a_created_key_is_sent_as_new_unless_the_delete_of_its_row_is_unflushed, {PAGES})
+{
+    enum { KEYS = 40, ELEMENT_BYTES = 5 };
+    f->group->context.config.flush.batch_rows = 100;
+    f->group->context.flush.schema_version = SCHEMA_VERSION;
+    struct ask a;
+    set_now(f, "a", "blind");
+    ask_del(f, &a, "a", 1);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    set_now(f, "a", "again");
+    set_now(f, "b", "blind");
+    for (int i = 2; i < KEYS; i++) {
+        char key[16];
+        snprintf(key, sizeof key, "k%d", i);
+        load_absent(f, key);
+        set_now(f, key, "new");
+    }
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    const struct buf *news = &f->sent[f->sent_n - 1].news;
+    assert_int_equal(news->len, PG_ARRAY_HEADER_BYTES + KEYS * ELEMENT_BYTES);
+    for (int i = 0; i < KEYS; i++) {
+        assert_int_equal(news->data[PG_ARRAY_HEADER_BYTES + (i + 1) * ELEMENT_BYTES - 1], i >= 2);
+    }
 }

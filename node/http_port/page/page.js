@@ -175,6 +175,8 @@ function groupRow(view, g) {
   return el('tr', el('td', g.group), el('td', g.leader_id ? `Node ${g.leader_id}` : pill('bad', 'none')),
     el('td', pill(tone, g.flush_state === 'off' ? 'unknown' : g.flush_state)),
     el('td.number', duration(g.oldest_dirty_ms)), el('td.number', number(g.dirty_entries)),
+    el('td.number.wide', duration(g.age_ms)),
+    el('td.number.wide', g.writes_per_100_rows ? (g.writes_per_100_rows / 100).toFixed(1) : '–'),
     el('td.number.wide', number(g.set_aside)),
     el('td.wide.budget', el('div', bar(used >= 0.8 ? 'bad' : 'behind', used), el('small', percent(used)))),
     el('td.number.wide', duration(g.retention_covers_ms)),

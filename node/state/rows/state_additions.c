@@ -42,8 +42,9 @@ static uint64_t *addition_budget(struct state *s, const struct state_addition *a
 static struct state_addition *addition_create(
     struct state *s, struct state_row *row, struct list *position, struct bytes sums)
 {
-    struct state_addition *a = xmalloc(sizeof *a + sums.len);
-    *a = (struct state_addition){.row = row, .len = (uint32_t)sums.len};
+    struct state_addition *a = sums.len <= STATE_SMALL_SUMS_BYTES ? pool_alloc(s->small_additions)
+                                                                  : xcalloc(1, sizeof *a + sums.len);
+    *a = (struct state_addition){.mark = a->mark, .row = row, .len = (uint32_t)sums.len};
     if (sums.len > 0) {
         memcpy(a->sums, sums.data, sums.len);
     }
@@ -76,7 +77,7 @@ static void addition_free(struct state *s, struct state_addition *a)
     s->dirty_bytes -= STATE_ADDITION_BYTES + a->len;
     s->bytes -= state_addition_bytes(a);
     list_remove(&a->link);
-    free(a);
+    state_addition_free_memory(a);
 }
 
 /* Replace the sums of @a, which may move. If it is stored, call state_additions_sort afterwards. */

@@ -18,6 +18,8 @@
 #ifndef WB_NODE_STATE_ADDITIONS_H
 #define WB_NODE_STATE_ADDITIONS_H
 
+#include <stdlib.h>
+
 #include "node/state/rows/state_rows.h"
 #include "proto/maps/sums.h"
 
@@ -27,7 +29,12 @@ enum { STATE_ADDITION_BYTES = 80 };
  * quarantine would otherwise grow with each attempt. */
 enum { STATE_UNSTORED_MAX = 256 };
 
+/* An addition whose sums have at most this many bytes is in a pool. */
+enum { STATE_SMALL_SUMS_BYTES = 8 };
+
 struct state_addition {
+    struct pool_mark mark;
+    uint32_t len;
     struct list link;   /* in state_row.additions: the oldest first, so the stored ones come first */
     struct list stored; /* in state.additions, by stored_in; empty unless it is stored */
     struct state_row *row;
@@ -35,13 +42,21 @@ struct state_addition {
     uint64_t stored_in;  /* 0: it is not stored */
     uint64_t undone_in;  /* from level 6 on: the first batch that stored it and was undone; 0: none */
     uint64_t set;        /* the counters that the batch stored_in has set; CHANGED_MADE for a revival */
-    uint32_t len;
-    uint8_t sums[]; /* encoded (proto/maps/sums.h); none for an event */
+    uint8_t sums[];      /* encoded (proto/maps/sums.h); none for an event */
 };
 
 static inline struct bytes state_addition_sums(const struct state_addition *a)
 {
     return bytes_of(a->sums, a->len);
+}
+
+static inline void state_addition_free_memory(struct state_addition *a)
+{
+    if (a->len <= STATE_SMALL_SUMS_BYTES) {
+        pool_free(a);
+    } else {
+        free(a);
+    }
 }
 
 /* Add the encoded @sums, which may be empty, to the row of @key, which was just written. @blind: the write

@@ -3,11 +3,9 @@
 #include "node/state/rows/state_rows.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "node/state/rows/state_collections.h"
 #include "node/state/state_internal.h"
-#include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
 /* The SQLSTATE of a row that this code refuses, without asking the database. */
@@ -15,9 +13,9 @@
 
 void state_row_attach(struct state *s, struct state_entry *e)
 {
-    e->pin->row = xmalloc(sizeof *e->pin->row);
-    *e->pin->row = (struct state_row){.entry = e, .map = maps_find(s->maps, state_entry_key(e))};
-    CHECK(e->pin->row->map != NULL);
+    e->pin->row = pool_alloc(s->rows);
+    *e->pin->row = (struct state_row){
+        .mark = e->pin->row->mark, .entry = e, .map = maps_find_of_mapped(s->maps, state_entry_key(e))};
     list_init(&e->pin->row->additions);
     list_init(&e->pin->row->reload);
     list_init(&e->pin->row->undone);
@@ -33,7 +31,7 @@ void state_row_detach(struct state *s, struct state_entry *e)
         list_remove(&e->pin->row->reload);
         list_remove(&e->pin->row->undone);
         state_collection_remove_row(s, e->pin->row);
-        free(e->pin->row);
+        pool_free(e->pin->row);
         e->pin->row = NULL;
         s->bytes -= STATE_ROW_BYTES;
     }

@@ -44,17 +44,18 @@ struct row_past {
 
 /* What an entry of a mapped key has while it is dirty or retained. */
 struct state_row {
-    struct state_entry *entry;
-    const struct map *map; /* of state.maps */
-    /* Masks of changed columns: */
-    uint64_t changed;  /* of the writes that are in no batch yet */
-    uint64_t batched;  /* of the writes in its batch in flight */
-    uint64_t kept;     /* of the flushed writes that a rewind would have to repeat */
+    struct pool_mark mark;
     bool needs_reload; /* the copy may differ from the row, and must be loaded before it is used */
     bool incomplete;   /* with needs_reload: the copy may even lack fields that the row has */
     /* With incomplete: the row was added to without being known, so even the counters of the copy are wrong.
      * The row is loaded only if a client reads it, or a rewind would write its old fields. */
     bool blind;
+    struct state_entry *entry;
+    const struct map *map; /* of state.maps */
+    /* Masks of changed columns: */
+    uint64_t changed;      /* of the writes that are in no batch yet */
+    uint64_t batched;      /* of the writes in its batch in flight */
+    uint64_t kept;         /* of the flushed writes that a rewind would have to repeat */
     struct list additions; /* of state_addition.link */
     struct list reload;    /* local: in state.reloads, or empty */
     struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */

@@ -335,6 +335,13 @@ struct value *value_hash_set(struct value *hash, const struct field *fields, uin
     if (value_is_tree(hash)) {
         return hash_tree_set(hash, fields, n, added);
     }
+    struct located same;
+    if (hash != NULL && !value_is_large(hash) && n == 1 && locate_field(hash, fields->name, &same) &&
+        same.field.value.len == fields->value.len) { /* as for most increments */
+        *added = 0;
+        struct splice splice = {same.end - fields->value.len, fields->value.len, fields->value};
+        return value_create_spliced(value_bytes(hash), &splice, 1);
+    }
     struct buf encoded = {0};
     if (!value_is_large(hash) || n > NAMES_MAX) {
         *added = fields_set(hash_bytes(hash), fields, n, &encoded);

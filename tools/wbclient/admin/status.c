@@ -217,6 +217,25 @@ static void print_freshness(const struct wbcache_status *status)
     }
 }
 
+/* Print the flush age of each group that is being written, and what that age saves. */
+static void print_coalescing(const struct wbcache_status *status)
+{
+    const char *before = "\n";
+    for (uint32_t group = 0; group < status_group_count(status); group++) {
+        struct view leader = status_leader(status, group);
+        if (leader.group == NULL) {
+            continue;
+        }
+        uint64_t writes =
+            status_replica(status, (size_t)(leader.node - status->nodes), group)->writes_per_100_rows;
+        if (writes != 0) {
+            printf("%sgroup %" PRIu32 ": the flush age is %s, and %.1f writes become one row\n", before,
+                group, human_age(leader.group->settings.age_ms).s, (double)writes / 100);
+            before = "";
+        }
+    }
+}
+
 /* Print up to which time PostgreSQL has the writes of all groups. */
 static void print_common_freshness(const struct wbcache_status *status)
 {
@@ -328,6 +347,7 @@ int command_status(struct session *s, const struct bytes *args, size_t n)
         print_nodes(status, &nothing_hidden);
         print_groups(status, &nothing_hidden, all);
         print_freshness(status);
+        print_coalescing(status);
         print_discards(status);
         tls_print_status(status);
         advice_print(status);

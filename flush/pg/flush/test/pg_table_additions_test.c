@@ -47,6 +47,47 @@ static void write_against(const char *sql)
     write_finish();
 }
 
+/* ---- New keys of table entry ---- */
+
+static void write_new_keys(const char *prefix, const char *value)
+{
+    for (int i = 0; i < 40; i++) {
+        char key[16];
+        snprintf(key, sizeof key, "%s%d", prefix, i);
+        write_make(key, value)->row.is_new = true;
+    }
+}
+
+/* Only ON CONFLICT fires a statement trigger for UPDATE. */
+WRITE_TEST(new_keys_are_inserted_and_upserted_if_one_of_them_exists_after_all)
+{
+    write_open(PAGES "CREATE TABLE upserts (); CREATE FUNCTION upserted() RETURNS trigger LANGUAGE plpgsql AS"
+                     " 'BEGIN INSERT INTO public.upserts DEFAULT VALUES; RETURN NULL; END';"
+                     "CREATE TRIGGER f AFTER UPDATE ON wb.entry EXECUTE FUNCTION upserted();"
+                     "ALTER TABLE wb.entry ADD CONSTRAINT good CHECK (key <> 'd7')");
+    write_new_keys("a", "1");
+    write_commit(NULL);
+    write_new_keys("b", "2");
+    write_sums(write_update("p:1", ""), "n=1");
+    write_commit(NULL);
+    assert_rows("SELECT count(*) FROM upserts", "(0)");
+
+    execute("INSERT INTO wb.entry (key, value, version) VALUES ('c7', 'theirs', 1)");
+    write_new_keys("c", "3");
+    write_make("a0", "3");
+    write_delete("a1");
+    write_commit(NULL);
+    assert_rows("SELECT count(*) FROM upserts", "(1)");
+    write_new_keys("d", "4");
+    write_refuse("d7 23514");
+    write_new_keys("e", "5");
+    write_make("b0", "5");
+    write_commit(NULL);
+    assert_rows("SELECT encode(value, 'escape'), count(*) FROM wb.entry GROUP BY 1",
+        "(1,38) (2,39) (3,41) (4,39) (5,41)");
+    execute("TRUNCATE wb.entry; ALTER TABLE wb.entry DROP CONSTRAINT good");
+}
+
 /* ---- Counters ---- */
 
 WRITE_TEST(a_counter_is_added_to_or_set_or_left_alone)
@@ -74,6 +115,36 @@ WRITE_TEST(an_insert_takes_the_default_plus_the_sum_and_a_bare_one_nothing_uncha
     write_commit("000100");
     assert_rows(PAGE_ROWS,
         "(1,old,101,,1) (2,new,3,0.50,1900) (3,new,101,,1900) (4,ours,101,,1900) (5,new,101,,1900)");
+}
+
+/* Such batches have a statement of their own, which takes integers as such. */
+WRITE_TEST(a_batch_of_only_sums_compares_inserts_and_fires_triggers_like_any_other)
+{
+    write_open(PAGES "CREATE TABLE fired (id int); CREATE FUNCTION fire() RETURNS trigger LANGUAGE plpgsql AS"
+                     " 'BEGIN INSERT INTO public.fired VALUES (NEW.id); RETURN NEW; END';"
+                     "CREATE TRIGGER f BEFORE UPDATE OF title ON p FOR EACH ROW EXECUTE FUNCTION fire();");
+    write_sums(write_update("p:1", "~title=a|~n=15|~born=1"), "n=5");
+    write_sums(write_update("p:2", "~title=b|~n=20|~cost=1.50|~born=2"), "cost=0.5");
+    write_sums(write_update("p:3", "~n=1"), "n=1"); /* others have deleted it */
+    write_commit("110");
+    assert_rows("TABLE fired", "(1) (2)");
+
+    write_sums(write_update("p:1", "~title=a|~n=16|~born=7"), "n=1");
+    write_sums(write_update("p:2", "~title=b|~cost=2.00|~born=2"), "cost=0.5");
+    write_sums(write_make("p:3", "~title=c|~n=101|~born=1900"), "n=1");
+    write_bare("p:4", "~title=new|~n=102|~born=1900", "n=2");
+    write_bare("p:5", "~title=old|~n=103", "n=3")->blind = true;
+    write_commit("00110");
+
+    write_sums(write_update("p:1", "~title=a|~n=017|~born=1"), "n=1"); /* a load would not spell it so */
+    write_sums(write_update("p:2", "~title=b|~n=21|~cost=2.00|~born=2"), "n=1");
+    write_commit("01");
+
+    write_sums(write_update("p:1", ""), "n=2147483647");
+    write_sums(write_update("p:2", ""), "n=-22");
+    write_bare("p:3", "", "n=1")->blind = true;
+    write_refuse("p:1 22003,p:2 23514");
+    assert_rows(PAGE_ROWS, "(1,a,17,,1) (2,b,21,2.00,2) (3,c,102,,1900) (4,new,102,,1900) (5,new,103,,1900)");
 }
 
 WRITE_TEST(a_bare_insert_takes_no_identity_and_no_expiry_from_the_copy)
@@ -108,6 +179,16 @@ WRITE_TEST(increments_alone_revive_no_row_and_a_revived_row_counts_from_the_defa
     assert_rows(PAGE_ROWS " WHERE gone IS NULL", "(3,,5,,3) (5,back,101,,5)");
     assert_rows(
         "SELECT count(*) FROM p JOIN before AS b USING (id, title, n) WHERE p.gone IS NOT NULL", "(3)");
+}
+
+WRITE_TEST(a_blind_row_revives_an_expired_one_with_the_defaults_of_its_copy)
+{
+    write_open(PAGE_TABLE
+        "ALTER TABLE p ADD ends timestamptz; UPDATE p SET gone = now(), ends = '2001-01-01';" PAGE_MAP
+        ", deletes => 'gone', expires => 'ends')");
+    write_bare("p:1", "~title=new|~n=101", "n=1")->blind = true;
+    write_commit("0");
+    assert_rows("SELECT id, title, n FROM p WHERE gone IS NULL", "(1,new,101)");
 }
 
 WRITE_TEST(duplicate_events_are_skipped_and_counted_once_whatever_else_is_refused)

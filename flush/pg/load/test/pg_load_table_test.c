@@ -371,6 +371,35 @@ TEST_WITH(only_indexes_are_used_whatever_the_statistics_say, set_up, tear_down)
         number("SELECT idx_scan FROM pg_stat_user_indexes WHERE indexrelname = 'g_pkey'"), 100, 200);
 }
 
+TEST_WITH(one_scan_finds_all_integer_keys_unless_the_table_has_partitions, set_up, tear_down)
+{
+    table_load_map(&t,
+        "CREATE TABLE f (id int PRIMARY KEY, v text, d timestamptz) WITH (autovacuum_enabled = off);"
+        " CREATE INDEX ON f (d, id); INSERT INTO f VALUES (0, 'v'); ANALYZE f;"
+        " CREATE TABLE p (id int PRIMARY KEY, v text) PARTITION BY HASH (id);"
+        " CREATE TABLE p0 PARTITION OF p FOR VALUES WITH (MODULUS 2, REMAINDER 0);"
+        " CREATE TABLE p1 PARTITION OF p FOR VALUES WITH (MODULUS 2, REMAINDER 1);"
+        " SELECT wb.map('f:<id>', 'f', value => 'v', deletes => 'd'), wb.map('p:<id>', 'p', value => 'v')");
+    table_load_end_backends();
+    execute("SELECT pg_stat_reset()");
+    assert_string_equal(table_load(&t, "f:0 f:-1"), "f:0=v");
+    assert_string_equal(table_load(&t, "f:0 f:-1"), "f:0=v");
+    execute("INSERT INTO f SELECT generate_series(1, 20000), 'v'");
+    load_all("f:", 100, 100, 0);
+    execute("UPDATE f SET v = NULL WHERE id = 1; UPDATE f SET d = now() WHERE id = 2;"
+            " UPDATE f SET v = repeat('v', 1048577) WHERE id = 3");
+    assert_string_equal(table_load(&t, "f:4 f:2 f:1 f:0"), "f:0=v f:4=v"); /* in the order of the index */
+    assert_string_equal(table_load(&t, "f:3"), "bad:f:3");
+    load_all("p:", 1, 0, 0);
+    load_all("p:", 100, 0, 0);
+    table_load_end_backends();
+    assert_int_equal(number("SELECT seq_scan FROM pg_stat_user_tables WHERE relname = 'f'"), 0);
+    assert_in_range(
+        number("SELECT sum(idx_tup_read) FROM pg_stat_user_indexes WHERE relname = 'f'"), 110, 120);
+    assert_int_equal(
+        number("SELECT sum(idx_scan) FROM pg_stat_user_tables WHERE relname IN ('p0', 'p1')"), 101);
+}
+
 TEST_WITH(a_load_reads_only_the_partition_of_its_key, set_up, tear_down)
 {
     table_load_map(&t,

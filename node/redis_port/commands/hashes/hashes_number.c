@@ -4,6 +4,7 @@
 
 #include "node/redis_port/commands/hashes/hashes.h"
 #include "node/redis_port/commands/number.h"
+#include "proto/base/integer.h"
 #include "proto/maps/maps.h"
 
 /* Find the current text of the field. If the key is a new row of a mapped table, that is the column's
@@ -43,9 +44,8 @@ void redis_hincrby(struct redis_call *c)
         return;
     }
     number = map_bound_integer(field, number + by);
-    char text[24];
-    int len = snprintf(text, sizeof text, "%lld", (long long)number);
-    hash_write_field(c, &hash, bytes_of(text, (size_t)len), c->args[3]);
+    char room[INTEGER_CHARS_MAX];
+    hash_write_field(c, &hash, integer_print(number, room), c->args[3]);
     resp_integer(c->out, number);
 }
 

@@ -6,6 +6,7 @@
 
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/strings/strings_internal.h"
+#include "proto/base/integer.h"
 #include "proto/maps/maps.h"
 
 /* Get the text to which the increment is added; its data is NULL if there is none. */
@@ -50,9 +51,8 @@ static void add_to_integer(struct redis_call *c, int64_t delta, struct bytes inc
         return;
     }
     number = map_bound_integer(field, number + delta);
-    char text[32];
-    int len = snprintf(text, sizeof text, "%" PRId64, number);
-    put_number_text(c, bytes_of(text, (size_t)len), &now, increment);
+    char room[INTEGER_CHARS_MAX];
+    put_number_text(c, integer_print(number, room), &now, increment);
     resp_integer(c->out, number);
 }
 
