@@ -3,8 +3,9 @@
 enum {
     /* If one row in this many is late, twice the age saves about one row in 16. */
     LATE_DIVISOR = 32,
-    /* Doubling the age at most halves the rows, so a busy flush never becomes idle by that. */
-    IDLE_DIVISOR = 3,
+    /* Doubling the age may halve the rows, and a measurement may have one burst of batches instead of two. A
+     * busy flush must not become idle by that. */
+    IDLE_DIVISOR = 5,
     /* Twice the age may take twice the dirty budget, and from a half on all rows are due at once. */
     BUDGET_DIVISOR = 4,
 };
@@ -27,13 +28,14 @@ static bool budget_has_room(const struct flush_demand *d)
 void flush_age_adapt(struct flush_age *age, const struct flush_settings *settings,
     const struct flush_demand *demand, uint64_t now_ms)
 {
-    if (settings->age_max_ms <= settings->age_ms || settings->age_ms == 0 || age->since_ms == 0) {
+    bool awaits_first_batch = age->since_ms == 0 || (age->doublings == 0 && age->rows == 0);
+    if (settings->age_max_ms <= settings->age_ms || settings->age_ms == 0 || awaits_first_batch) {
         *age = (struct flush_age){.since_ms = now_ms};
         return;
     }
-    /* Under a steady load, batches begin at least four times per age. */
+    /* Hot keys are dirty again at once, so their batches may come in one burst per age. */
     unsigned before_ms = flush_age_ms(age, settings);
-    if (now_ms < age->since_ms + (age->doublings == 0 ? before_ms : before_ms / 2)) {
+    if (now_ms < age->since_ms + before_ms + before_ms / 4) {
         return;
     }
     uint64_t rows_per_second = age->rows * 1000 / (now_ms - age->since_ms);

@@ -88,14 +88,30 @@ static const struct load busy_rows = {.writes = 4, .keys = 10000};
 TEST(the_age_rises_to_its_limit_where_that_saves_rows_and_stays_there)
 {
     struct model fixed = model_create(0), m = model_create(5000);
-    assert_int_equal(model_run(&m, busy_rows, 10), 5000);
+    assert_int_equal(model_run(&m, busy_rows, 16), 5000);
     for (int i = 0; i < 30; i++) {
         assert_int_equal(model_run(&m, busy_rows, 1), 5000);
     }
-    assert_int_equal(model_run(&fixed, busy_rows, 40), 500);
+    assert_int_equal(model_run(&fixed, busy_rows, 46), 500);
     assert_true(2 * m.rows < fixed.rows);
     model_destroy(&fixed);
     model_destroy(&m);
+}
+
+/* Such keys are dirty again at once, so their batches come in bursts. */
+TEST(the_age_is_steady_with_any_number_of_hot_keys)
+{
+    for (unsigned keys = 300; keys < 4000; keys += keys / 4) {
+        struct model m = model_create(2000);
+        unsigned age_ms = model_run(&m, (struct load){.writes = 30, .keys = keys}, 2);
+        for (int second = 0; second < 20; second++) {
+            unsigned next_ms = model_run(&m, (struct load){.writes = 30, .keys = keys}, 1);
+            assert_true(next_ms >= age_ms);
+            age_ms = next_ms;
+        }
+        assert_true(keys < 2000 || age_ms == 2000);
+        model_destroy(&m);
+    }
 }
 
 TEST(the_age_stays_short_where_a_longer_one_saves_little)
@@ -119,9 +135,9 @@ TEST(the_age_falls_when_the_load_ends_or_no_longer_coalesces)
 {
     struct model m = model_create(2000);
     assert_int_equal(model_run(&m, busy_rows, 5), 2000);
-    assert_int_equal(model_run(&m, (struct load){0}, 4), 500);
+    assert_int_equal(model_run(&m, (struct load){0}, 7), 500);
     assert_int_equal(model_run(&m, busy_rows, 5), 2000);
-    assert_int_equal(model_run(&m, (struct load){.new_keys = 4}, 5), 500);
+    assert_int_equal(model_run(&m, (struct load){.new_keys = 4}, 9), 500);
     model_destroy(&m);
 }
 
