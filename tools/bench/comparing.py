@@ -101,17 +101,18 @@ def new_cluster(rows: int, settings: list[str], groups: int = 1,
 @contextlib.contextmanager
 def synchronous_standbys(folder: Path) -> Iterator[None]:
     """Give PostgreSQL two standbys, and let each commit wait for one of them."""
-    programs = Path(os.readlink(f"/proc/{os.environ['WBCACHE_PG_PID']}/exe")).parent
+    programs = Path(sql("SELECT setting FROM pg_config WHERE name = 'BINDIR'"))
     owner = ["runuser", "-u", "postgres", "--"] if os.geteuid() == 0 else []
     with contextlib.ExitStack() as stack:
         for name in ("one", "two"):
             data = (folder / "cluster/pg").resolve() / name
             run(*owner, programs / "pg_basebackup", "-d", os.environ["WBCACHE_DATABASE"], "-D", data, "-R",
                 "--checkpoint=fast")
+            stack.callback(run, *owner, programs / "pg_ctl", "stop", "-D", data, "-m", "immediate",
+                           codes=(0, 1))
             run(*owner, programs / "pg_ctl", "start", "-w", "-D", data, "-l", data / "log", "-o",
                 f"-c listen_addresses= -c cluster_name={name} "
                 f"-c unix_socket_directories=@wbcache-{os.getpid()}-{name}")
-            stack.callback(run, *owner, programs / "pg_ctl", "stop", "-D", data, "-m", "immediate")
         sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (one, two)'", "SELECT pg_reload_conf()")
         stack.callback(sql, "ALTER SYSTEM RESET synchronous_standby_names", "SELECT pg_reload_conf()")
         wait_until("the standbys",
