@@ -56,8 +56,9 @@ uint64_t flush_plan_along_ms(const struct flush_settings *settings);
  * mapped tables at first, and more while that takes less than FLUSH_LOCKED_MS. That time is below the lock
  * timeout of a batch, because triggers can make one group's batch wait for another's.
  *
- * A server that is short of processor time would so get the batches that cost it most. So a flush that has
- * fallen behind may lock rows for FLUSH_LOCKED_BEHIND_MS, except those of tables with AFTER triggers. */
+ * That rule gives an overloaded server small batches, which cost it most. So a flush that has fallen behind
+ * may lock rows for FLUSH_LOCKED_BEHIND_MS, except those of tables with AFTER triggers. This needs
+ * age_max_ms: applications with an older configuration may rely on the shorter time. */
 enum { FLUSH_LOCKED_ROWS_MIN = 500, FLUSH_LOCKED_MS = 40, FLUSH_LOCKED_BEHIND_MS = 160 };
 
 /* How many rows of mapped tables the next batch may lock for @most_ms, after a batch has locked @rows for

@@ -189,4 +189,7 @@ const char *config_announced(const struct config_node *node, enum config_port po
 /* The address on which this node listens for @port. Borrowed; NULL: the port is closed. */
 const char *config_listen_address(const struct config *config, enum config_port port);
 
+/* The part of @memory that the logs of @groups groups get by default. */
+uint64_t config_log_budget(uint64_t memory, uint32_t groups);
+
 #endif

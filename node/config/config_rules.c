@@ -154,9 +154,13 @@ void config_derive_limits(struct config *c, uint64_t memory_bytes)
             clamp_u64(64 * KIB, clamp_u64(MIB, each / 32, TIB), clamp_u64(64 * KIB, each / 4, TIB));
     }
     if (c->raft.snapshot_log_bytes == DERIVED) {
-        uint64_t least = clamp_u64(MIB, each / 16, 8 * MIB);
-        c->raft.snapshot_log_bytes = clamp_u64(least, each / 64, 128 * MIB) / MIB * MIB;
+        c->raft.snapshot_log_bytes = clamp_u64(MIB, config_log_budget(each, 1), 128 * MIB) / MIB * MIB;
     }
+}
+
+uint64_t config_log_budget(uint64_t memory, uint32_t groups)
+{
+    return clamp_u64(memory / 64, groups * (8 * MIB), memory / 16);
 }
 
 bool config_check_numbers(struct config_reader *reader, cfg_t *cfg, const struct config *c)

@@ -592,9 +592,7 @@ void node_share_budgets(struct node *n)
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         group_set_budgets(n->groups[i].group, &budgets);
     }
-    uint64_t log_bytes = (uint64_t)most * 8 * 1024 * 1024;
-    log_bytes = log_bytes < memory / 16 ? log_bytes : memory / 16;
-    log_bytes = log_bytes > memory / 64 ? log_bytes : memory / 64;
+    uint64_t log_bytes = config_log_budget(memory, most);
     raft_host_set_log_bytes(n->raft, share_of_budget(n, most, n->config->raft.snapshot_log_bytes, log_bytes));
 }
 

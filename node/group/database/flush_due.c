@@ -94,7 +94,8 @@ static void count_queue_front(
         }
         if (view->rows_due == 0) {
             view->overdue = stamp > due_ms + settings->age_ms + OVERDUE_MS;
-            if (stamp > due_ms + BEHIND_MS || flush_plan_budget_is_half_used(demand)) {
+            bool behind = stamp > due_ms + BEHIND_MS || flush_plan_budget_is_half_used(demand);
+            if (behind && settings->age_max_ms != 0) {
                 table_rows_max = table_rows_allowed(g, FLUSH_LOCKED_BEHIND_MS);
             }
         }

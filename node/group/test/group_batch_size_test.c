@@ -29,15 +29,23 @@ TABLES_TEST(a_batch_grows_after_a_quick_one, {PAGES})
     assert_asks_after(f, 100, 800);
 }
 
+TABLES_TEST(without_age_max_a_batch_stays_short_while_the_flush_is_behind, {PAGES})
+{
+    prepare_rows(f);
+    assert_asks_after(f, 500, 800);
+}
+
 TABLES_TEST(a_batch_grows_further_while_the_flush_is_behind, {PAGES})
 {
     prepare_rows(f);
+    f->group->context.config.flush.age_max_ms = 2000;
     assert_asks_after(f, 500, 1000);
 }
 
 TABLES_TEST(a_batch_with_triggers_stays_short_while_the_flush_is_behind, {PAGES})
 {
     prepare_rows(f);
+    f->group->context.config.flush.age_max_ms = 2000;
     ((Wbmap__Map *)(uintptr_t)group_state(f->group)->maps->all[0].def)->after_triggers = true;
     assert_asks_after(f, 500, 800);
 }
