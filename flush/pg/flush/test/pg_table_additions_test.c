@@ -120,14 +120,15 @@ WRITE_TEST(an_insert_takes_the_default_plus_the_sum_and_a_bare_one_nothing_uncha
 /* Such batches have a statement of their own, which takes integers as such. */
 WRITE_TEST(a_batch_of_only_sums_compares_inserts_and_fires_triggers_like_any_other)
 {
-    write_open(PAGES "CREATE TABLE fired (id int); CREATE FUNCTION fire() RETURNS trigger LANGUAGE plpgsql AS"
+    write_open(PAGES "CREATE TABLE fired (id int, statement text DEFAULT current_query());"
+                     "CREATE FUNCTION fire() RETURNS trigger LANGUAGE plpgsql AS"
                      " 'BEGIN INSERT INTO public.fired VALUES (NEW.id); RETURN NEW; END';"
                      "CREATE TRIGGER f BEFORE UPDATE OF title ON p FOR EACH ROW EXECUTE FUNCTION fire();");
     write_sums(write_update("p:1", "~title=a|~n=15|~born=1"), "n=5");
     write_sums(write_update("p:2", "~title=b|~n=20|~cost=1.50|~born=2"), "cost=0.5");
     write_sums(write_update("p:3", "~n=1"), "n=1"); /* others have deleted it */
     write_commit("110");
-    assert_rows("TABLE fired", "(1) (2)");
+    assert_rows("SELECT id, statement LIKE '%int8[])::pg_catalog.text AS s2%' FROM fired", "(1,t) (2,t)");
 
     write_sums(write_update("p:1", "~title=a|~n=16|~born=7"), "n=1");
     write_sums(write_update("p:2", "~title=b|~cost=2.00|~born=2"), "cost=0.5");
