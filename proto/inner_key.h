@@ -65,7 +65,7 @@ static inline bool key_is_inner_of(struct bytes key, enum inner_kind kind)
 static inline void inner_number_write(uint64_t number, size_t n, uint8_t *out)
 {
     for (; n > 0; number >>= 4) {
-        out[--n] = (uint8_t) "0123456789abcdef"[number & 15];
+        out[--n] = (uint8_t)"0123456789abcdef"[number & 15];
     }
 }
 

@@ -15,7 +15,7 @@ static bool parse_conditions(struct script_case *c, char *title)
 {
     c->protocols = 1 << 2 | 1 << 3;
     for (char *open = strrchr(title, '('); open != NULL && title[strlen(title) - 1] == ')';
-         open = strrchr(title, '(')) {
+        open = strrchr(title, '(')) {
         if (strcmp(open, "(valkey)") == 0) {
             c->valkey = true;
         } else if (strcmp(open, "(cluster)") == 0) {

@@ -103,7 +103,7 @@ static uint64_t entry_count_changes(const Wblog__Entry *entry)
 {
     uint64_t changes = 0;
     for (size_t i = 0; entry->command_case == WBLOG__ENTRY__COMMAND_WRITES && i < entry->writes->n_writes;
-         i++) {
+        i++) {
         changes += entry->writes->writes[i]->has_change != 0;
     }
     return changes;

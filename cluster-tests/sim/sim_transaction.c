@@ -25,7 +25,7 @@ static unsigned draw_transaction_keys(struct sim *sim, bool pair, unsigned max, 
     unsigned n = 0;
     keys[n++] = (unsigned)sim_random(&sim->clock, sim->n_keys);
     for (unsigned attempts = 0; pair && all[keys[0]].kind != SIM_ACCOUNT && attempts < sim->n_keys;
-         attempts++) {
+        attempts++) {
         keys[0] = (keys[0] + 1) % sim->n_keys;
     }
     if (pair && all[keys[0]].kind == SIM_ACCOUNT) {

@@ -493,7 +493,7 @@ static uint32_t write_list_steps(
     bool listed[MAPS_MAX] = {false};
     uint32_t n = 0;
     for (const struct flush_table_row *row = batch->table_rows; row < batch->table_rows + batch->n_table_rows;
-         row++) {
+        row++) {
         const struct map *map = row->map;
         CHECK(map->index < maps_count(maps) && maps->all[map->index].hash == map->hash);
         CHECK(map->def->broken == NULL);

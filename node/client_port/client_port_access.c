@@ -162,13 +162,13 @@ void client_port_hide_status(const struct user *user, struct arena *arena, Wbrpc
         client_port_hide_error(user, &status->upgrade->schema_error);
     }
     if (status->reload_error != NULL && !user_may(user, RIGHT_ADMIN)) { /* it may quote the configuration */
-        status->reload_error = (char *)(uintptr_t) "(shown to admins)";
+        status->reload_error = (char *)(uintptr_t)"(shown to admins)";
     }
     for (size_t i = 0; i < status->n_old_clients && !user_may(user, RIGHT_ADMIN); i++) {
-        status->old_clients[i] = (char *)(uintptr_t) "(shown to admins)";
+        status->old_clients[i] = (char *)(uintptr_t)"(shown to admins)";
     }
     for (size_t i = 0; i < status->n_cross_slot_clients && !user_may(user, RIGHT_ADMIN); i++) {
-        status->cross_slot_clients[i] = (char *)(uintptr_t) "(shown to admins)";
+        status->cross_slot_clients[i] = (char *)(uintptr_t)"(shown to admins)";
     }
     if (status->has_maps && !user_sees_all_rows(user)) {
         hide_mapping_errors(user, arena, &status->maps);

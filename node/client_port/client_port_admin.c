@@ -36,7 +36,7 @@ static void fill_quarantined(const struct admin_key *from, Wbrpc__QuarantinedKey
     to->version = from->version;
     to->refused_version = from->refused_version;
     to->sqlstate = (char *)(uintptr_t)from->sqlstate;
-    to->message = from->message != NULL ? from->message : (char *)(uintptr_t) "";
+    to->message = from->message != NULL ? from->message : (char *)(uintptr_t)"";
     to->attempts = from->attempts;
     to->since_ms = from->since_ms;
     to->refused_ms = from->refused_ms;
@@ -221,7 +221,7 @@ static void fill_no_payload(struct pending_admin *p, Wbrpc__Response *response)
 
 static void admin_request_done(struct group_request *r)
 {
-    static void (*const fills[])(struct pending_admin * p, Wbrpc__Response * response) = {
+    static void (*const fills[])(struct pending_admin *p, Wbrpc__Response *response) = {
         [ADMIN_KEY_STATUS] = fill_key_status,
         [ADMIN_QUARANTINE_LIST] = fill_quarantine,
         [ADMIN_QUARANTINE_RETRY] = fill_count,

@@ -45,7 +45,7 @@ static bool refuse_future_group(const struct client_port *port, struct rpc_reque
     }
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     response.status = STATUS_NOT_LEADER;
-    response.message = (char *)(uintptr_t) "this node does not know the group yet";
+    response.message = (char *)(uintptr_t)"this node does not know the group yet";
     response.has_group = 1;
     response.group = group;
     rpc_reply(rpc, &response);
@@ -83,7 +83,7 @@ void client_port_refuse_cursor(struct rpc_request *rpc)
     /* Older client libraries do not know cursor_unknown, and test whether the message begins with "the
      * scan". */
     response.message =
-        (char *)(uintptr_t) "the scan was begun at another node, or before a restart or a split: begin again";
+        (char *)(uintptr_t)"the scan was begun at another node, or before a restart or a split: begin again";
     rpc_reply(rpc, &response);
 }
 

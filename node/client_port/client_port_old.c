@@ -29,7 +29,7 @@ bool client_port_check_old_client(struct client_port *port, struct rpc_request *
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     response.status = retry ? STATUS_SESSION_EXPIRED : STATUS_INVALID;
     response.message =
-        (char *)(uintptr_t) "this client is too old for a cluster that has been scaled: upgrade libwbcache";
+        (char *)(uintptr_t)"this client is too old for a cluster that has been scaled: upgrade libwbcache";
     response.has_group = 1; /* without it, libraries report that the node is too old */
     rpc_reply(rpc, &response);
     return false;

@@ -75,8 +75,8 @@ static struct bytes find_refused_key(const ProtobufCMessage *message)
                 key = other.len > key.len ? other : key;
             }
             for (size_t i = 0;
-                 f->type == PROTOBUF_C_TYPE_MESSAGE && f->descriptor != &wbrpc__once__descriptor && i < n;
-                 i++) {
+                f->type == PROTOBUF_C_TYPE_MESSAGE && f->descriptor != &wbrpc__once__descriptor && i < n;
+                i++) {
                 const ProtobufCMessage *inner = ((const ProtobufCMessage *const *)items)[i];
                 size_t size = inner != NULL ? protobuf_c_message_get_packed_size(inner) : 0;
                 if (size > largest) {

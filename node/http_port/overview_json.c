@@ -208,7 +208,7 @@ void overview_write_json(
     for (uint32_t g = 0; g < o->group_count; g++) {
         Wbrpc__GroupStatus unheard = WBRPC__GROUP_STATUS__INIT;
         unheard.group = g;
-        unheard.flush_state = (char *)(uintptr_t) "off";
+        unheard.flush_state = (char *)(uintptr_t)"off";
         json_array_append_new(groups, shown_group(best[g] != NULL ? best[g] : &unheard));
     }
     json_t *all = json_pack("{so so so so so so}", "nodes", nodes, "groups", groups, "history",

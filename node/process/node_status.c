@@ -137,8 +137,8 @@ static void fill_scaling_status(const struct node_group *g, Wbrpc__GroupStatus *
         if (placement_awaits_clients(
                 &g->node->members.placement, roster_sees_cross_slot(raft_host_roster(g->node->raft)))) {
             out->split_waits_for =
-                (char *)(uintptr_t) "clients ran transactions over several slots in the "
-                                    "last ten minutes: repeat `wbclient scale` to name them";
+                (char *)(uintptr_t)"clients ran transactions over several slots in the "
+                                   "last ten minutes: repeat `wbclient scale` to name them";
         }
     }
 }

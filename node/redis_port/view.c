@@ -256,7 +256,7 @@ static void pick_in_group(struct key_pick *pick, const struct state *s)
     uint32_t skipped = pick->database == ALL_DATABASES ? 0 : key_databases_except(pick->database);
     uint64_t at = 0;
     for (unsigned i = 0, ends = 0; keys_in_database(s, pick->database) > 0 && pick->seen == 0 && ends < 2;
-         i++) {
+        i++) {
         if (i == TRIES_MAX && pick->database != ALL_DATABASES) {
             pick->gave_up = true;
             return;

@@ -253,7 +253,7 @@ const struct state_quarantine *state_next_refusal(
         return NULL;
     }
     for (const struct list *it = after == own ? s->quarantine.next : after->link.next; it != &s->quarantine;
-         it = it->next) {
+        it = it->next) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
         const struct bytes part = state_entry_key(q->entry);
         if (key_is_inner(part) &&

@@ -328,7 +328,7 @@ static uint64_t scan_bucket(const struct state_buckets *b, const struct scan *sc
 {
     uint64_t steps = 0;
     for (const struct state_entry *e = *bucket_at(b, (uint32_t)bits_reversed(scan->first)); e != NULL;
-         e = e->next_in_bucket) {
+        e = e->next_in_bucket) {
         uint64_t rank = bits_reversed(e->hash);
         if (rank >= scan->first && rank <= scan->last) {
             scan->visit(scan->data, e);

@@ -11,7 +11,7 @@ struct list {
 };
 
 /* The struct that embeds @node as its member @member. */
-#define list_entry(node, type, member) ((type *)(void *)((char *)(node)-offsetof(type, member)))
+#define list_entry(node, type, member) ((type *)(void *)((char *)(node) - offsetof(type, member)))
 
 /* Loop over the nodes. The body may remove the current node, but no other one. */
 #define list_for_each(it, tmp, head)                                                                         \

@@ -61,10 +61,7 @@ struct set {
     const char *result;
 };
 
-#define ON(what, ...)                                                                                        \
-    {                                                                                                        \
-        .action = NODES_##what, .id = __VA_ARGS__                                                            \
-    }
+#define ON(what, ...) {.action = NODES_##what, .id = __VA_ARGS__}
 #define NEW_ADDRESSES .peer = "new:1", .client = "[::1]:2"
 
 TEST(a_change_is_made_once_however_often_it_is_asked_for)

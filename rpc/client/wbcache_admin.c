@@ -315,7 +315,7 @@ static int control_flush_of_parts(struct wbcache *cache, const char *what, unsig
     }
     enum call_kind kind = control->acknowledge_loss ? CALL_ADMIN_ONCE : CALL_ADMIN;
     for (uint32_t part = group; part < cache->map.group_count;
-         part = cluster_map_next_part(&cache->map, group, cache->groups_told, part)) {
+        part = cluster_map_next_part(&cache->map, group, cache->groups_told, part)) {
         const Wbrpc__Response *response;
         control->group = part;
         code = client_ask_group(
@@ -423,7 +423,7 @@ int wbcache_use_server(struct wbcache *cache, const char *server)
     code = WBCACHE_UNAVAILABLE;
     for (unsigned i = 0; i < cache->map.n_nodes &&
                          (code == WBCACHE_UNAVAILABLE || code == WBCACHE_TIMEOUT || code == WBCACHE_UNKNOWN);
-         i++) {
+        i++) {
         if (!cache->map.nodes[i].member) {
             continue;
         }

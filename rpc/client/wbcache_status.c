@@ -219,8 +219,8 @@ static const struct status_details *status_fill_details(
 static const struct wbcache_group_status *status_fill_groups(struct piece *p, const struct held_groups *held)
 {
     Wbrpc__GroupStatus absent = WBRPC__GROUP_STATUS__INIT;
-    absent.role = (char *)(uintptr_t) "unavailable";
-    absent.flush_state = (char *)(uintptr_t) "off";
+    absent.role = (char *)(uintptr_t)"unavailable";
+    absent.flush_state = (char *)(uintptr_t)"off";
     struct wbcache_group_status *groups =
         piece_reserve(p, held->n * sizeof *groups, _Alignof(struct wbcache_group_status));
     for (uint32_t i = 0; i < held->n; i++) {

@@ -202,7 +202,7 @@ static void port_write_refusal(struct buf *out)
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     response.status = STATUS_OVERLOADED;
     response.message =
-        (char *)(uintptr_t) "this node has reached its limit of client connections; use another node";
+        (char *)(uintptr_t)"this node has reached its limit of client connections; use another node";
     response.has_retry_after_ms = 1;
     response.retry_after_ms = TURNED_AWAY_RETRY_AFTER_MS;
     frame_begin(out, protobuf_c_message_get_packed_size(&response.base));

@@ -158,7 +158,7 @@ static void filler_work(struct worker *w, struct wbcache *cache)
         /* Half a pipeline at a time, so that the library can combine calls in a message. */
         for (unsigned i = 0; i < (f->config.pipeline + 1) / 2 && w->next < f->config.keys &&
                              wbcache_pending(cache) < f->config.pipeline;
-             w->next += f->config.threads) {
+            w->next += f->config.threads) {
             if (is_to_do(f, w->next)) {
                 filler_send(w, cache, w->next);
                 i++;

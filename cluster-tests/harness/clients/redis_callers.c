@@ -153,7 +153,7 @@ static unsigned pause_mean_us(const struct worker *w)
 
 static void *run_redis_worker(void *arg)
 {
-    static void (*const roles[REDIS_ROLES])(struct worker * w) = {
+    static void (*const roles[REDIS_ROLES])(struct worker *w) = {
         [REDIS_PATIENT] = call_one,
         [REDIS_HASTY] = call_one,
         [REDIS_PIPING] = send_pipeline,

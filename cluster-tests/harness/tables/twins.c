@@ -39,7 +39,7 @@ static int call_library(struct wbcache *cache, const char *const *words)
     struct wbcache_field fields[WORDS_MAX / 2];
     size_t n = 0;
     for (const char *const *pair = words + (strcmp(name, "XADD") == 0 ? 3 : 2);
-         pair[0] != NULL && pair[1] != NULL; pair += 2) {
+        pair[0] != NULL && pair[1] != NULL; pair += 2) {
         fields[n++] = (struct wbcache_field){pair[0], strlen(pair[0]), pair[1], strlen(pair[1])};
     }
     if (strcmp(name, "WB.ADD") == 0) {

@@ -159,7 +159,7 @@ void sim_large_check_answer(const struct large_client *client)
     uint32_t seen = client->logged;
     if (seen == 0) {
         for (seen = client->is_last ? l->newest : client->known;
-             seen <= l->newest && !fits_moment(&l->moments[seen], t); seen++) {
+            seen <= l->newest && !fits_moment(&l->moments[seen], t); seen++) {
         }
         l->sim->result->large_reads++;
     }

@@ -293,7 +293,7 @@ void sim_table_check_state(
             t->sim, "group %u: at %" PRIu64 " MAPS %" PRIu64, group, index, maps_generation(state->maps));
     }
     for (size_t i = 0; entry->command_case == WBLOG__ENTRY__COMMAND_RELOAD && i < entry->reload->n_rows;
-         i++) {
+        i++) {
         sim_trace(t->sim, "user:%d: at %" PRIu64 " reloaded",
             fake_user_id(pb_bytes(entry->reload->rows[i]->key)), index);
         t->sim->result->rows_reloaded++;

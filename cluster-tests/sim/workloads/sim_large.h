@@ -96,7 +96,7 @@ struct sim_large {
     /* sim_check_large.c */
     struct large_moment {
         const struct large_content *all[LARGE_KEYS]; /* in `contents` */
-    } * moments;
+    } *moments;
     uint32_t newest;
     struct arena contents;
     uint32_t known[LARGE_KEYS]; /* the newest moment that a client has seen */

@@ -208,7 +208,7 @@ static void send_large_request(struct large_client *client)
     unsigned read_keys = 0;
     bool read_only = true;
     for (const struct large_command *c = client->sent.commands; c < client->sent.commands + client->sent.n;
-         c++) {
+        c++) {
         read_keys |= c->act != LARGE_SET ? 1U << c->key | 1U << c->other : 0;
         read_only = read_only && (c->act == LARGE_COUNT || c->act == LARGE_READ);
     }

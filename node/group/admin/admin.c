@@ -370,7 +370,7 @@ static bool admin_propose_forget(struct group_context *g, struct group_request *
     Wblog__ForgetKey *list[KEYS_MAX];
     Wblog__Forget forget = WBLOG__FORGET__INIT;
     for (size_t bytes = 0; a->next < a->n && forget.n_keys < KEYS_MAX && bytes < g->config.entry_target_bytes;
-         a->next++) {
+        a->next++) {
         Wblog__ForgetKey *key = &keys[forget.n_keys];
         wblog__forget_key__init(key);
         key->key = pb_borrow(a->keys[a->next]);

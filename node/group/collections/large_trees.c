@@ -81,7 +81,7 @@ static void add_bucket(
     }
     struct field field;
     for (size_t at = FIELDS_HEADER_BYTES, end = at; fields_next(value_bytes(bucket), &end, &field);
-         at = end) {
+        at = end) {
         if (bucket_of_field(head, field) == number) {
             value_trees_add(value_trees(tree), head->type, field, bytes_of(bucket->data + at, end - at));
         }
@@ -97,7 +97,7 @@ static void split_again(
     step->repaired = value_create_tree(value_trees(before));
     struct field field;
     for (size_t at = FIELDS_HEADER_BYTES, end = at; fields_next(value_bytes(bucket), &end, &field);
-         at = end) {
+        at = end) {
         if (!large_bucket_has_members(head, bucket_of_field(head, field), before)) {
             value_trees_add(
                 value_trees(step->repaired), head->type, field, bytes_of(bucket->data + at, end - at));

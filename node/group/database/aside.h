@@ -35,7 +35,7 @@ struct aside {
          * reports of a busy group are always behind that. */
         uint64_t aware_at;
         bool outdated; /* the group's leader was not heard, and may have flushed later batches */
-    } * last_batches;
+    } *last_batches;
     uint32_t n_last_batches;
     uint64_t acquisitions;      /* flush_session.acquisitions at that time */
     uint64_t found_incarnation; /* flush_session.incarnation at that time */

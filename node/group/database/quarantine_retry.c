@@ -740,7 +740,7 @@ void quarantine_retries_discard(struct quarantine_retries *rs)
         return;
     }
     for (struct retry *r;
-         discard.n_keys < DISCARD_ROWS_MAX && (r = retry_first(rs, &rs->plan->given_up)) != NULL;) {
+        discard.n_keys < DISCARD_ROWS_MAX && (r = retry_first(rs, &rs->plan->given_up)) != NULL;) {
         struct bytes key = state_entry_key(r->q->entry);
         if (overlay_find(&g->overlay, key) != NULL || r->waits) {
             r->given_up = false;

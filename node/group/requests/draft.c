@@ -86,7 +86,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         sums_join(&to->sums, from->sums, &t->writes.arena);
     }
     for (const struct transaction_write *w = draft->collections.all;
-         w < draft->collections.all + draft->collections.n; w++) {
+        w < draft->collections.all + draft->collections.n; w++) {
         write_set_put(&t->collections, w->key, w->value != NULL ? value_ref(w->value) : NULL, w->type, 0);
     }
     t->has_trees = draft->has_trees;

@@ -47,7 +47,7 @@ static struct group_request *find_last_blocker(
     struct request_order *o, const struct group_request *r, struct group_request *blocker)
 {
     for (struct list *it = o->blockers[r->conn_id % BLOCKER_LISTS].prev; it != &blocker->blocking;
-         it = it->prev) {
+        it = it->prev) {
         struct group_request *other = list_entry(it, struct group_request, blocking);
         if (request_precedes(other, r) && other->progress.state == blocker->progress.state) {
             return other;

@@ -4,14 +4,8 @@
 #include "proto/base/alloc.h"
 #include "proto/pb.h"
 
-#define HASHES                                                                                               \
-    {                                                                                                        \
-        .prefix = "h{", .fields = "name2 v3", .collection = VALUE_HASH                                       \
-    }
-#define SORTED_SETS                                                                                          \
-    {                                                                                                        \
-        .prefix = "z{", .fields = "name2 v3", .collection = VALUE_ZSET                                       \
-    }
+#define HASHES      {.prefix = "h{", .fields = "name2 v3", .collection = VALUE_HASH}
+#define SORTED_SETS {.prefix = "z{", .fields = "name2 v3", .collection = VALUE_ZSET}
 
 enum { NAME_BYTES = 16, TREE_MEMBERS = 500, THIS_NODE = 1, OTHER_NODE = 3 };
 

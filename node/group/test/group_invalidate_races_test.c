@@ -234,9 +234,9 @@ GROUP_TEST(a_change_during_a_retry_is_noticed)
     set_now(f, "k", "ours");
     begin_batch(f);
     Wblog__Fault fault = WBLOG__FAULT__INIT, *faults[] = {&fault};
-    fault.key = (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t) "k", .len = 1};
-    fault.sqlstate = (char *)(uintptr_t) "23514";
-    fault.message = (char *)(uintptr_t) "no";
+    fault.key = (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)"k", .len = 1};
+    fault.sqlstate = (char *)(uintptr_t)"23514";
+    fault.message = (char *)(uintptr_t)"no";
     Wblog__Quarantine quarantine = WBLOG__QUARANTINE__INIT;
     quarantine.batch = batch(f);
     quarantine.n_faults = 1;

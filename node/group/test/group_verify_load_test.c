@@ -79,7 +79,7 @@ static void delete_and_flush_during_load(struct fixture *f, struct table *t)
 
 TEST(changes_during_the_load_are_no_differences)
 {
-    static void (*const changes[])(struct fixture * f, struct table * t) = {write_during_load,
+    static void (*const changes[])(struct fixture *f, struct table *t) = {write_during_load,
         write_and_flush_during_load, commit_without_an_answer_during_load, abort_during_load,
         write_in_the_log_during_load, delete_and_flush_during_load};
     for (unsigned i = 0; i < sizeof changes / sizeof changes[0]; i++) {

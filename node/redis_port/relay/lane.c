@@ -253,7 +253,7 @@ static bool lane_must_split(const struct redis_lane *lane)
 static void ask_about_doubtful(struct redis_lane *lane)
 {
     for (struct list *it = lane->queue.parts.next; lane->queue.in_state[REDIS_PART_DOUBTFUL] > 0;
-         it = it->next) {
+        it = it->next) {
         struct redis_part *p = list_entry(it, struct redis_part, link);
         if (p->state == REDIS_PART_DOUBTFUL) {
             ask_about_part(lane, p);

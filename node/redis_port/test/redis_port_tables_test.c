@@ -76,7 +76,7 @@ static void answer_expiring(struct table_bench *t, const char *columns, uint64_t
     fields_begin(&value);
     fields_add(&value, bytes_from_text("id"), bytes_from_text("1"));
     for (int len; columns != NULL && sscanf(columns, "%15s %15s%n", name, text, &len) == 2;
-         columns += len, n++) {
+        columns += len, n++) {
         fields_add(&value, bytes_from_text(name), bytes_from_text(text));
     }
     fields_end(&value, n);

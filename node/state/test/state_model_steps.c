@@ -156,7 +156,7 @@ static void step_flush_abort(struct run *r)
     for (uint32_t n = r->any_version && random_below(r, 2) ? (uint32_t)random_below(r, r->m.n_batches + 1)
                                                            : 0,
                   i = 0;
-         i < n; i++) {
+        i < n; i++) {
         on = model_commit(&r->m, on, &r->m.batches[i]);
         from = r->m.batches[0].id;
     }

@@ -318,13 +318,10 @@ TEST(the_largest_key_and_value_can_be_restored)
     state_deinit(&other);
 }
 
-#define ONE        "\1\0\0\0"
-#define TWO        "\2\0\0\0"
-#define SCORE(top) "\10\0\0\0\0\0\0" top
-#define ROW(type, encoded, valid)                                                                            \
-    {                                                                                                        \
-        type, {(const uint8_t *)(encoded), sizeof(encoded) - 1}, valid                                       \
-    }
+#define ONE                       "\1\0\0\0"
+#define TWO                       "\2\0\0\0"
+#define SCORE(top)                "\10\0\0\0\0\0\0" top
+#define ROW(type, encoded, valid) {type, {(const uint8_t *)(encoded), sizeof(encoded) - 1}, valid}
 
 TEST(a_value_is_restored_only_if_it_has_the_encoding_of_its_type)
 {

@@ -321,9 +321,9 @@ bool model_flushed(struct model *m, uint64_t batch, uint64_t predecessor)
     m->n_batches--;
     memmove(&m->batches[0], &m->batches[1], m->n_batches * sizeof m->batches[0]);
     for (uint32_t k = oldest_retained(m);
-         k < KEYS_MAX && (m->stamp_ms - m->key[k].flushed_stamp_ms > m->retention_ms ||
-                             model_retained_bytes(m) > m->retention_bytes);
-         k = oldest_retained(m)) {
+        k < KEYS_MAX && (m->stamp_ms - m->key[k].flushed_stamp_ms > m->retention_ms ||
+                            model_retained_bytes(m) > m->retention_bytes);
+        k = oldest_retained(m)) {
         m->key[k].flushed_in = 0;
     }
     return true;

@@ -451,7 +451,7 @@ void tree_compare(
     tree_seek(a, 0, &in_a);
     tree_seek(b, 0, &in_b);
     for (struct tree_place *x, *y;
-         (x = cursor_settle(&in_a)) != NULL && (y = cursor_settle(&in_b)) != NULL;) {
+        (x = cursor_settle(&in_a)) != NULL && (y = cursor_settle(&in_b)) != NULL;) {
         uint32_t x_height = x->node->height, y_height = y->node->height;
         double key;
         if (x_height == 0 && y_height == 0) {

@@ -242,7 +242,7 @@ struct field_place value_hash_seek(
     enum { NEAR_FIELDS = 4 }; /* a caller with many targets finds most of them within these */
     struct field field;
     for (size_t walked = 1, end = from.at;
-         fields_next(hash_bytes(hash), &end, &field) && before(target, from, field); walked++) {
+        fields_next(hash_bytes(hash), &end, &field) && before(target, from, field); walked++) {
         from = (struct field_place){.at = end, .rank = from.rank + 1};
         if (walked == NEAR_FIELDS && hash_prepare_read(hash)) {
             from = skip_blocks(hash, from, before, target);
@@ -353,7 +353,7 @@ struct value *value_hash_set(struct value *hash, const struct field *fields, uin
     struct hash_edit edit = {0};
     struct field field;
     for (size_t at = FIELDS_HEADER_BYTES, end = at; fields_next(buf_bytes(&encoded), &end, &field);
-         at = end) {
+        at = end) {
         struct located old;
         if (!locate_field(hash, field.name, &old)) {
             old.at = old.end = hash->len;

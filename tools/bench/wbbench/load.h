@@ -34,9 +34,7 @@ struct load_options {
     bool json;
 };
 #define LOAD_OPTIONS_DEFAULT                                                                                 \
-    {                                                                                                        \
-        .clients = 50, .pipeline = 1, .keys = 100000, .key_prefix = "key:", .value_bytes = 100, .seed = 1    \
-    }
+    {.clients = 50, .pipeline = 1, .keys = 100000, .key_prefix = "key:", .value_bytes = 100, .seed = 1}
 
 enum load_stage {
     LOAD_LOOKING, /* asking the cluster which node serves which keys */

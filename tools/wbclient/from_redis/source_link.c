@@ -73,7 +73,7 @@ static short link_wait(const struct source_link *link, int fd, short events)
     const struct session *s = link->access->s;
     struct pollfd p = {.fd = fd, .events = events};
     for (uint64_t until_ms = session_now_ms() + s->deadline_ms;
-         s->signal == 0 && session_now_ms() < until_ms;) {
+        s->signal == 0 && session_now_ms() < until_ms;) {
         if (poll(&p, 1, LINK_POLL_MS) > 0) {
             return p.revents;
         }

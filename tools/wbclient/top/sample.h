@@ -27,7 +27,7 @@ struct top_sample {
     struct top_node {
         uint32_t leads;
         struct top_rates rates;
-    } * nodes; /* indexed like status->nodes */
+    } *nodes; /* indexed like status->nodes */
     struct top_group {
         struct view leader;
         struct top_rates rates;

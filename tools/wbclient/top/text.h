@@ -16,7 +16,7 @@ struct top_text {
     struct top_line {
         enum top_style style;
         char *text;
-    } * lines;
+    } *lines;
     size_t n;
 };
 

@@ -70,7 +70,7 @@ static enum record_field field_of_name(const struct record_reader *r, struct byt
         return FIELD_EXPIRES_AT;
     }
     for (enum record_field field = FIELD_KEY; r->pattern == NULL && name.len > 0 && field < FIELD_NONE;
-         field++) {
+        field++) {
         const char *chosen = NULL;
         if (field == FIELD_KEY) {
             chosen = r->key_name;

@@ -146,7 +146,7 @@ TEST_WITH(a_key_changes_its_type_in_ordinary_and_isolating_batches, open_schema_
         probe_row("k", "list", 1), small_row("k", VALUE_HASH, "a", NULL),
         small_row("k", VALUE_ZSET, "a", NULL)};
     for (uint32_t isolated = 0; isolated <= 2;
-         isolated++) { /* one row is written by another statement than two */
+        isolated++) { /* one row is written by another statement than two */
         for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
             struct flush_row batch[] = {rows[i], probe_row("other", "", 1)};
             flusher.events = flusher.seen = 0;

@@ -140,7 +140,7 @@ TEST(a_del_deletes_an_existing_key)
 
 TEST(an_incr_adds_to_a_number)
 {
-#define SUM(n) .result = {.found = true, .has_number = true, .number = (n) }
+#define SUM(n) .result = {.found = true, .has_number = true, .number = (n)}
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_INCR, .delta = 1}, .effect = {EFFECT_WRITE, "1", 0}, SUM(1)},
         {.op = {.kind = OPERATION_INCR, .delta = 0}, .effect = {EFFECT_WRITE, "0", 0}, SUM(0)},
@@ -185,7 +185,7 @@ TEST(an_incr_adds_to_a_number)
 
 TEST(an_incr_beyond_64_bits_changes_nothing)
 {
-#define REFUSED .status = STATUS_OUT_OF_RANGE, .result = {.found = true, .version = 7 }
+#define REFUSED .status = STATUS_OUT_OF_RANGE, .result = {.found = true, .version = 7}
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_INCR, .delta = 1},
             .now = {.value = "9223372036854775807", .version = 7, .expires_at_ms = NOW_MS + 5},
@@ -257,7 +257,7 @@ TEST(a_number_has_one_spelling)
 
 TEST(an_append_extends_the_value)
 {
-#define LENGTH(n) .result = {.found = true, .has_length = true, .length = (n) }
+#define LENGTH(n) .result = {.found = true, .has_length = true, .length = (n)}
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_APPEND, .value = TEXT("b")}, .effect = {EFFECT_WRITE, "b", 0}, LENGTH(1)},
         {.op = {.kind = OPERATION_APPEND}, .effect = {EFFECT_WRITE, "", 0}, LENGTH(0)},
@@ -281,10 +281,8 @@ TEST(an_append_extends_the_value)
 TEST(operations_on_strings_refuse_other_types)
 {
 #define REFUSED                                                                                              \
-    .now = {.value = "1", .type = OTHER_TYPE, .version = 7}, .status = STATUS_WRONG_TYPE, .result = {        \
-        .found = true,                                                                                       \
-        .version = 7                                                                                         \
-    }
+    .now = {.value = "1", .type = OTHER_TYPE, .version = 7}, .status = STATUS_WRONG_TYPE,                    \
+    .result = {.found = true, .version = 7}
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_INCR, .delta = 1}, REFUSED},
         {.op = {.kind = OPERATION_APPEND, .value = TEXT("b")}, REFUSED},

@@ -13,10 +13,7 @@
 enum { NOW_MS = 10000, OTHER_TYPE = 9 };
 #define LAST_MS OPERATION_EXPIRES_AT_MAX_MS
 
-#define TEXT(literal)                                                                                        \
-    {                                                                                                        \
-        .data = (const uint8_t *)(literal), .len = sizeof(literal) - 1                                       \
-    }
+#define TEXT(literal) {.data = (const uint8_t *)(literal), .len = sizeof(literal) - 1}
 
 struct row {
     struct operation op;

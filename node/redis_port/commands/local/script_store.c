@@ -154,7 +154,7 @@ struct script *script_store_find(struct script_store *s, struct bytes sha)
         lower[i] = (char)tolower(sha.data[i]);
     }
     for (struct hash_link *l = hash_table_first(&s->table, hash_of_sha(s, lower)); l != NULL;
-         l = hash_table_next(l)) {
+        l = hash_table_next(l)) {
         struct script *script = list_entry(l, struct script, in_table);
         if (memcmp(script->sha, lower, sizeof lower) == 0) {
             list_remove(&script->by_use);

@@ -12,7 +12,7 @@ struct transaction {
         uint8_t type;
         uint64_t expires_at_ms;
         uint64_t version;
-    } * keys;
+    } *keys;
     uint32_t n, cap;
     uint64_t now_ms;
     uint64_t writes;       /* puts and deletes so far */

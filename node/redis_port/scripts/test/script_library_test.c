@@ -21,10 +21,7 @@ struct recipe {
     size_t n;
     unsigned least, most;
 };
-#define RECIPE(pieces, least, most)                                                                          \
-    {                                                                                                        \
-        pieces, sizeof pieces / sizeof pieces[0], least, most                                                \
-    }
+#define RECIPE(pieces, least, most) {pieces, sizeof pieces / sizeof pieces[0], least, most}
 
 #define SCRIPT(body)                                                                                         \
     "local out = {} local function add(...) "                                                                \

@@ -96,8 +96,8 @@ static void pack_answer(struct buf *out)
     Wbrpc__Response r = WBRPC__RESPONSE__INIT;
     r.id = 1ULL << 40;
     r.status = STATUS_NOT_LEADER;
-    r.message = (char *)(uintptr_t) "ask another";
-    r.leader = (char *)(uintptr_t) "127.0.0.1:7101";
+    r.message = (char *)(uintptr_t)"ask another";
+    r.leader = (char *)(uintptr_t)"127.0.0.1:7101";
     r.has_group = 1;
     r.group = 2;
     r.has_retry_after_ms = 1;
