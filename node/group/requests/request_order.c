@@ -1,6 +1,7 @@
 #include "node/group/requests/request_order.h"
 
 #include "node/group/requests/key_spelling.h"
+#include "node/state/rows/state_remake.h"
 
 /* The most keys that may be loading at once. A load goes on after its requests have timed out, so a slow
  * database would otherwise let loads pile up. */
@@ -257,6 +258,20 @@ static bool wait_for_load(struct loads *loads, struct group_request *r, struct b
     return true;
 }
 
+/* May @r, which waits for the load of its only key, then have to wait for a cascade (cascade_wait.h)? The
+ * delete may be unflushed, or may be an earlier request that waits for the same load. */
+static bool request_may_follow_cascade(const struct group_context *g, const struct group_request *r)
+{
+    if (r->n != 1 || request_is_read_only(r)) {
+        return false;
+    }
+    struct bytes key = request_key(r, 0);
+    const struct map *map = maps_find(g->state.maps, key);
+    return map != NULL && map_starts_cascades(map) &&
+           (state_entry_awaits_cascade(state_find(&g->state, key)) ||
+               earlier_request_waits_for_load(g, key, r));
+}
+
 /* Like request_order_wait_for_keys, but without regard to blockers. */
 static bool wait_for_loads(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
@@ -309,7 +324,7 @@ static bool wait_for_loads(
     }
     request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
     if (!r->stale && (r->n > 1 || has_member || request_has_open_keys(r) || r->progress.follows_cascade ||
-                         find_blocker(o, r) != NULL)) {
+                         request_may_follow_cascade(g, r) || find_blocker(o, r) != NULL)) {
         add_blocker(o, r);
     }
     return true;

@@ -8,9 +8,9 @@
  *     holds even for a blind write, and even if another connection has written the key meanwhile.
  *   - The first rule does not protect a request that waits for several keys: one of them may be loaded
  *     already, and a later request for that key would overtake. Nor does it protect a request that waits for
- *     the version of a pending write or for a cascade, or one that may add keys. Such a request is a
- *     *blocker*: all later requests of its connection wait behind it, whatever their keys are, and are
- *     blockers themselves. */
+ *     the version of a pending write, one that waits or may wait for a cascade, or one that may add keys.
+ *     Such a request is a *blocker*: all later requests of its connection wait behind it, whatever their keys
+ *     are, and are blockers themselves. */
 #ifndef WB_NODE_REQUEST_ORDER_H
 #define WB_NODE_REQUEST_ORDER_H
 

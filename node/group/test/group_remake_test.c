@@ -347,6 +347,29 @@ CASCADE_TEST(a_write_and_its_connection_wait_for_the_delete_which_is_flushed_at_
     assert_sends(f, "user:2 name=Cy;user:1 made name=Bo;post:1 made user=1;");
 }
 
+CASCADE_TEST(a_child_does_not_overtake_a_delete_and_a_write_that_wait_for_their_row)
+{
+    struct call del, set, child;
+    load(f, "post:1", "user 1");
+    submit(f, &del, "del user:1");
+    submit(f, &set, "set user:1 name Bo");
+    submit(f, &child, "set post:1 user 1");
+    assert_true(!del.done && !set.done);
+    assert_false(child.done);
+    loader_answer_row(f, "name Ann", group_state(f->group)->last_batch);
+    fixture_commit(f, UINT32_MAX);
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+    assert_false(child.done);
+    settle_batches(f);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    fixture_commit(f, UINT32_MAX);
+    call_end(f, &set, STATUS_OK, NULL);
+    call_end(f, &child, STATUS_OK, NULL);
+    assert_sends(f, "user:1 made name=Bo;post:1 made bare user=1;");
+}
+
 CASCADE_TEST(a_write_to_an_old_child_inserts_it_after_the_cascade)
 {
     load(f, "post:1", "user 1");
