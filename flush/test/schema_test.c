@@ -131,7 +131,8 @@ TEST(released_steps_do_not_change)
     static const uint64_t hashes[] = {[4] = 0xcb6aa7832c96acf4,
         [5] = 0xe3d69cc1715fc59e,
         [6] = 0x30675bfee37dd610,
-        [7] = 0x9d3d631c0deb5941};
+        [7] = 0x9d3d631c0deb5941,
+        [8] = 0x9c280030ff68a370};
     enum { FIRST_UNRELEASED = sizeof hashes / sizeof hashes[0] };
     assert_true((int)FIRST_UNRELEASED >= (int)SCHEMA_VERSION);
     for (int version = SCHEMA_VERSION_BASE; version < FIRST_UNRELEASED; version++) {

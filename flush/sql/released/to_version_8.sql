@@ -1,11 +1,11 @@
 -- Version 8: what a cluster needs to notice a loss and to come back after one; view entry_text; the record
 -- of changes by others, which stays empty until no node of release 0.3 can run; merges and discards.
-\ir current/change_tables.sql
+\ir version_8/change_tables.sql
 
 -- wb.map gets more arguments. Its successor takes over its grants below.
 ALTER FUNCTION wb.map RENAME TO map_7;
 SET LOCAL check_function_bodies = off; -- table mapping gets its new columns last
-\ir current/functions.sql
+\ir version_8/functions.sql
 
 -- Version 7 had kept these functions of version 6, and called them from their successors.
 DROP FUNCTION wb.map_column_problem_6, wb.map_encode_6, wb.map_facts_6, wb.map_fit_6, wb.map_items_6,
@@ -73,7 +73,7 @@ COMMENT ON COLUMN wb.flush_state.adopting_nodes IS
     'take this database over. NULL: no node has told yet.';
 COMMENT ON COLUMN wb.flush_state.progress IS
     'For nodes: which unflushed writes the batches up to last_batch have taken.';
-\ir current/entry_triggers.sql
+\ir version_8/entry_triggers.sql
 -- This also lets each call of a function of version 7 end before its inner function is gone: the caller has
 -- read this table in its transaction.
 ALTER TABLE wb.mapping ADD COLUMN merges jsonb NOT NULL DEFAULT '{}', ADD COLUMN from_zero text[],
