@@ -217,8 +217,10 @@ TEST_WITH(a_moved_entry_fills_created_and_counters_only_in_a_new_row, catalog_re
 
 TEST_WITH(the_zone_is_the_given_one_or_the_former_one_or_the_callers, catalog_reset, NULL)
 {
-    catalog_expect("SET TimeZone = CET;" ALTER "ADD seen timestamp; SELECT wb.map(" ALL
-                   ", bumps => '{seen}')",
+    /* Debian 13 has the zone CET only with the package tzdata-legacy. */
+    catalog_run("SELECT set_config('TimeZone', min(name), false) FROM pg_timezone_names"
+                " WHERE name IN ('CET', 'Europe/Brussels')");
+    catalog_expect(ALTER "ADD seen timestamp; SELECT wb.map(" ALL ", bumps => '{seen}')",
         "takes this session's, Europe/Brussels");
     catalog_run("SET TimeZone = 'Asia/Tokyo'; SELECT wb.map(" ALL ", replaces => true)");
     const Wbmap__Map *def = catalog_acquire()->all[0].def;

@@ -129,7 +129,7 @@ TEST_WITH(the_largest_entry_arrives_and_is_repeated_only_after_a_while, setup, t
     add(0, 10, 1, LARGEST);
     while (strcmp(write_once(), "a.") == 0) {
     }
-    assert_string_equal(transcript.data, "a10+1");
+    assert_string_equal((const char *)transcript.data, "a10+1");
     link_queue_tick(&queue, 1999);
     add(0, 10, 1, LARGEST);
     assert_string_equal(write_once(), "a11+0");

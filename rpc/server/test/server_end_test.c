@@ -83,7 +83,7 @@ TEST(requests_after_the_goodbye_are_discarded_without_a_reset)
         client_send_get(fd, id); /* a reset would make one of them fail */
     }
     char byte;
-    assert_int_equal(recv(fd, &byte, 1, 0), 0);
+    assert_int_equal(client_read(fd, &byte, 1), 0);
     close(fd); /* the server has waited for this, and long less than its grace */
     assert_int_equal(fixture_join(f), 1);
 }

@@ -316,7 +316,7 @@ int client_connect(struct fixture *f, int fd)
 {
     struct sockaddr_in to = {.sin_family = AF_INET, .sin_port = htons((uint16_t)f->port)};
     to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    assert_int_equal(connect(fd, (struct sockaddr *)&to, sizeof to), 0);
+    assert_int_equal(TEMP_FAILURE_RETRY(connect(fd, (struct sockaddr *)&to, sizeof to)), 0);
     return fd;
 }
 
@@ -329,18 +329,23 @@ void client_send(int fd, const void *data, size_t len)
 {
     const char *at = data;
     while (len > 0) {
-        ssize_t n = send(fd, at, len, MSG_NOSIGNAL);
+        ssize_t n = TEMP_FAILURE_RETRY(send(fd, at, len, MSG_NOSIGNAL));
         assert_true(n > 0);
         at += n;
         len -= (size_t)n;
     }
 }
 
+ssize_t client_read(int fd, void *data, size_t len)
+{
+    return TEMP_FAILURE_RETRY(recv(fd, data, len, 0));
+}
+
 bool client_receive_exactly(int fd, void *data, size_t len)
 {
     char *at = data;
     while (len > 0) {
-        ssize_t n = recv(fd, at, len, 0);
+        ssize_t n = client_read(fd, at, len);
         if (n <= 0) {
             return false;
         }
@@ -353,7 +358,7 @@ bool client_receive_exactly(int fd, void *data, size_t len)
 void client_expect_end(int fd)
 {
     char byte;
-    ssize_t n = recv(fd, &byte, 1, 0);
+    ssize_t n = client_read(fd, &byte, 1);
     assert_true(n == 0 || (n < 0 && errno == ECONNRESET));
     close(fd);
 }

@@ -104,6 +104,9 @@ int client_socket(void);
 int client_connect(struct fixture *f, int fd);
 int client_dial(struct fixture *f);
 void client_send(int fd, const void *data, size_t len);
+/* As recv, but repeated after EINTR. A newer libuv uses io_uring, and the end of an earlier test's loop then
+ * interrupts a socket call that has a timeout. */
+ssize_t client_read(int fd, void *data, size_t len);
 bool client_receive_exactly(int fd, void *data, size_t len);
 /* End of file, or a reset, and not a timeout of ours. Closes @fd. */
 void client_expect_end(int fd);

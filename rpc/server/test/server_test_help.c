@@ -165,6 +165,6 @@ void client_expect_goodbye(int fd)
 {
     char byte;
     client_expect(fd, 0, STATUS_SHUTTING_DOWN);
-    assert_int_equal(recv(fd, &byte, 1, 0), 0);
+    assert_int_equal(client_read(fd, &byte, 1), 0);
     close(fd);
 }

@@ -48,7 +48,7 @@ static void flush(struct client *c)
 static enum status receive(struct client *c)
 {
     uint8_t records[TLS_RECORD_BYTES];
-    ssize_t n = recv(c->fd, records, sizeof records, 0);
+    ssize_t n = client_read(c->fd, records, sizeof records);
     return n > 0 ? tls_stream_receive(c->tls, bytes_of(records, (size_t)n), &c->plain, &c->wire) : STATUS_IO;
 }
 
