@@ -16,7 +16,9 @@ if(BUILD_TESTING)
   add_dependencies(unit_tests wbclient)
   add_test(NAME cluster_script
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/cluster_test ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(cluster_script PROPERTIES LABELS unit)
+  add_test(NAME install_deps_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/install_deps_test)
+  set_tests_properties(cluster_script install_deps_test PROPERTIES LABELS unit)
+  wb_on_each_debian(test/new_user_test)
   add_test(NAME wbclient_transcript
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_test ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME wbclient_bulk
@@ -43,11 +45,11 @@ if(BUILD_TESTING)
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/compare-scale --nodes 3 6 --keys 100000 --seconds 1
            --rounds 1)
   add_test(NAME readme_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/readme_test)
-  set_tests_properties(readme_test PROPERTIES SKIP_RETURN_CODE 77)
+  set_tests_properties(readme_test PROPERTIES SKIP_RETURN_CODE 77 COST 60)
   set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps wbbench_cluster readme_test
                        compare_sql_test compare_board_test compare_mapped_test compare_scale_test
                        PROPERTIES LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
-  wb_long(wbbench_cluster WITH tools/bench/wbbench)
+  wb_long(wbbench_cluster)
   wb_long(wbclient_redis_million)
   wb_long(compare_sql_test compare_board_test compare_mapped_test compare_scale_test)
 endif()

@@ -4,5 +4,4 @@ set(command /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/frameworks.py ${CMAK
 add_test(NAME frameworks_test COMMAND ${command})
 add_test(NAME frameworks_long_test COMMAND ${command} --rounds 5 --compiled)
 set_tests_properties(frameworks_test frameworks_long_test PROPERTIES LABELS cluster COST 30)
-wb_long(frameworks_test WITH cluster-tests/frameworks docs/guides) # it runs the code of the guides
 wb_long(frameworks_long_test)

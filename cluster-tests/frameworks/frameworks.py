@@ -14,8 +14,8 @@ import manual  # noqa: E402
 import other_clients  # noqa: E402
 from cluster import Cluster  # noqa: E402
 from resp import Connection  # noqa: E402
-from run import install_node_packages  # noqa: E402
-from servers import await_true, start_applications, start_balancer  # noqa: E402
+from run import has_gem, install_node_packages  # noqa: E402
+from servers import APPLICATIONS, await_true, start_applications, start_balancer  # noqa: E402
 from traffic import KEYS, Traffic, await_rounds  # noqa: E402
 
 LIMIT = 10  # of the guide to rate limits
@@ -119,7 +119,16 @@ def check_queries(cluster):
     assert [int(row[1]) for row in limits] == [LIMIT + 2], limits
 
 
+def skip_what_cannot_run():
+    if not has_gem("redis-actionpack", "Rails"):
+        del APPLICATIONS["Rails"]
+    if "MAJOR_VERSION = 5;" not in Path("/usr/share/php/Symfony/Component/HttpKernel/Kernel.php").read_text():
+        print("skipped: Symfony, which after version 5 starts only from an installation by Composer")
+        del APPLICATIONS["Symfony"]
+
+
 def play(cluster, arguments, servers):
+    skip_what_cannot_run()
     folder = Path(cluster.folder)
     node_modules = install_node_packages(cluster.build)
     plain = cluster._env("WBCACHE_REDIS_PLAIN").split(",")
@@ -166,7 +175,7 @@ def main():
     arguments = parser.parse_args()
     sys.stdout.reconfigure(line_buffering=True)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    cluster = Cluster(str(Path(arguments.build).resolve()), "allow_flushdb=true", groups=1)
+    cluster = Cluster(str(Path(arguments.build).resolve()), "allow_flushdb=true")
     servers = []
     try:
         play(cluster, arguments, servers)

@@ -10,21 +10,29 @@
 #include "cluster-tests/harness/scenario.h"
 #include "proto/base/alloc.h"
 
-enum { NODES = 3, GROUPS = 3, GONE_MS = 90000, OUTPUT_BYTES = 16384 };
+enum { NODES = 3, GONE_MS = 90000, OUTPUT_BYTES = 16384 };
 
 /* ---- tools/cluster ---- */
+
+/* Read the start of the file @name in the cluster's folder. A missing file is empty. */
+static void read_folder_file(const struct cluster *c, const char *name, char *text, size_t text_len)
+{
+    char path[192];
+    snprintf(path, sizeof path, "%s/%s", c->dir, name);
+    FILE *f = fopen(path, "r");
+    size_t len = f == NULL ? 0 : fread(text, 1, text_len - 1, f);
+    text[len] = '\0';
+    if (f != NULL) {
+        fclose(f);
+    }
+}
 
 int cluster_tool(struct cluster *c, const char *const *arguments, char *output, size_t output_len)
 {
     char path[192];
     snprintf(path, sizeof path, "%s/tool-output", c->dir);
     int code = guardian_run_tool(c->dir, arguments, path);
-    FILE *f = fopen(path, "r");
-    size_t len = f == NULL ? 0 : fread(output, 1, output_len - 1, f);
-    output[len] = '\0';
-    if (f != NULL) {
-        fclose(f);
-    }
+    read_folder_file(c, "tool-output", output, output_len);
     return code;
 }
 
@@ -97,11 +105,14 @@ void cluster_refresh(struct cluster *c)
 
 /* ---- Start and stop ---- */
 
-/* @node NULL: all. */
-static void start_with(struct cluster *c, const char *node, const struct cluster_options *options)
+/* @command: "start" and up to 7 further arguments, which @options override. */
+static void start_with(struct cluster *c, const char *const *command, const struct cluster_options *options)
 {
-    const char *arguments[18 + 2 * CLUSTER_SETTINGS_MAX] = {"start", node};
-    unsigned n = node == NULL ? 1 : 2;
+    const char *arguments[24 + 2 * CLUSTER_SETTINGS_MAX];
+    unsigned n = 0;
+    for (; command[n] != NULL; n++) {
+        arguments[n] = command[n];
+    }
     if (options != NULL) {
         if (options->database != NULL) {
             arguments[n++] = "--database";
@@ -141,6 +152,32 @@ static void start_with(struct cluster *c, const char *node, const struct cluster
     cluster_refresh(c);
 }
 
+static void start_first_time(struct cluster *c, const struct cluster_options *options)
+{
+    const char *command[8] = {"start"};
+    unsigned n = 1;
+    if (!scenario_defaults.old_release) {
+        command[n++] = "--as-packaged";
+    }
+    if (!scenario_defaults.elections) {
+        command[n++] = "--set";
+        command[n++] = "raft.election_timeout_ms=2000";
+    }
+    if (scenario_defaults.groups != NULL) {
+        command[n++] = "--groups";
+        command[n] = scenario_defaults.groups;
+    }
+    start_with(c, command, options);
+}
+
+static unsigned read_groups_at_birth(const struct cluster *c)
+{
+    char text[1024], groups[16];
+    read_folder_file(c, "cluster.conf", text, sizeof text);
+    assert_true(find_assignment(text, "groups", groups, sizeof groups));
+    return (unsigned)strtoul(groups, NULL, 10);
+}
+
 void cluster_start(struct cluster *c, const struct cluster_options *options)
 {
     const char *tmp = getenv("TMPDIR");
@@ -152,24 +189,23 @@ void cluster_start(struct cluster *c, const struct cluster_options *options)
     chmod(c->dir, 0711); /* for PostgreSQL's user */
     c->started = true;
     c->nodes = NODES;
-    c->groups =
-        options != NULL && options->groups != NULL ? (unsigned)strtoul(options->groups, NULL, 10) : GROUPS;
     c->guardian_fd = guardian_start(c->dir);
-    say("starting three nodes, %u groups and PostgreSQL in %s", c->groups, c->dir);
-    start_with(c, NULL, options);
-    say("  ready");
+    say("starting three nodes and PostgreSQL in %s", c->dir);
+    start_first_time(c, options);
+    c->groups = c->groups_at_birth = read_groups_at_birth(c);
+    say("  ready; groups: %u", c->groups);
 }
 
 void cluster_start_again(struct cluster *c, const struct cluster_options *options)
 {
-    start_with(c, NULL, options);
+    start_with(c, WORDS("start"), options);
 }
 
 void cluster_start_node(struct cluster *c, unsigned node, const struct cluster_options *options)
 {
     char number[16];
     snprintf(number, sizeof number, "%u", node);
-    start_with(c, number, options);
+    start_with(c, WORDS("start", number), options);
 }
 
 void cluster_grow(struct cluster *c, unsigned nodes)

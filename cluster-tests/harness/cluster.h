@@ -14,9 +14,12 @@ enum { CLUSTER_NODES_MAX = 48, CLUSTER_SETTINGS_MAX = 16 };
 /* A NULL-terminated list of strings, as an argument. */
 #define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
 
+/* The setting for a test that inserts into wb.entry by SQL, which the packages promise not to do. */
+#define SQL_WRITES_ENTRY "sole_writer=false"
+
 struct cluster_options {
     const char *database; /* NULL: a private PostgreSQL */
-    const char *groups;   /* how many; NULL: three */
+    const char *groups;   /* how many; NULL: as in scenario_defaults, or else in the packages */
     const char *zones;    /* how many; NULL: one. Node n is in zone (n - 1) % zones */
     bool adopt;
     bool accept_loss;
@@ -30,6 +33,7 @@ struct cluster {
     bool started;
     unsigned nodes;
     unsigned groups; /* raised by cluster_scale */
+    unsigned groups_at_birth;
     char dir[128];
     char addresses[1024]; /* of the nodes' client ports, as wbcache_open takes them */
     char database[512];   /* libpq DSN */
@@ -43,8 +47,8 @@ struct cluster {
     const struct wbcache_settings *settings;
 };
 
-/* Create a folder and start three nodes with three groups and PostgreSQL in it. Returns when each group
- * has a ready leader, and each node votes. */
+/* Create a folder and start three nodes and PostgreSQL in it. Returns when each group has a ready leader, and
+ * each node votes. @options (may be NULL) override scenario_defaults and the settings of the packages. */
 void cluster_start(struct cluster *c, const struct cluster_options *options);
 /* Start the processes that do not run, in the same folder. The settings are kept from the first start. */
 void cluster_start_again(struct cluster *c, const struct cluster_options *options);

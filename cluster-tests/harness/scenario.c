@@ -33,6 +33,7 @@ static void read_options(struct scenario_options *o, int argc, char **argv)
         {"seconds", required_argument, NULL, 's'},
         {"minutes", required_argument, NULL, 'm'},
         {"seed", required_argument, NULL, 'x'},
+        {"groups", required_argument, NULL, 'g'},
         {"keep", no_argument, NULL, 'k'},
         {NULL, 0, NULL, 0},
     };
@@ -51,12 +52,16 @@ static void read_options(struct scenario_options *o, int argc, char **argv)
         case 'x':
             o->seed = strtoull(optarg, NULL, 10);
             break;
+        case 'g':
+            scenario_defaults.groups = optarg;
+            break;
         case 'k':
             o->keep = true;
             break;
         default:
-            fprintf(
-                stderr, "Usage: %s [--rounds N] [--seconds N | --minutes N] [--seed N] [--keep]\n", argv[0]);
+            fprintf(stderr,
+                "Usage: %s [--rounds N] [--seconds N | --minutes N] [--seed N] [--groups N] [--keep]\n",
+                argv[0]);
             exit(2);
         }
     }

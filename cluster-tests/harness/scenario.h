@@ -37,10 +37,15 @@ struct scenario {
     bool passed;           /* set by the last statement of the test */
 };
 
-/* The options' values when neither the command line nor the environment gives one. A program sets them with
- * SCENARIO_DEFAULTS; otherwise they are 0. */
+/* A program sets these with SCENARIO_DEFAULTS; otherwise they are 0, and its clusters have the settings of
+ * the packages. */
 struct scenario_defaults {
-    unsigned rounds, seconds;
+    unsigned rounds, seconds; /* when neither the command line nor the environment gives a value */
+    const char *groups;       /* for a program that is about several groups; --groups N overrides it */
+    /* The program is about elections, and passes with further ones: it keeps the shipped election timeout.
+     * Other programs get 2 s, so that a slow machine does not replace their leaders. */
+    bool elections;
+    bool old_release; /* the first nodes would refuse the packages' settings: keep those of tools/cluster */
 };
 extern struct scenario_defaults scenario_defaults;
 #define SCENARIO_DEFAULTS(...) struct scenario_defaults scenario_defaults = {__VA_ARGS__}
@@ -70,7 +75,8 @@ void pass_until_ns(uint64_t boot_ns);
 
 /* Count a measurement of time that was over its bound, named @what. Returns after a pause, for the next
  * try; fails the test after the last of SCENARIO_TRIES. Other programs on the machine make things slower
- * and never faster, so one measurement within the bound proves what a test promises. */
+ * and never faster, so one measurement within the bound proves what a test promises. Only for tests of
+ * wb_long, or if test_is_timed(). */
 void scenario_measure_again(unsigned *tries, const char *what);
 enum { SCENARIO_TRIES = 5 };
 

@@ -303,6 +303,7 @@ def only_the_exact_form_of_an_inner_key_is_reserved(site):
     fill([ours], "set", "set", 0, 6000)
     for key in keys:
         sql(site, "INSERT INTO wb.entry (key, value, version) VALUES ('%s', 'old', 1)" % key.decode())
+    site.wbclient("forget", *map(bytes.decode, keys))  # as the manual says for sole_writer
     site.wbclient("flush")
     same(sorted(ours.call("KEYS", "~*")), keys)
     same(sql(site, "SELECT key FROM wb.entry_text WHERE key LIKE '~%' ORDER BY key::bytea"), list(zip(keys)))

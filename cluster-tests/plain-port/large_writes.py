@@ -33,7 +33,7 @@ def large_writes_cause_no_election(site):
     same(client.pipeline(["SET", "string", STRING[:-1]], ["APPEND", "string", STRING[-1:]]), ["OK", 16 * MIB])
     same(client.pipeline("MULTI", *(["SET", key, PIECE] for key in KEYS), "EXEC")[-1], ["OK"] * len(KEYS))
     check_values(client)
-    same(site.terms(), terms)
+    site.expect_no_election(terms)
 
 
 def a_leader_that_has_announced_work_may_be_silent(site):
@@ -44,7 +44,7 @@ def a_leader_that_has_announced_work_may_be_silent(site):
     time.sleep(1.1)  # more than two election timeouts
     site.signal(leader, signal.SIGCONT)
     same(client.ask("DEL announced"), 1)
-    same(site.terms(), terms)
+    site.expect_no_election(terms)
 
 
 def last_reply(client, commands):
@@ -133,4 +133,4 @@ def a_transaction_changes_65536_members(site):
     refused(client.ask("DEL board"), "TOOBIG", "65537", "65536")
     refused(client.pipeline("MULTI", *["ZREMRANGEBYRANK board 0 3999"] * 17, "EXEC")[-1], "TOOBIG", "68000")
     same(client.pipeline("ZREM board -1", "DEL board"), [1, 1])
-    same(site.terms(), terms)
+    site.expect_no_election(terms)

@@ -4,6 +4,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from cluster import TIMED
 from failover import leader_killed
 from load import Crowd
 from plain import fresh, is_error, memory_mib, same, until
@@ -68,7 +69,7 @@ def timed(client, commands):
     began = time.monotonic()
     replies = client.pipeline(*commands)
     took_s = time.monotonic() - began
-    assert took_s < TIMEOUT_S + SLACK_S, "%r took %.1f s" % (commands[:3], took_s)
+    assert took_s < TIMEOUT_S + SLACK_S or not TIMED, "%r took %.1f s" % (commands[:3], took_s)
     return replies
 
 
@@ -127,7 +128,7 @@ def large_and_unread_replies_cause_no_election_and_take_bounded_memory(site):
     assert reader.ask(large) == [value] * 33
     within_bounds()
     print("    peaks in MiB:", {node: memory_mib(site, node, "VmHWM") for node in site.members})
-    same(site.terms(), terms)
+    site.expect_no_election(terms)
 
 
 def a_pipeline_of_large_reads_is_answered_as_fast_as_its_client_reads(site):
@@ -147,7 +148,7 @@ def a_pipeline_of_large_reads_is_answered_as_fast_as_its_client_reads(site):
         grown = {node: memory_mib(site, node, "VmHWM") - mib for node, mib in before.items()}
         print("    growth in MiB:", grown)
         assert max(grown.values()) <= growth_mib, grown
-    same(site.terms(), terms)
+    site.expect_no_election(terms)
 
 
 def a_flood_of_requests_is_slowed_down_and_not_refused(site):

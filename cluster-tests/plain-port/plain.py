@@ -10,7 +10,7 @@ import time
 from contextlib import contextmanager
 from pathlib import Path
 
-from cluster import Cluster
+from cluster import TIMED, Cluster
 from proxy import Proxy
 from resp import Connection, ReplyError
 
@@ -98,9 +98,9 @@ class Client(Connection):
 class Site(Cluster):
     """The nodes do not run until start_nodes is called."""
 
-    def __init__(self, build, *settings, groups):
+    def __init__(self, build, *settings, groups, old_release):
         self.first_options = ["--wbnode", "true", "--no-wait"]  # choose the ports, and start only PostgreSQL
-        super().__init__(build, *settings, groups=groups)
+        super().__init__(build, *settings, groups=groups, old_release=old_release)
         self.groups = groups
         self.members = [1, 2, 3]
         self.proxy = Proxy()
@@ -220,6 +220,10 @@ class Site(Cluster):
 
     def terms(self):
         return [self.group_state(node)["term"] for node in self.members]
+
+    def expect_no_election(self, terms_before):
+        if TIMED:
+            same(self.terms(), terms_before, "the terms")
 
     def leader(self, group=0, without=None):
         def serving():

@@ -108,7 +108,7 @@ def a_bad_message_closes_only_its_connection(site):
             count += 1
             same(client.call("INCR", key), count)
             assert not any(any(each.ended) for each in others), message
-    same(site.terms(), terms)
+    site.expect_no_election(terms)
 
 
 def a_silent_relay_connection_is_replaced(site):

@@ -20,12 +20,12 @@ import one_server  # noqa: E402
 import order  # noqa: E402
 import relay  # noqa: E402
 import upgrade  # noqa: E402
+from cluster import TIMED  # noqa: E402
 from plain import Site  # noqa: E402
 
 # Leaders stay where they are, and no request times out, even on a busy machine. Suites replace some of these.
-SETTINGS = ["raft.spread_stable_ms=0", "raft.election_timeout_ms=1000", "redis.request_timeout_ms=60000",
+SETTINGS = ["raft.spread_stable_ms=0", "raft.election_timeout_ms=2000", "redis.request_timeout_ms=60000",
             "flush.age_ms=20", "allow_flushdb=true"]
-STEADY = "raft.election_timeout_ms=1500"
 BALANCED = "raft.spread_stable_ms=200"
 
 # name: the number of groups, settings, tests
@@ -77,11 +77,11 @@ SUITES = {
         limits.without_a_majority_each_command_ends_in_time,
         relay.a_silent_relay_connection_is_replaced,
         relay.changed_bytes_in_requests_end_no_node]),
-    "memory": (1, [STEADY, "limits.client_bytes=%dMiB" % limits.CLIENT_MIB], [
+    "memory": (1, ["raft.election_timeout_ms=1500", "limits.client_bytes=%dMiB" % limits.CLIENT_MIB], [
         limits.a_pipeline_of_large_reads_is_answered_as_fast_as_its_client_reads,
         limits.large_and_unread_replies_cause_no_election_and_take_bounded_memory,
         limits.a_flood_of_requests_is_slowed_down_and_not_refused]),
-    "large": (1, [STEADY, "limits.memory_max=192MiB"], [
+    "large": (1, ["limits.memory_max=192MiB"], [
         large.random_sequences_cross_the_line_in_both_directions,
         large.large_values_outlive_their_leader_and_its_memory,
         large.a_write_logs_and_flushes_only_what_it_changes,
@@ -94,8 +94,9 @@ SUITES = {
         large.a_restored_database_gets_the_buckets_again,
         large.a_restore_beyond_the_retention_keeps_the_members_of_the_backup,
         large.a_split_and_a_rescue_keep_large_values]),
-    "large_writes": (1, ["raft.election_timeout_ms=500", "limits.memory_max=512MiB",
-                         "raft.snapshot_trailing=64"], [
+    "large_writes": (1, ["raft.election_timeout_ms=%d" % (500 if TIMED else 2000),
+                         "limits.memory_max=512MiB", "raft.snapshot_trailing=64",
+                         "sole_writer=false"], [  # a test inserts into wb.entry
         large_writes.large_writes_cause_no_election,
         large_writes.a_leader_that_has_announced_work_may_be_silent,
         large_writes.larger_writes_are_refused_under_a_memory_cap,
@@ -109,7 +110,7 @@ SUITES = {
         guarded.prefixes_hold_while_the_leader_has_no_users_yet,
         guarded.rights_and_prefixes_hold_at_every_node,
         guarded.counters_are_exact_with_tls]),
-    "upgrade": (1, [STEADY], [
+    "upgrade": (1, [], [
         upgrade.the_plain_port_works_once_the_leader_is_upgraded]),
 }
 
@@ -131,7 +132,7 @@ def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
 
     wbnode = upgrade.release_wbnode(arguments.build) if arguments.suite == "upgrade" else None
-    site = Site(arguments.build, *SETTINGS, *settings, groups=group_count)
+    site = Site(arguments.build, *SETTINGS, *settings, groups=group_count, old_release=bool(wbnode))
     site.rounds = arguments.rounds
     try:
         site.start_nodes(wbnode)

@@ -13,17 +13,24 @@ TOOL = os.path.join(ROOT, "tools", "cluster")
 # Stops the cluster when its standard input is closed without a line, as when the test was killed.
 GUARDIAN = 'exec 3<&0; (read -r word <&3 || exec "$1" stop --dir "$2") >/dev/null 2>&1 &'
 
+# May a test fail because something was slow, or because of an election? See wb_timed in tools/cmake.
+TIMED = "WBCACHE_TEST_TIMED" in os.environ
+
 
 class Cluster:
-    def __init__(self, build, *settings, groups=3):
+    """It has the settings of the packages, unless `old_release` says that its nodes would refuse them."""
+
+    def __init__(self, build, *settings, groups=None, old_release=False):
         self.build = build
         self.folder = tempfile.mkdtemp(prefix="wb-redis-clients-")
         guardians_end, self.guardian = os.pipe()
         subprocess.run(["bash", "-c", GUARDIAN, "-", TOOL, self.folder], stdin=guardians_end, check=True,
                        start_new_session=True)
         os.close(guardians_end)
-        self.tool("start", "--groups", str(groups),
-                  *(word for setting in settings for word in ("--set", setting)))
+        options = [] if old_release else ["--as-packaged"]
+        if groups:
+            options += ["--groups", str(groups)]
+        self.tool("start", *options, *(word for setting in settings for word in ("--set", setting)))
         self.addresses = self._env("WBCACHE_REDIS").split(",")
         self.nodes = self._env("WBCACHE_CLUSTER")
         self.database = self._env("WBCACHE_DATABASE")

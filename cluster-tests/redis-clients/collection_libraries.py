@@ -18,7 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 from cluster import Cluster
 from libraries import PATIENCE_S, PROGRAMS, await_rounds
 from listing import await_groups_at_home
-from run import HERE, install_node_packages, require
+from run import has_gem, HERE, install_node_packages, require
 
 LIMIT = 3
 HISTORY = 5  # as in flags.rb
@@ -280,8 +280,9 @@ def main():
     await_groups_at_home(cluster, 1)
     leader = cluster.node_that_leads("any")
     survivor = cluster._env("WBCACHE_REDIS_PLAIN").split(",")[leader % 3]
-    started = threading.Barrier(len(LIBRARIES))
-    libraries = [kind(file, name, survivor, started) for kind, file, name in LIBRARIES]
+    present = [row for row in LIBRARIES if row[0] is not Flags or has_gem("rollout", "feature flags")]
+    started = threading.Barrier(len(present))
+    libraries = [kind(file, name, survivor, started) for kind, file, name in present]
     try:
         play(cluster, leader, libraries)
     finally:

@@ -142,7 +142,7 @@ def main():
     # The long timeouts keep a busy machine from causing elections of its own.
     cluster = Cluster(sys.argv[1], "allow_flushdb=true", "limits.dirty_entries=400",
                       "raft.election_timeout_ms=2000", "redis.leader_wait_ms=20000",
-                      "redis.request_timeout_ms=30000")
+                      "redis.request_timeout_ms=30000", "sole_writer=false", groups=3)  # SQL fills wb.entry
     print("the logs are in %s, which stays if the test fails" % cluster.folder, flush=True)
     await_groups_at_home(cluster)
     fill(cluster)

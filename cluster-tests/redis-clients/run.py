@@ -187,6 +187,14 @@ def require(program):
         raise AssertionError("%s is not installed: run tools/install-deps --tests" % program)
 
 
+def has_gem(gem, user):
+    """Debian 13 lacks some of Debian 12's gems. Then their `user` is skipped."""
+    found = subprocess.run(["ruby", "-e", "gem ARGV[0]", gem], capture_output=True).returncode == 0
+    if not found:
+        print("skipped: %s, as the gem %s is not installed" % (user, gem))
+    return found
+
+
 def python_script(name):
     return ["/usr/bin/python3", "-B", os.path.join(HERE, "script.py"), name]
 
@@ -232,7 +240,7 @@ def main():
         parser.error("there is no %s; there are %s" % (", ".join(sorted(unknown)), ", ".join(parts)))
     chosen = {name: part for name, part in parts.items() if not arguments.only or name in arguments.only}
 
-    cluster = Cluster(arguments.build)
+    cluster = Cluster(arguments.build, groups=3)
     problems = []
     try:
         for name, part in chosen.items():

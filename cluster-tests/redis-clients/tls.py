@@ -145,7 +145,8 @@ def with_a_password():
 
 
 # Leaders must stay where they are, also on a busy machine.
-cluster = Cluster(os.path.abspath(sys.argv[1]), "raft.election_timeout_ms=1500", "raft.spread_stable_ms=200")
+cluster = Cluster(os.path.abspath(sys.argv[1]), "raft.election_timeout_ms=1500", "raft.spread_stable_ms=200",
+                  groups=3)
 try:
     host, port = cluster.addresses[0].split(":")
     os.environ["WBCACHE_CLUSTER"] = cluster.nodes

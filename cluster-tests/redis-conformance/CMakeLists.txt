@@ -24,7 +24,7 @@ add_test(NAME redis_conformance_long_test COMMAND redis_conformance_test)
 add_test(NAME redis_conformance_plain_test COMMAND redis_conformance_test --plain --sequences 500 --mapped 20)
 add_test(NAME redis_conformance_plain_long_test COMMAND redis_conformance_test --plain)
 set_tests_properties(redis_conformance_test redis_conformance_long_test redis_conformance_plain_test
-                     redis_conformance_plain_long_test PROPERTIES LABELS cluster
+                     redis_conformance_plain_long_test PROPERTIES LABELS cluster SKIP_RETURN_CODE 77
                      ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}" COST 30)
 wb_long(redis_conformance_long_test redis_conformance_plain_long_test)
 add_dependencies(redis_conformance_test wbnode wbclient)

@@ -93,9 +93,9 @@ static void find_addresses(struct conformance *c, const char *assignment)
 static void start_plain_cluster(struct conformance *c)
 {
     /* The follower must stay a follower. */
-    cluster_start(&c->cluster, &(const struct cluster_options){.groups = "1",
-                                   .settings = {"raft.spread_stable_ms=0", "raft.election_timeout_ms=1000",
-                                       "redis.request_timeout_ms=30000"}});
+    cluster_start(
+        &c->cluster, &(const struct cluster_options){.groups = "1",
+                         .settings = {"raft.spread_stable_ms=0", "redis.request_timeout_ms=30000"}});
     find_addresses(c, "WBCACHE_REDIS_PLAIN=");
     const char *follower = c->ours;
     if (cluster_leader(&c->cluster, 0) == 1) {
@@ -136,6 +136,12 @@ static bool start_reference(struct reference *r, enum reference_kind kind, const
     if (version != NULL) {
         show("the reference %s says %.*s", name, (int)strcspn(version, "\r"), version);
     }
+    if (version != NULL && kind == REFERENCE_REDIS && conformance.options.peer == NULL &&
+        strncmp(version, "redis_version:7.0.", 18) != 0) {
+        printf("skipped: the replies are those of Redis 7.0, and another version is installed\n");
+        reference_stop(r);
+        exit(77);
+    }
     wire_close(&w);
     return version != NULL;
 }
@@ -155,7 +161,7 @@ TEST(wbcache_and_the_reference_start)
     } else if (o->plain) {
         start_plain_cluster(c);
     } else {
-        cluster_start(&c->cluster, NULL);
+        cluster_start(&c->cluster, &(const struct cluster_options){.groups = "3"});
         find_addresses(c, "WBCACHE_REDIS=");
     }
     c->started = true;

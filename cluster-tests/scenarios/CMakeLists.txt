@@ -139,10 +139,16 @@ foreach(name additions_upgrade watch_upgrade)
                              BUILD_RELEASE="${CMAKE_SOURCE_DIR}/cluster-tests/released/build"
                              WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
   set_tests_properties(${name}_test PROPERTIES SKIP_RETURN_CODE 77)
+  wb_long(${name}_test) # each builds a release before the last one
 endforeach()
 set_tests_properties(additions_database_test additions_once_test additions_time_travel_test shapes_test
                      PROPERTIES COST 30)
 wb_long(events_memory_test)
+
+# These take other paths with several groups than with the one of the packages.
+foreach(name additions_time_travel all_killed failover table_constraints table_restore table_under_fire)
+  wb_variant(${name}_groups ${name} ARGS --groups 3)
+endforeach()
 
 wb_longer(additions_database --rounds 100000 --seconds 30)
 wb_longer(additions_once --rounds 50)
@@ -157,8 +163,9 @@ wb_longer(stale_leader --rounds 6)
 wb_longer(table_staleness --rounds 18)
 wb_longer(watch --rounds 8)
 
-# These judge latencies, so they run alone.
-set_tests_properties(greedy_test hostile_test hot_keys_test redis_hostile_test PROPERTIES RUN_SERIAL TRUE)
+wb_timed(bad_rows_test database_away_test far_behind_test freshness_test greedy_test hand_over_test
+         hostile_test hot_keys_test idle_test locks_test locks_long_test misses_test reads_test
+         redis_hostile_test two_down_test upgrade_test)
 # These judge only latency, memory or processor time.
 wb_long(few_files_test greedy_test hostile_test hot_keys_test idle_test memory_test reads_test
         redis_hostile_test)

@@ -17,11 +17,9 @@ if(NOT BUILD_TESTING)
 endif()
 
 # Tests against a real server need the server's programs.
-find_program(PG_CONFIG NAMES pg_config REQUIRED)
-execute_process(COMMAND ${PG_CONFIG} --bindir OUTPUT_VARIABLE PG_CONFIG_BINDIR
-                OUTPUT_STRIP_TRAILING_WHITESPACE)
-find_path(PG_BINDIR NAMES initdb HINTS ${PG_CONFIG_BINDIR} PATHS
-          /usr/lib/postgresql/17/bin /usr/lib/postgresql/16/bin /usr/lib/postgresql/15/bin)
+file(GLOB pg_folders /usr/lib/postgresql/*/bin)
+list(SORT pg_folders COMPARE NATURAL ORDER DESCENDING)
+find_path(PG_BINDIR NAMES initdb HINTS ENV WBCACHE_PG_BINDIR ${pg_folders} ENV PATH) # as in tools/cluster
 if(NOT PG_BINDIR)
   message(FATAL_ERROR "PostgreSQL's initdb was not found. Install Debian's package postgresql, or set "
                       "PG_BINDIR to the folder with initdb and postgres.")
@@ -42,6 +40,7 @@ foreach(source test/flush_error_pg test/schema_pg flush/test/pg_cut flush/test/p
   get_filename_component(name ${source}_test NAME)
   wb_test(${name} SOURCES ${source}_test.c LIBS flusher_probe LABELS database)
 endforeach()
+wb_timed(pg_fence_lock_test)
 foreach(name pg_table_write_test pg_table_write_random_test pg_table_additions_test)
   wb_test(${name} SOURCES flush/test/${name}.c flush/test/write_probe.c LIBS flusher_probe LABELS database)
 endforeach()

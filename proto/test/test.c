@@ -39,3 +39,8 @@ int test_run_all(CMFixtureFunction setup, CMFixtureFunction teardown)
     /* The function behind cmocka_run_group_tests, which takes only an array of a fixed size. */
     return _cmocka_run_group_tests("tests", tests, n_tests, setup, teardown);
 }
+
+bool test_is_timed(void)
+{
+    return getenv("WBCACHE_TEST_TIMED") != NULL;
+}

@@ -12,6 +12,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -34,5 +35,11 @@ void test_register(struct CMUnitTest test, int line);
 /* For a program with its own main(): run the registered tests between @setup and @teardown (may be NULL), and
  * return the number of failures. A run without any test counts as a failure. */
 int test_run_all(CMFixtureFunction setup, CMFixtureFunction teardown);
+
+/* Is WBCACHE_TEST_TIMED set? Only then may a test fail because something took too long, or because a leader
+ * was replaced without a fault: tools/check --long sets the variable for the tests of wb_timed, which it runs
+ * one at a time. Lower bounds, and waits that only end what hangs, hold on any machine and need no guard. */
+bool test_is_timed(void);
+#define assert_timed(condition) assert_true((condition) || !test_is_timed())
 
 #endif

@@ -64,6 +64,7 @@ foreach(part wbcache wbcache_admin wbcache_op wbcache_scan wbcache_session wbcac
   wb_test(${part}_test SOURCES test/${part}_test.c test/fake_node.c
           LIBS wbcache_static rpc_core Threads::Threads)
 endforeach()
+wb_timed(wbcache_failure_test)
 
 wb_test(wbcache_names_test SOURCES test/wbcache_names_test.c test/fake_node.c
         LIBS wbcache_static rpc_core -Wl,--wrap=getaddrinfo)

@@ -33,7 +33,7 @@ wb_require(LUA "lua5.1;lua5.1-bitop" "liblua5.1-0-dev and lua-bitop-dev")
 wb_require(EDIT libedit libedit-dev)
 wb_require(HIREDIS hiredis libhiredis-dev)
 wb_require(NCURSES ncursesw libncurses-dev)
-find_library(CSV_LIBRARY csv) # it has no file for pkg-config
+find_library(CSV_LIBRARY csv HINTS ENV LIBRARY_PATH) # it has no file for pkg-config
 if(NOT CSV_LIBRARY)
   message(FATAL_ERROR "libcsv was not found: run tools/install-deps, or install libcsv-dev.")
 endif()

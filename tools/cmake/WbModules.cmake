@@ -1,10 +1,25 @@
 # How a module is built: a pure core, an I/O shell, and tests beside the sources.
 
-# Everything that the tests labelled `unit` need: tools/check --quick builds nothing else.
+# Everything that the tests labelled `unit` need.
 add_custom_target(unit_tests)
 
-# tools/check runs whole clusters in an optimised build and the other tests in the debug build. The targets
-# cluster_tests and module_tests each leave out the test programs that only the other build runs.
+# What tools/check builds. Those of its listed tests that are scripts need only the product's programs.
+add_custom_target(check_tests)
+function(wb_collect_listed_tests LIST)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${LIST})
+  file(STRINGS ${LIST} names REGEX "^[a-z]")
+  foreach(name unit_tests wbsim wbnode wbclient wbdev ${names})
+    if(TARGET ${name})
+      add_dependencies(check_tests ${name})
+    endif()
+  endforeach()
+endfunction()
+if(BUILD_TESTING)
+  cmake_language(DEFER CALL wb_collect_listed_tests ${CMAKE_SOURCE_DIR}/cluster-tests/check.list)
+endif()
+
+# tools/check --full runs whole clusters in an optimised build and the other tests in the debug build. The
+# targets cluster_tests and module_tests each leave out the test programs that only the other build runs.
 add_custom_target(cluster_tests)
 add_custom_target(module_tests)
 add_dependencies(module_tests unit_tests)
@@ -95,17 +110,28 @@ function(wb_test NAME)
   endif()
 endfunction()
 
-# wb_long(TEST... [WITH FOLDER...]): tools/check leaves these tests to --long, unless a file in a FOLDER,
-# named from the source root, has changed. Never the only test that guards against a loss of data.
+# wb_long(TEST...): only tools/check --long runs these tests.
 function(wb_long)
-  cmake_parse_arguments(L "" "" WITH ${ARGN})
-  foreach(folder ${L_WITH})
-    if(NOT EXISTS ${CMAKE_SOURCE_DIR}/${folder})
-      message(FATAL_ERROR "wb_long: there is no ${folder}")
-    endif()
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
+endfunction()
+
+# wb_on_each_debian(SCRIPT): the long tests NAME.bookworm and NAME.trixie run SCRIPT with that release's name.
+function(wb_on_each_debian SCRIPT)
+  get_filename_component(name ${SCRIPT} NAME)
+  foreach(release bookworm trixie)
+    add_test(NAME ${name}.${release} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${SCRIPT} ${release})
+    # Each compiles the product, so only one runs at a time, and they start first.
+    set_tests_properties(${name}.${release} PROPERTIES LABELS "cluster;long" SKIP_RETURN_CODE 77 COST 1000
+                         RESOURCE_LOCK debian_root TIMEOUT 7200)
   endforeach()
-  list(TRANSFORM L_WITH PREPEND with:)
-  set_property(TEST ${L_UNPARSED_ARGUMENTS} APPEND PROPERTY LABELS long ${L_WITH})
+endfunction()
+
+# wb_timed(TEST...): these tests have bounds that a slow machine can miss, and judge them only if
+# WBCACHE_TEST_TIMED is set. tools/check --long sets it, and runs them one at a time.
+function(wb_timed)
+  if(BUILD_TESTING)
+    set_property(TEST ${ARGN} APPEND PROPERTY LABELS timed)
+  endif()
 endfunction()
 
 # wb_protobuf(OUT_VAR file.proto...): generate protobuf-c sources into the build folder.
@@ -149,7 +175,8 @@ function(wb_fuzz SOURCE)
     add_custom_command(
       OUTPUT ${NAME}.unpacked
       COMMAND ${CMAKE_COMMAND} -E rm -rf ${NAME}.inputs
-      COMMAND ${CMAKE_COMMAND} -E tar xf ${archive}
+      # In the locale C, CMake unpacks nothing from a path that is not ASCII, and reports success.
+      COMMAND ${CMAKE_COMMAND} -E env LC_ALL=C.UTF-8 ${CMAKE_COMMAND} -E tar xf ${archive}
       COMMAND ${CMAKE_COMMAND} -E touch ${NAME}.unpacked
       DEPENDS ${archive} VERBATIM)
     wb_test(${NAME} SOURCES ${SOURCE} ${F_SOURCES} ${NAME}.unpacked LIBS fuzz_replay ${F_CORES} ${F_LIBS}

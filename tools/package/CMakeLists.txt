@@ -71,8 +71,5 @@ if(BUILD_TESTING)
   # Only so that tools/lint knows how it is compiled.
   add_library(shop OBJECT EXCLUDE_FROM_ALL test/shop/shop.c)
   target_include_directories(shop PRIVATE ${CMAKE_SOURCE_DIR}/rpc/client)
-  # COST: it starts first, as it takes longest.
-  add_test(NAME package_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/package_test)
-  set_tests_properties(package_test PROPERTIES LABELS cluster SKIP_RETURN_CODE 77 COST 1000)
-  wb_long(package_test)
+  wb_on_each_debian(test/package_test)
 endif()

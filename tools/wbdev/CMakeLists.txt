@@ -13,5 +13,5 @@ install(TARGETS wbdev RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT serv
 if(BUILD_TESTING)
   add_test(NAME wbdev_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbdev_test.py)
   set_tests_properties(wbdev_test PROPERTIES LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
-  wb_long(wbdev_test WITH tools/wbdev)
+  wb_long(wbdev_test)
 endif()

@@ -22,6 +22,7 @@ void asker_address(const struct cluster *c, unsigned node, char out[ASKER_KEY_BY
 
 void asker_init(struct asker *a, struct cluster *cluster, unsigned group)
 {
+    assert_true(group < cluster->groups);
     *a = (struct asker){.cluster = cluster, .group = group, .client = {.fd = -1}};
 }
 

@@ -67,10 +67,9 @@ static void app_start(struct app *a)
     a->cluster = &a->scenario->cluster;
     /* Leaders stay also on a busy machine: MULTI and WATCH do not survive a change. */
     struct cluster_options options = {.wbnode = a->wbnode,
-        .settings = {"raft.election_timeout_ms=2000", "raft.spread_stable_ms=0",
-            "redis.request_timeout_ms=14000", "flush.note_ms=100", "flush.retry_max_ms=500",
-            a->unwatched ? "watch=false" : "watch=true", a->settings[0], a->settings[1], a->settings[2],
-            a->settings[3], a->settings[4], a->settings[5]}};
+        .settings = {"raft.spread_stable_ms=0", "redis.request_timeout_ms=14000", "flush.note_ms=100",
+            "flush.retry_max_ms=500", a->unwatched ? "watch=false" : "watch=true", a->settings[0],
+            a->settings[1], a->settings[2], a->settings[3], a->settings[4], a->settings[5]}};
     char dsn[128];
     if (a->plain_role) {
         app_start_plain_database(a->cluster, dsn, sizeof dsn);
@@ -211,6 +210,6 @@ void app_pause_flush(struct app *a, bool paused)
 
 unsigned app_group_of(struct app *a, const char *key)
 {
-    const struct slot_map map = {.born = 3, .groups = a->cluster->groups};
+    const struct slot_map map = {.born = a->cluster->groups_at_birth, .groups = a->cluster->groups};
     return slot_map_group(map, slot_of(bytes_from_text(key)));
 }

@@ -101,6 +101,8 @@ static void map_too_early(struct app *a)
     expect_stopped_flush(a);
 }
 
+SCENARIO_DEFAULTS(.groups = "3", .old_release = true);
+
 SCENARIO(counters_and_events_begin_after_a_rolling_upgrade)
 {
     struct scenario *s = *state;

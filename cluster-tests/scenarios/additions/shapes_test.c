@@ -17,7 +17,7 @@ enum { WRITES = 12, EXPORT_BYTES = 1 << 20 };
 #define AT_GATE    "FROM pg_locks JOIN pg_stat_activity USING (pid) WHERE classid = " GATE " AND NOT granted"
 #define OPEN_GATES "SELECT pg_advisory_unlock_all()"
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3");
 
 static void expect_exact(struct shapes *s)
 {

@@ -412,7 +412,7 @@ TEST_WITH(a_full_budget_without_a_database_loses_nothing, setup, teardown)
     struct wbcache *cache = cluster_open_cache(c, CALL_MS);
     void *value = NULL;
     size_t len;
-    assert_int_equal(wbcache_get(cache, "nowhere", 7, &value, &len, NULL), WBCACHE_DATABASE_DOWN);
+    assert_int_equal(wbcache_get(cache, "nowhere", 7, &value, &len, NULL), WBCACHE_NOT_FOUND);
     watch_sample(&watch);
 
     say("PostgreSQL is started again");

@@ -144,6 +144,8 @@ static void a_node_without_files_waits_for_them(
     assert_int_equal(lines, event == NULL ? 0 : 1);
 }
 
+SCENARIO_DEFAULTS(.groups = "3", .elections = true);
+
 SCENARIO(a_node_without_files_recovers)
 {
     struct siege g;

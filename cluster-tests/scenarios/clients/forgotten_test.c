@@ -11,7 +11,7 @@
 #include "proto/base/status.h"
 
 enum {
-    GROUP = 2, /* any */
+    GROUP = 0,
     SESSIONS_KEPT = 4,
     MANY = 60,    /* more answers than are kept */
     CLIENTS = 40, /* so many that two clusters open some sessions at the same log indexes */

@@ -153,12 +153,14 @@ static void misses_are_bounded(struct siege *g, const char *prefix, unsigned key
     siege_wait_alone(g);
 }
 
+SCENARIO_DEFAULTS(.groups = "3", .elections = true);
+
 SCENARIO(greedy_clients_disturb_no_others)
 {
     struct siege g;
     char rows[32];
-    const char *const settings[] = {
-        "limits.client_bytes=64MiB", "limits.memory_max=128MiB", "limits.connections=1000", NULL};
+    const char *const settings[] = {"limits.client_bytes=64MiB", "limits.memory_max=128MiB",
+        "limits.connections=1000", SQL_WRITES_ENTRY, NULL};
     siege_begin(&g, *state, settings);
     store_values(&g);
     g.slack_us = BUSY_SLACK_US;

@@ -167,7 +167,7 @@ static void connections_beyond_the_limit_are_closed(struct siege *g)
                     (const char *const[]){"clients-at-capacity", NULL}) >= 0);
 }
 
-SCENARIO_DEFAULTS(.seconds = 5);
+SCENARIO_DEFAULTS(.seconds = 5, .groups = "3", .elections = true);
 
 SCENARIO(hostile_clients_disturb_no_others)
 {

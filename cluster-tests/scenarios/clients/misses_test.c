@@ -170,7 +170,7 @@ static void readers_finish(struct readers *readers)
 static void ask_for_one_key(struct scenario *s, PGconn *conn, const char *name, bool held)
 {
     struct cluster *c = &s->cluster;
-    const unsigned group = 1;
+    const unsigned group = 0;
     struct asker asker;
     char key[ASKER_KEY_BYTES];
     asker_init(&asker, c, group);
@@ -212,8 +212,8 @@ SCENARIO(many_readers_of_a_missing_key_cause_one_select)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
-    cluster_start(
-        c, &(struct cluster_options){.settings = {"raft.spread_stable_ms=0", "flush.lock_timeout_ms=60000"}});
+    cluster_start(c, &(struct cluster_options){.settings = {SQL_WRITES_ENTRY, "raft.spread_stable_ms=0",
+                                                   "flush.lock_timeout_ms=60000"}});
     PGconn *conn = sql_connect_or_fail(c->database);
     log_statements(c, conn);
     ask_for_one_key(s, conn, "held", true);
@@ -226,7 +226,7 @@ SCENARIO(reads_of_many_missing_keys_share_selects)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
-    cluster_start(c, &(struct cluster_options){.settings = {"raft.spread_stable_ms=0"}});
+    cluster_start(c, &(struct cluster_options){.settings = {SQL_WRITES_ENTRY, "raft.spread_stable_ms=0"}});
     PGconn *conn = sql_connect_or_fail(c->database);
     log_statements(c, conn);
     sql_run_or_fail(conn,
@@ -253,8 +253,10 @@ SCENARIO(reads_of_many_missing_keys_share_selects)
     say("  %" PRIu64 " misses, %" PRIu64 " SELECTs by the nodes' counters, %u in PostgreSQL's log",
         after.misses - before.misses, after.loads - before.loads, logged);
     assert_int_equal(after.misses - before.misses, READERS);
-    assert_in_range(after.loads - before.loads, 1, SELECTS_MAX);
-    assert_in_range(logged, 1, SELECTS_MAX);
+    /* Reads share a SELECT only if they arrive faster than PostgreSQL answers. */
+    unsigned selects_max = test_is_timed() ? SELECTS_MAX : READERS - 1;
+    assert_in_range(after.loads - before.loads, 1, selects_max);
+    assert_in_range(logged, 1, selects_max);
     PQfinish(conn);
     s->passed = true;
 }

@@ -158,7 +158,7 @@ static void run_rounds(struct promises *p)
     expect_enough_happened(p, s->options.rounds);
 }
 
-SCENARIO_DEFAULTS(.rounds = 8);
+SCENARIO_DEFAULTS(.rounds = 8, .groups = "3", .elections = true);
 
 SCENARIO(every_key_is_linearizable_under_faults)
 {

@@ -13,7 +13,7 @@
 #include "proto/base/status.h"
 
 enum {
-    GROUP = 1, /* any */
+    GROUP = 0,
     FILL_WRITES = 300,
     FILL_VALUE_BYTES = 4096, /* together more than the log keeps */
     LEADERS_MAX = 30,        /* kills until a certain node leads */
@@ -176,7 +176,7 @@ static void expect_next_is_executed(struct writes *w)
 
 /* ---- At the next leader ---- */
 
-SCENARIO_DEFAULTS(.rounds = 2);
+SCENARIO_DEFAULTS(.rounds = 2, .elections = true);
 
 SCENARIO(a_retry_at_the_next_leader_gives_the_first_answer)
 {

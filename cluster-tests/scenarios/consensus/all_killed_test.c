@@ -5,7 +5,7 @@
 
 enum { KEYS = 3000, WRITES_BEFORE = 500, AWAIT_MS = 30000 };
 
-SCENARIO_DEFAULTS(.rounds = 2);
+SCENARIO_DEFAULTS(.rounds = 2, .elections = true);
 
 SCENARIO(acknowledged_writes_survive_when_everything_is_killed)
 {

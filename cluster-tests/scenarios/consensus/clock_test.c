@@ -24,7 +24,7 @@ static bool skewed_node_leads(struct cluster *c, void *data)
     return cluster_leader(c, 1) == SKEWED;
 }
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3");
 
 SCENARIO(one_wrong_clock_expires_nothing_and_a_real_stop_does)
 {

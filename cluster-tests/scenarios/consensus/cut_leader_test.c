@@ -130,7 +130,7 @@ static int leave_and_tear_down(void **state)
     return scenario_teardown(state);
 }
 
-SCENARIO_DEFAULTS(.rounds = 2);
+SCENARIO_DEFAULTS(.rounds = 2, .elections = true);
 
 TEST_WITH(an_isolated_leader_never_returns_an_old_value, scenario_setup, leave_and_tear_down)
 {

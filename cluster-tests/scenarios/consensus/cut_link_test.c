@@ -83,7 +83,7 @@ static int leave_and_tear_down(void **state)
     return scenario_teardown(state);
 }
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3", .elections = true);
 
 TEST_WITH(clients_are_sent_on_while_the_group_has_a_leader, scenario_setup, leave_and_tear_down)
 {

@@ -40,6 +40,8 @@ static void write_until_snapshots(struct scenario *s)
     ledger_destroy(other);
 }
 
+SCENARIO_DEFAULTS(.groups = "3");
+
 SCENARIO(a_replica_that_differs_is_named_until_its_folder_is_emptied)
 {
     struct scenario *s = *state;

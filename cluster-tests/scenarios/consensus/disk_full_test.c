@@ -280,6 +280,8 @@ static void a_failed_write_stops_the_node(struct scenario *s, unsigned node)
 
 /* ---- The test ---- */
 
+SCENARIO_DEFAULTS(.groups = "3");
+
 TEST_WITH(a_full_or_failing_disk_loses_nothing, scenario_setup, teardown)
 {
     struct scenario *s = *state;

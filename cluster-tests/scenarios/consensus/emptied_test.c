@@ -67,7 +67,7 @@ static void lose_one_of_two_copies(struct scenario *s, uint32_t first_key, const
     verify_cache(c, s->ledger);
 }
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3", .elections = true);
 
 SCENARIO(no_order_of_starts_loses_a_write)
 {

@@ -40,7 +40,7 @@ static int compare_u64(const void *a, const void *b)
     return x < y ? -1 : x > y;
 }
 
-SCENARIO_DEFAULTS(.rounds = 3);
+SCENARIO_DEFAULTS(.rounds = 3, .elections = true);
 
 SCENARIO(a_killed_leader_loses_no_acknowledged_write)
 {

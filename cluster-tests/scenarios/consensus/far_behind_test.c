@@ -102,7 +102,7 @@ SCENARIO(a_follower_far_behind_catches_up_by_snapshot)
         .writes_per_second = 4000});
     assert_true(load_await(s->load, -1, 200, AWAIT_MS));
     unsigned tries = 0;
-    while (leave_behind(s, 1 + scenario_random(s, c->nodes)) >= GAP_MAX_MS) {
+    while (leave_behind(s, 1 + scenario_random(s, c->nodes)) >= GAP_MAX_MS && test_is_timed()) {
         scenario_measure_again(&tries, "the longest time without a write while a node catches up");
     }
     scenario_stop_load(s);

@@ -36,7 +36,7 @@ static uint64_t restart_node(struct scenario *s, unsigned node)
     return gap_ms;
 }
 
-SCENARIO_DEFAULTS(.rounds = 3);
+SCENARIO_DEFAULTS(.rounds = 3, .groups = "3");
 
 SCENARIO(a_rolling_restart_leaves_no_write_unknown)
 {
@@ -50,7 +50,7 @@ SCENARIO(a_rolling_restart_leaves_no_write_unknown)
         .writes_per_second = load_rate(3000)});
     for (unsigned round = 0; round < s->options.rounds; round++) {
         unsigned tries = 0;
-        while (restart_node(s, 1 + round % c->nodes) >= GAP_MAX_MS) {
+        while (restart_node(s, 1 + round % c->nodes) >= GAP_MAX_MS && test_is_timed()) {
             scenario_measure_again(&tries, "the longest time without a write while a node is restarted");
         }
     }

@@ -23,7 +23,7 @@ static bool leaders_are_spread(struct cluster *c, void *data)
     return spread;
 }
 
-SCENARIO_DEFAULTS(.seconds = 5);
+SCENARIO_DEFAULTS(.seconds = 5, .groups = "3", .elections = true);
 
 SCENARIO(an_idle_node_sleeps)
 {

@@ -203,7 +203,7 @@ static bool read_under_one_lease(struct scenario *s)
     return true;
 }
 
-SCENARIO_DEFAULTS(.seconds = 2);
+SCENARIO_DEFAULTS(.seconds = 2, .groups = "3", .elections = true);
 
 SCENARIO(reads_under_a_lease_write_nothing_to_the_log)
 {

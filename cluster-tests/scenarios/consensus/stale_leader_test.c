@@ -77,7 +77,7 @@ static uint64_t replace_the_leader(struct scenario *s, struct old_leader *o, boo
     return o->old - old_before;
 }
 
-SCENARIO_DEFAULTS(.rounds = 2);
+SCENARIO_DEFAULTS(.rounds = 2, .elections = true);
 
 SCENARIO(a_replaced_leader_never_returns_an_old_value)
 {

@@ -42,7 +42,8 @@ static uint64_t try_without_quorum(struct scenario *s, uint32_t key, bool write,
 
 static void expect_error_in_time(struct scenario *s, uint32_t key, bool write, bool show)
 {
-    for (unsigned tries = 0; try_without_quorum(s, key, write, show) > DEADLINE_MS + OVERDUE_MAX_MS;) {
+    unsigned tries = 0;
+    while (try_without_quorum(s, key, write, show) > DEADLINE_MS + OVERDUE_MAX_MS && test_is_timed()) {
         scenario_measure_again(&tries, "the time until a call without a quorum ends");
     }
 }
@@ -68,6 +69,8 @@ static void expect_no_acknowledgements(struct scenario *s)
         expect_error_in_time(s, key, false, key == 1);
     }
 }
+
+SCENARIO_DEFAULTS(.elections = true);
 
 SCENARIO(nothing_is_acknowledged_while_two_nodes_are_dead)
 {

@@ -118,7 +118,7 @@ static void all_nodes_round(struct kills *k)
     bad_rows_unblock(k->trap);
 }
 
-SCENARIO_DEFAULTS(.rounds = 4);
+SCENARIO_DEFAULTS(.rounds = 4, .elections = true);
 
 SCENARIO(no_row_is_lost_when_nodes_die_during_the_search)
 {

@@ -253,7 +253,7 @@ SCENARIO(a_thousand_refused_rows_do_not_stall_the_flush)
     say("  that took %" PRIu64 " ms and %" PRId64 " statements that wrote rows, and at most %" PRIu64
         " ms without progress",
         clock_boot_ms() - begun_ms, bad_rows_tries(conn), p.longest_ms);
-    assert_true(p.longest_ms < STALL_MAX_MS);
+    assert_timed(p.longest_ms < STALL_MAX_MS);
     wait_quarantined(c, conn, MANY / MANY_MODULUS);
     assert_int_equal(many_right_rows(conn), MANY - MANY / MANY_MODULUS);
     assert_int_equal(rows_like(conn, "entry", "many:"), MANY - MANY / MANY_MODULUS);

@@ -129,6 +129,8 @@ static void expect_no_flush(struct cluster *c, PGconn *conn)
     assert_true(after.dirty >= KEYS);
 }
 
+SCENARIO_DEFAULTS(.groups = "3");
+
 SCENARIO(a_paused_flush_only_delays_the_database)
 {
     struct scenario *s = *state;

@@ -20,7 +20,7 @@ enum {
     VALUE_BYTES = 48,
     WAIT_MS = 30000,
     DEADLINE_MS = 30000,
-    UNCUT_ROUNDS = 4, /* which measure the number of bytes */
+    UNCUT_ROUNDS = 7, /* which measure the number of bytes */
     SHOW_EVERY = 25,  /* rounds */
 };
 
@@ -45,7 +45,7 @@ struct cut {
     uint64_t round;
     uint16_t port;        /* of the group's flush connection; see find_port */
     uint64_t seen[2];     /* bytes of the last exchange, by enum pg_side */
-    uint64_t length[2];   /* of the longest one without a cut */
+    uint64_t length[2];   /* the median of those without a cut */
     uint64_t cuts, uncut; /* exchanges; the latter ended before their cut */
 };
 
@@ -255,22 +255,29 @@ static void run_round(struct cut *t, enum pg_side from, uint64_t bytes)
 
 /* ---- All cuts ---- */
 
+static int compare_lengths(const void *a, const void *b)
+{
+    uint64_t left = *(const uint64_t *)a, right = *(const uint64_t *)b;
+    return (left > right) - (left < right);
+}
+
+/* Take the median: an exchange is much longer if it prepares statements, or if its rows take two batches. */
 static void measure_length(struct cut *t)
 {
-    uint64_t shortest[2] = {UINT64_MAX, UINT64_MAX};
+    uint64_t lengths[2][UNCUT_ROUNDS];
     for (unsigned i = 0; i < UNCUT_ROUNDS; i++) {
         run_round(t, PG_CLIENT, UINT64_MAX);
-        for (int side = 0; side < 2; side++) {
-            uint64_t n = t->seen[side];
-            shortest[side] = n < shortest[side] ? n : shortest[side];
-            t->length[side] = n > t->length[side] ? n : t->length[side];
-        }
+        lengths[PG_CLIENT][i] = t->seen[PG_CLIENT];
+        lengths[PG_SERVER][i] = t->seen[PG_SERVER];
     }
-    say("  the exchange of one %s flush of %d rows: %" PRIu64 " to %" PRIu64 " bytes from the node, %" PRIu64
-        " to %" PRIu64 " from PostgreSQL",
-        t->isolating ? "isolating" : "plain", ROWS, shortest[PG_CLIENT], t->length[PG_CLIENT],
-        shortest[PG_SERVER], t->length[PG_SERVER]);
-    assert_true(shortest[PG_CLIENT] > 0 && shortest[PG_SERVER] > 0);
+    for (int side = 0; side < 2; side++) {
+        qsort(lengths[side], UNCUT_ROUNDS, sizeof lengths[side][0], compare_lengths);
+        assert_true(lengths[side][0] > 0);
+        t->length[side] = lengths[side][UNCUT_ROUNDS / 2];
+    }
+    say("  the exchange of one %s flush of %d rows: %" PRIu64 " bytes from the node, %" PRIu64
+        " from PostgreSQL",
+        t->isolating ? "isolating" : "plain", ROWS, t->length[PG_CLIENT], t->length[PG_SERVER]);
     t->uncut = 0;
 }
 

@@ -62,6 +62,8 @@ static void expect_halted(struct cluster *c, const char *word)
     wbcache_status_free(status);
 }
 
+SCENARIO_DEFAULTS(.groups = "3");
+
 SCENARIO(a_damaged_fence_halts_the_flush_until_it_is_repaired)
 {
     struct scenario *s = *state;

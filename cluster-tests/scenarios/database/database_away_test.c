@@ -51,7 +51,7 @@ SCENARIO(writes_continue_without_the_database)
     struct cluster *c = &s->cluster;
     start(s, "away");
     unsigned tries = 0;
-    while (stop_the_database(s) >= GAP_MAX_MS) {
+    while (stop_the_database(s) >= GAP_MAX_MS && test_is_timed()) {
         scenario_measure_again(&tries, "the longest time without a write while PostgreSQL is away");
     }
     scenario_stop_load(s);

@@ -19,7 +19,7 @@ static void wait_for_all_to_log(struct cluster *c, const long *places, const cha
     }
 }
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3");
 
 SCENARIO(groups_move_only_to_where_the_database_is)
 {

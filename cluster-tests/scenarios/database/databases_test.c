@@ -50,6 +50,8 @@ static void expect_halted(struct cluster *c)
     wbcache_status_free(status);
 }
 
+SCENARIO_DEFAULTS(.groups = "3");
+
 SCENARIO(a_running_cluster_refuses_an_empty_database)
 {
     struct scenario *s = *state;

@@ -100,6 +100,8 @@ static void expect_harmless_return(struct scenario *s, struct cluster *c, unsign
     assert_int_equal(seen.went_back, 0);
 }
 
+SCENARIO_DEFAULTS(.elections = true);
+
 SCENARIO(a_leader_stopped_inside_its_transaction_overwrites_nothing)
 {
     struct scenario *s = *state;

@@ -102,7 +102,7 @@ static void cause_database_fault(struct scenario *s)
     }
 }
 
-SCENARIO_DEFAULTS(.seconds = 10);
+SCENARIO_DEFAULTS(.seconds = 10, .groups = "3", .elections = true);
 
 TEST_WITH(fresh_as_of_is_true_during_faults, scenario_setup, stop_and_tear_down)
 {
@@ -158,6 +158,12 @@ static bool advances_while_idle(void)
     return n.moved >= IDLE_MS / HEARTBEAT_MS / 2 && n.age_max_ms <= IDLE_AGE_MAX_MS;
 }
 
+static bool has_advanced_twice(struct cluster *c, void *data)
+{
+    (void)c;
+    return fresh_watch_numbers(data).moved >= 2;
+}
+
 /* Each time anew, because the next heartbeat restores the true time. */
 static bool a_forged_time_was_found(struct cluster *c, void *conn)
 {
@@ -177,9 +183,10 @@ TEST_WITH(fresh_as_of_advances_while_idle, scenario_setup, stop_and_tear_down)
     cluster_wait_clean(c, AWAIT_MS);
     pass_ms(HEARTBEAT_MS);
     say("nothing is written for %d s", IDLE_MS / 1000);
-    for (unsigned tries = 0; !advances_while_idle();) {
+    for (unsigned tries = 0; !advances_while_idle() && test_is_timed();) {
         scenario_measure_again(&tries, "the age of fresh_as_of while nothing is written");
     }
+    cluster_wait(c, "fresh_as_of advances without writes", AWAIT_MS, has_advanced_twice, watch);
 
     char output[OUTPUT_BYTES];
     program_wbclient_or_fail(c, (const char *const[]){"flush", "pause", NULL}, output, sizeof output);

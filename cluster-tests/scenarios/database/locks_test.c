@@ -168,7 +168,7 @@ static void stop_and_verify(struct scenario *s, uint64_t age_max_ms)
         seen.readings, seen.changes, seen.age_max_ms, seen.went_back, seen.problem);
     assert_true(seen.readings > 0 && seen.changes > 0);
     assert_int_equal(seen.went_back, 0);
-    assert_true(seen.age_max_ms <= age_max_ms);
+    assert_timed(seen.age_max_ms <= age_max_ms);
     s->passed = true;
 }
 
@@ -184,7 +184,7 @@ static int stop_and_tear_down(void **state)
     return scenario_teardown(state);
 }
 
-SCENARIO_DEFAULTS(.seconds = 8);
+SCENARIO_DEFAULTS(.seconds = 8, .groups = "3");
 
 TEST_WITH(locks_of_others_halt_and_lose_nothing, scenario_setup, stop_and_tear_down)
 {
@@ -324,7 +324,7 @@ static void stop_a_leader_inside_its_transaction(struct scenario *s, bool idle)
     uint64_t took_ms = await_new_epoch(&t, epoch);
     say("  another leader had the fence after %" PRIu64 " ms; the lock timeout is %d ms", took_ms,
         LOCK_TIMEOUT_MS);
-    assert_true(took_ms <= LOCK_TIMEOUT_MS + TAKEOVER_MARGIN_MS);
+    assert_timed(took_ms <= LOCK_TIMEOUT_MS + TAKEOVER_MARGIN_MS);
     if (!idle) {
         sql_run_or_fail(locker, "ROLLBACK");
     }

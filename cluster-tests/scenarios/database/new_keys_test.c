@@ -95,7 +95,7 @@ static void insert_old_rows(PGconn *sql)
 
 static void start_with_old_rows(struct cluster *c)
 {
-    cluster_start(c, &(struct cluster_options){.settings = {"sole_writer=true"}});
+    cluster_start(c, NULL);
     PGconn *sql = sql_connect_or_fail(c->database);
     insert_old_rows(sql);
     sql_run_or_fail(sql, "VACUUM wb.entry");
@@ -207,8 +207,7 @@ SCENARIO(the_rows_of_a_new_mapping_are_not_taken_for_new_keys)
     if (!scenario_applies(s, old_rows == ROWS_DEFAULT)) {
         return;
     }
-    cluster_start(
-        c, &(struct cluster_options){.groups = "1", .settings = {"sole_writer=true", "flush.note_ms=60000"}});
+    cluster_start(c, &(struct cluster_options){.settings = {"flush.note_ms=60000"}});
     wait_for_filters(c, 1);
     PGconn *sql = sql_connect_or_fail(c->database);
     redis_ask_init(&a, c);
@@ -244,7 +243,7 @@ SCENARIO(with_the_watch_alone_the_filter_holds_until_a_gap)
     if (!scenario_applies(s, old_rows == ROWS_DEFAULT)) {
         return;
     }
-    cluster_start(c, &(struct cluster_options){.groups = "1", .settings = {"watch=true"}});
+    cluster_start(c, &(struct cluster_options){.settings = {SQL_WRITES_ENTRY}});
     PGconn *sql = sql_connect_or_fail(c->database);
     redis_ask_init(&a, c);
     say("without the trigger, a new key is looked up");

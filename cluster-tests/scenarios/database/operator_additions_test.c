@@ -39,7 +39,7 @@ static void refuse_event(struct app *a, char key[APP_TEXT_BYTES])
     quarantined(a, key, "23514 *");
 }
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3");
 
 APP_TEST(the_status_shows_the_mappings_and_advises_adds)
 {

@@ -75,7 +75,7 @@ static void interrupt_a_rescue(struct app *a)
     PQfinish(locker);
 }
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3");
 
 APP_TEST(one_folder_saves_keys_and_rows)
 {

@@ -39,7 +39,7 @@ SCENARIO(resting_groups_share_a_heartbeat)
     struct cluster *c = &s->cluster;
     cluster_start(c, &(struct cluster_options){.groups = "8",
                          .settings = {"flush.connections=1", "flush.note_ms=200", "flush.expiry_sweep_ms=200",
-                             "raft.spread_stable_ms=0", "raft.election_timeout_ms=1000"}});
+                             "raft.spread_stable_ms=0"}});
     PGconn *db = sql_connect_or_fail(c->database);
     s->ledger = ledger_create("rest", KEYS);
     write_each(c, s->ledger, WAIT_MS);

@@ -148,7 +148,7 @@ static void expect_in_the_logs(struct cluster *c, const char *line)
     }
 }
 
-SCENARIO_DEFAULTS(.rounds = 3);
+SCENARIO_DEFAULTS(.rounds = 3, .groups = "3", .elections = true);
 
 SCENARIO(an_older_database_is_brought_up_to_date)
 {

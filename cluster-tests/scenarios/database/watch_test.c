@@ -46,7 +46,7 @@ static bool all_watch(struct cluster *c, void *data)
 static void start_with_watch(struct two_writers *b, struct scenario *s)
 {
     static const bool yes = true;
-    start(b, s, &(struct cluster_options){.settings = {"watch=true"}});
+    start(b, s, NULL);
     sql_run_or_fail(b->sql, "SELECT wb.watch(true)");
     cluster_wait(b->cluster, "every node watches for changes", SEEN_MS, all_watch, (void *)(uintptr_t)&yes);
 }
@@ -283,7 +283,7 @@ SCENARIO(a_new_leader_returns_no_values_from_its_time_as_a_follower)
 SCENARIO(without_watch_changes_are_not_seen)
 {
     struct two_writers b;
-    start(&b, *state, &(struct cluster_options){0});
+    start(&b, *state, &(struct cluster_options){.settings = {"watch=false"}});
     set_keys(&b, "cache");
     flush(&b);
     assert_int_equal(keys_with(&b, "cache"), KEYS);
@@ -303,7 +303,7 @@ SCENARIO(without_watch_changes_are_not_seen)
 SCENARIO(a_missing_trigger_is_logged)
 {
     struct two_writers b;
-    start(&b, *state, &(struct cluster_options){.settings = {"watch=true"}});
+    start(&b, *state, &(struct cluster_options){.settings = {SQL_WRITES_ENTRY}});
     static bool yes = true, no = false;
     assert_true(all_watch(b.cluster, &no));
     assert_true(cluster_log_find(

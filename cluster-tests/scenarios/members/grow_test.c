@@ -118,15 +118,14 @@ static void shrink_to_three(struct scenario *s)
     members_await_writes(s);
 }
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3");
 
 SCENARIO(three_nodes_become_five_and_three_again)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     /* Neither a busy machine nor the spreading of leaders may cause an election. */
-    cluster_start(c,
-        &(struct cluster_options){.settings = {"raft.election_timeout_ms=2000", "raft.spread_stable_ms=0"}});
+    cluster_start(c, &(struct cluster_options){.settings = {"raft.spread_stable_ms=0"}});
     members_expect(c, 0, "*", "upgrade go");
     struct wbcache *old = cluster_open_cache(c, DEADLINE_MS);
     FILE *redis_writer = start_redis_writer(c, old);

@@ -111,7 +111,7 @@ static void kill_leaders_amid_changes(struct scenario *s)
     }
 }
 
-SCENARIO_DEFAULTS(.rounds = CHANGES);
+SCENARIO_DEFAULTS(.rounds = CHANGES, .groups = "3");
 
 SCENARIO(dead_nodes_are_replaced_and_nothing_is_lost)
 {

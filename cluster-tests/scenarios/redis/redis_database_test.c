@@ -194,7 +194,8 @@ SCENARIO(redis_clients_lose_nothing_when_the_database_fails)
     char budget[48];
     snprintf(budget, sizeof budget, "limits.dirty_entries=%d", BUDGET);
     cluster_start(
-        c, &(struct cluster_options){.settings = {"raft.spread_stable_ms=0", "flush.age_ms=50", budget}});
+        c, &(struct cluster_options){.settings = {"raft.spread_stable_ms=0", "flush.age_ms=50", budget,
+                                         "sole_writer=false" /* so that an absent key needs PostgreSQL */}});
     redis_ask_init(&a, c);
     write_until_oom(c, &a);
     write_refused_hash(c, &a);

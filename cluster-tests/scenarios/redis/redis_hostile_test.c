@@ -194,6 +194,8 @@ static void clients_that_leave_while_they_wait_are_forgotten(
     cluster_pg_start(&g->scenario->cluster);
 }
 
+SCENARIO_DEFAULTS(.groups = "3", .elections = true);
+
 SCENARIO(hostile_clients_of_the_redis_port_disturb_no_others)
 {
     struct siege g;

@@ -359,7 +359,7 @@ static void run_rounds(struct redis_promises *p)
     expect_enough_happened(p, options->rounds);
 }
 
-SCENARIO_DEFAULTS(.rounds = 12);
+SCENARIO_DEFAULTS(.rounds = 12, .groups = "3", .elections = true);
 
 SCENARIO(redis_objects_are_linearizable_under_faults)
 {

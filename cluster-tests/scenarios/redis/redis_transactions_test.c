@@ -538,14 +538,14 @@ static void kill_a_leader_and_crash_the_database(struct cluster *c, struct world
     await_changes(w);
 }
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3");
 
 SCENARIO(sql_never_sees_a_part_of_a_transaction)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
-    cluster_start(c, &(struct cluster_options){
-                         .settings = {"raft.spread_stable_ms=0", "flush.batch_rows=3", "flush.age_ms=5"}});
+    cluster_start(c, &(struct cluster_options){.settings = {"raft.spread_stable_ms=0", "flush.batch_rows=3",
+                                                   "flush.age_ms=5", "flush.age_max_ms=10"}});
     struct world *w = create(s);
     say("%d clients write %d pairs, %d write single keys, and one reads all pairs", PAIR_WRITERS, PAIRS,
         SINGLE_WRITERS);

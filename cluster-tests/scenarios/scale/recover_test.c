@@ -19,7 +19,7 @@
 
 enum { BORN = 3, NODES = 12, ZONES = 6, KEYS = 600, WRITES = 30, AWAIT_MS = 90000 };
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3", .elections = true);
 
 /* @folder may be NULL. */
 static void expect_wbnode(

@@ -14,7 +14,7 @@
 
 enum { NODES = 6, GROUPS = 12, KEYS = 120, PAGES = 40, VISITS = 400 };
 
-SCENARIO_DEFAULTS(.rounds = 1);
+SCENARIO_DEFAULTS(.rounds = 1, .groups = "3");
 
 static void set_key(struct app *a, const char *key, const char *value)
 {
@@ -194,6 +194,6 @@ APP_TEST(a_rescue_writes_the_groups_without_a_majority_and_skips_the_others)
 
 int main(int argc, char **argv)
 {
-    static struct app a = {.settings = {"flush.expiry_sweep_ms=200"}};
+    static struct app a = {.settings = {SQL_WRITES_ENTRY, "flush.expiry_sweep_ms=200"}};
     return app_main(&a, argc, argv);
 }

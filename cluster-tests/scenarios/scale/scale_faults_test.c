@@ -9,7 +9,7 @@
 
 enum { SPLITS_OF_A_CLUSTER = 12, WRITES_FOR_A_SNAPSHOT = 400, SCALE_MS = 30000, AWAIT_MS = 90000 };
 
-SCENARIO_DEFAULTS(.rounds = 6);
+SCENARIO_DEFAULTS(.rounds = 6, .elections = true);
 
 /* A node that holds a group, at random. */
 static unsigned draw_holder(struct scenario *s)

@@ -138,6 +138,8 @@ static void first_split_asks_for_clients_again(struct cluster *c)
     members_expect(c, 0, "*CLIENTS REFUSED: node 1 refused 1 request*127.0.0.1*", "status");
 }
 
+SCENARIO_DEFAULTS(.elections = true);
+
 SCENARIO(one_group_on_three_nodes_becomes_six_on_six_and_shrinks_to_three_nodes)
 {
     struct scenario *s = *state;

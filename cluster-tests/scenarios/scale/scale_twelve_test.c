@@ -17,7 +17,7 @@
 
 enum { BORN = 3, NODES = 12, ZONES = 3, AWAIT_MS = 90000 };
 
-SCENARIO_DEFAULTS(.rounds = 3, .seconds = 15);
+SCENARIO_DEFAULTS(.rounds = 3, .seconds = 15, .elections = true);
 
 struct failover {
     unsigned dead_zone;

@@ -77,13 +77,13 @@ APP_TEST(an_order_and_its_line_arrive_in_one_transaction_at_the_first_try)
     assert_int_equal(cluster_log_find(a->cluster, 0, place, WORDS("violates")), -1);
 }
 
-APP_TEST(a_line_in_another_group_waits_for_its_order)
+APP_TEST(a_line_in_another_slot_waits_for_its_order)
 {
     struct app *a = *state;
     map_orders(a, "line:<order_id>:<no>");
     assert_non_null(strstr(a->warnings, "public.line references public.orders, but their keys lie in "
                                         "different slots; use {order:<order_id>}:line:<no>"));
-    assert_int_not_equal(app_group_of(a, "order:7"), app_group_of(a, "line:7:3"));
+    assert_true(a->cluster->groups == 1 || app_group_of(a, "order:7") != app_group_of(a, "line:7:3"));
     cache(a, "HSET line:7:3 sku tea", "1");
     quarantined(a, "line:7:3", "23503 *");
     cache(a, "HSET order:7 customer Ann", "1");
@@ -141,7 +141,7 @@ APP_TEST(an_order_is_made_anew_only_after_its_cascade_so_that_a_line_by_any_fore
     all_flushed(a);
 }
 
-APP_TEST(lines_in_other_groups_stay_if_they_follow_their_new_order_in_a_pipeline)
+APP_TEST(lines_in_other_slots_stay_if_they_follow_their_new_order_in_a_pipeline)
 {
     enum { ORDERS = 30 };
     struct app *a = *state;

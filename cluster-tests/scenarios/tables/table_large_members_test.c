@@ -14,6 +14,8 @@ static void map_boards(struct app *a, unsigned boards, unsigned members)
                       boards, members));
 }
 
+SCENARIO_DEFAULTS(.groups = "3");
+
 APP_TEST(boards_of_ten_times_the_memory_are_used_in_turn)
 {
     struct app *a = *state;

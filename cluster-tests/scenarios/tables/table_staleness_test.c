@@ -68,7 +68,7 @@ static void kill_leader(struct app *a, struct staleness *s)
     cluster_wait_caught_up(a->cluster, leader);
 }
 
-SCENARIO_DEFAULTS(.rounds = DATABASE_FAULTS);
+SCENARIO_DEFAULTS(.rounds = DATABASE_FAULTS, .groups = "3");
 
 APP_TEST(no_read_is_staler_than_the_promise)
 {

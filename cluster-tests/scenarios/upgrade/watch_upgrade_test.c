@@ -201,6 +201,8 @@ static void upgrade_triggers(struct upgrade *u)
     assert_false(notifies(a, "theirs"));
 }
 
+SCENARIO_DEFAULTS(.groups = "3", .old_release = true);
+
 APP_TEST(no_change_is_missed_during_the_upgrade)
 {
     static struct upgrade u; /* the thread outlives a test that fails */

@@ -132,9 +132,13 @@ struct flush_identity probe_open_fresh(
 {
     struct flush_identity id = probe_cluster(1, group, 0);
     execute("DROP SCHEMA IF EXISTS wb CASCADE");
-    probe_open(p, dsn, group, limits);
+    probe_open(p, dsn, group, NULL); /* on a slow machine, the schema takes longer than a test's limits */
     probe_claim(p, &id, FLUSH_DB_EMPTY, NULL);
     assert_int_equal(probe_next(p), PROBE_CLAIMED);
+    if (limits != NULL) {
+        probe_close(p);
+        probe_open(p, dsn, group, limits);
+    }
     probe_acquire(p, &id, 1);
     return id;
 }

@@ -170,12 +170,12 @@ TEST(after_a_redirect_without_a_leader_the_topology_is_asked)
 TEST(nodes_that_redirect_to_each_other_are_not_asked_without_pauses)
 {
     struct fixture f = {.plan = {.fail_first = 1000000}};
-    start(&f, ping_pong, 300);
+    start(&f, ping_pong, 1500);
     int code = set(&f);
     /* Unknown: the deadline came in mid-try. */
     assert_true(code == WBCACHE_NOT_LEADER || code == WBCACHE_UNKNOWN);
     assert_true(seen(&f).redirects >= 4);
-    assert_true(seen(&f).redirects < 200); /* a pause of 5 ms at least after each 4 */
+    assert_true(seen(&f).redirects < 1000); /* a pause of 5 ms at least after each 4 */
     stop(&f);
 
     struct fixture g = {.plan = {.fail_first = 10}};
@@ -363,16 +363,16 @@ static enum fake_action silence(
 TEST(a_deadline_is_kept_and_sent_to_the_node)
 {
     struct fixture f = {0};
-    start(&f, silence, 120);
+    start(&f, silence, 1200);
     for (int write = 0; write < 2; write++) {
         uint64_t begin = now_ms();
         int code = write ? set(&f) : get(&f);
         /* UNAVAILABLE: on a busy machine even the answer to Topology is late, and the node is suspect. */
         assert_true(write ? code == WBCACHE_UNKNOWN : code == WBCACHE_TIMEOUT || code == WBCACHE_UNAVAILABLE);
-        assert_true(now_ms() - begin >= 119);
-        assert_true(now_ms() - begin < 5000); /* a bound, not a measurement: the machine may be busy */
+        assert_true(now_ms() - begin >= 1199);
+        assert_timed(now_ms() - begin < 5000);
     }
-    assert_true(f.cluster.nodes[0].last_deadline_ms > 0 && f.cluster.nodes[0].last_deadline_ms <= 120);
+    assert_true(f.cluster.nodes[0].last_deadline_ms > 0 && f.cluster.nodes[0].last_deadline_ms <= 1200);
     stop(&f);
 }
 

@@ -8,7 +8,7 @@
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
-enum { SEEN_MAX = 64 };
+enum { SEEN_MAX = 1024 };
 
 /* One write as a node saw it. */
 struct seen {
@@ -65,6 +65,9 @@ struct fixture {
     struct plan plan;
     struct wbcache *cache;
 };
+
+/* A deadline that a test waits for. A slow machine still makes a few tries before it. */
+enum { SHORT_MS = 1000 };
 
 static void start(struct fixture *f, fake_script script, unsigned deadline_ms)
 {
@@ -254,7 +257,7 @@ TEST(after_a_lost_answer_refusals_of_retries_are_not_reported)
         WBCACHE_DATABASE_DOWN, WBCACHE_NO_SPACE, WBCACHE_HALTED, WBCACHE_CORRUPT};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fixture f = {.plan = {.status = rows[i], .retry_after_ms = 20}};
-        start(&f, drop_then_refuse, 300);
+        start(&f, drop_then_refuse, SHORT_MS);
         assert_int_equal(set(&f, "k"), WBCACHE_UNKNOWN);
         assert_true(f.plan.n >= 3); /* it tried, and tried again */
         for (unsigned k = 1; k < f.plan.n; k++) {
@@ -307,7 +310,7 @@ TEST(writes_without_a_session_end_at_their_deadline)
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fixture f = {.plan = {.opening_status = rows[i]}};
         struct wbcache_reply reply;
-        start(&f, refuse_openings, 200);
+        start(&f, refuse_openings, SHORT_MS);
         pthread_mutex_lock(&f.cluster.lock);
         f.cluster.scripted_sessions = true;
         pthread_mutex_unlock(&f.cluster.lock);
@@ -331,7 +334,7 @@ TEST(a_write_can_wait_longer_than_the_request_for_its_session)
     struct fixture f = {.plan = {.opening_status = WBCACHE_NOT_LEADER}};
     struct wbcache_reply reply;
     char first, second;
-    start(&f, refuse_openings, 200);
+    start(&f, refuse_openings, SHORT_MS);
     pthread_mutex_lock(&f.cluster.lock);
     f.cluster.scripted_sessions = true;
     pthread_mutex_unlock(&f.cluster.lock);
@@ -357,7 +360,7 @@ TEST(a_write_can_wait_longer_than_the_request_for_its_session)
 TEST(opening_a_session_is_not_retried_before_the_requested_pause)
 {
     struct fixture f = {.plan = {.opening_status = WBCACHE_OVERLOADED, .retry_after_ms = 60000}};
-    start(&f, refuse_openings, 200);
+    start(&f, refuse_openings, SHORT_MS);
     pthread_mutex_lock(&f.cluster.lock);
     f.cluster.scripted_sessions = true;
     pthread_mutex_unlock(&f.cluster.lock);
@@ -431,9 +434,9 @@ TEST(writes_of_an_expired_session_keep_their_order_in_the_new_one)
 TEST(sessions_that_expire_at_once_are_opened_with_pauses)
 {
     struct fixture f = {.plan = {.forgotten = UINT64_MAX}};
-    start(&f, forget, 300);
+    start(&f, forget, SHORT_MS);
     assert_int_equal(set(&f, "k"), WBCACHE_UNAVAILABLE);
     assert_true(f.cluster.sessions >= 2);
-    assert_true(f.cluster.sessions < 100); /* pauses of 5 ms at least */
+    assert_true(f.cluster.sessions < SHORT_MS / 3); /* pauses of 5 ms at least */
     stop(&f);
 }

@@ -8,6 +8,8 @@
 #include "flush/pg/test/test_database.h"
 #include "proto/test/test.h"
 
+enum { ATTEMPTS_MAX = 40 };
+
 static const struct pg_limits short_limits = {.lock_timeout_ms = 200};
 
 static int64_t count_flushers(void)
@@ -29,6 +31,17 @@ static void acquire_must_time_out(struct probe *p, const struct flush_identity *
     assert_string_equal(p->error.sqlstate, "55P03");
 }
 
+/* The first attempt ends the lock's holder. On a slow machine, the holder may outlive the lock timeout. */
+static void acquire_from_frozen(struct probe *p, const struct flush_identity *id, uint64_t term)
+{
+    probe_start_acquire(p, id, term);
+    for (unsigned attempts = 1; probe_next(p) != PROBE_ACQUIRED; attempts++) {
+        assert_string_equal(p->error.sqlstate, "55P03");
+        assert_true(attempts < (test_is_timed() ? 1 : ATTEMPTS_MAX));
+        probe_start_acquire(p, id, term);
+    }
+}
+
 TEST(the_second_acquire_ends_a_frozen_leaders_transaction)
 {
     struct probe old, new;
@@ -37,7 +50,7 @@ TEST(the_second_acquire_ends_a_frozen_leaders_transaction)
     probe_open(&new, server.dsn, 0, &short_limits);
     acquire_must_time_out(&new, &id, 2);
     assert_int_equal(old.events, old.seen); /* the first attempt ends no backend */
-    probe_acquire(&new, &id, 2);
+    acquire_from_frozen(&new, &id, 2);
     assert_int_equal(new.row.last_batch, 0);
     assert_int_equal(number("SELECT count(*) FROM wb.entry"), 0);
     probe_assert_failed(&old, FLUSH_ERROR_OUTAGE, "");
@@ -65,7 +78,7 @@ TEST(a_frozen_acquire_is_ended_too)
     }
     probe_open(&new, server.dsn, 0, &short_limits);
     acquire_must_time_out(&new, &id, 2);
-    probe_acquire(&new, &id, 2);
+    acquire_from_frozen(&new, &id, 2);
     assert_int_equal(new.row.epoch, 2);
     probe_assert_failed(&old, FLUSH_ERROR_OUTAGE, "terminating connection");
     PQfinish(holder);
@@ -100,7 +113,7 @@ TEST(a_backend_that_only_waits_is_not_ended)
     PGconn *other = PQconnectdb(server.dsn);
     PQclear(PQexec(other, "BEGIN; SELECT * FROM wb.flush_state FOR UPDATE"));
     /* Long enough for the first one to reach the lock. */
-    const struct pg_limits limits = {.lock_timeout_ms = 1500};
+    const struct pg_limits limits = {.lock_timeout_ms = 3000};
     probe_open(&second, server.dsn, 0, &limits);
     acquire_must_time_out(&second, &id, 2); /* from now on it first ends the holders of the lock */
     probe_start_acquire(&first, &id, 3);
@@ -153,7 +166,7 @@ TEST(only_the_groups_own_backends_are_ended)
     assert_int_equal(count_flushers(), 3);
     probe_open(&new, server.dsn, 0, &short_limits);
     acquire_must_time_out(&new, &mine, 2);
-    probe_acquire(&new, &mine, 2);
+    acquire_from_frozen(&new, &mine, 2);
     probe_assert_failed(&frozen, FLUSH_ERROR_OUTAGE, "");
     probe_finish(&group1, &(struct flush_heartbeat){0}, NULL);
     probe_assert_committed(&group1, 2);
@@ -193,13 +206,13 @@ TEST(a_statement_timeout_counts_like_a_lock_timeout)
     struct probe old, new;
     struct flush_identity id = probe_open_fresh(&old, server.dsn, 0, NULL);
     leave_transaction_open(&old, 2, 0);
-    struct pg_limits limits = {.lock_timeout_ms = 400, .statement_timeout_ms = 300};
+    struct pg_limits limits = {.lock_timeout_ms = 4000, .statement_timeout_ms = 3000};
     probe_open(&new, server.dsn, 0, &limits);
     unsigned attempts = 0;
     do { /* the transaction must be older than the lock_timeout */
         probe_start_acquire(&new, &id, 2);
         attempts++;
-        assert_true(attempts < 20);
+        assert_true(attempts < 5);
     } while (probe_next(&new) != PROBE_ACQUIRED);
     assert_true(attempts >= 2);
     assert_string_equal(new.error.sqlstate, "57014");
