@@ -150,7 +150,9 @@ static void kill_nodes_with_batches_in_flight(struct app *a)
     }
     sql_soon(a, TEXT("SELECT pg_terminate_backend(min(pid), 10000) %s", waiting), "t");
     sql(a, "DELETE FROM gate", "");
-    sql_soon(a, "SELECT count(*) BETWEEN 9 AND 15 FROM view", "t");
+    /* A rescue takes a late commit for a cluster that runs. */
+    sql_soon(a, "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'wbcache%'", "0");
+    sql(a, "SELECT count(*) BETWEEN 9 AND 15 FROM view", "t");
 }
 
 /* The last test: the cluster does not run after it. */
