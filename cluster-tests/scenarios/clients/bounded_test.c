@@ -369,6 +369,19 @@ static void expect_small_keys_can_be_changed(struct cluster *c)
     wbcache_close(cache);
 }
 
+static void expect_evicted_key_is_not_absent(struct wbcache *cache, uint32_t clean_keys)
+{
+    int code = WBCACHE_OK;
+    for (uint32_t i = 0; i < clean_keys && code == WBCACHE_OK; i++) {
+        char key[32];
+        void *value = NULL;
+        size_t len = (size_t)snprintf(key, sizeof key, "clean:%08" PRIu32, i);
+        code = (int)wbcache_get(cache, key, len, &value, &len, NULL);
+        free(value);
+    }
+    assert_int_equal(code, WBCACHE_DATABASE_DOWN);
+}
+
 TEST_WITH(a_full_budget_without_a_database_loses_nothing, setup, teardown)
 {
     struct bounded *b = *state;
@@ -413,6 +426,7 @@ TEST_WITH(a_full_budget_without_a_database_loses_nothing, setup, teardown)
     void *value = NULL;
     size_t len;
     assert_int_equal(wbcache_get(cache, "nowhere", 7, &value, &len, NULL), WBCACHE_NOT_FOUND);
+    expect_evicted_key_is_not_absent(cache, clean_keys);
     watch_sample(&watch);
 
     say("PostgreSQL is started again");

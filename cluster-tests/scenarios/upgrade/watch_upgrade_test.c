@@ -103,14 +103,14 @@ static void end_step(struct upgrade *u)
 }
 
 /* Does a change of @table send a notification? A session gets its own before its statement returns. */
-static bool notifies(struct app *a, const char *table)
+static bool notifies(PGconn *conn, const char *table)
 {
-    sql_run_or_fail(a->conn, "LISTEN wbcache_wb");
-    sql_run_or_fail(a->conn, "UPDATE %s SET n = n + 1 WHERE id = -1", table);
-    sql_run_or_fail(a->conn, "UNLISTEN *");
+    sql_run_or_fail(conn, "LISTEN wbcache_wb");
+    sql_run_or_fail(conn, "UPDATE %s SET n = n + 1 WHERE id = -1", table);
+    sql_run_or_fail(conn, "UNLISTEN *");
     bool own = false;
-    for (PGnotify *n; (n = PQnotifies(a->conn)) != NULL; PQfreemem(n)) {
-        own = own || n->be_pid == PQbackendPID(a->conn);
+    for (PGnotify *n; (n = PQnotifies(conn)) != NULL; PQfreemem(n)) {
+        own = own || n->be_pid == PQbackendPID(conn);
     }
     return own;
 }
@@ -180,12 +180,12 @@ static void migrate_by_hand(struct upgrade *u)
 static void raise_level(struct upgrade *u)
 {
     struct app *a = u->app;
-    assert_true(notifies(a, "ours")); /* a node may still go back */
+    assert_true(notifies(a->conn, "ours")); /* a node may still go back */
     begin_step(u, "the level rises");
     program_wbclient_or_fail(a->cluster, WORDS("upgrade", "go"), output, sizeof output);
     sql_soon(a, "SELECT count(*) FROM wb.change_state", "1");
     end_step(u);
-    assert_false(notifies(a, "ours"));
+    assert_false(notifies(a->conn, "ours"));
 }
 
 static void upgrade_triggers(struct upgrade *u)
@@ -193,12 +193,12 @@ static void upgrade_triggers(struct upgrade *u)
     struct app *a = u->app;
     program_wbclient_wait(a->cluster, "status", WORDS("OLD TRIGGERS", "SELECT wb.upgrade_triggers();"));
     sql(a, "SELECT wb.upgrade_triggers()", "some are left: * theirs:<id> (role clerk)");
-    assert_true(notifies(a, "theirs"));
+    assert_true(notifies(a->conn, "theirs"));
     begin_step(u, "the other role upgrades its triggers");
     sql_run_or_fail(u->clerk, "SELECT wb.upgrade_triggers()");
     cluster_wait(a->cluster, "no node knows of old triggers", APP_WAIT_MS, no_triggers_are_old, NULL);
     end_step(u);
-    assert_false(notifies(a, "theirs"));
+    assert_false(notifies(a->conn, "theirs"));
 }
 
 SCENARIO_DEFAULTS(.groups = "3", .old_release = true);
@@ -219,6 +219,32 @@ APP_TEST(no_change_is_missed_during_the_upgrade)
     wbcache_close(u.changer.cache);
     PQfinish(u.slow);
     PQfinish(u.clerk);
+}
+
+static bool notifications_have_ended(struct cluster *c, void *conn)
+{
+    (void)c;
+    return !notifies(conn, "ours");
+}
+
+SCENARIO(notifications_end_although_no_node_watches)
+{
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    cluster_start(c, &(struct cluster_options){.wbnode = RELEASE_FOLDER "/wbnode"});
+    program_wbclient_or_fail(c, WORDS("upgrade", "go"), output, sizeof output);
+    PGconn *conn = sql_connect_or_fail(c->database);
+    sql_run_or_fail(conn, "CREATE ROLE shop");
+    map_table(conn, "ours");
+    for (unsigned node = 1; node <= c->nodes; node++) {
+        assert_true(notifies(conn, "ours"));
+        cluster_stop_node(c, node);
+        cluster_start_node(c, node, &(struct cluster_options){.wbnode = WBNODE});
+    }
+    program_wbclient_or_fail(c, WORDS("upgrade", "go"), output, sizeof output);
+    cluster_wait(c, "the table's trigger no longer notifies", APP_WAIT_MS, notifications_have_ended, conn);
+    PQfinish(conn);
+    s->passed = true;
 }
 
 int main(int argc, char **argv)
