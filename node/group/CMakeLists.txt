@@ -5,6 +5,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
   requests/budget_wait.c
   requests/cascade_wait.c requests/transaction_internal.c requests/transaction_read.c
+  database/recent_cascades.c
   database/aside.c database/bloom.c database/change_watch.c database/database_reads.c database/expiry.c
   database/flush_driver.c database/flush_due.c database/heartbeat.c database/invalidation.c
   database/key_lease.c database/key_scan.c database/loads.c

@@ -125,6 +125,7 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
         return NO_ROOM;
     }
     list_remove(&r->blocking); /* it becomes a blocker again if it must wait again */
+    list_remove(&r->related);
     bool needs_leader = !r->stale || !(request_is_read_only(r) || r->op == GROUP_SCAN);
     if (!g->held || g->state.unproven || (needs_leader && !group_serves(g))) {
         refuse_unserved(g, r);

@@ -152,6 +152,7 @@ static void note_flushed_rows(struct group *group, const struct state_batch *bat
         quarantine_retries_on_flushed(&group->flush.retries, batch, true);
         return;
     }
+    recent_cascades_add(&group->host->siblings, batch);
     for (uint32_t i = 0; i < group->host->siblings.n; i++) {
         struct group *other = group->host->groups[i];
         quarantine_retries_on_flushed(&other->flush.retries, batch, other == group);

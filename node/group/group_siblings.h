@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "node/group/database/key_filter.h"
+#include "node/group/database/recent_cascades.h"
 #include "proto/base/list.h"
 #include "proto/limits.h"
 #include "proto/servers.h"
@@ -20,6 +21,7 @@ struct group_siblings {
     uint64_t used_ms;         /* when a group last had a request for keys */
     bool watch_rests;         /* such requests must wait */
     struct key_filter filter;
+    struct recent_cascades cascades;
     struct servers servers; /* the node's list: what its replicas, flushes and peers know */
 };
 

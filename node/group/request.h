@@ -236,15 +236,16 @@ struct group_request {
         char *refusal;            /* see group_explain_refusal; malloc'd, or NULL */
         bool loaded;              /* it has waited for a load */
         bool checks_maps;         /* unless `loaded`: it waits for a load, to notice new mappings */
-        bool writes_member;   /* it has written the key of a member, and so needs the member's collection */
-        bool awaits_tree;     /* its function needs the tree of a large value: see large_read.h */
-        bool missed;          /* it was counted as a cache miss */
-        bool load_for_order;  /* it goes on if its load fails: it needs no row, e.g. only keeps order */
-        bool follows_cascade; /* it has waited in WAIT_CASCADE, and stays a blocker during a load */
-        bool answered;        /* its answer is computed, and waits for writes to apply or for the lease */
-        bool lease_proved;    /* a barrier that was proposed after its evaluation has applied */
-        bool in_quarantine;   /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
-        uint64_t flush_index; /* WAIT_FLUSH: the flushed index that it waits for */
+        bool writes_member;    /* it has written the key of a member, and so needs the member's collection */
+        bool awaits_tree;      /* its function needs the tree of a large value: see large_read.h */
+        bool missed;           /* it was counted as a cache miss */
+        bool load_for_order;   /* it goes on if its load fails: it needs no row, e.g. only keeps order */
+        bool follows_cascade;  /* it has waited in WAIT_CASCADE, and stays a blocker during a load */
+        bool answered;         /* its answer is computed, and waits for writes to apply or for the lease */
+        bool lease_proved;     /* a barrier that was proposed after its evaluation has applied */
+        bool in_quarantine;    /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
+        uint64_t insert_index; /* of a delete that has waited for the insert of its row: see cascade_wait.h */
+        uint64_t flush_index;  /* WAIT_FLUSH: the flushed index that it waits for */
         uint64_t quarantine_changes; /* state.quarantine_changes when `in_quarantine` was set */
         struct large_id awaited_tree;
     } progress;
@@ -252,6 +253,7 @@ struct group_request {
     struct list live;       /* in request_queue.live */
     struct list load_waits; /* of struct load_wait: the loads that it waits for */
     struct list blocking;   /* in request_order.blockers, or empty */
+    struct list related;    /* in request_order.parents or .children, or empty */
 };
 
 /* The @i'th key of a read, an update or a transaction. */

@@ -10,6 +10,7 @@
 #include "proto/fields.h"
 #include "proto/maps/map_types.h"
 #include "proto/pb.h"
+#include "proto/slot.h"
 
 /* Fill in map->fields. Returns false if the definition is invalid: the key's columns must come first, all but
  * the last of them need a suffix, and no name may occur twice. */
@@ -98,6 +99,27 @@ static uint64_t map_hash_definition(const Wbmap__Map *def)
     return hash;
 }
 
+/* Is each row of @map in the slot of all its parents? Tries a row whose fields have their names as texts. */
+static bool map_shares_slots_of_parents(const struct map *map)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    struct buf key = {0}, parent = {0};
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        texts[i] = map->fields[i].name;
+    }
+    map_join_key(map, texts, &key);
+    bool shares = map->def->n_references > 0;
+    for (size_t i = 0; shares && i < map->def->n_references; i++) {
+        buf_clear(&parent);
+        map_parent_key(map, i, texts, &parent);
+        shares = parent.len > 0 &&
+                 bytes_equal(slot_hashed_part(buf_bytes(&key)), slot_hashed_part(buf_bytes(&parent)));
+    }
+    buf_deinit(&key);
+    buf_deinit(&parent);
+    return shares;
+}
+
 static bool maps_read(struct maps *maps)
 {
     const Wbmap__Maps *message =
@@ -127,6 +149,11 @@ static bool maps_read(struct maps *maps)
         }
         if (def->appends) {
             maps->any_appends = true;
+        }
+    }
+    for (const struct map *map = all; map < all + maps->n; map++) {
+        if (map->def->cascades && !map->def->appends && !map_shares_slots_of_parents(map)) {
+            maps->cascades_cross_slots = true;
         }
     }
     return true;

@@ -68,7 +68,8 @@ struct maps {
     const struct map *all;
     uint32_t n;
     bool any_appends, any_collections;
-    struct bytes encoded; /* a wbmap.Maps */
+    bool cascades_cross_slots; /* a cascade may reach a readable row that is not in the slot of its parent */
+    struct bytes encoded;      /* a wbmap.Maps */
     struct arena arena;
 };
 

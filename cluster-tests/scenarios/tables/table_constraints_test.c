@@ -141,6 +141,22 @@ APP_TEST(an_order_is_made_anew_only_after_its_cascade_so_that_a_line_by_any_fore
     all_flushed(a);
 }
 
+/* Send @pipeline to the plain port, and free it. */
+static void run_pipeline(struct app *a, struct buf *pipeline, int commands)
+{
+    char addresses[REDIS_ASK_ADDRESSES_BYTES];
+    struct redis_client plain;
+    struct reply reply;
+    redis_ask_plain_addresses(a->cluster, addresses);
+    redis_client_init(&plain, addresses, false);
+    assert_true(redis_client_connect(&plain, 0) && redis_client_send(&plain, 0, buf_bytes(pipeline)));
+    for (int i = 0; i < commands; i++) {
+        assert_true(redis_client_receive(&plain, 0, APP_WAIT_MS, &reply));
+    }
+    redis_client_deinit(&plain);
+    buf_deinit(pipeline);
+}
+
 APP_TEST(lines_in_other_slots_stay_if_they_follow_their_new_order_in_a_pipeline)
 {
     enum { ORDERS = 30 };
@@ -156,19 +172,67 @@ APP_TEST(lines_in_other_slots_stay_if_they_follow_their_new_order_in_a_pipeline)
         buf_printf(&pipeline, "DEL order:%d\r\nHSET order:%d customer Bo\r\n", i, i);
         buf_printf(&pipeline, "HSET line:%d:1 sku tea\r\nHSET line:%d:2 sku tea\r\n", i, i);
     }
-    char addresses[REDIS_ASK_ADDRESSES_BYTES];
-    struct redis_client plain;
-    struct reply reply;
-    redis_ask_plain_addresses(a->cluster, addresses);
-    redis_client_init(&plain, addresses, false);
-    assert_true(redis_client_connect(&plain, 0) && redis_client_send(&plain, 0, buf_bytes(&pipeline)));
-    for (int i = 0; i < 4 * ORDERS; i++) {
-        assert_true(redis_client_receive(&plain, 0, APP_WAIT_MS, &reply));
-    }
-    redis_client_deinit(&plain);
-    buf_deinit(&pipeline);
+    run_pipeline(a, &pipeline, 4 * ORDERS);
     all_flushed(a);
     sql(a, "SELECT count(sku) FROM line", TEXT("%d", 2 * ORDERS));
+}
+
+/* Each of the @orders has line 1 and tag 1. The table twin is a copy of those children. */
+static void map_orders_with_twins(struct app *a, int orders)
+{
+    map_orders(a, "{order:<order_id>}:line:<no>");
+    app_change(
+        a, TEXT("CREATE TABLE tag (order_id int REFERENCES orders ON DELETE CASCADE, no int, "
+                "PRIMARY KEY (order_id, no)); INSERT INTO orders SELECT generate_series(1, %d); "
+                "INSERT INTO line SELECT id, 1, 'old' FROM orders; INSERT INTO tag SELECT id, 1 FROM orders; "
+                "CREATE VIEW child AS SELECT order_id, no, sku FROM line UNION SELECT *, 'tag' FROM tag; "
+                "CREATE TABLE twin AS TABLE child; "
+                "CREATE UNIQUE INDEX ON twin (order_id, no, (sku = 'tag')); "
+                "SELECT wb.map('{order:<order_id>}:tags', 'tag', members => 'no')",
+               orders));
+}
+
+/* Append a command for the order @id, and do the same to the table twin. */
+static void append_step(struct app *a, struct buf *pipeline, int id, char step)
+{
+    int no = step == 'l' || step == 't' ? 2 : 1;
+    if (step == 'O') {
+        buf_printf(pipeline, "HSET order:%d customer Bo\r\n", id);
+    } else if (step == 'D') {
+        buf_printf(pipeline, "DEL order:%d\r\n", id);
+        sql_run_or_fail(a->conn, "DELETE FROM twin WHERE order_id = %d", id);
+    } else if (step == 'T' || step == 't') {
+        buf_printf(pipeline, "SADD {order:%d}:tags %d\r\n", id, no);
+        sql_run_or_fail(a->conn, "INSERT INTO twin VALUES (%d, %d, 'tag') ON CONFLICT DO NOTHING", id, no);
+    } else {
+        buf_printf(pipeline, "HSETNX {order:%d}:line:%d sku new\r\n", id, no);
+        sql_run_or_fail(a->conn, "INSERT INTO twin VALUES (%d, %d, 'new') ON CONFLICT DO NOTHING", id, no);
+    }
+}
+
+/* D deletes the order, and O makes it. L and T add its old line and tag, l and t new ones. */
+APP_TEST(a_pipeline_around_a_cascade_does_what_sql_does_whichever_rows_are_in_memory)
+{
+    static const char *const shapes[] = {"DOT", "DOL", "lD", "tDO", "DlO", "DOlDOL", "ltDOlt"};
+    enum { SHAPES = sizeof shapes / sizeof shapes[0], ORDERS = 4 * SHAPES };
+    struct app *a = *state;
+    map_orders_with_twins(a, ORDERS);
+    for (int id = 1; id <= ORDERS; id++) {
+        const char *shape = shapes[(id - 1) / 4];
+        if (id % 2 == 0) {
+            cache(a, TEXT("EXISTS order:%d", id), "1");
+        }
+        if (id % 4 >= 2) {
+            cache(a, TEXT("EXISTS {order:%d}:line:1 {order:%d}:line:2 {order:%d}:tags", id, id, id), "2");
+        }
+        struct buf pipeline = {0};
+        for (const char *step = shape; *step != '\0'; step++) {
+            append_step(a, &pipeline, id, *step);
+        }
+        run_pipeline(a, &pipeline, (int)strlen(shape));
+    }
+    sql_soon(a, "(TABLE twin EXCEPT TABLE child) UNION (TABLE child EXCEPT TABLE twin) ORDER BY 1", "");
+    all_flushed(a);
 }
 
 APP_TEST(an_order_cannot_be_made_anew_while_its_delete_is_refused)

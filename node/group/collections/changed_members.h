@@ -32,5 +32,10 @@ void changed_members_add_reported(struct changed_members *rows, const struct map
 /* Make @key due, if it is among @rows. */
 void changed_members_wake(struct changed_members *rows, struct bytes key);
 void changed_members_remove(struct changed_members *rows, struct changed_member *row);
+/* Does a collection still lack a change? */
+static inline bool changed_members_are_pending(const struct changed_members *rows)
+{
+    return !list_empty(&rows->due) || !list_empty(&rows->waiting);
+}
 
 #endif

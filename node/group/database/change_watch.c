@@ -285,6 +285,13 @@ void change_watch_ask_soon(struct change_watch *w)
     watch_ask_within(w, ASK_SOON_MS);
 }
 
+void change_watch_ask_from(struct change_watch *w, uint64_t from_ms)
+{
+    if (w->asked_ms < from_ms) {
+        watch_ask_within(w, from_ms - w->asked_ms);
+    }
+}
+
 static void watch_ask(struct change_watch *w, struct group_context *g, bool lease)
 {
     w->asking = true;
@@ -292,7 +299,8 @@ static void watch_ask(struct change_watch *w, struct group_context *g, bool leas
     w->asked_ms = w->groups->now_ms;
     w->asked_rows = w->rows_max != 0 ? w->rows_max : ROWS_MAX;
     w->next_at_ms = w->asked_ms + ASK_IDLE_MS;
-    const struct changes_question question = {.old_nodes = g->state.level < LEVEL_CHANGE_RECORD,
+    w->asked_with_old_nodes = g->state.level < LEVEL_CHANGE_RECORD;
+    const struct changes_question question = {.old_nodes = w->asked_with_old_nodes,
         .lease = lease,
         .seen = w->seen,
         .rows_max = w->epoch != 0 ? w->asked_rows : 0};
@@ -309,6 +317,9 @@ static uint64_t watch_ask_if_due(struct change_watch *w, struct group_context *g
     }
     if (w->asking || g == NULL) {
         return UINT64_MAX;
+    }
+    if (w->asked_with_old_nodes && g->state.level >= LEVEL_CHANGE_RECORD) {
+        watch_ask_within(w, 0); /* the end of notifications drops all copies: a new cluster has none yet */
     }
     bool asks = w->mode == WATCH_CHANGES || (w->mode == WATCH_UPGRADE && groups->all[0]->leader_ready);
     uint64_t due_ms = asks && w->next_at_ms < lease_ms ? w->next_at_ms : lease_ms;

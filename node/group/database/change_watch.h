@@ -51,7 +51,7 @@ struct change_watch {
     struct key_lease lease;
     uint64_t woken_ms; /* when a request has found it resting; 0: none has */
 
-    bool asking, asked_lease;
+    bool asking, asked_lease, asked_with_old_nodes;
     uint32_t asked_rows;
     uint64_t asked_ms;
     uint64_t next_at_ms;
@@ -79,6 +79,8 @@ bool change_watch_must_wake(const struct change_watch *w);
 void change_watch_on_answer(struct change_watch *w, const struct changes_answer *answer);
 /* The loader has news. */
 void change_watch_ask_soon(struct change_watch *w);
+/* Ask without a pause, unless the last question was sent at @from_ms or later. */
+void change_watch_ask_from(struct change_watch *w, uint64_t from_ms);
 /* Call after group_on_leader_ready. A new leader doubts its copies (invalidation.h). While the database is
  * away it cannot load them, so it uses them until the next answer; the lag is then the clock's whole time. */
 void change_watch_on_leader_ready(struct change_watch *w, uint32_t group);

@@ -3,8 +3,8 @@
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/rows/state_remake.h"
 
-/* Why the delete @e will not be flushed soon, or NULL. */
-static const char *find_delete_obstacle(const struct group_context *g, const struct state_entry *e)
+/* Why @e will not be flushed soon, in words for a delete; or NULL. */
+static const char *find_flush_obstacle(const struct group_context *g, const struct state_entry *e)
 {
     const struct state_quarantine *q = state_entry_quarantine(e);
     if (q != NULL && q->refused_version == e->version && state_entry_batch(e) == NULL) {
@@ -19,16 +19,8 @@ static const char *find_delete_obstacle(const struct group_context *g, const str
     return NULL;
 }
 
-static void wait_for_delete(struct request_order *o, struct group_request *r, const struct state_entry *e)
+static void wait_for_flush(struct request_order *o, struct group_request *r, const struct state_entry *e)
 {
-    const char *obstacle = find_delete_obstacle(o->context, e);
-    if (obstacle != NULL) {
-        group_explain_refusal(r,
-            "a delete in %s cascades, so its key can be written again only after the flush, but %s",
-            state_entry_row(e)->map->def->sql_table, obstacle);
-        request_finish(r, STATUS_DATABASE_DOWN, r->progress.refusal);
-        return;
-    }
     if (state_entry_queued(e) && e->pin->queued.first_dirty > o->queue->cascades_index) {
         o->queue->cascades_index = e->pin->queued.first_dirty;
     }
@@ -36,10 +28,96 @@ static void wait_for_delete(struct request_order *o, struct group_request *r, co
     request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades);
 }
 
-static bool is_pending_cascade(struct transaction *t, const struct pending_write *w)
+static void wait_for_delete(struct request_order *o, struct group_request *r, const struct state_entry *e)
 {
-    const struct map *map = w->value == NULL ? transaction_map(t, w->key) : NULL;
-    return map != NULL && map_starts_cascades(map);
+    const char *obstacle = find_flush_obstacle(o->context, e);
+    if (obstacle != NULL) {
+        group_explain_refusal(r,
+            "a delete in %s cascades, so its key can be written again only after the flush, but %s",
+            state_entry_row(e)->map->def->sql_table, obstacle);
+        request_finish(r, STATUS_DATABASE_DOWN, r->progress.refusal);
+        return;
+    }
+    wait_for_flush(o, r, e);
+}
+
+/* Let the request of @t wait if a delete of @key, which it writes, has yet to cascade, or to settle. */
+static bool wait_for_cascade(struct request_order *o, struct transaction *t, struct bytes key)
+{
+    struct group_siblings *siblings = t->context->siblings;
+    struct group_request *r = t->request;
+    const struct key_lookup *k = transaction_lookup(t, key);
+    if (k->pending != NULL ? k->pending->value != NULL : k->state == KEY_PRESENT) {
+        return false;
+    }
+    if (k->pending != NULL) {
+        request_order_postpone(o, r, REQUEST_WAIT_OVERLAY, &k->pending->proposal->readers);
+    } else if (state_entry_awaits_cascade(k->entry)) {
+        wait_for_delete(o, r, k->entry);
+    } else if (siblings != NULL && recent_cascades_await(&siblings->cascades, key)) {
+        r->progress.follows_cascade = true;
+        request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+static bool map_has_cached_children(const struct map *map)
+{
+    for (const struct map *child = map->owner->all; child < map->owner->all + map->owner->n; child++) {
+        if (child->def->cascades && child->def->writes) {
+            for (size_t i = 0; i < child->def->n_references; i++) {
+                if (child->def->references[i]->parent == map->def->id) {
+                    return true;
+                }
+            }
+        }
+    }
+    return false;
+}
+
+/* Let the request of @t wait if the database may not have the row @key yet, which it deletes. Writes that
+ * come during the wait do not prolong it. */
+static bool wait_for_insert(
+    struct request_order *o, struct transaction *t, const struct map *map, struct bytes key)
+{
+    const struct state *s = &t->context->state;
+    struct group_request *r = t->request;
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const struct state_row *row = k->entry != NULL && k->entry->has_value ? state_entry_row(k->entry) : NULL;
+    bool inserts = row != NULL && ((row->changed | row->batched) & (CHANGED_MADE | CHANGED_BARE)) != 0;
+    bool pending = k->pending != NULL && k->pending->value != NULL && !r->progress.follows_cascade;
+    if (!(inserts || pending) || !map_has_cached_children(map)) {
+        return false;
+    }
+    r->progress.follows_cascade = true;
+    if (pending) {
+        request_order_postpone(o, r, REQUEST_WAIT_OVERLAY, &k->pending->proposal->readers);
+        return true;
+    }
+    if (r->progress.insert_index == 0) {
+        r->progress.insert_index = s->applied_index;
+    }
+    if (state_passed_index(s) >= r->progress.insert_index ||
+        find_flush_obstacle(t->context, k->entry) != NULL) {
+        return false;
+    }
+    wait_for_flush(o, r, k->entry);
+    return true;
+}
+
+static bool write_must_wait(struct request_order *o, struct transaction *t, const struct transaction_write *w)
+{
+    const struct map *map = transaction_map(t, w->key);
+    if (map == NULL) {
+        return false;
+    }
+    if (request_order_wait_for_related(o, t->request, map, w->value == NULL)) {
+        return true;
+    }
+    return map_starts_cascades(map) &&
+           (w->value != NULL ? wait_for_cascade(o, t, w->key) : wait_for_insert(o, t, map, w->key));
 }
 
 bool cascade_wait_if_needed(struct request_order *o, struct transaction *t)
@@ -49,16 +127,7 @@ bool cascade_wait_if_needed(struct request_order *o, struct transaction *t)
         return false;
     }
     for (const struct transaction_write *w = t->writes.all; w < t->writes.all + t->writes.n; w++) {
-        if (w->value == NULL) {
-            continue;
-        }
-        const struct key_lookup *k = transaction_lookup(t, w->key);
-        if (k->pending != NULL && is_pending_cascade(t, k->pending)) {
-            request_order_postpone(o, t->request, REQUEST_WAIT_OVERLAY, &k->pending->proposal->readers);
-            return true;
-        }
-        if (k->pending == NULL && state_entry_awaits_cascade(k->entry)) {
-            wait_for_delete(o, t->request, k->entry);
+        if (write_must_wait(o, t, w)) {
             return true;
         }
     }

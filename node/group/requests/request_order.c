@@ -14,6 +14,8 @@ void request_order_init(struct request_order *o, struct request_queue *queue)
     o->misses = 0;
     for (int i = 0; i < BLOCKER_LISTS; i++) {
         list_init(&o->blockers[i]);
+        list_init(&o->parents[i]);
+        list_init(&o->children[i]);
     }
 }
 
@@ -85,6 +87,47 @@ void request_order_postpone(
 {
     request_move(r, state, list);
     add_blocker(o, r);
+}
+
+/* ---- Parents and children ---- */
+
+/* The write @r waits for the load of its only key, which is of @map (may be NULL). */
+static void add_related(struct request_order *o, struct group_request *r, const struct map *map)
+{
+    if (map == NULL || !(map_starts_cascades(map) || map->def->cascades)) {
+        return;
+    }
+    struct list *list = &(map_starts_cascades(map) ? o->parents : o->children)[r->conn_id % BLOCKER_LISTS];
+    struct list *place = list;
+    while (place->prev != list &&
+           list_entry(place->prev, struct group_request, related)->progress.number > r->progress.number) {
+        place = place->prev;
+    }
+    list_insert_before(&r->related, place);
+}
+
+static bool wait_behind_related(struct request_order *o, struct group_request *r, struct list *lists)
+{
+    list_for_each (it, next, &lists[r->conn_id % BLOCKER_LISTS]) {
+        struct group_request *other = list_entry(it, struct group_request, related);
+        if (other->progress.number > r->progress.number) {
+            break;
+        }
+        if (other->conn_id == r->conn_id) {
+            r->progress.load_for_order = true;
+            wait_behind(o, r, other);
+            return true;
+        }
+    }
+    return false;
+}
+
+bool request_order_wait_for_related(
+    struct request_order *o, struct group_request *r, const struct map *map, bool deletes)
+{
+    bool starts_cascade = deletes && map_starts_cascades(map);
+    return ((starts_cascade || map->def->cascades) && wait_behind_related(o, r, o->parents)) ||
+           (starts_cascade && wait_behind_related(o, r, o->children));
 }
 
 /* ---- Which loads a request waits for ---- */
@@ -259,7 +302,7 @@ static bool wait_for_load(struct loads *loads, struct group_request *r, struct b
 }
 
 /* May @r, which waits for the load of its only key, then have to wait for a cascade (cascade_wait.h)? The
- * delete may be unflushed, or may be an earlier request that waits for the same load. */
+ * delete may be unflushed or just flushed, or may be an earlier request that waits for the same load. */
 static bool request_may_follow_cascade(const struct group_context *g, const struct group_request *r)
 {
     if (r->n != 1 || request_is_read_only(r)) {
@@ -269,6 +312,7 @@ static bool request_may_follow_cascade(const struct group_context *g, const stru
     const struct map *map = maps_find(g->state.maps, key);
     return map != NULL && map_starts_cascades(map) &&
            (state_entry_awaits_cascade(state_find(&g->state, key)) ||
+               (g->siblings != NULL && recent_cascades_await(&g->siblings->cascades, key)) ||
                earlier_request_waits_for_load(g, key, r));
 }
 
@@ -326,6 +370,8 @@ static bool wait_for_loads(
     if (!r->stale && (r->n > 1 || has_member || request_has_open_keys(r) || r->progress.follows_cascade ||
                          request_may_follow_cascade(g, r) || find_blocker(o, r) != NULL)) {
         add_blocker(o, r);
+    } else if (!request_is_read_only(r)) {
+        add_related(o, r, maps_find(g->state.maps, request_key(r, 0)));
     }
     return true;
 }

@@ -2,7 +2,7 @@
  * Pure.
  *
  * Example: a connection sends GET a, then SET a. The GET misses and waits for the database. The SET has
- * nothing to wait for, but must not run first. Two rules prevent that:
+ * nothing to wait for, but must not run first. These rules keep the order:
  *
  *   - A request waits for a load of its key if an earlier request of its connection waits for that load. That
  *     holds even for a blind write, and even if another connection has written the key meanwhile.
@@ -10,7 +10,9 @@
  *     already, and a later request for that key would overtake. Nor does it protect a request that waits for
  *     the version of a pending write, one that waits or may wait for a cascade, or one that may add keys.
  *     Such a request is a *blocker*: all later requests of its connection wait behind it, whatever their keys
- *     are, and are blockers themselves. */
+ *     are, and are blockers themselves.
+ *   - A cascade ties different keys together: in HSET line, DEL order, the line must be logged first. So a
+ *     delete that cascades does not overtake the write of a child, nor that write one of a parent. */
 #ifndef WB_NODE_REQUEST_ORDER_H
 #define WB_NODE_REQUEST_ORDER_H
 
@@ -24,7 +26,10 @@ struct request_order {
     struct group_context *context;
     struct request_queue *queue;
     struct list blockers[BLOCKER_LISTS]; /* of group_request.blocking, by the connection's id */
-    uint64_t misses;                     /* requests that had to wait for a key */
+    /* Of group_request.related, likewise, and by rising number: the writes that wait for a load without being
+     * blockers, in tables where cascades start, and in other tables that cascades reach. */
+    struct list parents[BLOCKER_LISTS], children[BLOCKER_LISTS];
+    uint64_t misses; /* requests that had to wait for a key */
 };
 
 void request_order_init(struct request_order *o, struct request_queue *queue);
@@ -37,6 +42,10 @@ bool request_order_wait_for_keys(
 /* Can @r use its @i'th key, whose lookup is @k, without a load and without the delete of an expired value? */
 bool request_order_key_is_ready(
     const struct group_context *g, const struct group_request *r, uint32_t i, const struct key_lookup *k);
+
+/* @r is about to write or to delete a row of @map. Returns true if it waits instead, by the third rule. */
+bool request_order_wait_for_related(
+    struct request_order *o, struct group_request *r, const struct map *map, bool deletes);
 
 /* Let @r wait in @state and @list, to be evaluated anew later. Until then it is a blocker. */
 void request_order_postpone(

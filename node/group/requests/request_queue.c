@@ -50,6 +50,7 @@ void request_queue_submit(struct request_queue *q, struct group_request *r)
     r->progress = (struct request_progress){.queue = q, .state = REQUEST_READY, .number = ++q->last_number};
     list_init(&r->load_waits);
     list_init(&r->blocking);
+    list_init(&r->related);
     list_push_back(&q->live, &r->live);
     list_push_back(q->held_from == 0 ? &q->ready.requests : &q->held, &r->link);
 }
@@ -141,6 +142,7 @@ void request_finish(struct group_request *r, enum status status, const char *mes
     list_remove(&r->link);
     list_remove(&r->live);
     list_remove(&r->blocking);
+    list_remove(&r->related);
     loads_forget_request(r);
     added_keys_drop(r, &q->added_keys_bytes);
     if (status != STATUS_OK && status != STATUS_NOT_FLUSHED && status != STATUS_CONDITION_FAILED &&
@@ -353,8 +355,8 @@ static void request_time_out(struct group_request *r)
     } else if (state == REQUEST_WAIT_CASCADE) {
         request_queue_review_cascades(r->progress.queue); /* release the later requests of its connection */
         request_finish(r, STATUS_TIMEOUT,
-            "a key is written again after a delete that cascades, and the database did not finish that "
-            "delete in time");
+            "a delete that cascades is flushed apart from the other writes of its key, and the database did "
+            "not finish in time");
     } else if (state == REQUEST_WAIT_BUDGET && !request_is_read_only(r)) {
         request_finish(r, STATUS_OVERLOADED, NULL);
     } else if (state == REQUEST_PAUSED) {
@@ -374,6 +376,9 @@ static void check_deadlines(struct request_queue *q)
     }
     if (g->now_ms >= q->deadline_check_at_ms) {
         q->deadline_check_at_ms = g->now_ms + DEADLINE_CHECK_MS;
+        if (group_flush_error(g) != NULL) {
+            request_queue_review_cascades(q); /* no log entry tells of an outage */
+        }
         list_for_each (it, next, &q->live) {
             struct group_request *r = list_entry(it, struct group_request, live);
             bool renewed = r->progress.number > q->first_served && request_renew(r, g->now_ms);

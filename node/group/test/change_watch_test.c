@@ -86,6 +86,7 @@ static int setup(void **state)
     fixture_init(&w->f, 0, false, true);
     group_host_init(&w->host, NULL, NULL);
     group_host_add(&w->host, w->f.group);
+    w->f.group->context.state.level = LEVEL_CHANGE_RECORD;
     w->host.watch.mode = WATCH_CHANGES;
     w->host.watch.rows_max = ROWS_MAX;
     w->host.watch.rest_after_ms = UINT32_MAX;
@@ -410,4 +411,84 @@ TEST(all_small_sets_of_transactions_behave_like_bits)
             }
         }
     }
+}
+
+WATCH_TEST(a_node_without_triggers_asks_at_once_when_the_level_ends_the_notifications)
+{
+    struct world *w = *state;
+    w->f.group->context.state.level = LEVEL_RELEASE_0_3;
+    w->answer = (struct changes_answer){.notifies = true};
+    tell(w, 10, 5, NULL, 0);
+    pass(w, 100);
+    assert_false(w->host.watch.asking);
+    w->f.group->context.state.level = LEVEL_CHANGE_RECORD;
+    pass(w, 1);
+    assert_true(w->host.watch.asking);
+}
+
+/* ---- Cascades ---- */
+
+/* Flush a delete of user:1, during a question that is too early for its cascade, and @set the key again. */
+static void remake_parent(struct world *w, struct call *set)
+{
+    struct fixture *f = &w->f;
+    tables_begin(f, (struct test_table[]){{.prefix = "user:", .fields = "name2"},
+                        {.prefix = "post:", .fields = "user2", .has_parent = true}, {0}});
+    call_init_update(set, "del user:1");
+    call_submit(f, set);
+    loader_answer_row(f, "name Ann", 0);
+    call_end(f, set, STATUS_OK, NULL);
+    assert_sends(f, "user:1 deleted;");
+    await_question(w);
+    settle_batches(f);
+    call_init_update(set, "set user:1 name Bo");
+    call_submit(f, set);
+    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    tell(w, 10, 5, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_false(set->done);
+    pass(w, 1);
+    assert_true(w->host.watch.asking);
+}
+
+static void assert_done_after(struct world *w, struct call *call, uint64_t not_yet_ms)
+{
+    pass(w, not_yet_ms);
+    fixture_commit(&w->f, UINT32_MAX);
+    assert_false(call->done);
+    pass(w, 20);
+    call_end(&w->f, call, STATUS_OK, NULL);
+}
+
+WATCH_TEST(a_parent_is_written_again_when_the_watch_has_reported_its_cascade)
+{
+    struct world *w = *state;
+    struct call set;
+    remake_parent(w, &set);
+    tell(w, 11, 5, (struct change[]){change(10, "post:1")}, 1);
+    call_end(&w->f, &set, STATUS_OK, NULL);
+}
+
+WATCH_TEST(a_parent_waits_for_the_promise_if_another_node_may_lead_its_children)
+{
+    static struct fixture follower;
+    struct world *w = *state;
+    struct call set;
+    remake_parent(w, &set);
+    fixture_init(&follower, 1, false, false);
+    group_host_add(&w->host, follower.group);
+    group_on_leader_ended(follower.group);
+    tell(w, 11, 5, NULL, 0);
+    assert_done_after(w, &set, WATCH_PROMISE_MS - 10);
+    list_remove(&follower.group->context.awake_link);
+    w->host.siblings.n = 1;
+    follower.group->context.siblings = NULL;
+    fixture_deinit(&follower);
+}
+
+WATCH_TEST(a_parent_does_not_wait_long_for_a_silent_watch)
+{
+    struct call set;
+    remake_parent(*state, &set);
+    assert_done_after(*state, &set, 1990);
 }

@@ -370,6 +370,80 @@ CASCADE_TEST(a_child_does_not_overtake_a_delete_and_a_write_that_wait_for_their_
     assert_sends(f, "user:1 made name=Bo;post:1 made bare user=1;");
 }
 
+CASCADE_TEST(a_delete_does_not_overtake_a_child_that_waits_for_its_row)
+{
+    struct call child, del;
+    load(f, "user:1", "name Ann");
+    load(f, "user:2", "name Al");
+    submit(f, &child, "set post:1 user 1");
+    update_now(f, "set user:2 name Cy", STATUS_OK, NULL);
+    submit(f, &del, "del user:1");
+    assert_false(del.done);
+    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    call_end(f, &del, STATUS_OK, NULL);
+    assert_sends(f, "user:2 name=Cy;post:1 made user=1;user:1 deleted;");
+}
+
+CASCADE_TEST(a_child_does_not_overtake_a_delete_that_waits_for_its_row)
+{
+    struct call del, child;
+    load(f, "post:1", NULL);
+    submit(f, &del, "del user:1");
+    submit(f, &child, "set post:1 user 1");
+    assert_false(child.done);
+    loader_answer_row(f, "name Ann", group_state(f->group)->last_batch);
+    call_end(f, &child, STATUS_OK, NULL);
+    assert_sends(f, "user:1 deleted;post:1 made user=1 waits;");
+}
+
+CASCADE_TEST(a_read_does_not_overtake_a_write_that_loads_a_row_with_an_unflushed_delete)
+{
+    struct call set, read;
+    load(f, "post:1", "user 1");
+    delete_user(f);
+    struct state_row *row = state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
+    row->needs_reload = true;
+    submit(f, &set, "set user:1 name Bo");
+    assert_int_equal(set.r.progress.state, REQUEST_WAIT_LOAD);
+    call_begin(f, &read, "get post:1");
+    assert_int_equal(read.r.progress.state, REQUEST_WAIT_LOAD);
+    row->needs_reload = false;
+    group_on_leader_ended(f->group);
+}
+
+static void delete_new_parent(struct fixture *f, struct call *del)
+{
+    load(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    submit(f, del, "del user:1");
+    assert_string_equal(f->sent_rows, "user:1 made name=Bo;");
+    assert_false(del->done);
+}
+
+CASCADE_TEST(a_delete_waits_for_the_insert_of_its_row_so_that_it_reaches_the_children)
+{
+    struct call del;
+    delete_new_parent(f, &del);
+    settle_batches(f);
+    fixture_turn(f);
+    loader_answer_row(f, "name Bo", group_state(f->group)->last_batch);
+    fixture_commit(f, UINT32_MAX);
+    fixture_turn(f);
+    call_end(f, &del, STATUS_OK, NULL);
+    assert_sends(f, "user:1 deleted;");
+}
+
+CASCADE_TEST(a_delete_stops_waiting_for_the_insert_when_the_database_goes_away)
+{
+    struct call del;
+    delete_new_parent(f, &del);
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "failed");
+    fixture_pass(f, 100);
+    fixture_turn(f);
+    call_end(f, &del, STATUS_OK, NULL);
+}
+
 CASCADE_TEST(a_write_to_an_old_child_inserts_it_after_the_cascade)
 {
     load(f, "post:1", "user 1");
