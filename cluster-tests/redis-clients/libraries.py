@@ -157,8 +157,11 @@ FOR_CLUSTERS = [
 
 def await_rounds(libraries, when):
     wanted = {library: library.good + ROUNDS for library in libraries}
-    until = time.monotonic() + PATIENCE_S
+    lacking = until = None
     while True:
+        before, lacking = lacking, sum(max(0, wanted[library] - library.good) for library in libraries)
+        if lacking != before:
+            until = time.monotonic() + PATIENCE_S
         late = [library.name for library in libraries if library.good < wanted[library]]
         for library in libraries:
             assert not library.failure, "%s, %s: %r" % (library.name, when, library.failure)

@@ -134,6 +134,13 @@ static void replace_word(struct generator *g, struct step *step, uint32_t at)
     step->args[at] = bytes_copy(g->out->arena, bytes_from_text(PICK(g, with)));
 }
 
+/* Does @command take a word more than in the reference? scripts/valkey.resp compares that word. */
+static bool has_option_of_valkey(struct bytes command)
+{
+    return (command.len == 5 && strncasecmp((const char *)command.data, "ZRANK", 5) == 0) ||
+           (command.len == 8 && strncasecmp((const char *)command.data, "ZREVRANK", 8) == 0);
+}
+
 /* Remove, add or change a word. Keys are not changed, because another key would have another slot. */
 static void corrupt(struct generator *g, struct step *step)
 {
@@ -146,6 +153,9 @@ static void corrupt(struct generator *g, struct step *step)
         break;
     case 1:
         generator_add_text(g, step, generator_chance(g, 50) ? "0" : "extra");
+        if (has_option_of_valkey(step->args[0])) {
+            step->n--;
+        }
         break;
     case 2:
         if (at > 0 && !generator_is_own_key(g, step->args[at])) {

@@ -120,6 +120,29 @@ static bool map_shares_slots_of_parents(const struct map *map)
     return shares;
 }
 
+static bool map_is_written_child_of(const struct map *child, const struct map *parent)
+{
+    for (size_t i = 0; child->def->cascades && child->def->writes && i < child->def->n_references; i++) {
+        if (child->def->references[i]->parent == parent->def->id) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void maps_note_cascades(struct maps *maps, struct map *map)
+{
+    for (uint32_t i = 0; map_starts_cascades(map) && !map->has_children && i < maps->n; i++) {
+        map->has_children = map_is_written_child_of(&maps->all[i], map);
+    }
+    if (map->has_children && map->def->sql_expires != NULL) {
+        maps->any_parents_expire = true;
+    }
+    if (map->def->cascades && !map->def->appends && !map_shares_slots_of_parents(map)) {
+        maps->cascades_cross_slots = true;
+    }
+}
+
 static bool maps_read(struct maps *maps)
 {
     const Wbmap__Maps *message =
@@ -151,10 +174,8 @@ static bool maps_read(struct maps *maps)
             maps->any_appends = true;
         }
     }
-    for (const struct map *map = all; map < all + maps->n; map++) {
-        if (map->def->cascades && !map->def->appends && !map_shares_slots_of_parents(map)) {
-            maps->cascades_cross_slots = true;
-        }
+    for (uint32_t i = 0; i < maps->n; i++) {
+        maps_note_cascades(maps, &all[i]);
     }
     return true;
 }

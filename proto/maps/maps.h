@@ -56,6 +56,7 @@ struct map {
     uint64_t field_bits;  /* the bits of all fields together */
     uint64_t sum_bits;    /* of the fields whose writes are sums (sums.h) */
     bool needs_old_texts; /* some field does: see merge_needs_old_text */
+    bool has_children;    /* its deletes cascade to a mapping that is written, and that references it */
     size_t added_bytes;   /* the most that key columns and initial values add to a new hash */
     uint64_t hash;        /* of `def` */
     /* Only in a mapping of collections: the pattern of their keys. It has no fields but those of the key. */
@@ -68,6 +69,7 @@ struct maps {
     const struct map *all;
     uint32_t n;
     bool any_appends, any_collections;
+    bool any_parents_expire;   /* a mapping has_children, and an expiry */
     bool cascades_cross_slots; /* a cascade may reach a readable row that is not in the slot of its parent */
     struct bytes encoded;      /* a wbmap.Maps */
     struct arena arena;
@@ -188,6 +190,11 @@ const struct map_field *map_find_column(const struct map *map, struct bytes key,
 /* Is the score or value of @map (may be NULL) in highest or lowest? Then a write must reach the table even if
  * it equals the copy: the row may have another value by then. */
 bool map_compares_value(const struct map *map);
+/* Must a member of @map (may be NULL) be inserted even if the copy has it? A cascade may have deleted it. */
+static inline bool map_reinserts_members(const struct map *map)
+{
+    return map != NULL && map->def->cascades && map->def->writes && map->def->creates;
+}
 /* Get the text from which an increment of that column counts if @key has no row. Returns false if there is
  * none. Without `creates` there is none: the increment then needs a row whose value is NULL. */
 bool map_initial_text(const struct map *map, struct bytes key, struct bytes name, struct bytes *text);

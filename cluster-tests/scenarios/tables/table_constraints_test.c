@@ -235,6 +235,46 @@ APP_TEST(a_pipeline_around_a_cascade_does_what_sql_does_whichever_rows_are_in_me
     all_flushed(a);
 }
 
+APP_TEST(an_order_that_expires_before_its_first_flush_takes_its_lines_along)
+{
+    struct app *a = *state;
+    map_orders(a, "{order:<order_id>}:line:<no>");
+    app_change(a, "ALTER TABLE orders ADD until timestamptz; SELECT wb.map('order:<id>', 'orders', "
+                  "fields => '{customer}', expires => 'until', replaces => true)");
+    transaction(a, "order:7",
+        WORDS("HSET order:7 customer Ann", "HSET {order:7}:line:1 sku tea", "PEXPIRE order:7 5"), "1 1 1");
+    all_flushed(a);
+    transaction(a, "order:8",
+        WORDS("HSET order:8 customer Ann", "HSET {order:8}:line:1 sku tea", "PEXPIRE order:8 1"), "1 1 1");
+    cache_soon(a, "HSETNX order:8 customer Bo", "1");
+    sql_soon(a, "SELECT id, customer, sku FROM orders LEFT JOIN line ON id = order_id", "8|Bo|NULL");
+    all_flushed(a);
+}
+
+APP_TEST(members_that_a_cascade_has_deleted_unnoticed_are_inserted_again)
+{
+    struct app *a = *state;
+    map_orders(a, "line:<order_id>:<no>");
+    static const char *const options[] = {"", ", score => 'n'", ", value => 'n'"};
+    for (int i = 0; i < 3; i++) {
+        app_change(a, TEXT("CREATE TABLE t%d (id int REFERENCES orders ON DELETE CASCADE, m int, "
+                           "n int NOT NULL DEFAULT 9, PRIMARY KEY (id, m)); "
+                           "SELECT wb.map('t%d:<id>', 't%d', members => 'm', watch => false%s)",
+                          i, i, i, options[i]));
+    }
+    for (int life = 1; life <= 2; life++) {
+        const char *added = life == 1 ? "1" : "[01]";
+        cache(a, "HSET order:7 customer Ann", "1");
+        cache(a, "SADD t0:7 1 1", added);
+        cache(a, "SADD t0:7 1 2 1", added);
+        cache(a, "ZADD t1:7 5 1", added);
+        cache(a, "HSET t2:7 1 6", added);
+        all_flushed(a);
+        sql(a, "TABLE t0 UNION TABLE t1 UNION TABLE t2 ORDER BY n, m", "7|1|5 7|1|6 7|1|9 7|2|9");
+        cache(a, "DEL order:7", "1");
+    }
+}
+
 APP_TEST(an_order_cannot_be_made_anew_while_its_delete_is_refused)
 {
     struct app *a = *state;

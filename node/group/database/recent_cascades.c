@@ -26,10 +26,13 @@ void recent_cascades_add(struct group_siblings *groups, const struct state_batch
 bool recent_cascades_await(struct recent_cascades *c, struct bytes key)
 {
     uint64_t flushed_ms = c->newest_ms > c->settled_ms ? *cascade_bucket(c, key) : 0;
-    if (flushed_ms > c->awaited_ms) {
+    if (flushed_ms <= c->settled_ms) {
+        return false;
+    }
+    if (c->awaited_ms == 0 || flushed_ms < c->awaited_ms) {
         c->awaited_ms = flushed_ms;
     }
-    return flushed_ms > c->settled_ms;
+    return true;
 }
 
 /* How old must a cascade be to have settled? */
@@ -58,18 +61,17 @@ bool recent_cascades_turn(struct change_watch *watch)
     if (c->settled_ms >= c->newest_ms) {
         return false;
     }
-    bool awaited = recent_cascades_are_awaited(c);
+    uint64_t age_ms = find_settling_age_ms(watch);
     if (watch->known_ms == 0) { /* nothing is watched */
         c->settled_ms = c->newest_ms;
-        return awaited;
+    } else if (watch->groups->now_ms > c->settled_ms + age_ms) {
+        c->settled_ms = watch->groups->now_ms - age_ms;
     }
-    if (awaited) {
+    if (c->awaited_ms > c->settled_ms) {
         change_watch_ask_from(watch, c->awaited_ms);
-    }
-    uint64_t age_ms = find_settling_age_ms(watch);
-    if (watch->groups->now_ms <= c->settled_ms + age_ms) {
         return false;
     }
-    c->settled_ms = watch->groups->now_ms - age_ms;
+    bool awaited = recent_cascades_are_awaited(c);
+    c->awaited_ms = 0;
     return awaited;
 }

@@ -19,7 +19,7 @@ enum { CASCADE_BUCKETS = 2048 };
 struct recent_cascades {
     uint64_t flushed_ms[CASCADE_BUCKETS]; /* of the newest such delete, by the hash of its key */
     uint64_t newest_ms;
-    uint64_t awaited_ms; /* the newest for which a request has waited */
+    uint64_t awaited_ms; /* the oldest for which a request waits; 0: there is none */
     uint64_t settled_ms; /* all up to this time have settled */
 };
 
@@ -29,7 +29,7 @@ void recent_cascades_add(struct group_siblings *groups, const struct state_batch
 bool recent_cascades_await(struct recent_cascades *c, struct bytes key);
 static inline bool recent_cascades_are_awaited(const struct recent_cascades *c)
 {
-    return c->awaited_ms > c->settled_ms;
+    return c->awaited_ms != 0;
 }
 /* Call after the turn of @watch. Returns whether requests that wait should be evaluated again. */
 bool recent_cascades_turn(struct change_watch *watch);

@@ -69,14 +69,16 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
         return false;
     }
     struct bytes texts[MAP_FIELDS_MAX];
-    bool inserts = (r->changed_columns & CHANGED_MADE) != 0 &&
-                   list_empty(&state_entry_row(state_find(&g->state, r->row.key))->undone);
+    const struct state_row *row = state_entry_row(state_find(&g->state, r->row.key));
+    bool inserts = (r->changed_columns & CHANGED_MADE) != 0 && list_empty(&row->undone);
+    uint64_t version =
+        row->commanded != 0 && row->commanded < r->row.version ? row->commanded : r->row.version;
     map_split_value(r->map, r->row.key, r->row.value, texts);
     for (size_t i = 0; i < r->map->def->n_references; i++) {
         const struct group_context *owner =
             map_parent_key(r->map, i, texts, key) ? group_of_key(g, buf_bytes(key)) : NULL;
-        if (owner != NULL && state_remake_holds_child(state_find(&owner->state, buf_bytes(key)),
-                                 r->row.version, inserts, owner == g)) {
+        if (owner != NULL && state_remake_holds_child(
+                                 state_find(&owner->state, buf_bytes(key)), version, inserts, owner == g)) {
             return true;
         }
     }

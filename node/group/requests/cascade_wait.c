@@ -19,11 +19,15 @@ static const char *find_flush_obstacle(const struct group_context *g, const stru
     return NULL;
 }
 
-static void wait_for_flush(struct request_order *o, struct group_request *r, const struct state_entry *e)
+static void hurry_flush(struct request_order *o, const struct state_entry *e)
 {
     if (state_entry_queued(e) && e->pin->queued.first_dirty > o->queue->cascades_index) {
         o->queue->cascades_index = e->pin->queued.first_dirty;
     }
+}
+
+static void postpone_for_cascade(struct request_order *o, struct group_request *r)
+{
     r->progress.follows_cascade = true;
     request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades);
 }
@@ -38,7 +42,8 @@ static void wait_for_delete(struct request_order *o, struct group_request *r, co
         request_finish(r, STATUS_DATABASE_DOWN, r->progress.refusal);
         return;
     }
-    wait_for_flush(o, r, e);
+    hurry_flush(o, e);
+    postpone_for_cascade(o, r);
 }
 
 /* Let the request of @t wait if a delete of @key, which it writes, has yet to cascade, or to settle. */
@@ -55,56 +60,64 @@ static bool wait_for_cascade(struct request_order *o, struct transaction *t, str
     } else if (state_entry_awaits_cascade(k->entry)) {
         wait_for_delete(o, r, k->entry);
     } else if (siblings != NULL && recent_cascades_await(&siblings->cascades, key)) {
-        r->progress.follows_cascade = true;
-        request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades);
+        postpone_for_cascade(o, r);
     } else {
         return false;
     }
     return true;
 }
 
-static bool map_has_cached_children(const struct map *map)
+static bool columns_may_insert(uint64_t changed_columns)
 {
-    for (const struct map *child = map->owner->all; child < map->owner->all + map->owner->n; child++) {
-        if (child->def->cascades && child->def->writes) {
-            for (size_t i = 0; i < child->def->n_references; i++) {
-                if (child->def->references[i]->parent == map->def->id) {
-                    return true;
-                }
-            }
-        }
+    return (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
+}
+
+bool cascade_await_insert(struct request_order *o, const struct state_entry *e)
+{
+    const struct state_row *row = e != NULL && e->has_value ? state_entry_row(e) : NULL;
+    if (row == NULL || !row->map->has_children || !columns_may_insert(row->changed | row->batched) ||
+        !(state_entry_queued(e) || state_entry_batch(e) != NULL) ||
+        find_flush_obstacle(o->context, e) != NULL) {
+        return false;
     }
-    return false;
+    hurry_flush(o, e);
+    return true;
 }
 
 /* Let the request of @t wait if the database may not have the row @key yet, which it deletes. Writes that
  * come during the wait do not prolong it. */
-static bool wait_for_insert(
-    struct request_order *o, struct transaction *t, const struct map *map, struct bytes key)
+static bool wait_for_insert(struct request_order *o, struct transaction *t, struct bytes key)
 {
     const struct state *s = &t->context->state;
     struct group_request *r = t->request;
     const struct key_lookup *k = transaction_lookup(t, key);
-    const struct state_row *row = k->entry != NULL && k->entry->has_value ? state_entry_row(k->entry) : NULL;
-    bool inserts = row != NULL && ((row->changed | row->batched) & (CHANGED_MADE | CHANGED_BARE)) != 0;
-    bool pending = k->pending != NULL && k->pending->value != NULL && !r->progress.follows_cascade;
-    if (!(inserts || pending) || !map_has_cached_children(map)) {
-        return false;
-    }
-    r->progress.follows_cascade = true;
-    if (pending) {
+    if (k->pending != NULL && k->pending->value != NULL && !r->progress.follows_cascade &&
+        columns_may_insert(overlay_changed_columns(&t->context->overlay, k->pending))) {
+        r->progress.follows_cascade = true;
         request_order_postpone(o, r, REQUEST_WAIT_OVERLAY, &k->pending->proposal->readers);
         return true;
     }
-    if (r->progress.insert_index == 0) {
-        r->progress.insert_index = s->applied_index;
-    }
-    if (state_passed_index(s) >= r->progress.insert_index ||
-        find_flush_obstacle(t->context, k->entry) != NULL) {
+    uint64_t index = r->progress.insert_index != 0 ? r->progress.insert_index : s->applied_index;
+    if (!cascade_await_insert(o, k->entry) || state_passed_index(s) >= index) {
         return false;
     }
-    wait_for_flush(o, r, k->entry);
+    r->progress.insert_index = index;
+    postpone_for_cascade(o, r);
     return true;
+}
+
+bool cascade_wait_before_expiry(struct request_order *o, struct transaction *t)
+{
+    const struct maps *maps = t->context->state.maps;
+    for (uint32_t i = 0; maps != NULL && maps->any_parents_expire && i < t->request->n; i++) {
+        struct bytes key = request_key(t->request, i);
+        const struct map *map = transaction_map(t, key);
+        if (map != NULL && map->has_children && key_must_expire(transaction_lookup(t, key)) &&
+            wait_for_insert(o, t, key)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool write_must_wait(struct request_order *o, struct transaction *t, const struct transaction_write *w)
@@ -116,8 +129,8 @@ static bool write_must_wait(struct request_order *o, struct transaction *t, cons
     if (request_order_wait_for_related(o, t->request, map, w->value == NULL)) {
         return true;
     }
-    return map_starts_cascades(map) &&
-           (w->value != NULL ? wait_for_cascade(o, t, w->key) : wait_for_insert(o, t, map, w->key));
+    return w->value != NULL ? map_starts_cascades(map) && wait_for_cascade(o, t, w->key)
+                            : map->has_children && wait_for_insert(o, t, w->key);
 }
 
 bool cascade_wait_if_needed(struct request_order *o, struct transaction *t)

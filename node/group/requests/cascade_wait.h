@@ -18,5 +18,9 @@
 /* Return false if the writes of @t may be logged now. Else its request was refused, or waits as a blocker, to
  * be evaluated anew. */
 bool cascade_wait_if_needed(struct request_order *o, struct transaction *t);
+/* The same before the deletes of the expired keys of @t. */
+bool cascade_wait_before_expiry(struct request_order *o, struct transaction *t);
+/* Must a delete of @e (may be NULL) wait for the flush of its insert? Then that flush is due at once. */
+bool cascade_await_insert(struct request_order *o, const struct state_entry *e);
 
 #endif

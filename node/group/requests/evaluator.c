@@ -660,7 +660,8 @@ static enum evaluated evaluate_transaction(struct evaluator *e, struct transacti
     struct group_context *g = e->context;
     struct group_request *r = t->request;
     const struct key_lookup *only = t->has_one_key ? transaction_lookup(t, request_key(r, 0)) : NULL;
-    if (request_order_wait_for_keys(e->order, r, t->stamp_ms, only)) {
+    if (request_order_wait_for_keys(e->order, r, t->stamp_ms, only) ||
+        cascade_wait_before_expiry(e->order, t)) {
         return EVALUATED;
     }
     enum status status;

@@ -22,6 +22,7 @@ struct member_write {
     struct value *old, *new;
     struct bytes increment;
     uint32_t rows;        /* written so far */
+    bool reinserts;       /* see map_reinserts_members */
     struct value *merged; /* `new` with the results of merges; a reference, or NULL */
 };
 
@@ -119,6 +120,9 @@ static bool write_member_row(
         transaction_refuse(w->t, "%s", row.refusal);
         return false;
     }
+    if (w->reinserts && existed && text.data != NULL && w->increment.data == NULL) {
+        row.changed_columns |= CHANGED_BARE;
+    }
     note_merged_text(w, name, text, row.value);
     struct write_set *writes = &w->t->writes;
     if (write_set_find(writes, key) == NULL) {
@@ -154,7 +158,7 @@ static bool score_is_rounded(const struct member_write *w, double before, double
 
 static bool write_set_member(struct member_write *w, struct bytes name, double before, double score)
 {
-    bool writes_equal = w->increment.data != NULL || map_compares_value(w->map);
+    bool writes_equal = w->increment.data != NULL || map_compares_value(w->map) || w->reinserts;
     if ((before == score && !writes_equal) || (isnan(before) && isnan(score))) {
         return true;
     }
@@ -193,7 +197,7 @@ static bool write_hash_members(struct member_write *w, const struct bytes *names
     for (uint32_t i = 0; accepted && i < n; i++) {
         if ((before[i].data != NULL) != (texts[i].data != NULL) || !bytes_equal(before[i], texts[i]) ||
             (w->increment.data != NULL && w->map->sum_bits != 0) ||
-            (texts[i].data != NULL && map_compares_value(w->map))) {
+            (texts[i].data != NULL && (map_compares_value(w->map) || w->reinserts))) {
             accepted = write_member_row(w, names[i], before[i], texts[i]);
         }
     }
@@ -314,6 +318,7 @@ bool transaction_update_collection(struct transaction *t, const struct map *map,
     struct value *old, const struct transaction_value *to, const struct transaction_change *change)
 {
     struct member_write w = {.t = t, .map = map, .key = key, .old = old, .new = to->value};
+    w.reinserts = map_reinserts_members(map) && t->context->state.level >= LEVEL_CASCADE_WAITS;
     if (!transaction_change_is_partial(change)) {
         change = NULL;
     } else {

@@ -28,6 +28,13 @@ static void add_blocker(struct request_order *o, struct group_request *r)
     }
 }
 
+/* The same for the oldest blocker of a connection. All later ones search for it whenever they wake. */
+static void add_first_blocker(struct request_order *o, struct group_request *r)
+{
+    list_remove(&r->blocking);
+    list_push_front(&o->blockers[r->conn_id % BLOCKER_LISTS], &r->blocking);
+}
+
 static bool request_precedes(const struct group_request *earlier, const struct group_request *r)
 {
     return earlier->conn_id == r->conn_id && earlier->progress.number < r->progress.number;
@@ -86,7 +93,11 @@ void request_order_postpone(
     struct request_order *o, struct group_request *r, enum request_state state, struct list *list)
 {
     request_move(r, state, list);
-    add_blocker(o, r);
+    if (state == REQUEST_WAIT_CASCADE || state == REQUEST_WAIT_OVERLAY) {
+        add_first_blocker(o, r);
+    } else {
+        add_blocker(o, r);
+    }
 }
 
 /* ---- Parents and children ---- */
@@ -116,6 +127,7 @@ static bool wait_behind_related(struct request_order *o, struct group_request *r
         if (other->conn_id == r->conn_id) {
             r->progress.load_for_order = true;
             wait_behind(o, r, other);
+            add_first_blocker(o, r);
             return true;
         }
     }
@@ -316,6 +328,20 @@ static bool request_may_follow_cascade(const struct group_context *g, const stru
                earlier_request_waits_for_load(g, key, r));
 }
 
+/* @r waits for a load. Enter it where the requests that must not overtake it will look. */
+static void hold_later_requests(struct request_order *o, struct group_request *r, bool has_member)
+{
+    const struct group_context *g = o->context;
+    if (!r->progress.follows_cascade &&
+        (r->n > 1 || has_member || request_has_open_keys(r) || find_blocker(o, r) != NULL)) {
+        add_blocker(o, r);
+    } else if (r->progress.follows_cascade || request_may_follow_cascade(g, r)) {
+        add_first_blocker(o, r);
+    } else if (!request_is_read_only(r)) {
+        add_related(o, r, maps_find(g->state.maps, request_key(r, 0)));
+    }
+}
+
 /* Like request_order_wait_for_keys, but without regard to blockers. */
 static bool wait_for_loads(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
@@ -367,11 +393,8 @@ static bool wait_for_loads(
         o->misses++;
     }
     request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
-    if (!r->stale && (r->n > 1 || has_member || request_has_open_keys(r) || r->progress.follows_cascade ||
-                         request_may_follow_cascade(g, r) || find_blocker(o, r) != NULL)) {
-        add_blocker(o, r);
-    } else if (!request_is_read_only(r)) {
-        add_related(o, r, maps_find(g->state.maps, request_key(r, 0)));
+    if (!r->stale) {
+        hold_later_requests(o, r, has_member);
     }
     return true;
 }

@@ -411,6 +411,18 @@ CASCADE_TEST(a_read_does_not_overtake_a_write_that_loads_a_row_with_an_unflushed
     group_on_leader_ended(f->group);
 }
 
+TABLES_TEST(a_read_after_the_delete_does_not_make_a_child_a_later_one, {USERS},
+    {.prefix = "post:", .fields = "user2 +likes3", .has_parent = true})
+{
+    load(f, "user:1", "name Ann");
+    PIPELINE(f, "add post:1 user 1 likes 1", "del user:1");
+    load(f, "post:1", "user 1 likes 5");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    assert_non_null(strstr(f->sent_rows, "post:1 made"));
+    assert_null(strstr(f->sent_rows, "waits"));
+}
+
 static void delete_new_parent(struct fixture *f, struct call *del)
 {
     load(f, "user:1", NULL);

@@ -192,6 +192,9 @@ void state_apply_sums(struct state *s, struct bytes key, struct bytes sums, bool
     } else if (sums.len > 0) {
         state_addition_append(s, row, sums, 0, 0);
     }
+    if (sums.len > 0) {
+        row->commanded = e->version;
+    }
     state_order_written(s, row, 0);
     if (blind) {
         state_row_mark_blind(row);

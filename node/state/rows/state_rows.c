@@ -104,6 +104,9 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
                (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0) {
         row->past.made_ms = s->stamp_ms;
     }
+    if (changed_columns != 0) {
+        row->commanded = e->version;
+    }
     state_remake_written(s, row, changed_columns);
     state_order_written(s, row, changed_columns);
     /* Tie a delete of an already queued key, so that the writes queued since go into the same batch. The key

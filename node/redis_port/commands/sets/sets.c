@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
+#include "proto/maps/maps.h"
 
 static const struct bytes no_increment = {0};
 
@@ -56,9 +57,10 @@ static void add_or_remove_members(struct redis_call *c, double score)
         return;
     }
     struct set_member *changes = xmalloc((c->n - 2) * sizeof *changes);
-    uint32_t n = 0;
+    bool reinserts = !isnan(score) && map_reinserts_members(transaction_map(c->t, set.key));
+    uint32_t n = 0, kept = 0;
     for (uint32_t i = 0; i < c->n - 2; i++) {
-        if (isnan(score) ? !isnan(before[i]) : isnan(before[i])) {
+        if (isnan(score) ? !isnan(before[i]) : isnan(before[i]) || reinserts) {
             changes[n++] = (struct set_member){c->args[2 + i], 0};
         }
     }
@@ -70,9 +72,10 @@ static void add_or_remove_members(struct redis_call *c, double score)
     }
     for (uint32_t i = 0; i < n; i++) {
         changes[i].score = score;
+        kept += reinserts && !isnan(set_find(set.value, changes[i].name)) ? 1 : 0;
     }
     container_change(c, &set, changes, n, no_increment);
-    resp_integer(c->out, n);
+    resp_integer(c->out, n - kept);
     value_unref(distinct);
     free(changes);
     free(before);
@@ -103,7 +106,7 @@ void redis_smove(struct redis_call *c)
         return;
     }
     if (!bytes_equal(from.key, to.key)) {
-        if (isnan(set_find(to.value, name))) {
+        if (isnan(set_find(to.value, name)) || map_reinserts_members(transaction_map(c->t, to.key))) {
             container_change(c, &to, &(struct set_member){name, 0}, 1, no_increment);
         }
         container_change(c, &from, &(struct set_member){name, SET_ABSENT}, 1, no_increment);

@@ -201,7 +201,9 @@ static void zadd_members(
             *now = score;
         }
     }
-    bool writes_equal = !z->nx && !z->gt && !z->lt && map_compares_value(transaction_map(c->t, set->key));
+    const struct map *map = transaction_map(c->t, set->key);
+    bool writes_equal =
+        !z->nx && !z->gt && !z->lt && (map_compares_value(map) || (!z->xx && map_reinserts_members(map)));
     for (uint32_t i = 0; i < z->n; i++) {
         if (!isnan(members[i].score) && (members[i].score != old[i] || (writes_equal && first[i] == i))) {
             members[n_changes++] = members[i];
