@@ -62,9 +62,10 @@ struct redis_conn {
      * keys, an EXEC with local commands, which may read or change the connection's settings, and a write that
      * may wait for a cascade. */
     unsigned run_alone;
-    unsigned jobs; /* pending commands with scripts; the user must not change until they have run */
-    bool walking;  /* SCAN, KEYS or FLUSHDB is in progress */
-    bool watching; /* a WATCH has no reply yet */
+    unsigned jobs;     /* pending commands with scripts; the user must not change until they have run */
+    unsigned cascades; /* deletes that can cascade, since the connection last had all its replies */
+    bool walking;      /* SCAN, KEYS or FLUSHDB is in progress */
+    bool watching;     /* a WATCH has no reply yet */
 
     /* Held commands: the first command that must wait, and all that arrived after it. */
     struct list held; /* of the dispatcher's struct held_request */

@@ -390,6 +390,20 @@ static bool is_for_queue(const struct redis_client *client, struct route route)
     return client->in_multi && (route.rules & RUN_IN_MULTI) == 0;
 }
 
+/* Each of them may wait for a flush, after which the group looks at all later commands of the connection. */
+enum { CASCADES_IN_FLIGHT_MAX = 128 };
+
+static void count_cascades(const struct redis_dispatch *d)
+{
+    struct redis_conn *c = d->conn;
+    if (c->cascades > 0 && list_empty(&c->pending) && c->relays == 0) {
+        c->cascades = 0;
+    }
+    if (d->command->run == redis_del && redis_key_starts_cascades(d->context, d->request->args[1])) {
+        c->cascades++;
+    }
+}
+
 /* Return whether the command must wait for earlier replies on its connection. */
 static bool must_wait_for_replies(const struct redis_dispatch *d, struct route route)
 {
@@ -404,7 +418,7 @@ static bool must_wait_for_replies(const struct redis_dispatch *d, struct route r
         return true;
     }
     return (!list_empty(&c->pending) || c->relays > 0) &&
-           ((route.rules & RUN_AFTER_REPLIES) != 0 ||
+           ((route.rules & RUN_AFTER_REPLIES) != 0 || c->cascades >= CASCADES_IN_FLIGHT_MAX ||
                (route.target == TO_EXEC && c->client->multi_lists_keys && !c->client->relayed));
 }
 
@@ -577,6 +591,7 @@ static bool dispatch_request(
     if (client->relayed) {
         dispatch_relayed(dispatcher, &d, route);
     } else if (enter_database(&d) && redis_admit(&d)) {
+        count_cascades(&d);
         dispatch_command(dispatcher, &d, route);
     }
     /* ASKING holds for one command, or for a whole transaction. */

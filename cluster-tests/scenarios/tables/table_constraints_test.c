@@ -235,6 +235,21 @@ APP_TEST(a_pipeline_around_a_cascade_does_what_sql_does_whichever_rows_are_in_me
     all_flushed(a);
 }
 
+APP_TEST(a_long_pipeline_makes_and_deletes_orders_with_lines)
+{
+    enum { ORDERS = 300 };
+    struct app *a = *state;
+    map_orders(a, "{order:<order_id>}:line:<no>");
+    struct buf pipeline = {0};
+    for (int i = 1; i <= ORDERS; i++) {
+        buf_printf(&pipeline, "HSET order:%d customer Bo\r\nHSET {order:%d}:line:1 sku tea\r\n", i, i);
+        buf_printf(&pipeline, "DEL order:%d\r\n", i - 1);
+    }
+    run_pipeline(a, &pipeline, 3 * ORDERS);
+    all_flushed(a);
+    sql(a, "SELECT id, sku FROM orders LEFT JOIN line ON id = order_id", TEXT("%d|tea", ORDERS));
+}
+
 APP_TEST(an_order_that_expires_before_its_first_flush_takes_its_lines_along)
 {
     struct app *a = *state;

@@ -173,13 +173,22 @@ struct pending_write *open_entry_add_write(struct open_entry *e, struct bytes ke
     return overlay_add(&e->context->overlay, key, type, value, expires_at_ms, conn_id);
 }
 
+static bool key_is_queued(const struct group_context *g, struct bytes key)
+{
+    const struct state_entry *entry = state_find(&g->state, key);
+    return (entry != NULL && state_entry_queued(entry)) || overlay_find(&g->overlay, key) != NULL;
+}
+
 bool open_entry_expire_key(struct open_entry *e, struct bytes key)
 {
     if (!open_entry_make_room(e, (struct entry_need){.items = 1, .bytes = overlay_write_bytes(key.len, 0)})) {
         return false;
     }
+    const struct map *map = maps_find(e->context->state.maps, key);
+    bool tied = map != NULL && map_starts_cascades(map) && key_is_queued(e->context, key);
     struct pending_write *w = open_entry_add_write(e, key, VALUE_STRING, NULL, 0, 0);
-    if (maps_find(e->context->state.maps, key) != NULL) {
+    if (map != NULL) {
+        w->tied = tied; /* the key keeps its place, and must not overtake the children behind it */
         w->changed_columns = CHANGED_EXPIRED;
         w->proposal->rows_sealed = w->proposal->n_writes;
     }

@@ -423,6 +423,20 @@ TABLES_TEST(a_read_after_the_delete_does_not_make_a_child_a_later_one, {USERS},
     assert_null(strstr(f->sent_rows, "waits"));
 }
 
+CASCADE_TEST(the_expiry_of_a_queued_parent_shares_its_batch_with_the_children_behind_it)
+{
+    load(f, "user:1", "name Ann");
+    load(f, "post:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    assert_true(open_entry_expire_key(&f->group->entry, bytes_from_text("user:1")));
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    struct state *s = &f->group->context.state;
+    state_apply_begin(s, s->applied_index + 1, s->stamp_ms);
+    assert_int_equal(state_apply_flush_begin(s, 1, UINT32_MAX)->rows, 2);
+}
+
 static void delete_new_parent(struct fixture *f, struct call *del)
 {
     load(f, "user:1", NULL);

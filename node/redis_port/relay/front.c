@@ -35,7 +35,7 @@ void redis_relay_note_cross_slot(const struct redis_relay *relay)
 
 enum { RECENT_DELETE_MS = 2000 };
 
-static bool key_starts_cascades(const struct redis_context *context, struct bytes key)
+bool redis_key_starts_cascades(const struct redis_context *context, struct bytes key)
 {
     for (uint32_t g = 0; g < context->map.groups; g++) {
         const struct maps *maps = group_state(redis_group_at(context, g))->maps;
@@ -55,7 +55,7 @@ static uint64_t *delete_bucket(struct redis_front *front, struct bytes key)
 static void note_deletes(struct redis_front *front, const struct redis_dispatch *d)
 {
     for (uint32_t i = 1; d->context->map.groups > 1 && i < d->request->n; i++) {
-        if (key_starts_cascades(d->context, d->request->args[i])) {
+        if (redis_key_starts_cascades(d->context, d->request->args[i])) {
             front->deletes_until_ms = redis_dispatch_ms(d) + RECENT_DELETE_MS;
             *delete_bucket(front, d->request->args[i]) = front->deletes_until_ms;
         }
@@ -71,7 +71,8 @@ static bool relay_writes_deleted_key(const struct redis_relay *relay)
     }
     for (uint32_t i = 0; i < relay->part.n_keys; i++) {
         struct bytes key = relay->part.keys[i].key;
-        if (*delete_bucket(relay->front, key) > d->context->now_ms && key_starts_cascades(d->context, key)) {
+        if (*delete_bucket(relay->front, key) > d->context->now_ms &&
+            redis_key_starts_cascades(d->context, key)) {
             return true;
         }
     }

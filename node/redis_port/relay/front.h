@@ -54,4 +54,7 @@ void redis_relay_scan(struct redis_front *front, struct redis_dispatch *d, uint3
 /* Relay a command to the leaders of all groups; see relay_split_groups. */
 void redis_relay_to_all(struct redis_front *front, struct redis_dispatch *d);
 
+/* Can a delete of the stored @key cascade in the database? */
+bool redis_key_starts_cascades(const struct redis_context *context, struct bytes key);
+
 #endif
