@@ -76,7 +76,7 @@ bool cascade_await_insert(struct request_order *o, const struct state_entry *e)
 {
     const struct state_row *row = e != NULL && e->has_value ? state_entry_row(e) : NULL;
     if (row == NULL || !row->map->has_children || !columns_may_insert(row->changed | row->batched) ||
-        !(state_entry_queued(e) || state_entry_batch(e) != NULL) ||
+        (state_entry_quarantine(e) != NULL && state_entry_batch(e) == NULL) ||
         find_flush_obstacle(o->context, e) != NULL) {
         return false;
     }
@@ -98,7 +98,7 @@ static bool wait_for_insert(struct request_order *o, struct transaction *t, stru
         return true;
     }
     uint64_t index = r->progress.insert_index != 0 ? r->progress.insert_index : s->applied_index;
-    if (!cascade_await_insert(o, k->entry) || state_passed_index(s) >= index) {
+    if (!cascade_await_insert(o, k->entry) || state_flushed_index(s) >= index) {
         return false;
     }
     r->progress.insert_index = index;

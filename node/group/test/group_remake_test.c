@@ -2,6 +2,7 @@
 #include "node/group/group_host.h"
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
+#include "node/state/state_aside.h"
 #include "node/state/test/state_check.h"
 #include "node/state/snapshots/state_snapshot.h"
 
@@ -457,6 +458,18 @@ CASCADE_TEST(a_delete_waits_for_the_insert_of_its_row_so_that_it_reaches_the_chi
     fixture_turn(f);
     call_end(f, &del, STATUS_OK, NULL);
     assert_sends(f, "user:1 deleted;");
+}
+
+CASCADE_TEST(a_delete_waits_for_an_insert_that_is_set_aside)
+{
+    struct call del;
+    struct bytes key = bytes_from_text("user:1");
+    delete_new_parent(f, &del);
+    state_apply_set_aside(&f->group->context.state, f->sent[0].id, &key, 1);
+    request_queue_review_cascades(&f->group->queue);
+    fixture_turn(f);
+    assert_int_equal(del.r.progress.state, REQUEST_WAIT_CASCADE);
+    group_on_leader_ended(f->group);
 }
 
 CASCADE_TEST(a_delete_stops_waiting_for_the_insert_when_the_database_goes_away)
