@@ -55,6 +55,6 @@ SCENARIO(one_wrong_clock_expires_nothing_and_a_real_stop_does)
             assert_int_equal(wbclient_get(c, "{c}long"), 0);
         }
     }
-    assert_true(cluster_log_find(c, SKEWED, 0, (const char *const[]){"clock-off", "peers=", NULL}) >= 0);
+    cluster_log_wait(c, SKEWED, 0, (const char *const[]){"clock-off", "peers=", NULL});
     s->passed = true;
 }

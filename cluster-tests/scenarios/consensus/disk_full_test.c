@@ -214,7 +214,7 @@ static void low_space_moves_the_leaders(struct scenario *s, unsigned node)
     say("the disk of node %u, a leader, has %d MiB left", node, LOW_MIB);
     fill_disk((uint64_t)LOW_MIB * 1024 * 1024);
     cluster_wait(c, "the node has handed its groups over", AWAIT_MS, leads_nothing, &node);
-    assert_true(cluster_log_find(c, node, 0, (const char *const[]){" disk-low ", NULL}) >= 0);
+    cluster_log_wait(c, node, 0, (const char *const[]){" disk-low ", NULL});
     for (uint32_t key = 0; key < 30; key++) {
         char message[256];
         int code = WBCACHE_NO_SPACE; /* for a moment, if a slow machine makes the node win an election */

@@ -305,9 +305,8 @@ SCENARIO(a_missing_trigger_is_logged)
     struct two_writers b;
     start(&b, *state, &(struct cluster_options){.settings = {SQL_WRITES_ENTRY}});
     static bool yes = true, no = false;
+    cluster_log_wait(b.cluster, 1, 0, (const char *const[]){"watch-not-installed", "watch(true)", NULL});
     assert_true(all_watch(b.cluster, &no));
-    assert_true(cluster_log_find(
-                    b.cluster, 1, 0, (const char *const[]){"watch-not-installed", "watch(true)", NULL}) >= 0);
     sql_run_or_fail(b.sql, "SELECT wb.watch(true)");
     cluster_wait(b.cluster, "every node watches for changes", SEEN_MS, all_watch, &yes);
     sql_run_or_fail(b.sql, "SELECT wb.watch(false)");
