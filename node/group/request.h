@@ -240,7 +240,7 @@ struct group_request {
         bool awaits_tree;      /* its function needs the tree of a large value: see large_read.h */
         bool missed;           /* it was counted as a cache miss */
         bool load_for_order;   /* it goes on if its load fails: it needs no row, e.g. only keeps order */
-        bool follows_cascade;  /* it has waited in WAIT_CASCADE, and stays a blocker during a load */
+        bool follows_cascade;  /* cascade_wait.c has held it up; it stays a blocker during a load */
         bool answered;         /* its answer is computed, and waits for writes to apply or for the lease */
         bool lease_proved;     /* a barrier that was proposed after its evaluation has applied */
         bool in_quarantine;    /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */

@@ -190,8 +190,8 @@ const struct map_field *map_find_column(const struct map *map, struct bytes key,
 /* Is the score or value of @map (may be NULL) in highest or lowest? Then a write must reach the table even if
  * it equals the copy: the row may have another value by then. */
 bool map_compares_value(const struct map *map);
-/* Must a member of @map (may be NULL) be inserted even if the copy has it? A cascade may have deleted it. */
-static inline bool map_reinserts_members(const struct map *map)
+/* Must a command pass on members of @map (may be NULL) that the copy has? A cascade may have deleted them. */
+static inline bool map_may_reinsert_members(const struct map *map)
 {
     return map != NULL && map->def->cascades && map->def->writes && map->def->creates;
 }

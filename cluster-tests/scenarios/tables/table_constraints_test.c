@@ -290,6 +290,18 @@ APP_TEST(members_that_a_cascade_has_deleted_unnoticed_are_inserted_again)
     }
 }
 
+APP_TEST(without_a_cascade_an_unchanged_member_does_not_undo_a_later_delete_by_sql)
+{
+    struct app *a = *state;
+    map_orders_with_twins(a, 1);
+    app_pause_flush(a, true);
+    cache(a, "SADD {order:1}:tags 1 2 1", "1");
+    sql(a, "DELETE FROM tag", "");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "SELECT no FROM tag ORDER BY no", "2");
+}
+
 APP_TEST(an_order_cannot_be_made_anew_while_its_delete_is_refused)
 {
     struct app *a = *state;

@@ -1,6 +1,6 @@
 /* The deletes that have just cascaded in the database. The node's copies of their children are wrong until
- * the watch has reported them, and a command must not build on such a copy: SADD would find its member, and
- * write nothing. So the deleted key is written again only once its cascade has *settled*
+ * the watch has reported them, and a command must not build on such a copy: HSETNX would find its field,
+ * and write nothing. So the deleted key is written again only once its cascade has *settled*
  * (requests/cascade_wait.h). One for each node. Pure.
  *
  * A cascade has settled when the groups that this node leads reflect it. If another node can lead a child,

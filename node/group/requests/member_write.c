@@ -22,7 +22,6 @@ struct member_write {
     struct value *old, *new;
     struct bytes increment;
     uint32_t rows;        /* written so far */
-    bool reinserts;       /* see map_reinserts_members */
     struct value *merged; /* `new` with the results of merges; a reference, or NULL */
 };
 
@@ -79,6 +78,18 @@ static void note_merged_text(
     }
 }
 
+/* May a cascade have deleted the member @name, although the collection has it? */
+static bool member_follows_cascade(const struct member_write *w, struct bytes name)
+{
+    if (!map_may_reinsert_members(w->map) || w->t->context->state.level < LEVEL_CASCADE_WAITS) {
+        return false;
+    }
+    uint8_t room[LIMIT_KEY_BYTES];
+    struct bytes key = map_join_member_key(w->map, w->key, name, room), texts[MAP_FIELDS_MAX] = {0};
+    return key.data != NULL && map_split_key(w->map, key, texts) &&
+           transaction_row_follows_cascade(w->t, w->map, key, texts);
+}
+
 /* Write the row of the member @name, which had the text @before. For texts, see member_rows.h. */
 static bool write_member_row(
     struct member_write *w, struct bytes name, struct bytes before, struct bytes text)
@@ -120,8 +131,8 @@ static bool write_member_row(
         transaction_refuse(w->t, "%s", row.refusal);
         return false;
     }
-    if (w->reinserts && existed && text.data != NULL && w->increment.data == NULL) {
-        row.changed_columns |= CHANGED_BARE;
+    if (field == NULL && existed && text.data != NULL) {
+        row.changed_columns |= CHANGED_BARE; /* member_follows_cascade; a set has no column to change */
     }
     note_merged_text(w, name, text, row.value);
     struct write_set *writes = &w->t->writes;
@@ -158,8 +169,9 @@ static bool score_is_rounded(const struct member_write *w, double before, double
 
 static bool write_set_member(struct member_write *w, struct bytes name, double before, double score)
 {
-    bool writes_equal = w->increment.data != NULL || map_compares_value(w->map) || w->reinserts;
-    if ((before == score && !writes_equal) || (isnan(before) && isnan(score))) {
+    bool writes_equal = w->increment.data != NULL || map_compares_value(w->map);
+    if ((before == score && !writes_equal && !member_follows_cascade(w, name)) ||
+        (isnan(before) && isnan(score))) {
         return true;
     }
     if (!isnan(score) && w->map->kind->columns == MAP_COLUMNS_SCORE && score_is_rounded(w, before, score)) {
@@ -197,7 +209,7 @@ static bool write_hash_members(struct member_write *w, const struct bytes *names
     for (uint32_t i = 0; accepted && i < n; i++) {
         if ((before[i].data != NULL) != (texts[i].data != NULL) || !bytes_equal(before[i], texts[i]) ||
             (w->increment.data != NULL && w->map->sum_bits != 0) ||
-            (texts[i].data != NULL && (map_compares_value(w->map) || w->reinserts))) {
+            (texts[i].data != NULL && (map_compares_value(w->map) || member_follows_cascade(w, names[i])))) {
             accepted = write_member_row(w, names[i], before[i], texts[i]);
         }
     }
@@ -318,7 +330,6 @@ bool transaction_update_collection(struct transaction *t, const struct map *map,
     struct value *old, const struct transaction_value *to, const struct transaction_change *change)
 {
     struct member_write w = {.t = t, .map = map, .key = key, .old = old, .new = to->value};
-    w.reinserts = map_reinserts_members(map) && t->context->state.level >= LEVEL_CASCADE_WAITS;
     if (!transaction_change_is_partial(change)) {
         change = NULL;
     } else {

@@ -12,7 +12,7 @@
  *     Such a request is a *blocker*: all later requests of its connection wait behind it, whatever their keys
  *     are, and are blockers themselves.
  *   - A cascade ties different keys together: in HSET line, DEL order, the line must be logged first. So a
- *     delete that cascades does not overtake the write of a child, nor that write one of a parent. */
+ *     delete that cascades waits for earlier writes of children, and a child for those of parents. */
 #ifndef WB_NODE_REQUEST_ORDER_H
 #define WB_NODE_REQUEST_ORDER_H
 

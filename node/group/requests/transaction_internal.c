@@ -92,6 +92,19 @@ static bool parent_was_deleted(
            map_starts_cascades(state_entry_row(e)->map);
 }
 
+bool transaction_row_follows_cascade(
+    const struct transaction *t, const struct map *map, struct bytes key, const struct bytes *texts)
+{
+    struct buf parent = {0};
+    bool follows = false;
+    for (size_t i = 0; i < map->def->n_references && !follows; i++) {
+        follows = map_parent_key(map, i, texts, &parent) &&
+                  parent_was_deleted(t->context, buf_bytes(&parent), state_find(&t->context->state, key));
+    }
+    buf_deinit(&parent);
+    return follows;
+}
+
 /* Does @w give a value to one of the fields in @bits, of a row whose copy may be older than the cascade of
  * its parent's delete? Then @w must insert the row if it is missing, as it would without the copy. */
 static bool write_follows_cascade(
@@ -102,18 +115,12 @@ static bool write_follows_cascade(
         return false;
     }
     struct bytes texts[MAP_FIELDS_MAX];
-    bool gives_value = false, follows = false;
+    bool gives_value = false;
     map_split_value(map, w->key, value_bytes(w->value), texts);
     for (uint32_t i = map->n_keys; i < map->n_fields && !gives_value; i++) {
         gives_value = (map->fields[i].bit & bits) != 0 && texts[i].data != NULL;
     }
-    struct buf parent = {0};
-    for (size_t i = 0; gives_value && i < map->def->n_references && !follows; i++) {
-        follows = map_parent_key(map, i, texts, &parent) &&
-                  parent_was_deleted(t->context, buf_bytes(&parent), state_find(&t->context->state, w->key));
-    }
-    buf_deinit(&parent);
-    return follows;
+    return gives_value && transaction_row_follows_cascade(t, map, w->key, texts);
 }
 
 void transaction_join_changes(

@@ -78,4 +78,8 @@ bool transaction_follow_member(
 struct value *transaction_member_row(
     struct transaction *t, const struct map *map, struct bytes key, const struct value *copy);
 
+/* May the copy of the row @key, whose fields have @texts, be older than a flushed delete of its parent? */
+bool transaction_row_follows_cascade(
+    const struct transaction *t, const struct map *map, struct bytes key, const struct bytes *texts);
+
 #endif

@@ -57,7 +57,7 @@ static void add_or_remove_members(struct redis_call *c, double score)
         return;
     }
     struct set_member *changes = xmalloc((c->n - 2) * sizeof *changes);
-    bool reinserts = !isnan(score) && map_reinserts_members(transaction_map(c->t, set.key));
+    bool reinserts = !isnan(score) && map_may_reinsert_members(transaction_map(c->t, set.key));
     uint32_t n = 0, kept = 0;
     for (uint32_t i = 0; i < c->n - 2; i++) {
         if (isnan(score) ? !isnan(before[i]) : isnan(before[i]) || reinserts) {
@@ -106,7 +106,7 @@ void redis_smove(struct redis_call *c)
         return;
     }
     if (!bytes_equal(from.key, to.key)) {
-        if (isnan(set_find(to.value, name)) || map_reinserts_members(transaction_map(c->t, to.key))) {
+        if (isnan(set_find(to.value, name)) || map_may_reinsert_members(transaction_map(c->t, to.key))) {
             container_change(c, &to, &(struct set_member){name, 0}, 1, no_increment);
         }
         container_change(c, &from, &(struct set_member){name, SET_ABSENT}, 1, no_increment);

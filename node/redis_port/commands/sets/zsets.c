@@ -203,7 +203,7 @@ static void zadd_members(
     }
     const struct map *map = transaction_map(c->t, set->key);
     bool writes_equal =
-        !z->nx && !z->gt && !z->lt && (map_compares_value(map) || (!z->xx && map_reinserts_members(map)));
+        !z->nx && !z->gt && !z->lt && (map_compares_value(map) || (!z->xx && map_may_reinsert_members(map)));
     for (uint32_t i = 0; i < z->n; i++) {
         if (!isnan(members[i].score) && (members[i].score != old[i] || (writes_equal && first[i] == i))) {
             members[n_changes++] = members[i];
