@@ -90,12 +90,33 @@ static void explain_key(
 
 /* ---- The check ---- */
 
+/* After a wrong turn, a search tries all orders of the unknown operations before it goes back. Few of those
+ * have usually happened. So short searches come first: a plain one, then some with few unknown operations.
+ * They can only prove that there is an order. @search is the one that has decided; the caller releases it. */
+static enum linear_status search_key(
+    struct check *c, const struct history_event *const *events, size_t n, struct linear_search *search)
+{
+    enum { SHORT_SEARCH_SHARE = 256 };
+    static const uint32_t UNKNOWN_MAX[] = {UINT32_MAX, 0, 1, 2, 3, 4, 5, 6, 8, 12};
+    for (size_t i = 0; i < sizeof UNKNOWN_MAX / sizeof *UNKNOWN_MAX; i++) {
+        linear_search_init(search, events, n, c->limits);
+        search->steps_max /= SHORT_SEARCH_SHARE;
+        search->unknown_max = UNKNOWN_MAX[i];
+        if (linear_search_run(search) == LINEAR_LINEARIZABLE) {
+            return LINEAR_LINEARIZABLE;
+        }
+        c->report->steps += search->steps;
+        linear_search_deinit(search);
+    }
+    linear_search_init(search, events, n, c->limits);
+    return linear_search_run(search);
+}
+
 static void check_key(struct check *c, const struct history_event *const *events, size_t n)
 {
     struct linear_report *report = c->report;
     struct linear_search search;
-    linear_search_init(&search, events, n, c->limits);
-    enum linear_status status = linear_search_run(&search);
+    enum linear_status status = search_key(c, events, n, &search);
     if (status != LINEAR_LINEARIZABLE &&
         report->keys_not_linearizable + report->keys_too_hard < KEYS_EXPLAINED_MAX) {
         explain_key(c, events[0]->key, status, &search);

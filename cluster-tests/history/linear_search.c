@@ -47,7 +47,7 @@ void linear_search_init(struct linear_search *s, const struct history_event *con
     const struct linear_limits *limits)
 {
     CHECK(n <= INT32_MAX);
-    *s = (struct linear_search){.n = (uint32_t)n, .at.state.exact = true};
+    *s = (struct linear_search){.n = (uint32_t)n, .unknown_max = UINT32_MAX, .at.state.exact = true};
     s->steps_max = limits->steps_max != 0 ? limits->steps_max : LINEAR_STEPS_MAX;
     size_t memory = limits->memory_bytes_max != 0 ? limits->memory_bytes_max : LINEAR_MEMORY_BYTES_MAX;
     linear_values_init(&s->values);
@@ -165,6 +165,10 @@ static bool can_be_next(struct linear_search *s, uint32_t i, struct linear_state
 {
     const struct linear_op *op = &s->ops[i];
     if (s->done[i] || op->start_ns > s->ops[s->at.blocker].end_ns) {
+        return false;
+    }
+    uint32_t unknown_done = s->depth - (s->n_known - s->known_left);
+    if (!op->known && unknown_done >= s->unknown_max) {
         return false;
     }
     if (i > s->n_known && !s->done[i - 1] && compare_requests(s->ops[i - 1].event, op->event) == 0) {

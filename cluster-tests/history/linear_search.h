@@ -25,6 +25,7 @@ struct linear_search {
     struct linear_op *ops;     /* known ones by start, then unknown ones by request and start */
     uint32_t n_known, n;       /* n: of all */
     uint64_t steps, steps_max; /* operations tried */
+    uint32_t unknown_max;      /* orders with more unknown operations are not tried; at first no limit */
 
     bool *done; /* of each operation */
     struct linear_position at;

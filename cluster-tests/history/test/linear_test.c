@@ -379,6 +379,24 @@ TEST_WITH(a_search_beyond_its_limits_is_too_hard, script_setup, script_teardown)
     linear_report_deinit(&report);
 }
 
+/* The search first takes the two concurrent writes in the wrong order. */
+TEST_WITH(a_wrong_turn_behind_many_unknown_writes_is_not_too_hard, script_setup, script_teardown)
+{
+    struct script *s = *state;
+    char value[16];
+    for (uint64_t i = 0; i < 24; i++) {
+        snprintf(value, sizeof value, "u%u", (unsigned)i);
+        script_append(s, 10, 0, value, 0, 0);
+    }
+    script_set(s, 20, 30, "a", 0);
+    script_set(s, 21, 30, "b", 0);
+    script_get(s, 40, 50, "a", 0);
+    struct linear_limits limits = {.steps_max = 100000};
+    struct linear_report report;
+    assert_int_equal(linear_check(&s->history, &limits, &report), LINEAR_LINEARIZABLE);
+    linear_report_deinit(&report);
+}
+
 TEST_WITH(a_thousand_unknown_writes_are_not_too_hard, script_setup, script_teardown)
 {
     struct script *s = *state;
