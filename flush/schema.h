@@ -7,9 +7,12 @@
 
 /* This code creates schemas of SCHEMA_VERSION. It works with every schema from SCHEMA_VERSION_BASE upward
  * whose meta.readable_from is at most SCHEMA_VERSION. */
-enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 8 };
+enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 9 };
 /* The first version with the columns quarantine.sums, quarantine.type and entry.type. */
 enum { SCHEMA_VERSION_SUMS = 7 };
+
+/* The first version with the tables dropped and sequence_mark. */
+enum { SCHEMA_VERSION_DROPPED = 9 };
 
 /* How long a migration step waits for a lock. It is short because other sessions queue behind the waiting
  * step. */

@@ -96,6 +96,14 @@ enum {
     LEVEL_LARGE_WRITES = 6,
     /* A hash, a set, a sorted set or a list above 1 MiB is stored in buckets (large_value.h). */
     LEVEL_LARGE_VALUES = 6,
+
+    LEVEL_RELEASE_0_5 = 7,
+    /* A write that is given up leaves a record (state_dropped.h). */
+    LEVEL_DROP_RECORDS = 7,
+    /* An addition to a missing row waits for that row. A discard gives up only what is at fault. */
+    LEVEL_NARROW_DISCARDS = 7,
+    /* After a failover, writes to ids that a sequence may give out again are in doubt (state_doubt.h). */
+    LEVEL_ID_DOUBTS = 7,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -44,4 +44,5 @@ CREATE TYPE wb.map_table AS (
     only_column_rights boolean,
     lacking_policy text,
     has_foreign_part boolean,
-    parents text[]);
+    parents text[],
+    may_skip_inserts boolean);

@@ -1,6 +1,7 @@
 -- All functions and views, for a new schema and for a migrated one. PostgreSQL checks a view or a function in
 -- LANGUAGE sql when it is created, so what those use comes first.
 \ir fence.sql
+\ir dropped.sql
 \ir changes.sql
 \ir entry.sql
 \ir entry_text.sql

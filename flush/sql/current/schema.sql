@@ -1,9 +1,10 @@
 -- A new schema, which exists and is empty. The first node that claims the database runs this.
 \ir tables.sql
 \ir change_tables.sql
+\ir dropped_tables.sql
 \ir fact_types.sql
 \ir functions.sql
 \ir entry_triggers.sql
 
 -- Functions raise readable_from when a feature is first used that older nodes would mishandle.
-INSERT INTO wb.meta (schema_version, readable_from, maps) VALUES (8, 5, 0);
+INSERT INTO wb.meta (schema_version, readable_from, maps) VALUES (9, 5, 0);
