@@ -27,6 +27,8 @@ struct map;
 /* The errors of rows that a mapping's `discards` can give up. */
 #define SQLSTATE_ORPHAN    "23503"
 #define SQLSTATE_DUPLICATE "23505"
+/* An addition waits for its row, which the mapping may not create. */
+#define SQLSTATE_MISSING "WB008"
 
 /* Combine the masks of two writes of one key that are flushed as one row. CHANGED_NEW is kept only from the
  * first write: a row that was deleted and then created again must replace the row that is still in the
