@@ -201,12 +201,26 @@ TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_the_last_ste
         "{entry_escape,entry_member_rows,entry_text_rows}");
 }
 
+TEST_WITH(a_role_that_may_flush_gets_the_tables_of_version_9, create_roles, drop_roles)
+{
+    create_released_schema(8);
+    execute("GRANT UPDATE ON wb.flush_state TO app");
+    migrate_as("postgres", 8);
+    assert_text(
+        "SELECT count(*) FROM unnest('{wb.dropped, wb.dropped_tally, wb.sequence_mark}'::text[]) AS t,"
+        " unnest('{SELECT, INSERT, UPDATE, DELETE}'::text[]) AS r WHERE has_table_privilege('app', t, r)",
+        "12");
+    assert_text("SELECT has_table_privilege('app', 'wb.mapping', 'UPDATE')", "f");
+}
+
 TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, create_roles, drop_roles)
 {
     static const char state_sql[] =
-        "SELECT (wb.map_encode_all(), ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
+        "SELECT (overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10)," /* without the hash of the facts */
+        " ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
         " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname <> 'wbcache_renamed' ORDER BY oid),"
-        " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m";
+        " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m,"
+        " wb.map_encode_all() AS all_maps, substr(all_maps, position('t:<id>' IN all_maps)) AS e";
     create_released_schema(SCHEMA_VERSION - 1);
     execute_as("nodes",
         "CREATE TABLE t (id int PRIMARY KEY, n int);"
