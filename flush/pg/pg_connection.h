@@ -60,11 +60,18 @@ struct pg_checks {
     const char *schema;
 };
 
+/* The last result of wb.status_counts, which a connection with pg_checks.schema reads with each check. */
+struct pg_counts {
+    int64_t dropped, in_doubt, changes, held_by;
+    uint64_t valid_until_ms; /* by the loop's clock */
+};
+
 /* What all connections of one node share. It outlives their pg_connection_close. */
 struct pg_site {
     char *dsn; /* owned; new connections use it in place of their own */
     uint64_t
-        refused_ms;     /* when the server last had no room for a connection, by the loop's clock; 0: never */
+        refused_ms; /* when the server last had no room for a connection, by the loop's clock; 0: never */
+    struct pg_counts counts;
     struct list pooled; /* private: the open connections that lead through a pooler */
 };
 /* @dsn is copied. */

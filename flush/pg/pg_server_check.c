@@ -1,5 +1,5 @@
 /* Look for two troubles of the server that cause no error on this connection (struct pg_checks): the server
- * is too full for a group's flush, or an old snapshot bloats the fence rows.
+ * is too full for a group's flush, or an old snapshot bloats the fence rows. Also read struct pg_counts.
  *
  * A group that gets no connection cannot free one, as other nodes may hold them all. So each
  * loader asks the server whether a flush is locked out, and disconnects if so. These
@@ -21,28 +21,81 @@ struct pg_server_check {
     unsigned pending; /* statements that are not answered yet */
     bool forbidden;   /* the role may not run a check; repeating it would only fill the server's log */
     bool prepared;
+    bool has_counts;    /* the schema is known to have wb.status_counts */
+    bool counts_failed; /* the last time */
     uint64_t snapshot_due_ms;
     uv_timer_t timer;
 };
 
 static void server_check_ask(uv_timer_t *timer);
 
+static void server_check_end_statement(struct pg_server_check *k)
+{
+    if (--k->pending == 0) {
+        unsigned interval_ms = k->config->limits.check_interval_ms;
+        uv_timer_start(
+            &k->timer, server_check_ask, pg_connection_next_delay_ms(&interval_ms, interval_ms), 0);
+    }
+}
+
+static void server_check_log(const struct pg_server_check *k, const struct flush_error *error)
+{
+    log_warn(k->config->logger, "database-check-failed", "sqlstate=%s message=\"%s\"", error->sqlstate,
+        error->message);
+}
+
+/* ---- Counts ---- */
+
+static void counts_send(struct pg_server_check *k);
+
+static void counts_on_values(void *data, const PGresult *result)
+{
+    struct pg_server_check *k = data;
+    struct pg_counts c = {
+        .valid_until_ms = uv_now(k->config->loop) + 3 * (uint64_t)k->config->limits.check_interval_ms};
+    k->has_counts = pg_result_int8(result, 0, 0, &c.dropped) && pg_result_int8(result, 0, 1, &c.in_doubt) &&
+                    pg_result_int8(result, 0, 2, &c.changes) && pg_result_int8(result, 0, 3, &c.held_by);
+    if (k->has_counts) {
+        k->config->site->counts = c;
+    } else if (!k->counts_failed) {
+        struct flush_error error;
+        pg_result_error(result, "status_counts", &error);
+        server_check_log(k, &error);
+    }
+    k->counts_failed = !k->has_counts;
+    server_check_end_statement(k);
+}
+
+static void counts_on_presence(void *data, const PGresult *result)
+{
+    struct pg_server_check *k = data;
+    if (pg_result_bool(result, 0, 0, &k->has_counts) && k->has_counts) {
+        counts_send(k);
+    }
+    server_check_end_statement(k);
+}
+
+static void counts_send(struct pg_server_check *k)
+{
+    char *sql = schema_sql(k->has_counts ? SCHEMA_COUNTS : SCHEMA_HAS_COUNTS, k->config->checks.schema);
+    k->pending++;
+    pg_connection_ask(k->conn, sql, NULL, k->has_counts ? counts_on_values : counts_on_presence, k);
+    free(sql);
+}
+
+/* ---- Troubles ---- */
+
 static void server_check_answered(struct pg_server_check *k, const PGresult *result)
 {
     if (!pg_result_ok(result)) {
         struct flush_error error;
         pg_result_error(result, NULL, &error);
-        log_warn(k->config->logger, "database-check-failed", "sqlstate=%s message=\"%s\"", error.sqlstate,
-            error.message);
+        server_check_log(k, &error);
         if (error.class == FLUSH_ERROR_HALT) {
             k->forbidden = true;
         }
     }
-    if (--k->pending == 0 && !k->forbidden) {
-        unsigned interval_ms = k->config->limits.check_interval_ms;
-        uv_timer_start(
-            &k->timer, server_check_ask, pg_connection_next_delay_ms(&interval_ms, interval_ms), 0);
-    }
+    server_check_end_statement(k);
 }
 
 static void server_check_on_crowded(void *data, const PGresult *result)
@@ -101,6 +154,12 @@ static void server_check_ask(uv_timer_t *timer)
 {
     struct pg_server_check *k = timer->data;
     const struct pg_checks *checks = &k->config->checks;
+    if (checks->schema != NULL && k->config->site != NULL) {
+        counts_send(k);
+    }
+    if (k->forbidden) {
+        return;
+    }
     struct pg_params groups = {.n = 0};
     struct pg_cluster_size size = {checks->group_count, k->config->limits.flush_connections};
     if (checks->size != NULL) {

@@ -56,6 +56,8 @@ static void show_node_status(json_t *out, const Wbrpc__StatusReply *s)
     SHOW_NUMBER(out, s, memory_bytes);
     SHOW_NUMBER(out, s, cache_bytes);
     SHOW_NUMBER(out, s, memory_max_bytes);
+    SHOW_NUMBER(out, s, dropped);
+    SHOW_NUMBER(out, s, in_doubt);
 }
 
 static json_t *shown_node(const struct overview_node *node, uint64_t now_ms)

@@ -252,6 +252,14 @@ void node_fill_database_status(const struct node *n, Wbrpc__StatusReply *out)
     out->has_database_crowded = out->has_commit_waits = 1;
     out->database_crowded = n->site.refused_ms != 0 && uv_now(n->loop) < n->site.refused_ms + crowded_ms;
     out->commit_waits = n->probe.commit_waits;
+    const struct pg_counts *counts = &n->site.counts;
+    if (uv_now(n->loop) < counts->valid_until_ms) {
+        out->has_dropped = out->has_in_doubt = out->has_change_rows = out->has_changes_held_by = 1;
+        out->dropped = (uint64_t)counts->dropped;
+        out->in_doubt = (uint64_t)counts->in_doubt;
+        out->change_rows = (uint64_t)counts->changes;
+        out->changes_held_by = (uint64_t)counts->held_by;
+    }
 }
 
 /* How many connections the flushes of all leaders use, if each node has this node's limit. Loaders

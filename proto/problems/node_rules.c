@@ -339,6 +339,49 @@ static void rule_old_triggers(const struct survey *s, struct problems *out)
     }
 }
 
+static void rule_ids_in_doubt(const struct survey *s, struct problems *out)
+{
+    const Wbrpc__StatusReply *most = NULL;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        if (status != NULL && status->schema != NULL && (most == NULL || status->in_doubt > most->in_doubt)) {
+            most = status;
+        }
+    }
+    if (most == NULL || most->in_doubt == 0) {
+        return;
+    }
+    struct problem *p = problem_add(out, PROBLEM_IDS_IN_DOUBT, s, 0);
+    buf_printf(&p->title, "an operator must decide on %s from before a failover",
+        phrase_count(most->in_doubt, "write").s);
+    buf_printf(&p->text, "A sequence went back, and may have given the same ids to other rows.");
+    buf_printf(&p->todo,
+        "Apply or delete the rows of `SELECT * FROM %s.dropped WHERE reason = 'in doubt'`: see "
+        "docs/operate/backup.md#ids-in-doubt.",
+        most->schema);
+}
+
+static void rule_changes_pile_up(const struct survey *s, struct problems *out)
+{
+    enum { HARMLESS_ROWS = 100000 };
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        if (status == NULL || status->schema == NULL || status->changes_held_by == 0 ||
+            status->change_rows <= HARMLESS_ROWS) {
+            continue;
+        }
+        struct problem *p = problem_add(out, PROBLEM_CHANGES_PILE_UP, s, 0);
+        buf_printf(&p->title, "an open transaction keeps about %s in %s.change",
+            phrase_count(status->change_rows, "row").s, status->schema);
+        buf_printf(&p->text, "No change is missed, but the table grows until that transaction ends.");
+        buf_printf(&p->todo,
+            "Let it finish, or end it. It may be in any database of the server: see "
+            "`SELECT * FROM pg_stat_activity WHERE backend_xid = '%" PRIu64 "'`, or `pg_prepared_xacts`.",
+            status->changes_held_by);
+        return;
+    }
+}
+
 static uint64_t count_refusals(const struct survey *s, const char *cause, node_set *nodes)
 {
     uint64_t count = 0;
@@ -574,6 +617,8 @@ void node_rules_apply(const struct survey *s, struct problems *out)
     rule_majority_emptied(s, out);
     apply_common_rules(s, out);
     rule_old_triggers(s, out);
+    rule_ids_in_doubt(s, out);
+    rule_changes_pile_up(s, out);
     rule_refusals(s, out);
     rule_refused_clients(s, true, out);
     rule_refused_clients(s, false, out);

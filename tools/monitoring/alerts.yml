@@ -118,6 +118,14 @@ groups:
           description: >-
             Run wbclient verify --repair soon, write the lost rows of mapped tables again, then run
             wbclient flush acknowledge-loss.
+      - alert: WbcacheIdsInDoubt
+        expr: max by (job) (wbcache_in_doubt_writes) > 0
+        labels: {severity: critical, problem: ids-in-doubt}
+        annotations:
+          summary: "Writes from before a failover whose ids other rows may have: {{ $value }}"
+          description: >-
+            Apply or delete the rows of SELECT * FROM wb.dropped WHERE reason = 'in doubt'. See
+            docs/operate/backup.md#ids-in-doubt.
       - alert: WbcacheReplicasDiffer
         expr: wbcache_group_differs_from > 0
         labels: {severity: critical, problem: replicas-differ}

@@ -153,3 +153,17 @@ BEGIN
     RETURN true;
 END
 $$;
+
+-- For the nodes' status. changes is the statistics' estimate of the rows in table change. held_by is the
+-- transaction, in any database, that has kept wb.change_keep from trimming for a whole round; else 0.
+CREATE OR REPLACE FUNCTION wb.status_counts(OUT dropped bigint, OUT in_doubt bigint, OUT changes bigint,
+    OUT held_by bigint)
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET lock_timeout = '20ms' AS $$
+BEGIN
+    dropped := (SELECT coalesce(sum(records), 0) FROM wb.dropped_tally);
+    in_doubt := (SELECT count(*) FROM wb.dropped WHERE reason = 'in doubt');
+    changes := pg_stat_get_live_tuples('wb.change'::regclass);
+    held_by := (SELECT coalesce(max(trim_below::xid::text::bigint), 0) FROM wb.change_state
+                 WHERE trim_below = pg_snapshot_xmin(pg_current_snapshot()));
+END
+$$;

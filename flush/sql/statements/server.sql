@@ -70,3 +70,11 @@ SELECT pg_catalog.translate(holder, '"', ''''), age FROM h
    AND pg_catalog.pg_relation_size(pg_catalog.to_regclass(pg_catalog.quote_ident($1) || '.flush_state'))
        >= (4 * 1024 * 1024)
  LIMIT 1;
+
+-- SCHEMA_HAS_COUNTS
+-- -> bool: can the role run SCHEMA_COUNTS? NULL before version 9
+SELECT has_function_privilege(to_regprocedure('wb.status_counts()')::oid, 'EXECUTE');
+
+-- SCHEMA_COUNTS
+-- -> dropped int8, in_doubt int8, changes int8, held_by int8
+SELECT dropped, in_doubt, changes, held_by FROM wb.status_counts();

@@ -232,7 +232,15 @@ function drawMembers(view) {
   patch(byId('other-groups'), otherGroups.length ? sumCard(groupsInSum(view, otherGroups)) : []);
 }
 
-// ---- The quarantine ----
+// ---- Dropped writes, and the quarantine ----
+
+function droppedParts(view) {
+  const most = field => Math.max(0, ...view.nodes.map(n => n[field] ?? 0));
+  if (!most('dropped') && !most('in_doubt')) return [];
+  return [el('h2', 'Dropped writes'),
+    el('div.card', `${number(most('dropped'))} recorded in PostgreSQL so far; ` +
+      `${number(most('in_doubt'))} in doubt now.`)];
+}
 
 function quarantineParts(view) {
   const rows = view.quarantine, total = sum(view.groups, 'quarantined');
@@ -282,6 +290,7 @@ function draw() {
   patch(byId('advice'), advice.map(adviceCard));
   patch(byId('charts'), chartCards(shown));
   patch(byId('quarantine'), quarantineParts(shown));
+  patch(byId('dropped'), droppedParts(shown));
   drawMembers(shown);
 }
 

@@ -272,6 +272,32 @@ static void print_discards(const struct wbcache_status *status)
     }
 }
 
+struct dropped_counts status_dropped(const struct wbcache_status *status)
+{
+    struct dropped_counts most = {0};
+    struct arena arena;
+    arena_init(&arena);
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        const Wbrpc__StatusReply *reply = advice_reply(status, i, &arena);
+        if (reply != NULL && reply->has_dropped) {
+            most.known = true;
+            most.dropped = reply->dropped > most.dropped ? reply->dropped : most.dropped;
+            most.in_doubt = reply->in_doubt > most.in_doubt ? reply->in_doubt : most.in_doubt;
+        }
+    }
+    arena_deinit(&arena);
+    return most;
+}
+
+static void print_dropped(const struct wbcache_status *status)
+{
+    struct dropped_counts counts = status_dropped(status);
+    if (counts.dropped > 0 || counts.in_doubt > 0) {
+        printf("dropped and recorded: %s  in doubt: %s\n", human_count(counts.dropped).s,
+            human_count(counts.in_doubt).s);
+    }
+}
+
 static void print_briefly(const struct wbcache_status *status)
 {
     struct problems problems;
@@ -309,6 +335,7 @@ static void print_briefly(const struct wbcache_status *status)
     buf_deinit(&sums);
     print_common_freshness(status);
     print_discards(status);
+    print_dropped(status);
     puts("`wbclient status --all` lists every node and group");
 }
 
@@ -349,6 +376,7 @@ int command_status(struct session *s, const struct bytes *args, size_t n)
         print_freshness(status);
         print_coalescing(status);
         print_discards(status);
+        print_dropped(status);
         tls_print_status(status);
         advice_print(status);
     }

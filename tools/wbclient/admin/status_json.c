@@ -217,6 +217,10 @@ json_t *status_json(const struct wbcache_status *status)
     json_t *o = json_pack("{s:i, s:i, s:o, s:o}", "group_count", (int)count, "ready_groups", (int)ready,
         "groups", groups, "nodes", nodes);
     json_object_set_new(o, "placement", placement_json(status));
+    struct dropped_counts counts = status_dropped(status);
+    json_object_set_new(o, "dropped", counts.known ? json_integer((json_int_t)counts.dropped) : json_null());
+    json_object_set_new(
+        o, "in_doubt", counts.known ? json_integer((json_int_t)counts.in_doubt) : json_null());
     maps_add_to_status_json(status, o);
     json_object_set_new(o, "problems", advice_json(status));
     return o;

@@ -42,4 +42,11 @@ json_t *status_json(const struct wbcache_status *status);
 json_t *settings_json(const struct wbcache_flush_settings *settings);
 void json_set_u64(json_t *object, const char *name, uint64_t value);
 
+/* The counts of table wb.dropped: the highest that any node has read in the last seconds. */
+struct dropped_counts {
+    bool known;
+    uint64_t dropped, in_doubt;
+};
+struct dropped_counts status_dropped(const struct wbcache_status *status);
+
 #endif
