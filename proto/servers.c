@@ -51,6 +51,25 @@ enum server_verdict servers_judge(const struct servers *servers, struct server_i
     return id.timeline < last_timeline ? SERVER_LEFT : SERVER_NEW;
 }
 
+struct server_id servers_identify(const struct servers *servers, struct server_id told, uint64_t started_us)
+{
+    const struct server_id start = {.system = started_us, .timeline = 1};
+    if (told.system == 0) {
+        return start;
+    }
+    /* A server does not become another one because the role has got the right to ask for its id. */
+    if (servers_judge(servers, told) != SERVER_CURRENT && servers_judge(servers, start) != SERVER_NEW) {
+        return start;
+    }
+    return told;
+}
+
+/* A system identifier has the seconds since 1970 in its upper half. */
+bool server_id_is_start(struct server_id id)
+{
+    return id.system < UINT64_C(1) << 56;
+}
+
 bool servers_allow_loads(const struct servers *servers, struct server_id id)
 {
     enum server_verdict verdict = servers_judge(servers, id);

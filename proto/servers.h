@@ -19,7 +19,7 @@ enum { SERVERS_MAX = 16, SERVER_ID_TEXT_BYTES = 48 };
 
 /* A restart does not change a server's id, and a copy of its files has the same id. */
 struct server_id {
-    uint64_t system;   /* PostgreSQL's system identifier; 0: the server does not tell */
+    uint64_t system;   /* PostgreSQL's system identifier; 0: not known */
     uint32_t timeline; /* rises with each promotion */
     /* A random number in table server_mark, which tells apart two standbys that were promoted to the same
      * timeline. 0: the schema has no such table. */
@@ -39,10 +39,15 @@ struct servers {
 };
 
 enum server_verdict {
-    SERVER_CURRENT, /* also a server that does not tell its id */
+    SERVER_CURRENT, /* also a server that was not identified */
     SERVER_NEW,
     SERVER_LEFT, /* also an earlier timeline than one that the cluster has used */
 };
+
+/* The id of a server that has told the id @told, and has run since @started_us. If @told is not known, the
+ * start stands in for the system identifier: each restart then looks like a failover. */
+struct server_id servers_identify(const struct servers *servers, struct server_id told, uint64_t started_us);
+bool server_id_is_start(struct server_id id);
 
 enum server_verdict servers_judge(const struct servers *servers, struct server_id id);
 /* May the cluster load from @id? Only a flush moves the cluster to a new server. */

@@ -32,6 +32,12 @@ struct pg_dial {
     char *dsn;                  /* of the current attempt */
     PGconn *conn;
     struct flush_server server; /* of the current attempt */
+    bool read_only;             /* likewise */
+    struct {
+        PGconn *conn;
+        char *dsn;
+        struct flush_server server;
+    } fallback; /* the first read-only server that was admitted */
     uv_poll_t *poll;
     uv_timer_t timer;         /* the attempt's deadline; or started with 0, for the next step */
     bool waited;              /* an attempt has timed out, or a name could not be resolved */
@@ -84,6 +90,7 @@ static void dial_on_timer_closed(uv_handle_t *handle)
     pg_dsn_hosts_free(d->hosts, d->host.n);
     free(d->addresses);
     free(d->dsn);
+    free(d->fallback.dsn);
     free(d);
 }
 
@@ -92,6 +99,7 @@ void pg_dial_cancel(struct pg_dial *d)
     if (d != NULL) {
         name_lookup_cancel(d->lookup);
         dial_hang_up(d);
+        PQfinish(d->fallback.conn);
         uv_close((uv_handle_t *)&d->timer, dial_on_timer_closed);
     }
 }
@@ -99,6 +107,11 @@ void pg_dial_cancel(struct pg_dial *d)
 static void dial_finish(struct pg_dial *d)
 {
     struct pg_dial_result result = {.conn = d->conn, .dsn = d->dsn, .server = d->server};
+    if (d->conn == NULL && d->fallback.conn != NULL) {
+        result = (struct pg_dial_result){
+            .conn = d->fallback.conn, .dsn = d->fallback.dsn, .server = d->fallback.server};
+        d->fallback.conn = NULL;
+    }
     flush_error_set(
         &result.error, d->error.class, d->error.sqlstate, CANNOT_CONNECT ": %s", d->error.message);
     d->conn = NULL;
@@ -194,10 +207,21 @@ static void dial_poll(struct pg_dial *d, int events)
     uv_poll_start(poll, events, dial_on_socket);
 }
 
-static void dial_succeed(struct pg_dial *d)
+static void dial_on_admitted(struct pg_dial *d)
 {
-    dial_remember(d);
-    dial_finish(d);
+    if (!d->read_only) {
+        dial_remember(d);
+        dial_finish(d);
+        return;
+    }
+    if (d->fallback.conn == NULL) {
+        d->fallback.conn = d->conn;
+        d->fallback.dsn = xstrdup(d->dsn);
+        d->fallback.server = d->server;
+        d->conn = NULL;
+    }
+    dial_hang_up(d);
+    uv_timer_start(&d->timer, dial_next, 0, 0);
 }
 
 /* Read as much of the server's id as has arrived. Once the id is complete, decide on the server. */
@@ -212,10 +236,11 @@ static void dial_identify(struct pg_dial *d)
             break;
         }
         if (result == NULL && pg_identify_admits(&d->config->rule, d->server.id, &error)) {
-            dial_succeed(d);
+            dial_on_admitted(d);
             return;
         }
-        bool goes_on = result != NULL && pg_identify_read(result, &d->server, &error);
+        bool goes_on =
+            result != NULL && pg_identify_read(result, &d->config->rule, &d->server, &d->read_only, &error);
         PQclear(result);
         if (!goes_on) {
             dial_fail_attempt(d, &error);
@@ -233,7 +258,7 @@ static void dial_on_login(struct pg_dial *d)
 {
     PQsetErrorVerbosity(d->conn, PQERRORS_DEFAULT);
     if (d->config->rule.servers == NULL) {
-        dial_succeed(d);
+        dial_on_admitted(d);
     } else if (PQsetnonblocking(d->conn, 1) == 0 && pg_identify_send(d->conn, &d->config->rule)) {
         dial_identify(d);
     } else {

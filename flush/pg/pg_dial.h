@@ -1,5 +1,5 @@
-/* Find a server of a DSN that accepts a connection, and that config->rule admits. A shell. Threading: the
- * loop's thread.
+/* Find a server of a DSN that accepts a connection, and that config->rule admits. With a rule, a read-only
+ * server is taken only if no writable one is found. A shell. Threading: the loop's thread.
  *
  * libpq's asynchronous calls block while they resolve a name, and wait for ever for an address that does not
  * answer. So this module resolves the names, and gives libpq one address at a time, with a deadline. libpq

@@ -7,7 +7,7 @@
 #include "flush/schema.h"
 #include "proto/base/check.h"
 
-enum { COLUMN_SYSTEM, COLUMN_TIMELINE, COLUMN_MARK, COLUMN_STARTED, COLUMNS };
+enum { COLUMN_SYSTEM, COLUMN_TIMELINE, COLUMN_MARK, COLUMN_STARTED, COLUMN_READ_ONLY, COLUMNS };
 
 bool pg_identify_send(PGconn *conn, const struct pg_server_rule *rule)
 {
@@ -29,17 +29,21 @@ static uint64_t number_in(const PGresult *result, int column)
     return (uint64_t)strtoll(PQgetvalue(result, 0, column), NULL, 10);
 }
 
-bool pg_identify_read(const PGresult *result, struct flush_server *server, struct flush_error *error)
+bool pg_identify_read(const PGresult *result, const struct pg_server_rule *rule, struct flush_server *server,
+    bool *read_only, struct flush_error *error)
 {
     if (!pg_result_ok(result)) {
         pg_result_error(result, "cannot identify the server", error);
         return false;
     }
     if (PQntuples(result) == 1 && PQnfields(result) == COLUMNS) {
-        server->id = (struct server_id){.system = number_in(result, COLUMN_SYSTEM),
+        const struct server_id told = {.system = number_in(result, COLUMN_SYSTEM),
             .timeline = (uint32_t)number_in(result, COLUMN_TIMELINE),
             .mark = (uint32_t)number_in(result, COLUMN_MARK)};
-        server->started_s = number_in(result, COLUMN_STARTED);
+        uint64_t started_us = number_in(result, COLUMN_STARTED);
+        server->id = servers_identify(rule->servers, told, started_us);
+        server->started_s = started_us / 1000000;
+        *read_only = number_in(result, COLUMN_READ_ONLY) != 0;
     }
     return true;
 }

@@ -9,7 +9,8 @@
  * the answer. False: libpq has an error. */
 bool pg_identify_send(PGconn *conn, const struct pg_server_rule *rule);
 /* Take one of the results. False: it is an error, and @error is set. */
-bool pg_identify_read(const PGresult *result, struct flush_server *server, struct flush_error *error);
+bool pg_identify_read(const PGresult *result, const struct pg_server_rule *rule, struct flush_server *server,
+    bool *read_only, struct flush_error *error);
 /* False: @rule refuses the server @id, and @error is set. */
 bool pg_identify_admits(const struct pg_server_rule *rule, struct server_id id, struct flush_error *error);
 

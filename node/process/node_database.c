@@ -39,6 +39,11 @@ void node_follow_servers(struct node *n)
     char text[SERVER_ID_TEXT_BYTES];
     log_info(n->logger, "database-server", "server=%s left=%" PRIu32,
         server_id_text(servers->all[0].id, text), servers->n - 1);
+    if (server_id_is_start(servers->all[0].id)) {
+        log_warn(n->logger, "database-server-unknown",
+            "detail=\"the role cannot call pg_control_system, pg_current_wal_lsn or pg_walfile_name, so an "
+            "old primary that restarts would not be refused: see docs/operate/database.md\"");
+    }
     pg_loader_follow_servers(n->loader);
 }
 

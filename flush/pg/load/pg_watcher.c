@@ -36,8 +36,16 @@ static const struct {
     [READ] = {"wb_read_changes", SCHEMA_READ_CHANGES, {PG_OID_TEXT, PG_OID_INT4, PG_OID_BOOL}, 3},
 };
 
-/* The columns of wb.change_read. */
-enum { READ_XACT, READ_MAP_ID, READ_KEY, READ_EPOCH, READ_COMPLETE_FROM, READ_NOTIFIES };
+/* The columns of SCHEMA_READ_CHANGES. */
+enum {
+    READ_XACT,
+    READ_MAP_ID,
+    READ_KEY,
+    READ_EPOCH,
+    READ_COMPLETE_FROM,
+    READ_NOTIFIES,
+    READ_SERVER_READ_ONLY
+};
 
 /* What is known of one connection. */
 struct watch_session {
@@ -229,7 +237,11 @@ static void watcher_on_record(void *data, const PGresult *result)
     size_t rows = watcher_accept(w, result) ? (size_t)PQntuples(result) : 0;
     uint64_t *open = xmalloc((rows + 1) * sizeof *open);
     struct change *changes = xmalloc((rows + 1) * sizeof *changes);
-    if (rows > 0 && !read_record(result, open, changes, &w->answer)) {
+    bool read_only;
+    if (rows > 0 && pg_result_bool(result, 0, READ_SERVER_READ_ONLY, &read_only) && read_only) {
+        flush_error_set(&w->error, FLUSH_ERROR_OUTAGE, "25006",
+            "watch: the server is read-only, so the application may be writing to another one");
+    } else if (rows > 0 && !read_record(result, open, changes, &w->answer)) {
         watcher_note_malformed(w);
     }
     w->session.has_read = true;

@@ -109,15 +109,59 @@ TEST(a_server_that_was_left_is_passed_over_and_its_connections_end)
     client_assert_lost(&c, FLUSH_ERROR_OUTAGE, "wbclient flush use-server");
 }
 
-TEST(a_server_that_hides_its_id_or_lacks_the_table_is_used)
+TEST(a_server_that_lacks_the_table_is_used)
 {
     known = (struct servers){0};
     execute("ALTER SCHEMA wb RENAME TO away");
     struct server_id unmarked = first_admitted(&server, &server, false);
     assert_true(unmarked.system != 0 && unmarked.mark == 0);
-    execute("ALTER SCHEMA away RENAME TO wb; REVOKE ALL ON FUNCTION pg_control_system() FROM PUBLIC");
-    assert_int_equal(first_admitted(&server, &server, false).system, 0);
+    execute("ALTER SCHEMA away RENAME TO wb");
+}
+
+static void execute_on_second(const char *sql)
+{
+    struct pg_test_server first = server;
+    server = second;
+    execute(sql);
+    server = first;
+}
+
+static void assert_follows_the_writable_server(void)
+{
+    struct client loads;
+    known = (struct servers){0};
+    struct server_id old = first_admitted(&server, &second, false);
+    struct server_id next = first_admitted(&second, &server, false);
+    servers_enter(&known, old);
+    execute("ALTER ROLE nodes SET default_transaction_read_only = on");
+    assert_same_server(first_admitted(&server, &server, false), old);
+    assert_same_server(first_admitted(&server, &second, false), next);
+    assert_true(connect_to(&loads, &server, &second, true));
+    assert_same_server(pg_connection_server(loads.conn).id, old);
+
+    servers_enter(&known, next);
+    assert_int_equal(servers_judge(&known, old), SERVER_LEFT);
+    pg_connection_check_server(loads.conn);
+    client_assert_lost(&loads, FLUSH_ERROR_OUTAGE, "has left this server");
+    execute("ALTER ROLE nodes RESET default_transaction_read_only");
+    assert_same_server(first_admitted(&server, &second, true), next);
+}
+
+TEST(a_read_only_server_is_the_last_choice)
+{
+    assert_follows_the_writable_server();
+    assert_false(server_id_is_start(known.all[0].id));
+}
+
+TEST(servers_that_hide_their_ids_are_told_apart_by_their_starts)
+{
+    execute("REVOKE ALL ON FUNCTION pg_control_system() FROM PUBLIC");
+    execute_on_second("REVOKE ALL ON FUNCTION pg_current_wal_lsn() FROM PUBLIC");
+    assert_follows_the_writable_server();
+    assert_true(server_id_is_start(known.all[0].id));
     execute("GRANT ALL ON FUNCTION pg_control_system() TO PUBLIC");
+    execute_on_second("GRANT ALL ON FUNCTION pg_current_wal_lsn() TO PUBLIC");
+    assert_same_server(first_admitted(&server, &second, false), known.all[0].id);
 }
 
 int main(void)

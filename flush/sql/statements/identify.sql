@@ -30,10 +30,13 @@ BEGIN
         NULL;
     END;
     OPEN result FOR SELECT coalesce(our_system, 0), coalesce(our_timeline, 0), coalesce(our_mark, 0),
-        pg_catalog.date_part('epoch', pg_catalog.pg_postmaster_start_time());
+        (pg_catalog.date_part('epoch', pg_catalog.pg_postmaster_start_time())
+         OPERATOR(pg_catalog.*) 1e6)::bigint,
+        pg_catalog.current_setting('transaction_read_only')::boolean::integer;
 END
 $$;
 
 -- SCHEMA_FETCH_SERVER
--- -> system_identifier int8 (0: not known), timeline int8, mark int4 (0: none), the server's start float8
+-- -> system_identifier int8 (0: not known), timeline int8, mark int4 (0: none),
+--    the server's start in microseconds int8, read_only int4
 FETCH wb_server;

@@ -36,8 +36,9 @@ SELECT wb.change_keep($1, $2);
 -- From version 8 on. While no transaction ends, this is all that an idle node asks.
 -- $1 text: the transactions that the node has seen, as a pg_snapshot, $2 int4: rows_max,
 -- $3 bool: answer even if there are no others
--- -> the rows of wb.change_read, or none
-SELECT * FROM wb.change_read($1::text::pg_snapshot, $2) WHERE $3 OR pg_current_snapshot()::text <> $1;
+-- -> the rows of wb.change_read, each with read_only bool; or none
+SELECT *, current_setting('transaction_read_only')::bool FROM wb.change_read($1::text::pg_snapshot, $2)
+ WHERE $3 OR pg_current_snapshot()::text <> $1 OR current_setting('transaction_read_only')::bool;
 
 -- SCHEMA_ASK_LEASE
 -- For the advisory locks, see wb.map_await_leases; for the generation, SCHEMA_LOAD_FENCE.

@@ -455,6 +455,16 @@ TEST_WITH(a_schema_of_any_name_has_its_own_channel_and_record, NULL, close_asker
     changes("DELETE FROM " ODD ".entry", "a ");
 }
 
+RECORD_TEST(a_read_only_server_gives_no_answer_because_others_may_write_elsewhere)
+{
+    char dsn[256];
+    snprintf(dsn, sizeof dsn, "%s options=-cdefault_transaction_read_only=on", server.dsn);
+    close_asker(NULL);
+    open_asker(dsn, NULL, (struct pg_watcher_config){.watches = true});
+    ask();
+    assert_true(asker.failed);
+}
+
 /* ---- Ends ---- */
 
 RECORD_TEST(a_cut_at_any_byte_loses_no_change)
