@@ -25,6 +25,10 @@ static const char current[] = {
 #include "flush/schema_current.inc"
 };
 
+static const char install[] = {
+#include "flush/schema_install.inc"
+};
+
 enum { NAME_BYTES_MAX = 63 }; /* NAMEDATALEN - 1: PostgreSQL cuts longer names silently */
 
 static void append_text(struct buf *out, const char *text)
@@ -203,6 +207,20 @@ char *schema_migration_sql(int from_version, const char *schema)
     char *text = text_from_buf(&out), *sql = sql_for_schema(text, schema);
     free(text);
     return sql;
+}
+
+char *schema_install_sql(const char *schema, const char *nodes_role)
+{
+    struct buf out = {0};
+    append_text(&out, "BEGIN;\nSET LOCAL wbcache.schema = ");
+    append_literal(&out, bytes_from_text(schema));
+    append_text(&out, ";\nSET LOCAL wbcache.nodes = ");
+    append_literal(&out, bytes_from_text(nodes_role));
+    append_text(&out, ";\n");
+    char *sql = sql_for_schema(install, schema);
+    append_text(&out, sql);
+    free(sql);
+    return text_from_buf(&out);
 }
 
 char *schema_channel(const char *schema)

@@ -121,6 +121,10 @@ char *schema_step_sql(int to_version, const char *schema);
  * malloc'd for the caller; NULL unless SCHEMA_VERSION_BASE <= @from_version < SCHEMA_VERSION. */
 char *schema_migration_sql(int from_version, const char *schema);
 
+/* SQL for psql that creates @schema with an owner of its own, and lets @nodes_role flush to it. malloc'd for
+ * the caller. */
+char *schema_install_sql(const char *schema, const char *nodes_role);
+
 /* The quoted name of the schema, or of its table @table unless that is NULL. malloc'd for the caller. */
 char *schema_quoted(const char *schema, const char *table);
 

@@ -8,6 +8,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "flush/pg/flush/pg_migrator.h"
 #include "flush/schema.h"
 #include "node/access/password.h"
 #include "node/config/config.h"
@@ -61,7 +62,8 @@ static const char help[] =
     "                     with --rescue: write to this PostgreSQL server, although the cluster has left it\n"
     "      --migration VERSION\n"
     "                     print the SQL that migrates the configured schema from VERSION to the version\n"
-    "                     of this wbnode, and exit; for psql, if the nodes' role may not migrate it\n"
+    "                     of this wbnode, and exit; for psql, if the nodes' role may not migrate it.\n"
+    "                     With 0: a new schema, its owner and the nodes' grants (docs/operate/rights.md)\n"
     "      --hash-password\n"
     "                     ask for a password, or read it from standard input, and print its hash for a\n"
     "                     user's password_hash (docs/operate/access.md)\n"
@@ -559,7 +561,13 @@ static int print_migration(const struct config *config, const char *version)
     char *end;
     long from = strtol(version, &end, 10);
     char *sql = NULL;
-    if (*version != '\0' && *end == '\0' && from >= 0 && from <= SCHEMA_VERSION) {
+    if (strcmp(version, "0") == 0) {
+        sql = pg_migrator_install_sql(config->database, config->schema);
+        if (sql == NULL) {
+            fputs("wbnode: the grants need the nodes' role: name the user in the setting database\n", stderr);
+            return EXIT_USAGE;
+        }
+    } else if (*version != '\0' && *end == '\0' && from >= 0 && from <= SCHEMA_VERSION) {
         sql = schema_migration_sql((int)from, config->schema);
     }
     if (sql == NULL) {

@@ -2,6 +2,7 @@
 #   schema_statements.inc   [SCHEMA_X] = "text", for each statement that follows a comment line "-- SCHEMA_X"
 #   schema_steps.inc        [VERSION] = "text", for each to_version_VERSION.sql here and in released/
 #   schema_current.inc      "text" of current/schema.sql
+#   schema_install.inc      "text" of install.sql
 # CMake does it when it configures, and configures again when an SQL file has changed.
 set(SQL ${CMAKE_CURRENT_LIST_DIR})
 file(GLOB_RECURSE files CONFIGURE_DEPENDS ${SQL}/*.sql)
@@ -55,3 +56,7 @@ file(CONFIGURE OUTPUT schema_steps.inc CONTENT "${all}" @ONLY)
 read_sql(text ${SQL}/current/schema.sql)
 c_strings(text "${text}")
 file(CONFIGURE OUTPUT schema_current.inc CONTENT "${text}" @ONLY)
+
+read_sql(text ${SQL}/install.sql)
+c_strings(text "${text}")
+file(CONFIGURE OUTPUT schema_install.inc CONTENT "${text}" @ONLY)

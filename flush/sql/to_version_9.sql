@@ -1,4 +1,4 @@
--- Version 9: the record of writes that are given up, and of the ids that sequences have given out.
+-- Version 9: the record of writes that are given up, and of the ids that sequences have given out; rights.
 DO $$
 BEGIN
     PERFORM set_config('wbcache.old_objects', array_agg((classid, objid)::text)::text, true) FROM pg_depend
@@ -8,9 +8,12 @@ $$;
 \ir current/dropped_tables.sql
 ALTER TYPE wb.map_table ADD ATTRIBUTE may_skip_inserts boolean;
 \ir current/functions.sql
+\ir current/rights.sql
+\ir current/rights_triggers.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
--- functions are granted one by one, the roles that may flush, map or check get the new ones.
+-- functions are granted one by one, the roles that may flush, map or check get the new ones, except for
+-- those that run with the owner's rights.
 DO $$
 DECLARE
     home record;
@@ -19,7 +22,7 @@ BEGIN
     SELECT relnamespace, relowner::regrole INTO home FROM pg_class WHERE oid = 'wb.meta'::regclass;
     FOR command IN
         WITH added AS (
-            SELECT replace(o.type, 'composite ', '') AS type, o.identity
+            SELECT replace(o.type, 'composite ', '') AS type, o.identity, objid
               FROM pg_depend, pg_identify_object(classid, objid, 0) AS o
              WHERE refclassid = 'pg_namespace'::regclass AND refobjid = home.relnamespace
                AND (classid, objid)::text <> ALL (current_setting('wbcache.old_objects')::text[])),
@@ -37,9 +40,11 @@ BEGIN
         SELECT format('GRANT %s %s TO %s', rights, identity,
                    CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
           FROM added JOIN granted USING (type)
+         WHERE type <> 'function' OR NOT (SELECT prosecdef FROM pg_proc WHERE oid = objid)
     LOOP
         EXECUTE command;
     END LOOP;
+    PERFORM wb.map_replace_old_functions();
 END
 $$;
 UPDATE wb.meta SET schema_version = 9;

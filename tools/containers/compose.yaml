@@ -61,10 +61,17 @@ services:
     image: postgres:17
     restart: unless-stopped
     environment:
-      POSTGRES_USER: wbcache
+      POSTGRES_USER: postgres
       POSTGRES_DB: wbcache
-      POSTGRES_PASSWORD: ${DATABASE_PASSWORD:?see docs/start/containers.md}
-    volumes: ["postgres:/var/lib/postgresql/data"]
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?see docs/start/containers.md}
+      DATABASE_PASSWORD: ${DATABASE_PASSWORD:?see docs/start/containers.md}
+    volumes:
+      - postgres:/var/lib/postgresql/data
+      - ./postgres.sql:/docker-entrypoint-initdb.d/postgres.sql:ro
+    healthcheck: # by TCP, which is off until postgres.sql has run
+      test: [CMD, pg_isready, -h, 127.0.0.1, -U, wbcache]
+      interval: 2s
+      start_period: 5m
 
   balancer:
     image: haproxy:lts

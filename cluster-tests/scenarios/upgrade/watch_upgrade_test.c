@@ -165,7 +165,7 @@ static void upgrade_node(struct upgrade *u, unsigned node)
 static void migrate_by_hand(struct upgrade *u)
 {
     struct app *a = u->app;
-    begin_step(u, "the nodes' role installs schema 8 by hand, while nodes 2 and 3 have the old release");
+    begin_step(u, "the nodes' role migrates the schema by hand, while nodes 2 and 3 have the old release");
     sql(a, "SELECT schema_version FROM wb.meta", "7");
     const char *config = TEXT("%s/node-1.conf", a->cluster->dir);
     assert_int_equal(

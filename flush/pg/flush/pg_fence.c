@@ -554,7 +554,13 @@ static enum pg_fence_step fence_fail_by_sql(struct pg_fence *f, const PGresult *
     if (f->operation == PG_FENCE_MIGRATE && fence_migrate_explain(f) == PG_FENCE_FAILED) {
         return PG_FENCE_FAILED;
     }
-    if (f->error.class == FLUSH_ERROR_HALT) {
+    if (f->operation == PG_FENCE_CLAIM && strcmp(f->error.sqlstate, "42501") == 0) {
+        struct flush_error error = f->error;
+        flush_error_set(&f->error, error.class, error.sqlstate,
+            "%s (schema %s: the role needs its rights there;"
+            " wbnode --migration 0 prints a new schema with them)",
+            error.message, f->schema);
+    } else if (f->error.class == FLUSH_ERROR_HALT) {
         struct flush_error error = f->error;
         flush_error_set(&f->error, error.class, error.sqlstate,
             "%s (schema %s: the role needs its rights there, and the schema all of its tables)",

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "flush/pg/flush/pg_fence.h"
 #include "flush/pg/pg_client.h"
@@ -122,4 +123,18 @@ void pg_migrator_close(struct pg_migrator *m, void (*cb)(void *data), void *data
 {
     migrator_disconnect(m);
     pg_client_close(&m->client, cb, data);
+}
+
+char *pg_migrator_install_sql(const char *dsn, const char *schema)
+{
+    const char *user = NULL;
+    PQconninfoOption *options = PQconninfoParse(dsn, NULL);
+    for (const PQconninfoOption *o = options; o != NULL && o->keyword != NULL; o++) {
+        if (strcmp(o->keyword, "user") == 0 && o->val != NULL) {
+            user = o->val;
+        }
+    }
+    char *sql = user != NULL ? schema_install_sql(schema, user) : NULL;
+    PQconninfoFree(options);
+    return sql;
 }

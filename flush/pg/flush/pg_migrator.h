@@ -32,4 +32,8 @@ void pg_migrator_run(struct pg_migrator *m, const struct flush_identity *id, int
  * was sent may still commit. */
 void pg_migrator_close(struct pg_migrator *m, void (*cb)(void *data), void *data);
 
+/* schema_install_sql for the user that @dsn itself names; NULL if it names none. libpq's defaults are not
+ * used, because they would be those of the administrator who asks. */
+char *pg_migrator_install_sql(const char *dsn, const char *schema);
+
 #endif

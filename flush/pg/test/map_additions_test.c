@@ -323,7 +323,7 @@ TEST_WITH(a_table_of_events_has_no_triggers_and_nothing_misses_them, reset_with_
     catalog_run(MAP(USERS "'{n}'") MAP(USERS "appends => '{n}', replaces => true"));
     assert_text("SELECT count(*) FROM pg_trigger WHERE tgrelid = 'users'::regclass", "0");
     assert_text("SELECT (watch, appends) FROM wb.maps", "(,t)");
-    assert_text("SELECT count(*) FROM wb.check_maps()", "0");
+    assert_text("SELECT count(pattern) FROM wb.check_maps()", "0");
     assert_text("SELECT wb.map_triggers_state(m) FROM wb.mapping AS m", "0"); /* what the watcher asks */
     catalog_expect("SELECT wb.forget('u:<id>')", "no copies to forget");
     catalog_expect("SELECT wb.unmap('u:<id>')", "the rows of public.users stay");

@@ -100,7 +100,7 @@ static const struct map_call refusals[] = {
     {ALTER "ADD s serial", USERS "'{}'", "lacks USAGE on sequence public.users_s_seq"},
     {"CREATE SCHEMA s; CREATE TYPE s.e AS ENUM ();" ALTER "ADD e s.e", ALL, "schema of type s.e"},
     {"SET ROLE nodes", ALL, "only the owner of public.users"},
-    {ALTER "OWNER TO app; GRANT USAGE ON SCHEMA wb TO app; SET ROLE app", ALL, "GRANT nodes TO app"},
+    {ALTER "OWNER TO app; GRANT USAGE ON SCHEMA wb TO app; SET ROLE app", ALL, "SELECT wb.allow_map('app')"},
     {"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ", ALL, "READ COMMITTED"},
     {MAP, ALL, "say replaces => true"},
     {MAP, "'v:<id>', 'users', '{}'", "mapped already, as u:<id>"},
@@ -267,6 +267,17 @@ TEST_WITH(changes_of_mapped_columns_are_reported_whatever_is_altered, catalog_re
     reports("TRUNCATE users", "* ");
     reports("RESET ROLE; SELECT wb.unmap('u:<id>')", "* ");
     reports("INSERT INTO users VALUES (1)", "");
+}
+
+TEST_WITH(a_session_that_is_older_than_a_widened_key_reports_only_its_rows, catalog_reset, NULL)
+{
+    reports("SELECT wb.map('l:<owner>:<no>', 'line', '{}')", "* ");
+    reports("INSERT INTO line VALUES (1, 1); UPDATE line SET no = 2", "l:1:1 l:1:2 ");
+    execute("ALTER TABLE line ALTER no TYPE bigint");
+    reports("INSERT INTO line VALUES (2, 5000000000)", "l:2:5000000000 ");
+    reports("UPDATE line SET no = 3 WHERE owner = 1", "l:1:2 l:1:3 ");
+    reports("DELETE FROM line WHERE owner = 1", "l:1:3 ");
+    reports("TRUNCATE line", "* ");
 }
 
 TEST_WITH(partitions_report_under_any_settings, catalog_reset, NULL)

@@ -23,7 +23,7 @@
 #define SHOW_ALL   POLICY "TO team USING (true);"
 #define MAP(more)  "SELECT wb.map('t:<id>', 't', value => 'v'" more ");"
 #define NO_DELETES POLICY "FOR SELECT USING (true);" SECOND "FOR UPDATE USING (true);"
-#define ADVICE     "CREATE POLICY wbcache ON public.t FOR ALL TO node USING (true)"
+#define ADVICE     "CREATE POLICY wbcache ON public.t FOR ALL TO node USING (current_user = 'node')"
 
 /* Each hides rows from a role that SHOW_ALL had shown them to, and is followed by its repair. */
 static const char *const narrowings[][2] = {
@@ -65,7 +65,8 @@ WRITE_TEST(only_policies_that_show_all_rows_suffice)
     static const char *const calls[][2] = {
         {MAP(""), ADVICE},
         {ADVICE ";" MAP(""), "shows"},
-        {MAP(", writes => false"), "CREATE POLICY wbcache ON public.t FOR SELECT TO node USING (true)"},
+        {MAP(", writes => false"),
+            "CREATE POLICY wbcache ON public.t FOR SELECT TO node USING (current_user = 'node')"},
         {SHOW_ALL MAP(""), "shows"},
         {POLICY "TO app USING (true);" MAP(""), ADVICE},
         {POLICY "USING (false);" MAP(""), ADVICE},
@@ -98,7 +99,7 @@ WRITE_TEST(a_move_fails_on_a_row_that_is_hidden_from_the_caller)
                            "ALTER TABLE part OWNER TO app;"
                            "INSERT INTO wb.entry (key, value, version) VALUES ('t:1', 'moved', 1)");
     PGconn *conn = PQconnectdb(server.dsn);
-    PQclear(PQexec(conn, "ALTER TABLE wb.flush_state OWNER TO node"));
+    PQclear(PQexec(conn, "SELECT wb.allow_map('app')"));
     assert_says(
         conn, "SET ROLE app;" MAP(", watch => false, moves => true") "SELECT v FROM t WHERE id = 1", "moved");
     assert_says(conn,
@@ -129,6 +130,14 @@ WRITE_TEST(rows_are_written_unless_a_check_refuses_them)
     write_make("t:4", "bad");
     write_refuse("t:4 42501");
     assert_rows("SELECT id, v FROM t", "(1,new) (3,made)");
+}
+
+WRITE_TEST(rows_are_written_under_a_policy_that_names_the_login)
+{
+    write_open_as("node", NULL, TABLE ADVICE ";" MAP(""));
+    write_update("t:1", "new");
+    write_commit("1");
+    assert_rows("SELECT id, v FROM t", "(1,new) (2,b)");
 }
 
 /* The first batch leaves the session with a table that it has checked. */

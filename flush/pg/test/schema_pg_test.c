@@ -192,9 +192,10 @@ TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_the_last_ste
     create_released_schema(SCHEMA_VERSION - 1);
     execute("GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA wb TO app");
     migrate_as("nodes", SCHEMA_VERSION - 1);
-    assert_text("SELECT array_agg(proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
-                " AND NOT has_function_privilege('app', oid, 'EXECUTE')",
-        "");
+    assert_text(
+        "SELECT array_agg(proname ORDER BY proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
+        " AND NOT has_function_privilege('app', oid, 'EXECUTE')",
+        "{map_announce,map_has_entries,map_sync_trigger_function}"); /* wb.allow_map grants these */
     assert_text(
         "SELECT array_agg(proname ORDER BY proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
         " AND has_function_privilege('public', oid, 'EXECUTE')",
@@ -208,7 +209,8 @@ TEST_WITH(a_role_that_may_flush_gets_the_tables_of_version_9, create_roles, drop
     migrate_as("postgres", 8);
     assert_text(
         "SELECT count(*) FROM unnest('{wb.dropped, wb.dropped_tally, wb.sequence_mark}'::text[]) AS t,"
-        " unnest('{SELECT, INSERT, UPDATE, DELETE}'::text[]) AS r WHERE has_table_privilege('app', t, r)",
+        " unnest('{SELECT, INSERT, UPDATE, DELETE}'::text[]) AS r"
+        " WHERE has_table_privilege('app', t, r)",
         "12");
     assert_text("SELECT has_table_privilege('app', 'wb.mapping', 'UPDATE')", "f");
 }
@@ -218,7 +220,7 @@ TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, crea
     static const char state_sql[] =
         "SELECT (overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10)," /* without the hash of the facts */
         " ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
-        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname <> 'wbcache_renamed' ORDER BY oid),"
+        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname <> 'wbcache_guard' ORDER BY oid),"
         " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m,"
         " wb.map_encode_all() AS all_maps, substr(all_maps, position('t:<id>' IN all_maps)) AS e";
     create_released_schema(SCHEMA_VERSION - 1);
@@ -226,7 +228,7 @@ TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, crea
         "CREATE TABLE t (id int PRIMARY KEY, n int);"
         "SELECT wb.map('t:<id>', 't', adds => '{n}'), wb.watch(true);"
         "CREATE VIEW report AS SELECT m.*, f.*, severity"
-        " FROM wb.maps AS m, wb.freshness AS f, wb.check_maps();"
+        " FROM wb.maps AS m, wb.freshness AS f, wb.check_maps() AS c WHERE c.pattern IS NOT NULL;"
         "CREATE VIEW calls AS SELECT wb.map('', 't'), wb.unmap(''), wb.forget(''), wb.watch(true);"
         "GRANT SELECT ON wb.maps TO app");
     char *before = query(state_sql);
@@ -234,6 +236,58 @@ TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, crea
     migrate_as("postgres", SCHEMA_VERSION - 1);
     assert_text(state_sql, before);
     free(before);
+}
+
+TEST_WITH(a_mapping_of_version_8_reports_rows_after_its_key_is_widened, create_roles, drop_roles)
+{
+    create_released_schema(8);
+    execute_as("nodes", "CREATE TABLE t (id int PRIMARY KEY); SELECT wb.map('t:<id>', 't', '{}');"
+                        "SELECT setval('wb.change_lease', 99999999999)");
+    migrate_as("nodes", 8);
+    execute("INSERT INTO t VALUES (1); ALTER TABLE t ALTER id TYPE bigint; INSERT INTO t VALUES (2)");
+    assert_text("SELECT array_agg(encode(key, 'escape') ORDER BY key) FROM wb.change", "{t:1,t:2}");
+}
+
+/* Run what the manual lists for the subscribers of @version. */
+static void prepare_subscriber(int version)
+{
+    char heading[32], line[256];
+    snprintf(heading, sizeof heading, "-- version %d\n", version);
+    FILE *page = fopen(SQL_PAGE, "r");
+    assert_non_null(page);
+    struct buf sql = {0};
+    bool inside = false;
+    while (fgets(line, sizeof line, page) != NULL) {
+        if (line[0] == '-' || line[0] == '`') {
+            inside = strcmp(line, heading) == 0;
+        } else if (inside) {
+            buf_printf(&sql, "%s", line);
+        }
+    }
+    fclose(page);
+    buf_append_u8(&sql, '\0');
+    execute_as("nodes", (const char *)sql.data);
+    buf_deinit(&sql);
+}
+
+TEST_WITH(the_manual_gives_subscribers_each_column_and_replica_identity, create_roles, drop_roles)
+{
+    static const char columns_sql[] =
+        "SELECT array_agg((relname, attname, atttypid::regtype, relreplident, attnum = ANY (indkey))"
+        " ORDER BY relname, attname) FROM pg_class AS c JOIN pg_attribute ON attrelid = c.oid AND attnum > 0"
+        " LEFT JOIN pg_index ON indrelid = c.oid AND indisprimary"
+        " WHERE relnamespace = 'wb'::regnamespace AND relkind = 'r' AND relpersistence = 'p'";
+    char *subscribed[SCHEMA_VERSION + 1];
+    create_released_schema(SCHEMA_VERSION_BASE);
+    for (int version = SCHEMA_VERSION_BASE + 1; version <= SCHEMA_VERSION; version++) {
+        prepare_subscriber(version);
+        subscribed[version] = query(columns_sql);
+    }
+    for (int version = SCHEMA_VERSION_BASE + 1; version <= SCHEMA_VERSION; version++) {
+        create_released_schema(version);
+        assert_text(columns_sql, subscribed[version]);
+        free(subscribed[version]);
+    }
 }
 
 /* Otherwise a function of version 7 could miss the inner one that it is about to call. */

@@ -17,8 +17,8 @@ import redis
 import manifests
 from engine import GATEWAY, Container, Engine, run, until
 
-DOT_ENV = {name: secrets.token_hex(16)
-           for name in ("DATABASE_PASSWORD", "PEER_SECRET", "APP_PASSWORD", "ADMIN_PASSWORD")}
+DOT_ENV = {name: secrets.token_hex(16) for name in
+           ("DATABASE_PASSWORD", "POSTGRES_PASSWORD", "PEER_SECRET", "APP_PASSWORD", "ADMIN_PASSWORD")}
 SERVICES = manifests.compose_services(DOT_ENV)
 POSTGRES = SERVICES["postgres"]["environment"]
 POSTGRES_BIN = Path(os.environ.get("WBCACHE_PG_BINDIR") or max(Path("/usr/lib/postgresql").glob("*/bin")))
@@ -26,7 +26,13 @@ POSTGRES_BIN = Path(os.environ.get("WBCACHE_PG_BINDIR") or max(Path("/usr/lib/po
 
 def sql(database, query):
     return run(POSTGRES_BIN / "psql", "-XAt", "-h", "postgres", "-U", POSTGRES["POSTGRES_USER"], database,
-               "-c", query, env={"PGPASSWORD": POSTGRES["POSTGRES_PASSWORD"]}).strip()
+               "-v", "ON_ERROR_STOP=1", input=query,
+               env={**POSTGRES, "PGPASSWORD": POSTGRES["POSTGRES_PASSWORD"]}).strip()
+
+
+def create_schema(node, database):
+    sql(database, node.execute("wbnode", "--env", "--migration", "0").stdout)
+    assert sql(database, "SELECT tableowner FROM pg_tables WHERE tablename = 'entry'") == "wb_owner"
 
 
 def start_postgres(engine):
@@ -42,6 +48,7 @@ def start_postgres(engine):
     engine.publish({"postgres": GATEWAY})
     for database in (POSTGRES["POSTGRES_DB"], "shop"):
         sql("postgres", f"CREATE DATABASE {database}")
+    sql("postgres", (manifests.FOLDER / SERVICES["postgres"]["volumes"][1].split(":")[0]).read_text())
 
 
 def connect(host, port, password=DOT_ENV["APP_PASSWORD"]):
@@ -124,6 +131,7 @@ def test_compose(engine):
 
     nodes = [start(names[0])]
     assert not is_healthy(nodes[0])
+    create_schema(nodes[0], POSTGRES["POSTGRES_DB"])
     nodes += map(start, names[1:])
     until("healthy nodes", lambda: all(map(is_healthy, nodes)))
     until("three nodes behind the balancer", lambda: balancer_reaches(nodes))
@@ -201,6 +209,7 @@ def test_kubernetes(engine, with_pre_stop):
     # The names appear late, and the last one only when the other pods have formed the cluster.
     for pod in pods:
         pod.logs(f"name-waits host={pod.spec.name}")
+    create_schema(pods[0], "shop")
     for pod in pods[:2]:
         stateful_set.publish(pod)
         pod.logs(" started ")
@@ -243,7 +252,6 @@ def test_kubernetes(engine, with_pre_stop):
 
     # Also the database's password, but no other part of the connection string.
     sql("shop", "ALTER ROLE wbcache PASSWORD 'changed'")
-    POSTGRES["POSTGRES_PASSWORD"] = "changed"
     (stateful_set.secrets / "database").write_text("postgresql://wbcache:changed@postgres/shop")
     for pod in pods:
         assert pod.execute("sh", "-c", "kill -HUP 1").returncode == 0

@@ -1,9 +1,21 @@
 -- What all files here use. All functions run with their caller's rights. Those named map_* are internal.
 
--- This schema, and the role that nodes are assumed to use.
+-- This schema, and the role that nodes are assumed to use: that of wb.allow_flush, or else the owner. Unlike
+-- a stored name, a grant follows its role through a rename.
 CREATE OR REPLACE FUNCTION wb.map_home(OUT schema regnamespace, OUT nodes regrole)
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    SELECT relnamespace, coalesce((
+               SELECT a.grantee FROM pg_attribute, aclexplode(attacl) WITH ORDINALITY AS a
+                WHERE attrelid = c.oid AND attname = 'readable_from' AND a.privilege_type = 'UPDATE'
+                  AND a.grantee <> 0 ORDER BY a.ordinality DESC LIMIT 1), relowner)
+      INTO schema, nodes FROM pg_class AS c WHERE c.oid = 'wb.meta'::regclass;
+END
+$$;
+
+CREATE OR REPLACE FUNCTION wb.map_owner() RETURNS regrole
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT relnamespace, relowner FROM pg_class WHERE oid = (SELECT tableoid FROM wb.meta)
+SELECT relowner FROM pg_class WHERE oid = 'wb.meta'::regclass
 $$;
 
 CREATE OR REPLACE FUNCTION wb.map_table_name(m wb.mapping) RETURNS text

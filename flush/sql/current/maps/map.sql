@@ -2,12 +2,11 @@
 
 CREATE OR REPLACE FUNCTION wb.map_begin_change() RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
-DECLARE
-    nodes regrole := (SELECT typowner FROM pg_type WHERE oid = pg_typeof(NULL::wb.meta));
 BEGIN
-    IF NOT pg_has_role(nodes, 'USAGE') THEN
+    IF NOT has_table_privilege('wb.mapping', 'INSERT') THEN
         RAISE insufficient_privilege USING MESSAGE = format(
-            'only members of role %s may change mappings: GRANT %1$s TO %I', nodes, current_user);
+            'role %I may not change mappings: as role %s, run SELECT %s.allow_map(%L)',
+            current_user, wb.map_owner(), (wb.map_home()).schema, quote_ident(current_user));
     ELSIF current_setting('transaction_isolation') IN ('repeatable read', 'serializable') THEN
         PERFORM wb.map_refuse('mappings change only under READ COMMITTED: an older snapshot hides batches');
     END IF;
@@ -28,8 +27,8 @@ BEGIN
                   ORDER BY o.pattern <> m.pattern, wb.map_table_name(o) <> name LOOP
         IF p_replaces AND m.id IS NULL AND (other.pattern = m.pattern OR wb.map_table_name(other) = name) THEN
             m.id := other.id;
-            PERFORM wb.map_drop_triggers(other);
             DELETE FROM wb.mapping WHERE id = other.id;
+            PERFORM wb.map_drop_triggers(other);
         ELSIF other.pattern = m.pattern THEN
             PERFORM wb.map_refuse('%s is mapped already: say replaces => true', m.pattern);
         ELSIF wb.map_table_name(other) = name THEN
@@ -130,8 +129,13 @@ BEGIN
     PERFORM wb.map_warn_of_dropped_adds(m) WHERE replaces;
     m := wb.map_store(m, replaces);
     PERFORM wb.map_check_key_forms(m);
-    PERFORM wb.map_next_generation();
-    PERFORM wb.map_keep_older_nodes_out(m);
+    PERFORM wb.map_announce(m.id);
+    IF NOT pg_catalog.has_table_privilege('wb.entry', 'SELECT') THEN
+        PERFORM wb.map_refuse('keys of %s are in %s.entry: delete them; moves => true needs SELECT and '
+            'DELETE on that table', pattern, (wb.map_home()).schema::pg_catalog.text)
+          WHERE wb.map_has_entries(m.id);
+        RETURN wb.map_summary(m, 0);
+    END IF;
     PERFORM wb.map_refuse_stored_keys(m);
     -- Only expired collections are left, which this deletes.
     PERFORM wb.map_move_entries(wb.map_as_written(m), false, pg_catalog.current_setting('search_path'))
@@ -143,8 +147,8 @@ EXCEPTION WHEN lock_not_available THEN
 END
 $$;
 COMMENT ON FUNCTION wb.map IS
-    'Make the keys of a pattern, such as user:<id>, the rows of a table. For the table''s owner, who must be '
-    'a member of the role that owns table meta. fields, reads: the columns of a hash that clients may write, '
+    'Make the keys of a pattern, such as user:<id>, the rows of a table. For the table''s owner: see '
+    'allow_map(). fields, reads: the columns of a hash that clients may write, '
     'or only read (column, field=column or *). value: the column of a string. writes, creates, deletes: what '
     'clients may do; deletes may name a timestamp column that marks deleted rows. expires, version: '
     'columns for these. bumps: columns that each update raises, or sets to now(). replaces: the mapping of '
@@ -166,9 +170,9 @@ DECLARE
 BEGIN
     PERFORM wb.map_begin_change();
     m := wb.map_find(pattern);
-    PERFORM wb.map_drop_triggers(m);
     DELETE FROM wb.mapping WHERE id = m.id;
-    PERFORM wb.map_next_generation();
+    PERFORM wb.map_drop_triggers(m);
+    PERFORM wb.map_announce(m.id);
     RETURN format('%s are ordinary keys; the rows of %s stay', pattern, wb.map_table_name(m));
 EXCEPTION WHEN lock_not_available THEN
     RAISE EXCEPTION 'a transaction has held the table of % or the fence rows for 2 s: nothing was changed; '

@@ -199,20 +199,40 @@ BEGIN
 END
 $$;
 
+-- The other roles to which a policy for p_role applies; NULL if there are none.
+CREATE OR REPLACE FUNCTION wb.map_policy_heirs(p_table regclass, p_role regrole) RETURNS text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT string_agg(quote_ident(rolname), ', ' ORDER BY rolname) FROM pg_roles AS r, pg_class AS c
+ WHERE c.oid = p_table AND r.oid <> p_role AND NOT (rolsuper OR rolbypassrls)
+   AND pg_has_role(r.oid, p_role, 'USAGE')
+   AND (relforcerowsecurity OR NOT pg_has_role(r.oid, relowner, 'USAGE'))
+$$;
+
+-- A policy's condition as text, if it is a constant, or compares two names (operator 93) of no row.
+-- pg_get_expr would lock a table that it is given. It needs none for these.
+CREATE OR REPLACE FUNCTION wb.map_policy_text(p_tree pg_node_tree) RETURNS text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp SET quote_all_identifiers = off
+SET standard_conforming_strings = on AS $$
+SELECT CASE WHEN p_tree::text !~ '[{](?!CONST |SQLVALUEFUNCTION |OPEXPR :opno 93 )'
+            THEN pg_get_expr(p_tree, 0) ELSE '' END
+$$;
+
 -- What must be done so that the policies hide no row from p_role; NULL if they hide none. p_commands has
 -- letters of pg_policy.polcmd. An INSERT (a) only needs some policy: a row that fails a check is an error.
--- pg_get_expr would lock a table that it is given. It needs none for a constant.
+-- The advice is the constant true unless others would inherit it: only that removes all other policies from
+-- the plan.
 CREATE OR REPLACE FUNCTION wb.map_lacking_policy(p_table regclass, p_role regrole, p_commands text)
 RETURNS text LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     lacking text := p_commands;
+    login text := pg_get_userbyid(p_role);
+    for_login text := format('(CURRENT_USER = ''%s''::name)', replace(login, '''', ''''''));
     p record;
 BEGIN
     FOR p IN
         SELECT polname, polpermissive, polqual IS NOT NULL AS filters,
                CASE polcmd WHEN '*' THEN 'rwad' ELSE polcmd::text END AS commands,
-               CASE WHEN polqual::text ^@ '{CONST ' THEN pg_get_expr(polqual, 0) = 'true'
-                    ELSE false END AS shows_all
+               wb.map_policy_text(polqual) IN ('true', for_login) AS shows_all
           FROM pg_policy
          WHERE polrelid = p_table AND EXISTS (SELECT FROM unnest(polroles) AS r
                    WHERE CASE WHEN r = 0 THEN true ELSE pg_has_role(p_role, r, 'USAGE') END)
@@ -227,9 +247,11 @@ BEGIN
             RETURN format('limit the restrictive policy %I to other roles', p.polname);
         END IF;
     END LOOP;
-    RETURN CASE WHEN lacking <> '' THEN format('CREATE POLICY wbcache ON %s FOR %s TO %s %s (true)',
+    RETURN CASE WHEN lacking <> '' THEN format('CREATE POLICY wbcache ON %s FOR %s TO %s %s (%s)',
         p_table, CASE p_commands WHEN 'r' THEN 'SELECT' WHEN 'a' THEN 'INSERT' ELSE 'ALL' END, p_role,
-        CASE p_commands WHEN 'a' THEN 'WITH CHECK' ELSE 'USING' END) END;
+        CASE p_commands WHEN 'a' THEN 'WITH CHECK' ELSE 'USING' END,
+        CASE WHEN wb.map_policy_heirs(p_table, p_role) IS NULL THEN 'true'
+             ELSE format('current_user = %L', login) END) END;
 END
 $$;
 
@@ -288,7 +310,8 @@ BEGIN
         problem := ARRAY['42501', format('only the owner of %s may map it: that lets clients of the cache '
             'insert', wb.map_table_name(m))];
     ELSIF m.table_schema = 'pg_catalog' OR quote_ident(m.table_schema) = home.schema::text
-          AND m.table_name IN ('entry', 'flush_state', 'quarantine', 'meta', 'mapping') THEN
+          AND m.table_name IN ('entry', 'flush_state', 'quarantine', 'meta', 'mapping', 'server_mark',
+                               'dropped', 'dropped_tally', 'sequence_mark') THEN
         PERFORM wb.map_refuse('%s is not a table of the application', wb.map_table_name(m));
     ELSIF NOT is_owner THEN
         problem := ARRAY['42501', format('only the owner of %s may map it: that creates triggers, and shows '

@@ -91,6 +91,9 @@ SELECT (d.m).pattern, found.*
                   'run SELECT %s.upgrade_triggers() as role %s',
                   pronamespace::regnamespace, proowner::regrole)
          FROM pg_proc WHERE oid = to_regprocedure(wb.map_trigger_function(d.m)) AND NOT prosecdef) AS found
+UNION ALL
+SELECT NULL, 'WARNING', wb.map_role_warnings()
 $$;
 COMMENT ON FUNCTION wb.check_maps IS
-    'What map() would refuse (ERROR: the mapping is broken) or warn of (WARNING) in the tables now.';
+    'What map() would refuse (ERROR: the mapping is broken) or warn of (WARNING) in the tables now. '
+    'Without a pattern: a risk in the rights of roles.';

@@ -18,7 +18,7 @@ SELECT EXISTS (SELECT FROM pg_attribute WHERE attrelid = (SELECT wb.map_table_oi
 $$;
 
 -- Expressions for the mapped columns and the key of p_row. The key is NULL if there is no such row, or if
--- one of its columns is NULL.
+-- one of its columns is NULL. Without p_row, the names are not qualified.
 CREATE OR REPLACE FUNCTION wb.map_row_sql(m wb.mapping, p_row text, OUT columns text, OUT key text)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE WHEN wb.map_has_virtual_column(m) THEN p_row || '.*'
@@ -33,11 +33,14 @@ SELECT CASE WHEN wb.map_has_virtual_column(m) THEN p_row || '.*'
                FILTER (WHERE m.roles[i] = 'key'), 'UTF8')
   FROM generate_subscripts(m.columns, 1) AS i,
        -- Always quoted: PL/pgSQL reserves words that SQL does not.
-       concat(p_row, '."', replace(m.columns[i], '"', '""'), '"') AS name
+       concat(p_row || '.', '"', replace(m.columns[i], '"', '""'), '"') AS name
 $$;
 
 -- Create or replace the trigger function. Names have their schema, as in wb.change_add. Nothing is written
 -- inside a block that catches errors: each such block would get a transaction id.
+--
+-- A session keeps its plans when a column changes its type, and they fail from then on. EXECUTE plans anew.
+-- Its names are not qualified: r.name would call a function of that name if the column were gone.
 CREATE OR REPLACE FUNCTION wb.map_create_trigger_function(m wb.mapping) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
@@ -66,14 +69,23 @@ DECLARE
                 IF coalesce(old_key, new_key) IS NULL AND pg_catalog.texteq(TG_LEVEL, 'ROW') THEN
                     RETURN NULL;
                 END IF;
-            EXCEPTION WHEN OTHERS THEN -- a column of the key was altered: report the table
-                old_key := NULL;
+            EXCEPTION WHEN OTHERS THEN -- a column of the key was altered
+                BEGIN
+                    EXECUTE %8$L INTO old_key USING OLD;
+                    EXECUTE %8$L INTO new_key USING NEW;
+                    IF coalesce(old_key, new_key) IS NULL AND pg_catalog.texteq(TG_LEVEL, 'ROW') THEN
+                        RETURN NULL;
+                    END IF;
+                EXCEPTION WHEN OTHERS THEN -- it is gone: report the table
+                    old_key := NULL;
+                END;
             END;
             reported := %1$s.change_add(%6$s, %7$L, old_key, new_key);
             RETURN NULL;
         END
         $body$, home.schema, old_row.columns, new_row.columns, old_row.key, new_row.key, m.id,
-        'wbcache.changes_' || m.id);
+        'wbcache.changes_' || m.id,
+        format('SELECT %s FROM (SELECT ($1).*) AS wbcache_row', (wb.map_row_sql(m, NULL)).key));
     settings text := concat_ws(' ',
         CASE WHEN m.key_types && '{date, timestamp, timestamptz}' THEN 'SET DateStyle = ISO' END,
         CASE WHEN m.key_types && '{timestamptz}' THEN 'SET TimeZone = UTC' END,
@@ -86,7 +98,7 @@ BEGIN
         GRANT EXECUTE ON FUNCTION %1$s TO PUBLIC
         $sql$, wb.map_trigger_function(m), settings, body, 'Reports changes to the keys ' || m.pattern);
     BEGIN
-        EXECUTE format('ALTER FUNCTION %s OWNER TO %s', wb.map_trigger_function(m), home.nodes);
+        EXECUTE format('ALTER FUNCTION %s OWNER TO %s', wb.map_trigger_function(m), wb.map_owner());
     EXCEPTION WHEN insufficient_privilege THEN -- the caller inherits that role's rights, so may keep it
     END;
 END
@@ -100,8 +112,11 @@ LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     IF NOT m.watch THEN
         RETURN;
+    ELSIF pg_has_role(wb.map_owner(), 'USAGE') THEN
+        PERFORM wb.map_create_trigger_function(m);
+    ELSE
+        PERFORM wb.map_sync_trigger_function(m.id);
     END IF;
-    PERFORM wb.map_create_trigger_function(m);
     EXECUTE format($sql$
         CREATE TRIGGER wbcache_changed AFTER INSERT OR UPDATE OR DELETE ON %2$s FOR EACH ROW %3$s
             EXECUTE FUNCTION %1$s;
@@ -116,11 +131,15 @@ EXCEPTION WHEN duplicate_object THEN
 END
 $$;
 
--- CASCADE finds the triggers also if the table was renamed.
+-- For a mapping that was deleted. CASCADE finds the triggers also if the table was renamed.
 CREATE OR REPLACE FUNCTION wb.map_drop_triggers(m wb.mapping) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET client_min_messages = warning AS $$
 BEGIN
-    EXECUTE format('DROP FUNCTION IF EXISTS %s CASCADE', wb.map_trigger_function(m));
+    IF pg_has_role(wb.map_owner(), 'USAGE') THEN
+        EXECUTE format('DROP FUNCTION IF EXISTS %s CASCADE', wb.map_trigger_function(m));
+    ELSE
+        PERFORM wb.map_sync_trigger_function(m.id);
+    END IF;
 END
 $$;
 
@@ -142,19 +161,22 @@ BEGIN
 END
 $$;
 
--- The trigger functions of versions 6 and 7 notify, and belong to the caller of wb.map. Replace those that
--- the caller may; this locks no table. Returns the mappings that are left, with the roles that may.
+-- The trigger functions of versions 6 and 7 notify, and belong to the caller of wb.map. Those of version 8
+-- report the whole table once a key is widened. Replace those that the caller may; this locks no table.
+-- Returns the mappings that are left, with the roles that may.
 CREATE OR REPLACE FUNCTION wb.map_replace_old_functions() RETURNS text
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     old record;
     left_over text;
 BEGIN
-    FOR old IN SELECT m, p.proowner::regrole AS owner FROM wb.mapping AS m, pg_proc AS p
-                WHERE p.oid = to_regprocedure(wb.map_trigger_function(m)) AND NOT p.prosecdef
+    FOR old IN SELECT m, p.proowner::regrole AS owner, p.prosecdef FROM wb.mapping AS m, pg_proc AS p
+                WHERE p.oid = to_regprocedure(wb.map_trigger_function(m))
+                  AND strpos(p.prosrc, 'INTO old_key USING OLD') = 0
                 ORDER BY m.id LOOP
         BEGIN
             PERFORM wb.map_create_trigger_function(old.m);
+            CONTINUE WHEN old.prosecdef;
             DELETE FROM wb.change_state; -- running transactions may still have used the old function
             PERFORM pg_notify('wbcache_wb', '*');
         EXCEPTION WHEN insufficient_privilege THEN

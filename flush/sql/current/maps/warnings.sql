@@ -34,9 +34,28 @@ BEGIN
 END
 $$;
 
+-- A policy that opens all rows to the nodes also opens them to whoever shares or inherits their role.
+CREATE OR REPLACE FUNCTION wb.map_policy_warnings(p_table regclass) RETURNS SETOF text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT format('policy %I lifts the row-level security of %s also for ', polname, p_table) || CASE
+       WHEN relowner = nodes AND relforcerowsecurity
+           THEN format('its owner %s: give the nodes a role of their own', nodes)
+       ELSE format('the members of role %s (%s): revoke that role, as %s.allow_map() suffices for mapping; '
+                'or replace true in the policy by current_user = %L',
+                nodes, heirs, schema, pg_get_userbyid(nodes)) END
+  FROM pg_class AS c JOIN pg_policy ON polrelid = c.oid, wb.map_home(),
+       wb.map_policy_heirs(c.oid, nodes) AS heirs
+ WHERE c.oid = p_table AND relrowsecurity AND polpermissive
+   AND 'true' IN (wb.map_policy_text(polqual), wb.map_policy_text(polwithcheck))
+   AND EXISTS (SELECT FROM pg_roles WHERE oid = ANY (polroles) AND pg_has_role(nodes, oid, 'USAGE'))
+   AND (heirs IS NOT NULL OR relowner = nodes AND relforcerowsecurity)
+$$;
+
 CREATE OR REPLACE FUNCTION wb.map_warnings(m wb.mapping, t wb.map_table) RETURNS SETOF text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT wb.map_slot_warnings(m, parent) FROM wb.mapping AS parent
+UNION ALL
+SELECT wb.map_policy_warnings(t.oid)
 UNION ALL
 SELECT format('%I is not DEFERRABLE: two keys that exchange values stay in quarantine', relname)
   FROM pg_index JOIN pg_class ON oid = indexrelid
@@ -156,4 +175,36 @@ BEGIN
         RAISE WARNING '%.%', wb.map_table_name(m), name;
     END LOOP;
 END
+$$;
+
+-- The ways in which one role can get its code run as another.
+CREATE OR REPLACE FUNCTION wb.map_role_warnings() RETURNS SETOF text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+WITH home AS MATERIALIZED (SELECT * FROM wb.map_home()),
+roles AS (SELECT r.* FROM pg_roles AS r, home WHERE pg_has_role(nodes, r.oid, 'MEMBER')),
+mapped AS (SELECT c.oid, relowner FROM wb.mapping AS m JOIN pg_class AS c ON c.oid = wb.map_table_oid(m)),
+ways (rank, way) AS (
+    SELECT 1, 'is a superuser, or may create roles' FROM roles WHERE rolsuper OR rolcreaterole
+    UNION ALL
+    SELECT 2, format('owns functions of schema %s', schema) FROM home
+     WHERE EXISTS (SELECT FROM pg_proc WHERE pronamespace = schema AND proowner IN (SELECT oid FROM roles))
+    UNION ALL
+    SELECT 3, 'owns this database, or may create schemas in it' FROM roles AS r, pg_database AS d
+     WHERE datname = current_database() AND (datdba = r.oid OR has_database_privilege(r.oid, d.oid, 'CREATE'))
+    UNION ALL
+    SELECT 4, format('may create functions in schema %I', nspname) FROM roles AS r, pg_namespace AS n
+     WHERE n.oid <> pg_my_temp_schema() AND has_schema_privilege(r.oid, n.oid, 'CREATE')
+    UNION ALL
+    SELECT 5, format('may create triggers on %s', c.oid::regclass) FROM roles AS r, pg_class AS c, home
+     WHERE (c.oid IN (SELECT oid FROM mapped) OR relnamespace = schema)
+       AND (relowner = r.oid OR has_table_privilege(r.oid, c.oid, 'TRIGGER')))
+(SELECT format('the nodes'' role %s %s, so it can get its code run as other roles: '
+            'see docs/operate/rights.md', nodes, way)
+   FROM home, ways ORDER BY rank, way LIMIT 1)
+UNION ALL
+(SELECT format('triggers and defaults that role %s puts on %s run as the nodes'' role, which has rights on '
+            '%s of role %s: owners who do not trust each other need a cluster each',
+            ours.relowner::regrole, ours.oid::regclass, theirs.oid::regclass, theirs.relowner::regrole)
+   FROM mapped AS ours, mapped AS theirs WHERE NOT pg_has_role(ours.relowner, theirs.relowner, 'MEMBER')
+  ORDER BY 1 LIMIT 1)
 $$;
