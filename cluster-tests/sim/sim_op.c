@@ -119,6 +119,7 @@ static void op_handle_answer(struct sim_op *op, struct sim_attempt *t)
         op_end(op, t, true);
         return;
     case STATUS_CONDITION_FAILED:
+    case STATUS_LOST:
         op_end(op, t, false);
         return;
     case STATUS_UNKNOWN:

@@ -9,6 +9,7 @@
 #include "node/process/node_internal.h"
 #include "node/state/state_aside.h"
 #include "node/state/rows/state_rows.h"
+#include "node/state/state_recovery.h"
 
 /* The quarantine may change with every batch. It is logged at most this often. */
 enum { QUARANTINE_EVENT_MS = 1000 };
@@ -38,7 +39,7 @@ static void log_loss(const struct node *n, const struct node_group *g, const str
 {
     if (now->lost > g->logged.lost) {
         struct buf causes = {0};
-        loss_explain(now->lost_causes, &causes);
+        loss_explain(state_loss_causes(now), &causes);
         log_error(n->logger, "rows-lost",
             "group=%" PRIu32 " at_most=%" PRIu64 " detail=\"%.*s `wbclient status` says what to do.\"",
             g->index, now->lost, (int)causes.len, (const char *)causes.data);

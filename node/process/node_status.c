@@ -6,6 +6,7 @@
 
 #include "node/process/node_internal.h"
 #include "node/state/rows/state_rows.h"
+#include "node/state/state_recovery.h"
 #include "proto/base/clock.h"
 #include "proto/cluster/mode.h"
 #include "proto/group_counters.h"
@@ -186,7 +187,7 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
         out->server_started_s = info.server.started_s;
     }
     out->has_lost_causes = info.lost > 0;
-    out->lost_causes = group_state(g->group)->lost_causes;
+    out->lost_causes = state_loss_causes(group_state(g->group));
     out->has_discards_would_help = out->discards_would_help =
         quarantine_lacks_discards(group_state(g->group));
     out->flush_settings =

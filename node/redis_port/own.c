@@ -199,6 +199,14 @@ static const struct state_quarantine *find_key_refusal(const struct state *s, st
     return NULL;
 }
 
+/* May the last write of @key be among the rows that its group reports as lost? Not if the key is dirty or
+ * retained: a rewind writes such keys again. */
+static bool key_may_be_lost(const struct state *s, struct bytes key)
+{
+    const struct state_entry *e = state_find(s, key);
+    return s->lost > 0 && (e == NULL || (!state_entry_dirty(e) && state_entry_flushed(e) == NULL));
+}
+
 static bool end_waitflush(struct redis_pending *p, struct resp_writer *w)
 {
     if (p->r.status == STATUS_OK) {
@@ -207,6 +215,8 @@ static bool end_waitflush(struct redis_pending *p, struct resp_writer *w)
             const struct user *user = redis_user(p->d.context, p->d.conn->client);
             resp_error_of(w, "QUARANTINED the database refuses the row: %s %s", q->sqlstate,
                 user_database_error(user, q->message));
+        } else if (key_may_be_lost(group_state_of(p), p->key)) {
+            resp_error(w, "LOST the database has lost rows, perhaps of this key: see `wbclient status`");
         } else {
             resp_integer(w, 1);
         }

@@ -16,6 +16,8 @@
 #include "flush/flush_error.h"
 #include "node/rescue/rescue_file.h"
 #include "node/rescue/rescue_flush.h"
+#include "node/state/state_recovery.h"
+#include "proto/loss.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 
@@ -42,6 +44,7 @@ struct rescue {
      * rows_flushed. */
     uint64_t written_before;
     uint64_t lost; /* see state.lost */
+    uint32_t lost_causes;
     bool any_log;
     uint64_t complete_ms; /* PostgreSQL has every write that was acknowledged before this time */
 };
@@ -242,6 +245,7 @@ static void rescue_report_end(struct rescue *r)
         group_info(r->logs[i]->group, 0, &info);
         written += info.rows_flushed;
         r->lost += info.lost;
+        r->lost_causes |= state_loss_causes(group_state(r->logs[i]->group));
         if (r->config->dry_run) {
             r->left += r->logs[i]->undecided;
         }
@@ -256,7 +260,8 @@ static void rescue_report_end(struct rescue *r)
         printf("%" PRIu64 " %s NOT written: see %s.\n", r->left, keys_were(r->left), r->file_path);
     }
     if (r->lost > 0) {
-        printf("Up to %" PRIu64 " older rows are lost, because PostgreSQL went back in time.\n", r->lost);
+        printf("%s %" PRIu64 " older rows are lost, because PostgreSQL went back in time.\n",
+            (r->lost_causes & LOSS_UNCOUNTED) != 0 ? "At least" : "Up to", r->lost);
     }
     char text[TIME_TEXT_BYTES];
     printf("Writes that were acknowledged from %s on may be missing.\n", format_time(r->complete_ms, text));

@@ -5,6 +5,7 @@
 #include "node/state/state_internal.h"
 #include "node/state/snapshots/state_snapshot.h"
 #include "node/state/state_split.h"
+#include "proto/cluster/recovery.h"
 
 /* Initialise @empty with the settings and the reported loss of @s, but without keys, batches, sessions and
  * mappings. */
@@ -79,4 +80,41 @@ void state_snapshot_outrun(const struct state *s, uint64_t last_batch, struct bu
     }
     put_with_members(&empty, s->applied_index, s->members, out);
     state_deinit(&empty);
+}
+
+/* A recovery leaves no trace but a gap in the indexes, into which the lost nodes may have gone a little. As
+ * many billions of real entries look the same, which errs on the safe side. */
+static bool may_span_recovery(uint64_t from, uint64_t to)
+{
+    return to > from && to - from > RECOVERY_FLOOR_INDEX_GAP / 4 * 3;
+}
+
+bool state_may_have_lost(const struct state *s, uint64_t index)
+{
+    const struct timeline *t = &s->timeline;
+    if (may_span_recovery(index, s->applied_index)) {
+        return true;
+    }
+    /* A rewind loses only writes that were in a batch by then. Other losses have no known place. */
+    return s->lost > 0 && (t->n == 0 || (s->lost_causes & LOSS_MAPPING) != 0 || index <= t->newest[t->n - 1]);
+}
+
+/* A recovered group may not know the rows of earlier batches. And a batch that is undone for the second time
+ * is not counted again, although its first loss may have been acknowledged. */
+static bool rewinds_may_have_missed_rows(const struct state *s)
+{
+    const struct timeline *t = &s->timeline;
+    for (size_t i = 0; i < t->n; i++) {
+        uint64_t until = i + 1 < t->n ? t->newest[i + 1] : s->applied_index;
+        if (may_span_recovery(t->resumed[i], until) || (i > 0 && t->resumed[i] <= t->newest[i - 1])) {
+            return true;
+        }
+    }
+    /* Without a recorded rewind, the loss may be one that a recovery has carried over. */
+    return (s->rewinds > 1 && s->rewinds > t->n) || (t->n == 0 && may_span_recovery(0, s->applied_index));
+}
+
+uint32_t state_loss_causes(const struct state *s)
+{
+    return s->lost > 0 && rewinds_may_have_missed_rows(s) ? s->lost_causes | LOSS_UNCOUNTED : s->lost_causes;
 }

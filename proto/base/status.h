@@ -35,7 +35,8 @@
     X(NO_AUTH, 27, "a user and a password are needed; nothing was done")                                     \
     X(WRONG_PASSWORD, 28, "the user or the password is wrong; nothing was done")                             \
     X(NO_PERMISSION, 29, "the user may not do this; nothing was done")                                       \
-    X(TLS_REFUSED, 30, "client and node do not agree on TLS; nothing was done")
+    X(TLS_REFUSED, 30, "client and node do not agree on TLS; nothing was done")                              \
+    X(LOST, 31, "the write may be lost: the database went back in time, or the group was recovered")
 
 enum status {
 #define X(name, number, text) STATUS_##name = number,

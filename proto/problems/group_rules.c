@@ -636,7 +636,8 @@ static void rule_rows(const struct survey *s, struct problems *out)
 {
     struct finding f;
     if (find_groups(s, PROBLEM_ROWS_LOST, has_lost_rows, out, &f)) {
-        buf_printf(&f.problem->title, "PostgreSQL has lost up to %s, %s ago", phrase_count(f.lost, "row").s,
+        buf_printf(&f.problem->title, "PostgreSQL has lost %s %s, %s ago",
+            (f.lost_causes & LOSS_UNCOUNTED) != 0 ? "at least" : "up to", phrase_count(f.lost, "row").s,
             phrase_duration(f.first->status->lost_ms).s);
         loss_explain(f.lost_causes, &f.problem->text);
         buf_printf(&f.problem->todo,

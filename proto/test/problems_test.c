@@ -368,7 +368,9 @@ TEST(a_loss_is_explained_by_its_causes)
     begin(3);
     leader->lost = 2;
     leader->lost_causes = LOSS_ORDER;
-    expect_everywhere("rows-lost", "*2 rows*in their order*");
+    expect_everywhere("rows-lost", "*up to 2 rows*in their order*");
+    leader->lost_causes |= LOSS_UNCOUNTED;
+    expect_everywhere("rows-lost", "*at least 2 rows*far too low*");
 }
 
 TEST(a_late_flush_is_explained_by_its_cause)

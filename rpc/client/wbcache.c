@@ -18,7 +18,8 @@ _Static_assert((int)WBCACHE_UNKNOWN == (int)STATUS_UNKNOWN && (int)WBCACHE_NO_SP
                    (int)WBCACHE_NOT_FLUSHED == (int)STATUS_NOT_FLUSHED &&
                    (int)WBCACHE_SESSION_EXPIRED == (int)STATUS_SESSION_EXPIRED &&
                    (int)WBCACHE_QUARANTINED == (int)STATUS_QUARANTINED &&
-                   (int)WBCACHE_NO_PERMISSION == (int)STATUS_NO_PERMISSION,
+                   (int)WBCACHE_NO_PERMISSION == (int)STATUS_NO_PERMISSION &&
+                   (int)WBCACHE_LOST == (int)STATUS_LOST,
     "wbcache_result_code follows proto/base/status.h");
 
 /* ---- Messages ---- */

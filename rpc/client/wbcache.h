@@ -77,6 +77,7 @@ enum wbcache_result_code {
     WBCACHE_WRONG_PASSWORD = 28,   /* wrong password, or no such user; nothing was done */
     WBCACHE_NO_PERMISSION = 29,    /* the user lacks a right, or may not use a key; nothing was done */
     WBCACHE_TLS_REFUSED = 30,      /* a certificate is refused, or only one end wants TLS; nothing was done */
+    WBCACHE_LOST = 31,             /* wbcache_wait: the write may be lost */
 };
 
 struct wbcache;
@@ -190,11 +191,13 @@ WBCACHE_API int wbcache_incr(
     struct wbcache *cache, const void *key, size_t key_len, int64_t delta, int64_t *sum, uint64_t *version);
 
 /* Wait until every write that the cluster acknowledged before this call is in PostgreSQL. Returns NOT_FLUSHED
- * if the deadline passes first; the writes are not lost, only not flushed yet. */
+ * if the deadline passes first; the writes are not lost, only not flushed yet. Earlier losses are not
+ * reported here, but by wbcache_wait and the status. */
 WBCACHE_API int wbcache_flush(struct wbcache *cache);
 /* Wait until the writes of @group up to the log index @index are in PostgreSQL. Take both numbers from the
  * wbcache_result of a write. *@flushed_index (may be NULL) gets the index up to which the group is flushed,
- * also with NOT_FLUSHED; it is 0 if no node answered. */
+ * also with NOT_FLUSHED; it is 0 if no node answered. Returns LOST if the write is older than a recovery of
+ * the group, or than a loss of rows that no operator has acknowledged. */
 WBCACHE_API int wbcache_wait(struct wbcache *cache, unsigned group, uint64_t index, uint64_t *flushed_index);
 
 /* ---- All operations on one key, with all options ---- */

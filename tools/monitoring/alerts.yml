@@ -114,7 +114,7 @@ groups:
         expr: sum by (job) (max by (job, group) (wbcache_group_lost_rows)) > 0
         labels: {severity: critical, problem: rows-lost}
         annotations:
-          summary: "PostgreSQL went back in time, and lost up to {{ $value }} rows"
+          summary: "PostgreSQL went back in time, and lost rows: {{ $value }} were counted"
           description: >-
             Run wbclient verify --repair soon, write the lost rows of mapped tables again, then run
             wbclient flush acknowledge-loss.

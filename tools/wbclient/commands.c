@@ -375,7 +375,8 @@ static const struct command commands[] = {
         "60 s or the timeout, it says who is behind, with exit code 4. IDS is as in help node.",
         1, 3, .run = command_ready},
     {"wait", "GROUP INDEX", "wait until a write is in PostgreSQL",
-        "Group and index are those that --json shows with a write. Exit code 6 after the deadline.",
+        "Group and index are those that --json shows with a write. Exit code 6 after the deadline.\n"
+        "It fails with LOST if the write is older than a `recover`, or than an unacknowledged loss of rows.",
         2, 2, .run = command_wait},
     {"locate", "KEY...", "show the slot and the group of keys", NULL,
         1, WORDS_MAX, .run = command_locate, .takes = command_takes_any},

@@ -35,6 +35,8 @@ static const char *code_advice(int code)
     case WBCACHE_QUARANTINED:
         return "Nothing is lost: reads return the value. `wbclient quarantine show KEY` shows why PostgreSQL "
                "refuses it.";
+    case WBCACHE_LOST:
+        return "Check the row in PostgreSQL, and see `wbclient status`.";
     case WBCACHE_NOT_A_NUMBER:
         return "`wbclient get` or `hget` shows the value; `set` or `hset` replaces it.";
     case WBCACHE_WRONG_TYPE:

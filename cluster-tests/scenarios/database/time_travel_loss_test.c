@@ -67,8 +67,8 @@ static void write_around_a_copy(struct scenario *s)
     cluster_wait_clean(c, WAIT_MS);
 }
 
-/* Expect the loss in the logs of the leaders. */
-static void expect_loss_in_logs(struct cluster *c)
+/* Expect the loss in the logs of the leaders, and in their answers to a wait. */
+static void expect_loss_at_leaders(struct cluster *c)
 {
     struct wbcache_status *status = cluster_status(c);
     assert_non_null(status);
@@ -83,6 +83,12 @@ static void expect_loss_in_logs(struct cluster *c)
             snprintf(count, sizeof count, "at_most=%" PRIu64 " ", g->lost);
             assert_true(
                 cluster_log_find(c, node, 0, (const char *const[]){"rows-lost", name, count, NULL}) >= 0);
+            char number[16], index[24], output[OUTPUT_BYTES];
+            snprintf(number, sizeof number, "%u", group);
+            snprintf(index, sizeof index, "%" PRIu64, g->flushed_index / 2);
+            assert_int_not_equal(
+                program_wbclient(c, WORDS("--json", "wait", number, index), output, sizeof output), 0);
+            assert_non_null(strstr(output, "LOST"));
         }
     }
     wbcache_status_free(status);
@@ -106,7 +112,7 @@ static void expect_loss_and_repair(struct scenario *s, PGconn *conn)
     assert_true(missing > 0);
     assert_int_equal(sums.lost, missing);
     assert_int_equal(sql_number_or_fail(conn, "SELECT lost FROM wb.freshness"), missing);
-    expect_loss_in_logs(c);
+    expect_loss_at_leaders(c);
     char output[OUTPUT_BYTES];
     program_wbclient_wait(c, "status", WORDS("LOST"));
 

@@ -1,5 +1,7 @@
 #include "node/group/requests/flush_waiters.h"
 
+#include "node/state/state_recovery.h"
+
 void flush_waiters_init(struct flush_waiters *w, const struct state *state)
 {
     *w = (struct flush_waiters){.state = state};
@@ -126,6 +128,8 @@ static void answer_flush_waiter(const struct state *s, struct group_request *r)
     }
     if (refused != NULL) {
         request_finish(r, STATUS_QUARANTINED, refused->message);
+    } else if (r->op == GROUP_WAIT && r->wait_index != 0 && state_may_have_lost(s, r->wait_index)) {
+        request_finish(r, STATUS_LOST, NULL);
     } else {
         request_finish(r, STATUS_OK, NULL);
     }

@@ -3,6 +3,8 @@
 #include "node/state/test/state_check.h"
 #include "node/state/state_progress.h"
 #include "node/state/state_recovery.h"
+#include "proto/cluster/recovery.h"
+#include "proto/loss.h"
 
 #define RECOVERY_TEST(name) TABLES_TEST(name, {.prefix = "unused:", .fields = "title2"})
 
@@ -95,6 +97,56 @@ RECOVERY_TEST(a_later_batch_in_the_fence_row_drops_keys_and_sessions)
     assert_int_equal(group_state(f->group)->lost, lost);
     prove(f, FLOOR_INDEX / 4);
     assert_int_equal(group_state(f->group)->lost, lost);
+}
+
+static void assert_wait(struct fixture *f, uint64_t index, enum status status)
+{
+    struct ask wait;
+    ask_wait(f, &wait, index);
+    fixture_turn(f);
+    assert_done(&wait, status);
+}
+
+RECOVERY_TEST(writes_from_before_a_recovery_are_neither_confirmed_nor_counted)
+{
+    const struct state *s = group_state(f->group);
+    set_now(f, "k", "v");
+    uint64_t known = s->applied_index;
+    seed_at_and_lead(f, (struct log_floor){FLOOR_TERM, known + RECOVERY_FLOOR_INDEX_GAP}, false, 1);
+    prove(f, known - 1);
+    assert_wait(f, known, STATUS_LOST);
+    assert_wait(f, known + 1000, STATUS_LOST);
+    assert_wait(f, s->applied_index, STATUS_OK);
+
+    fixture_depose(f);
+    fixture_elect(f, FLOOR_TERM + 2, 1);
+    fixture_commit(f, UINT32_MAX);
+    assert_true(state_loss_causes(s) & LOSS_UNCOUNTED);
+}
+
+static uint64_t flush_without_retention(struct fixture *f, const char *key)
+{
+    retain(f, 0, 0);
+    set_now(f, key, "v");
+    uint64_t index = group_state(f->group)->applied_index;
+    flush_now(f);
+    return index;
+}
+
+RECOVERY_TEST(a_write_that_a_rewind_has_lost_is_not_confirmed)
+{
+    const struct state *s = group_state(f->group);
+    group_raise_level(f->group, LEVEL_LOSS_CAUSES);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    uint64_t lost = flush_without_retention(f, "lost");
+    assert_wait(f, lost, STATUS_OK);
+    rewind_group(f, 0);
+    assert_wait(f, flush_without_retention(f, "later"), STATUS_OK);
+    assert_wait(f, lost, STATUS_LOST);
+    assert_false(state_loss_causes(s) & LOSS_UNCOUNTED);
+    rewind_group(f, 0);
+    assert_true(state_loss_causes(s) & LOSS_UNCOUNTED);
 }
 
 /* The record of a batch that has taken the head of the queue. */

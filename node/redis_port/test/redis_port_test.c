@@ -1,4 +1,5 @@
 /* The Redis port with a real group: results of commands, redirections, and waiting for a leader. */
+#include "node/group/test/group_admin_test_help.h"
 #include "node/redis_port/test/redis_port_test_help.h"
 
 #include <string.h>
@@ -568,6 +569,28 @@ TEST(wb_waitflush_waits_for_the_database_or_the_timeout)
     assert_reply(wait, ":0\r\n");
     assert_asked(&b, "WB.WAITFLUSH a x", "-ERR timeout is not an integer or out of range\r\n");
     assert_asked(&b, "WB.WAITFLUSH a -1", "-ERR timeout is negative\r\n");
+    redis_bench_deinit(&b);
+}
+
+static void set_and_flush(struct redis_bench *b, const char *command, uint64_t retention_bytes)
+{
+    retain(&b->f, 60000, retention_bytes);
+    assert_asked(b, command, "+OK\r\n");
+    flush_now(&b->f);
+}
+
+TEST(wb_waitflush_does_not_confirm_a_lost_write)
+{
+    struct redis_bench b;
+    redis_bench_init(&b, 1);
+    set_and_flush(&b, "SET lost 1", 0);
+    assert_asked(&b, "WB.WAITFLUSH lost 0", ":1\r\n");
+    fixture_depose(&b.f);
+    fixture_elect(&b.f, 9, 0);
+    redis_bench_settle(&b);
+    set_and_flush(&b, "SET later 1", 1 << 20);
+    assert_begins(redis_bench_ask(&b, b.conn, "WB.WAITFLUSH lost 0"), "-LOST ");
+    assert_asked(&b, "WB.WAITFLUSH later 0", ":1\r\n");
     redis_bench_deinit(&b);
 }
 
