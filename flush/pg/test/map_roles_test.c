@@ -14,7 +14,7 @@
 #define NOT_OWNER "only the owner of public.theirs"
 #define RISKS     "SELECT coalesce(min(message), 'none') FROM wb.check_maps() WHERE pattern IS NULL"
 #define ENTRY     "INSERT INTO wb.entry VALUES ('o:1', 'stored', 1);"
-#define TRAP      "LANGUAGE plpgsql AS 'BEGIN RAISE assert_failure USING MESSAGE = current_user; END';"
+#define TRAP      "LANGUAGE plpgsql AS 'BEGIN RAISE query_canceled USING MESSAGE = current_user; END';"
 /* Write the row of the mapping of table ours by hand, with the columns of @json. */
 #define FORGE(json)                                                                                          \
     AS_APP MAP("") "CREATE TEMP TABLE copy AS SELECT m FROM wb.mapping AS m WHERE table_name = 'ours';"      \
@@ -112,12 +112,11 @@ TEST(a_trigger_function_runs_no_code_of_the_writer)
     says(AS_APP MAP("") "CREATE FUNCTION id(anyelement) RETURNS int " TRAP
                         "ALTER TABLE ours RENAME id TO k; INSERT INTO ours VALUES (1) RETURNING 'inserted'",
         "inserted");
-    says(
-        AS_APP MAP(
-            "") "INSERT INTO ours VALUES (1); CREATE TYPE evil AS ENUM ('a', 'b');"
-                "CREATE FUNCTION trap(evil) RETURNS text " TRAP "CREATE CAST (evil AS text)"
-                " WITH FUNCTION trap AS IMPLICIT;"
-                "ALTER TABLE ours ALTER id TYPE evil USING 'a'; INSERT INTO ours VALUES ('b') RETURNING 'inserted'",
+    says(AS_APP MAP("") "INSERT INTO ours VALUES (1); CREATE TYPE evil AS ENUM ('a', 'b');"
+                        "CREATE FUNCTION trap(evil) RETURNS text " TRAP "CREATE CAST (evil AS text)"
+                        " WITH FUNCTION trap AS IMPLICIT;"
+                        "ALTER TABLE ours ALTER id TYPE evil USING 'a';"
+                        "INSERT INTO ours VALUES ('b') RETURNING 'inserted'",
         "inserted");
 }
 

@@ -218,7 +218,8 @@ TEST_WITH(a_role_that_may_flush_gets_the_tables_of_version_9, create_roles, drop
 TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, create_roles, drop_roles)
 {
     static const char state_sql[] =
-        "SELECT (overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10)," /* without the hash of the facts */
+        /* without the hash of the facts */
+        "SELECT (overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10),"
         " ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
         " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname <> 'wbcache_guard' ORDER BY oid),"
         " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m,"
