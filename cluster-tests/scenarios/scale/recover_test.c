@@ -15,6 +15,7 @@
 #include "cluster-tests/harness/sql.h"
 #include "cluster-tests/harness/verify.h"
 #include "proto/base/clock.h"
+#include "proto/limits.h"
 #include "proto/slot.h"
 
 enum { BORN = 3, NODES = 12, ZONES = 6, KEYS = 600, WRITES = 30, AWAIT_MS = 90000 };
@@ -69,7 +70,33 @@ static PGconn *start_three_placed(struct scenario *s)
     return map_counters(&s->cluster);
 }
 
-/* Write each key, and add 1 to each of WRITES counters. */
+/* Add 1 to WRITES fields, in different buckets, of a large hash. The first call makes the hash. */
+static void count_in_large_hash(struct wbcache *cache)
+{
+    static char padding[LIMIT_VALUE_BYTES / (WRITES - 5)];
+    memset(padding, 'x', sizeof padding);
+    for (unsigned id = 0; id < WRITES; id++) {
+        char name[32];
+        size_t len = (size_t)snprintf(name, sizeof name, "%u-", id);
+        const struct wbcache_field field = {
+            .name = name, .name_len = len, .value = padding, .value_len = sizeof padding};
+        int64_t sum;
+        assert_int_equal(wbcache_hincr(cache, "large", 5, name, len - 1, 1, &sum, NULL), WBCACHE_OK);
+        if (sum == 1) {
+            assert_int_equal(wbcache_hset(cache, "large", 5, &field, 1, NULL, NULL), WBCACHE_OK);
+        }
+    }
+}
+
+static void verify_large_hash(PGconn *conn, unsigned rounds)
+{
+    static const char members[] = "SELECT count(*) FROM wb.entry_member WHERE key = 'large'";
+    assert_int_equal(sql_number_or_fail(conn, "SELECT count(*) FROM wb.entry WHERE type = 'large hash'"), 1);
+    assert_int_equal(sql_number_or_fail(conn, "%s", members), 2 * WRITES);
+    assert_int_equal(sql_number_or_fail(conn, "%s AND value = '%u'", members, rounds), WRITES);
+}
+
+/* Write each key, and add 1 to each of WRITES counters, and to as many fields of a large hash. */
 static void write_keys_and_counters(struct scenario *s)
 {
     struct wbcache *cache = cluster_open_cache(&s->cluster, AWAIT_MS);
@@ -77,6 +104,7 @@ static void write_keys_and_counters(struct scenario *s)
     for (unsigned id = 0; id < WRITES; id++) {
         assert_int_equal(add_to_counter(cache, id), WBCACHE_OK);
     }
+    count_in_large_hash(cache);
     wbcache_close(cache);
 }
 
@@ -84,6 +112,7 @@ static void verify_keys_and_counters(struct scenario *s, PGconn *conn, unsigned 
 {
     verify_all(&s->cluster, s->ledger);
     assert_int_equal(sql_number_or_fail(conn, "SELECT count(*) FROM counter WHERE n = %u", rounds), WRITES);
+    verify_large_hash(conn, rounds);
     assert_string_equal(ledger_violation(s->ledger), "");
 }
 
