@@ -313,6 +313,7 @@ struct sim {
     struct sim_event copying, operator_, adversary, fault_free_end;
     uint64_t fault_free_us; /* when the period without faults began */
     unsigned saved_cut_permille, saved_transient_permille, saved_slow_permille; /* from before that period */
+    uint64_t saved_connect_us;
 };
 
 /* Add a line to the trace. */
