@@ -285,7 +285,6 @@ struct sim_config {
     X(unsent_rows_spared, "rows that sent nothing in a batch that failed at COMMIT")                         \
     X(reloads_outlived_writes, "outdated Reloads in flight when the log refused a write of their row")       \
     X(ready_at_stop, "stale reads whose script was ready to go on when their node stopped")                  \
-    X(copies_deferred, "copies that stayed outdated after their batch, until the flush had passed it")       \
     X(keys_beside_sweep, "changed keys in a batch while a sweep of one table waited for that batch")         \
     X(ages_raised, "entries applied on a leader whose flush age had risen")                                  \
     X(resignations, "leaders that resigned to be elected by emptied nodes")                                  \

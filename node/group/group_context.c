@@ -33,6 +33,7 @@ void group_context_init(
     state_init(&g->state, config->hash_seed);
     overlay_init(&g->overlay, config->hash_seed);
     list_init(&g->refreshes.all);
+    list_init(&g->refreshes.firsts);
     loads_init(&g->loads, config->hash_seed);
     collections_init(&g->collections, &g->loads, config->hash_seed, config->collection_bytes_max,
         config->collection_flat_bytes, config->large_line_bytes);

@@ -128,7 +128,9 @@ static bool group_may_sleep(const struct group *group)
 static void visit_group(struct group_host *host, struct group *group)
 {
     struct group_context *g = &group->context;
+    watch_wait_review(&group->evaluator.watch_wait, &host->watch);
     group_turn(group, host->siblings.now_ms, host->siblings.wall_ms);
+    watch_wait_hurry(&group->evaluator.watch_wait, &host->watch);
     if (host->turned != NULL) {
         host->turned(host->data, g->config.group, host->siblings.now_ms);
     }

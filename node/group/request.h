@@ -9,7 +9,7 @@
  *   WAIT_OVERLAY  the log entry of a write that the request has read    READY
  *   WAIT_LEASE    a barrier that proves that this node still leads      READY
  *   WAIT_FLUSH    the flushed index                                     DONE
- *   WAIT_CASCADE  the flush of a delete: see requests/cascade_wait.h    READY
+ *   WAIT_CASCADE  see requests/cascade_wait.h and watch_wait.h          READY
  *   WAIT_BUDGET   room in the dirty budget: see requests/budget_wait.h  READY
  *   WAIT_ADMIN    see admin/group_admin.h                               READY
  *   PAUSED        group_resume: see transaction_pause                   READY
@@ -241,9 +241,11 @@ struct group_request {
         bool missed;           /* it was counted as a cache miss */
         bool load_for_order;   /* it goes on if its load fails: it needs no row, e.g. only keeps order */
         bool follows_cascade;  /* cascade_wait.c has held it up; it stays a blocker during a load */
+        bool relies_on_copy;   /* see transaction_rely_on_copy */
         bool answered;         /* its answer is computed, and waits for writes to apply or for the lease */
         bool lease_proved;     /* a barrier that was proposed after its evaluation has applied */
         bool in_quarantine;    /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
+        uint32_t writes_made;  /* see transaction_writes_made */
         uint64_t insert_index; /* of a delete that has waited for the insert of its row: see cascade_wait.h */
         uint64_t flush_index;  /* WAIT_FLUSH: the flushed index that it waits for */
         uint64_t quarantine_changes; /* state.quarantine_changes when `in_quarantine` was set */

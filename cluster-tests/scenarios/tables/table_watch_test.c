@@ -145,6 +145,90 @@ APP_TEST(a_row_with_unflushed_writes_shows_the_change_without_a_flush)
     sql(a, "SELECT concat_ws(',', used, plan, note) FROM quota", "3,paid,ours");
 }
 
+APP_TEST(a_bulk_change_reaches_rows_and_members_with_unflushed_writes)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE account (id int PRIMARY KEY, used int, page text); "
+                  "CREATE TABLE rank (board int, id int, n int NOT NULL DEFAULT 0, PRIMARY KEY (board, id)); "
+                  "INSERT INTO account SELECT generate_series(1, 10100), 900; "
+                  "INSERT INTO rank SELECT id, 1, used FROM account; "
+                  "SELECT wb.map('account:<id>', 'account', '{used, page}'); "
+                  "SELECT wb.map('rank:<board>', 'rank', members => 'id', score => 'n', adds => '{n}')");
+    app_pause_flush(a, true);
+    cache(a, "HSET account:10100 page home", "1");
+    cache(a, "ZINCRBY rank:10100 1 1", "901");
+    sql(a, "UPDATE account SET used = 0; UPDATE rank SET n = 0", "");
+    watch_status_wait_heard(a->cluster);
+    cache(a, "HINCRBY account:10100 used 1", "1");
+    cache(a, "ZSCORE rank:10100 1", "1");
+    app_pause_flush(a, false);
+    all_flushed(a);
+}
+
+static uint64_t sum_late_ms(struct app *a)
+{
+    struct wbcache_status *status = cluster_status(a->cluster);
+    uint64_t late_ms = 0;
+    for (unsigned node = 1; node <= a->cluster->nodes; node++) {
+        late_ms += watch_status_of(status, node).late_ms;
+    }
+    wbcache_status_free(status);
+    return late_ms;
+}
+
+/* @table has the members, or rows, 1 and 2. SQL turns 2 into 3, and then @command follows. */
+struct later_command {
+    const char *table, *command, *members;
+};
+
+/* False: a node was late, so nothing is promised. */
+static bool try_later_command(struct app *a, const struct later_command *c)
+{
+    sql(a, TEXT("DELETE FROM %s; INSERT INTO %s (m) VALUES (1), (2)", c->table, c->table), "");
+    watch_status_wait_heard(a->cluster);
+    uint64_t late_ms = sum_late_ms(a);
+    cache(
+        a, TEXT("EVAL redis.call('EXISTS',unpack(KEYS));return(1) 2 {%s}:1 {%s}:3", c->table, c->table), "1");
+    sql(a, TEXT("UPDATE %s SET m = 3 WHERE m = 2", c->table), "");
+    cache(a, c->command, "*");
+    bool on_time = sum_late_ms(a) == late_ms;
+    all_flushed(a);
+    if (on_time) {
+        sql(a, TEXT("SELECT m FROM %s ORDER BY m", c->table), c->members);
+    }
+    return on_time;
+}
+
+APP_TEST(a_command_just_after_a_change_by_sql_wins)
+{
+    static const struct later_command commands[] = {
+        {"s", "SADD {s}:1 2", "1 2 3"},
+        {"s", "SADD {s}:1 2 4", "1 2 3 4"},
+        {"s", "SREM {s}:1 1 3", ""},
+        {"s", "DEL {s}:1", ""},
+        {"s", "EVAL redis.call('SREM',KEYS[1],3);return(redis.call('SADD',KEYS[1],4)) 1 {s}:1", "1 4"},
+        {"z", "ZADD {z}:1 0 2 0 4", "1 2 3 4"},
+        {"z", "ZREM {z}:1 1 3", ""},
+        {"z", "ZREMRANGEBYSCORE {z}:1 0 0", ""},
+        {"h", "HSET {h}:1 2 0 4 0", "1 2 3 4"},
+        {"h", "HDEL {h}:1 3", "1"},
+        {"r", "DEL {r}:1 {r}:3", ""},
+    };
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE s (c int DEFAULT 1, m int, v int NOT NULL DEFAULT 0, PRIMARY KEY (c, m)); "
+                  "CREATE TABLE z (LIKE s INCLUDING ALL); CREATE TABLE h (LIKE s INCLUDING ALL); "
+                  "CREATE TABLE r (m int PRIMARY KEY, v int); "
+                  "SELECT wb.map('{s}:<c>', 's', members => 'm'); "
+                  "SELECT wb.map('{z}:<c>', 'z', members => 'm', score => 'v'); "
+                  "SELECT wb.map('{h}:<c>', 'h', members => 'm', value => 'v'); "
+                  "SELECT wb.map('{r}:<m>', 'r', '{v}', deletes => true)");
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        for (unsigned tries = 1; !try_later_command(a, &commands[i]); tries++) {
+            assert_in_range(tries, 1, 100);
+        }
+    }
+}
+
 static bool all_show_the_outage(struct cluster *c, void *data)
 {
     const struct wbcache_status *before = data;

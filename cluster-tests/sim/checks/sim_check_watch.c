@@ -66,22 +66,14 @@ static void check_copy(const struct sim_replica *s, unsigned id)
 {
     struct sim *sim = s->node->sim;
     struct watched_row *row = &sim->watch->rows[id];
-    const struct invalidation *invalidation = &s->group->invalidation;
     const struct map *map = maps_find(group_state(s->group)->maps, fake_user_key(id));
     struct key_lookup k;
     key_lookup(&s->group->context, fake_user_key(id), VIEW_NEWEST, 0, &k);
     if (map == NULL || k.entry == NULL) {
         return;
     }
-    if (state_entry_batch(k.entry) != NULL) {
-        row->batched_us = sim->clock.now_us;
-    }
-    uint64_t upsets = group_state(s->group)->rewinds + s->group->context.maps_changes;
-    if (row->leader != s || row->term != s->ready_term || row->upsets != upsets || map->def->broken != NULL) {
-        row->leader = s;
-        row->term = s->ready_term;
-        row->upsets = upsets;
-        row->upset_us = sim->clock.now_us;
+    if (map->def->broken != NULL) {
+        row->broken_us = sim->clock.now_us;
     }
     bool dirty = state_entry_dirty(k.entry);
     if (s->node->host.siblings.watch_rests) {
@@ -94,14 +86,9 @@ static void check_copy(const struct sim_replica *s, unsigned id)
     struct fake_user copy = user_of_value(state_entry_value(k.entry), state_entry_expires_at_ms(k.entry));
     uint64_t outdated_us = dirty ? dirty_outdated_us(row, map, k.entry) : copy_outdated_us(row, map, copy);
     uint64_t known_us = known_until_us(s->node);
-    /* A change before a sweep or an upset reaches a row with unflushed writes only after its flush. */
-    bool swept = outdated_us <= sim->watch->nodes[s->node->index].swept_us || outdated_us <= row->upset_us;
-    bool defers = invalidation->n > 0 || invalidation->sweep_later || invalidation->sweeping;
     if (outdated_us >= known_us) {
         sim->result->copies_within_lag += outdated_us != UINT64_MAX;
-    } else if (swept && (dirty || (row->batched_us >= outdated_us && defers))) {
-        sim->result->copies_deferred += !dirty;
-    } else {
+    } else if (!dirty || outdated_us > row->broken_us) { /* a broken mapping cannot refresh its rows */
         sim_table_trace_row(sim->table, "the cache has", id, &copy);
         sim_table_trace_row(sim->table, "the database has", id, &sim->db.content.table.users[id]);
         sim_history_fail(&sim->history,
@@ -209,8 +196,6 @@ void __wrap_change_watch_on_answer(struct change_watch *w, const struct changes_
     if (taken.n_recorded > 0 && taken.recorded[0].xact < w->seen.next) {
         sim->result->commits_overtaken++;
     }
-    uint64_t whole_tables = sim->result->whole_tables;
-    bool doubts = w->any_undoubted;
     dropped_all = false;
     __real_change_watch_on_answer(w, answer != NULL ? &taken : NULL);
     if (dropped_all) {
@@ -220,9 +205,6 @@ void __wrap_change_watch_on_answer(struct change_watch *w, const struct changes_
     }
     if (answer != NULL) {
         count_answer(sim->result, last, answer);
-        if (dropped_all || doubts || sim->result->whole_tables > whole_tables) {
-            last->swept_us = sim->clock.now_us;
-        }
         if (answer->missed) {
             last->first_ms = sim_node_now_ms(n);
         }

@@ -15,16 +15,12 @@ struct row_version {
 struct watched_row {
     struct row_version *versions;
     size_t n;
-    uint64_t batched_us; /* when a leader last had it in a batch */
-    uint64_t upset_us;   /* when its group last had a new leader, a rewind, or a changed or broken mapping */
-    uint64_t term, upsets;
-    const struct sim_replica *leader;
+    uint64_t broken_us; /* when a leader last had it with a broken mapping */
 };
 
 struct watching_node {
     uint64_t first_ms;           /* of its first answer, by its clock */
     uint64_t epoch, unseen_from; /* after its last answer; the lowest id that it had not seen */
-    uint64_t swept_us;           /* when an answer last began a sweep */
     bool has_failed;             /* its last question */
     uint64_t on_time_us;         /* its last turn with a lag within the promise */
 };

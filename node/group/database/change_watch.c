@@ -168,6 +168,8 @@ void change_watch_on_leader_ready(struct change_watch *w, uint32_t group)
         w->undoubted[group] = w->any_undoubted = true;
     } else {
         w->ops->doubt_copies(w->host, group);
+        uint64_t reflected_ms = w->ops->reflected_ms(w->host);
+        w->known_ms = reflected_ms < w->known_ms ? reflected_ms : w->known_ms;
     }
 }
 

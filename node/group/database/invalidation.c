@@ -9,6 +9,7 @@
 enum {
     SWEEP_STEPS = 4096,   /* of state_table_scan, in one turn */
     DEFERRED_MAX = 65536, /* deferred keys; with more, all keys are swept */
+    HEARD_UNKNOWN_MS = 1, /* the earliest time; 0 would mean that the node does not watch */
 };
 
 struct deferred_key {
@@ -76,12 +77,23 @@ static void deferred_push(struct invalidation *inv, const struct state_entry *e)
     inv->n++;
 }
 
+/* The change may be the insert for which @q (may be NULL) waits. */
+static void retry_if_row_was_missing(struct group_context *g, struct state_quarantine *q)
+{
+    if (q != NULL && g->leader_ready && strcmp(q->sqlstate, SQLSTATE_MISSING) == 0) {
+        q->retry_now = true;
+        g->state.quarantine_changes++;
+    }
+}
+
 static void invalidate_entry(struct group_context *g, struct state_entry *e)
 {
     if (state_entry_evictable(e)) {
         state_forget(&g->state, e);
     } else if (!state_entry_dirty(e)) {
         e->maybe_changed = true;
+    } else {
+        retry_if_row_was_missing(g, state_entry_quarantine(e));
     }
 }
 
@@ -97,12 +109,12 @@ static void invalidate_key(struct invalidation *inv, struct bytes key)
     }
 }
 
-static bool sweep_spares(const struct invalidation *inv, const struct state_entry *e)
+static bool sweep_spares(const struct invalidation *inv, struct bytes key)
 {
     if (!inv->one_table) {
         return false;
     }
-    const struct map *map = maps_find(inv->context->state.maps, bytes_of(e->key, e->key_len));
+    const struct map *map = maps_find(inv->context->state.maps, key);
     return inv->map_id != (map != NULL ? map->def->id : 0);
 }
 
@@ -111,13 +123,37 @@ static bool sweep_spares(const struct invalidation *inv, const struct state_entr
 static void sweep_invalidate_entry(struct invalidation *inv, struct state_entry *e)
 {
     struct group_context *g = inv->context;
-    if (!group_entry_is_swept(g, e) || sweep_spares(inv, e)) {
+    if (!group_entry_is_swept(g, e) || sweep_spares(inv, state_entry_key(e))) {
         return;
+    }
+    if (inv->heard_ms != UINT64_MAX) {
+        refreshes_add(g, state_entry_key(e), inv->heard_ms);
     }
     if (state_entry_batch(e) != NULL && state_entry_batch(e)->retry) {
         deferred_push(inv, e);
     } else {
         invalidate_entry(g, e);
+    }
+}
+
+/* Refresh the rows in @p that the scan cannot find: the copy on which a write has built may be gone. */
+static void sweep_refresh_proposal(struct invalidation *inv, const struct proposal *p)
+{
+    for (const struct pending_write *w = p->first; w != NULL; w = w->next) {
+        if (state_find(&inv->context->state, w->key) == NULL && !sweep_spares(inv, w->key)) {
+            refreshes_add(inv->context, w->key, inv->heard_ms);
+        }
+    }
+}
+
+static void sweep_refresh_pending(struct invalidation *inv)
+{
+    const struct overlay *overlay = &inv->context->overlay;
+    list_for_each (it, next, &overlay->in_flight) {
+        sweep_refresh_proposal(inv, list_entry(it, struct proposal, link));
+    }
+    if (overlay->open != NULL) {
+        sweep_refresh_proposal(inv, overlay->open);
     }
 }
 
@@ -187,7 +223,9 @@ void invalidation_doubt_all(struct invalidation *inv)
 {
     inv->context->state.doubt_epoch++;
     inv->context->doubts_copies = true;
-    sweep_add(inv, false, 0, UINT64_MAX);
+    const struct state *s = &inv->context->state;
+    bool may_have_dirty_rows = maps_count(s->maps) > 0 && state_unflushed_entries(s) + s->quarantined > 0;
+    sweep_add(inv, false, 0, may_have_dirty_rows ? HEARD_UNKNOWN_MS : UINT64_MAX);
 }
 
 uint64_t invalidation_heard_ms(const struct invalidation *inv)
@@ -267,6 +305,9 @@ static void sweep_continue(struct invalidation *inv)
     }
     if (!inv->sweeping) {
         return;
+    }
+    if (inv->heard_ms != UINT64_MAX) {
+        sweep_refresh_pending(inv);
     }
     struct found found = {0};
     inv->cursor = state_table_scan(g->state.table, inv->cursor, SWEEP_STEPS, found_add, &found);

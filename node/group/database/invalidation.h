@@ -14,7 +14,8 @@
  *
  * A new leader cannot wait for its sweeps: snapshots and the log have no marks, so any of its copies may be
  * older than what the last leader has answered. Until the sweeps end, a copy counts as marked unless this
- * leader has written or loaded it (group_doubts_entry). */
+ * leader has written or loaded it (group_doubts_entry). Dirty rows stay in use. Nobody knows which changes
+ * they lack, so the lag is the clock's whole time until they are refreshed. */
 #ifndef WB_NODE_INVALIDATION_H
 #define WB_NODE_INVALIDATION_H
 
@@ -28,7 +29,7 @@ struct invalidation {
     bool one_table; /* that of `map_id`, as in invalidation_add_table */
     uint64_t map_id;
     /* siblings.heard_ms when this sweep and the next were asked for. UINT64_MAX: the sweep adds nothing to
-     * the lag, as it is only for doubted copies, or for keys that were in a batch. */
+     * the lag and refreshes nothing, as it is only for doubted copies, or for keys that were in a batch. */
     uint64_t heard_ms, again_heard_ms;
     bool sweep_later; /* start a sweep when the flush has passed `later_index` */
     uint64_t later_index;

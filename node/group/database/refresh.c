@@ -13,6 +13,7 @@ enum refresh_state { REFRESH_DUE, REFRESH_LOADING, REFRESH_APPLYING };
 struct refresh {
     struct hash_link in_table;
     struct list link;
+    struct list first; /* in refreshes.firsts, or empty */
     enum refresh_state state;
     uint64_t heard_ms;
     uint64_t later_heard_ms; /* of a change since the load began; 0: there is none */
@@ -22,10 +23,22 @@ struct refresh {
     uint8_t key_data[];
 };
 
+static void refresh_unlink(struct refreshes *r, struct refresh *row)
+{
+    if (!list_empty(&row->first) && row->link.next != &r->all) {
+        struct refresh *next = list_entry(row->link.next, struct refresh, link);
+        if (next->heard_ms == row->heard_ms) {
+            list_insert_before(&next->first, &row->first);
+        }
+    }
+    list_remove(&row->first);
+    list_remove(&row->link);
+}
+
 static void refresh_end(struct refreshes *r, struct refresh *row)
 {
     hash_table_remove(&r->by_key, &row->in_table);
-    list_remove(&row->link);
+    refresh_unlink(r, row);
     free(row);
 }
 
@@ -54,15 +67,18 @@ static struct refresh *refreshes_find(const struct group_context *g, struct byte
     return it != NULL ? list_entry(it, struct refresh, in_table) : NULL;
 }
 
-/* @heard_ms is recent, so its place is near the end. */
 static void refresh_make_due(struct refreshes *r, struct refresh *row, uint64_t heard_ms)
 {
-    list_remove(&row->link);
-    struct list *behind = &r->all;
-    while (behind->prev != &r->all && list_entry(behind->prev, struct refresh, link)->heard_ms > heard_ms) {
-        behind = behind->prev;
+    refresh_unlink(r, row);
+    struct list *place = &r->all, *first = r->firsts.prev;
+    while (first != &r->firsts && list_entry(first, struct refresh, first)->heard_ms > heard_ms) {
+        place = &list_entry(first, struct refresh, first)->link;
+        first = first->prev;
     }
-    list_push_back(behind, &row->link);
+    if (first == &r->firsts || list_entry(first, struct refresh, first)->heard_ms < heard_ms) {
+        list_insert_before(&row->first, first->next);
+    }
+    list_insert_before(&row->link, place);
     row->state = REFRESH_DUE;
     row->heard_ms = heard_ms;
 }
@@ -103,11 +119,15 @@ void refreshes_add(struct group_context *g, struct bytes key, uint64_t heard_ms)
         row = xmalloc(sizeof *row + key.len);
         *row = (struct refresh){.key = bytes_of(memcpy(row->key_data, key.data, key.len), key.len)};
         list_init(&row->link);
+        list_init(&row->first);
         hash_table_insert(&g->refreshes.by_key, &row->in_table, refresh_hash(g, key));
         refresh_make_due(&g->refreshes, row, heard_ms);
+    } else if (heard_ms < row->heard_ms) { /* a sweep has come to a row that was reported meanwhile */
+        refresh_make_due(&g->refreshes, row, heard_ms);
+        row->was_in_batch = false;
     } else if (row->state == REFRESH_DUE) {
         row->was_in_batch = false;
-    } else if (row->later_heard_ms == 0) {
+    } else if (row->later_heard_ms == 0 || heard_ms < row->later_heard_ms) {
         row->later_heard_ms = heard_ms;
     }
     group_wake_at(g, g->refreshes.next_at_ms);

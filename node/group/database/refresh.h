@@ -18,7 +18,8 @@ struct group_context;
 
 struct refreshes {
     struct hash_table by_key;
-    struct list all; /* by rising heard_ms */
+    struct list all;    /* by rising heard_ms */
+    struct list firsts; /* the first of `all` for each heard_ms, to find a place without passing all rows */
     uint64_t next_at_ms;
 };
 

@@ -14,6 +14,7 @@ void evaluator_init(struct evaluator *e, struct open_entry *entry)
 {
     *e = (struct evaluator){.context = entry->context, .order = entry->order, .entry = entry};
     e->budget_wait.order = entry->order;
+    e->watch_wait.order = entry->order;
     buf_init(&e->outcome_buf);
 }
 
@@ -650,7 +651,7 @@ static bool postpone_if_incomplete(struct evaluator *e, struct transaction *t, e
         CHECK(t->seen != NULL && t->seen == e->context->overlay.open);
         request_order_postpone(e->order, t->request, REQUEST_WAIT_OVERLAY, &t->seen->readers);
     } else {
-        return false;
+        return !transaction_is_refused(t) && watch_wait_if_needed(&e->watch_wait, t->request);
     }
     return true;
 }

@@ -15,12 +15,14 @@
 
 #include "node/group/requests/budget_wait.h"
 #include "node/group/requests/open_entry.h"
+#include "node/group/requests/watch_wait.h"
 
 struct evaluator {
     struct group_context *context;
     struct request_order *order;
     struct open_entry *entry;
     struct budget_wait budget_wait;
+    struct watch_wait watch_wait;
     struct buf outcome_buf;
     uint64_t hits; /* reads that were answered without a load */
 };

@@ -336,6 +336,9 @@ bool transaction_update_collection(struct transaction *t, const struct map *map,
         w.increment = change->increment;
     }
     bool accepted = check_collection_change(&w, to, change) && write_members(&w, change);
+    if (change == NULL || w.rows < change->n_fields) {
+        transaction_rely_on_copy(t, key);
+    }
     if (w.merged != NULL) {
         value_unref(w.new);
         w.new = w.merged;

@@ -207,6 +207,8 @@ static enum status execute_addition(
     result->found = transaction_has_value(t, key);
     if (result->found) {
         report_future_version(t, key, result);
+    } else {
+        transaction_rely_on_copy(t, op->key);
     }
     return STATUS_OK;
 }
@@ -245,7 +247,10 @@ static enum status execute_operation(struct group_request *r, uint32_t i, struct
             return STATUS_INVALID; /* the evaluator knows the cause */
         }
         report_future_version(t, op.key, result);
-    } else if (result->found && !now.version_known) {
+        return STATUS_OK;
+    }
+    transaction_rely_on_copy(t, op.key);
+    if (result->found && !now.version_known) {
         report_future_version(t, op.key, result);
     }
     return status;

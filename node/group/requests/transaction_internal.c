@@ -23,6 +23,19 @@ const struct map *transaction_map(const struct transaction *t, struct bytes key)
     return maps_find(t->context->state.maps, key);
 }
 
+void transaction_rely_on_copy(struct transaction *t, struct bytes key)
+{
+    const struct map *map = transaction_map(t, key);
+    if (map != NULL && map->kind->read_back) {
+        t->request->progress.relies_on_copy = true;
+    }
+}
+
+uint32_t transaction_writes_made(const struct transaction *t)
+{
+    return t->request->progress.writes_made;
+}
+
 void transaction_add_work(struct transaction *t, uint64_t bytes)
 {
     enum { LONG_WORK_BYTES = 4 * LIMIT_VALUE_BYTES };
@@ -131,6 +144,7 @@ void transaction_join_changes(
     if (only_updates && t->context->state.level >= LEVEL_CASCADE_WAITS && write_follows_cascade(t, w, bits)) {
         changed_columns |= CHANGED_BARE;
     }
+    t->request->progress.writes_made++;
     w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
     if (sums->counters != 0) {
         uint8_t room[SUMS_BYTES_MAX];

@@ -197,8 +197,8 @@ WATCH_TEST(a_whole_table_spares_the_copies_of_others)
     assert_true(entry(&w->f, "a") == NULL && entry(&w->f, "t:1") == NULL);
 }
 
-/* Row t:1 has a = 1 in the table, and an unflushed b = 2. Then others change it. */
-static void change_dirty_row(struct world *w)
+/* Row t:1 has a = 1 in the table, and an unflushed b = 2. */
+static void make_dirty_row(struct world *w)
 {
     struct call call;
     tables_begin(&w->f, (struct test_table[]){{.prefix = "t:", .fields = "a2 b3"}, {0}});
@@ -206,6 +206,11 @@ static void change_dirty_row(struct world *w)
     call_submit(&w->f, &call);
     loader_answer_row(&w->f, "a 1 b 1", 0);
     call_end(&w->f, &call, STATUS_OK, NULL);
+}
+
+static void change_dirty_row(struct world *w)
+{
+    make_dirty_row(w);
     unsigned loads = w->f.loads;
     tell(w, 11, 5, (struct change[]){change(10, "t:1")}, 1);
     assert_int_equal(w->f.loads, loads + 1);
@@ -224,6 +229,54 @@ WATCH_TEST(a_row_with_unflushed_writes_takes_the_change_before_its_flush)
     pass(w, 5);
     pass(w, 0);
     assert_int_equal(change_watch_lag_ms(&w->host.watch, w->f.now_ms), 11);
+}
+
+static void assert_lag_lasts_until_refresh(struct world *w)
+{
+    pass(w, 5);
+    assert_true(change_watch_lag_ms(&w->host.watch, w->f.now_ms) > ASK_MS);
+    loader_answer_row(&w->f, "a 9 b 1", 0);
+    pass(w, 5);
+    fixture_commit(&w->f, UINT32_MAX);
+    assert_row(&w->f, "t:1", "id=1 a=9 b=2");
+    pass(w, 5);
+    pass(w, 0);
+    assert_true(change_watch_lag_ms(&w->host.watch, w->f.now_ms) < ASK_MS);
+}
+
+WATCH_TEST(a_dirty_row_is_refreshed_after_a_gap)
+{
+    struct world *w = *state;
+    make_dirty_row(w);
+    w->answer.epoch++;
+    tell(w, 11, 5, NULL, 0);
+    assert_lag_lasts_until_refresh(w);
+}
+
+WATCH_TEST(a_new_leader_refreshes_its_dirty_rows)
+{
+    struct world *w = *state;
+    make_dirty_row(w);
+    tell(w, 11, 5, NULL, 0);
+    change_watch_on_leader_ready(&w->host.watch, 0);
+    pass(w, 0);
+    assert_lag_lasts_until_refresh(w);
+}
+
+WATCH_TEST(a_whole_table_refreshes_a_pending_write_whose_copy_was_evicted)
+{
+    struct world *w = *state;
+    struct state *s = &w->f.group->context.state;
+    struct call call;
+    tables_begin(&w->f, (struct test_table[]){{.prefix = "t:", .fields = "a2 b3"}, {0}});
+    call_init_update(&call, "set t:1 b 2");
+    call_submit(&w->f, &call);
+    loader_answer_row(&w->f, "a 1 b 1", 0);
+    pass(w, 1);
+    state_forget(s, state_find(s, bytes_from_text("t:1")));
+    tell(w, 11, 5, &(struct change){.xact = 10, .map_id = w->f.db_maps->all[0].def->id}, 1);
+    call_end(&w->f, &call, STATUS_OK, NULL);
+    assert_lag_lasts_until_refresh(w);
 }
 
 WATCH_TEST(a_merge_that_the_log_refuses_is_repeated)
@@ -424,6 +477,61 @@ WATCH_TEST(a_node_without_triggers_asks_at_once_when_the_level_ends_the_notifica
     w->f.group->context.state.level = LEVEL_CHANGE_RECORD;
     pass(w, 1);
     assert_true(w->host.watch.asking);
+}
+
+/* ---- Writes that change nothing ---- */
+
+/* Send the @n @deletes of t:1, which the copy lacks, during a question that is too early for them. */
+static void delete_absent_row(struct world *w, struct call *deletes, size_t n)
+{
+    tables_begin(&w->f, (struct test_table[]){{.prefix = "t:", .fields = "a2"}, {0}});
+    w->answer.triggers.on_tables = true;
+    tell(w, 10, 5, NULL, 0);
+    state_put_absent(&w->f.group->context.state, bytes_from_text("t:1"));
+    await_question(w);
+    for (size_t i = 0; i < n; i++) {
+        call_init_update(&deletes[i], "del t:1");
+        group_submit(w->f.group, &deletes[i].r);
+    }
+    pass(w, 0);
+    tell(w, 10, 5, NULL, 0);
+    pass(w, 2);
+    assert_false(w->host.watch.asking);
+    pass(w, 1);
+    assert_true(w->host.watch.asking && !deletes[0].done);
+}
+
+WATCH_TEST(a_delete_finds_the_row_that_sql_has_just_inserted)
+{
+    struct world *w = *state;
+    struct call del;
+    delete_absent_row(w, &del, 1);
+    tell(w, 11, 5, (struct change[]){change(10, "t:1")}, 1);
+    loader_answer_row(&w->f, "a 1", 0);
+    call_end(&w->f, &del, STATUS_OK, NULL);
+    assert_sends(&w->f, "t:1 deleted;");
+}
+
+WATCH_TEST(a_pipeline_that_changes_nothing_needs_one_question)
+{
+    struct world *w = *state;
+    struct call deletes[20];
+    delete_absent_row(w, deletes, 20);
+    tell(w, 10, 5, NULL, 0);
+    for (size_t i = 0; i < 20; i++) {
+        call_end(&w->f, &deletes[i], STATUS_OK, NULL);
+    }
+    assert_false(state_entry_dirty(entry(&w->f, "t:1")));
+}
+
+WATCH_TEST(a_silent_database_delays_only_the_first_write_that_changes_nothing)
+{
+    struct world *w = *state;
+    struct call del;
+    delete_absent_row(w, &del, 1);
+    pass(w, 250);
+    call_end(&w->f, &del, STATUS_OK, NULL);
+    update_now(&w->f, "del t:1", STATUS_OK, NULL);
 }
 
 /* ---- Cascades ---- */

@@ -20,6 +20,7 @@ struct bench {
     bool stored[ROWS_MAX];
     unsigned n_stored;
     unsigned partitions_end; /* rows from this id on are refused */
+    bool rows_missing;       /* additions find no row */
     bool untried;            /* a search refuses all rows of a batch, unless it is a retry */
     unsigned refusals;       /* in retries */
     unsigned retry_rows_max; /* of a batch */
@@ -66,6 +67,9 @@ static const char *db_refusal(const struct bench *b, const struct state_entry *e
     unsigned id = id_of(e);
     if (bytes_equal(note_of(e), bytes_from_text("bad"))) {
         return "22P02";
+    }
+    if (b->rows_missing) {
+        return SQLSTATE_MISSING;
     }
     if (id >= b->partitions_end) {
         return "23514";
@@ -314,6 +318,22 @@ static int teardown(void **state)
     maps_unref(b->maps);
     test_free(b);
     return 0;
+}
+
+TEST_WITH(an_addition_is_retried_when_the_watch_reports_its_missing_row, setup_counters, teardown)
+{
+    struct bench *b = *state;
+    char key[KEY_BYTES];
+    b->rows_missing = true;
+    add_blindly(b, 1);
+    for (unsigned steps = 0; b->refusals < 2; steps++) {
+        assert_in_range(steps, 0, HOUR / STEP_MS);
+        step(b, STEP_MS);
+    }
+    pass(b, 2 * STEP_MS);
+    b->rows_missing = false;
+    group_host_invalidate_key(&b->host, key_of(1, key));
+    assert_stored_within(b, 1, 4 * STEP_MS);
 }
 
 /* ---- Parents ---- */

@@ -141,6 +141,21 @@ bool redis_command_may_write(const struct redis_command *command)
     return (command->flags & REDIS_WRITE) != 0 || (evaluates && (command->flags & REDIS_READONLY) == 0);
 }
 
+/* A write command that writes nothing has relied on the copies of its keys. A command that leaves only a part
+ * undone says so itself. */
+static void run_keyed_function(struct redis_call *call)
+{
+    uint32_t writes = transaction_writes_made(call->t);
+    call->command->run(call);
+    if ((call->command->flags & REDIS_WRITE) == 0 || transaction_writes_made(call->t) != writes) {
+        return;
+    }
+    uint32_t n = redis_command_keys(call->command, call->args, call->n, NULL, 0);
+    for (uint32_t i = 0; i < n; i++) {
+        transaction_rely_on_copy(call->t, call->args[redis_command_key_at(call->command, i)]);
+    }
+}
+
 /* MGET can ask for one large value many times, so the size of its reply is computed first. Other commands
  * whose reply can multiply a value, such as HMGET, check the size themselves. */
 bool redis_command_run(struct redis_call *call)
@@ -160,7 +175,7 @@ bool redis_command_run(struct redis_call *call)
     }
     const struct buf *reply = call->out->out;
     size_t at = reply->len;
-    call->command->run(call);
+    run_keyed_function(call);
     if (call->deletes_refused && reply->len > at &&
         redis_error_is_too_big(bytes_of(reply->data + at, reply->len - at)) &&
         redis_command_overwrites(call->command, call->args, call->n)) {

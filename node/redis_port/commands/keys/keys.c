@@ -18,6 +18,8 @@ void redis_del(struct redis_call *c)
         if (is_there(c, c->args[i])) { /* false if an earlier argument was the same key */
             transaction_delete(c->t, c->args[i]);
             deleted++;
+        } else {
+            transaction_rely_on_copy(c->t, c->args[i]);
         }
     }
     resp_integer(c->out, deleted);

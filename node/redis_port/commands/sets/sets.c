@@ -62,6 +62,8 @@ static void add_or_remove_members(struct redis_call *c, double score)
     for (uint32_t i = 0; i < c->n - 2; i++) {
         if (isnan(score) ? !isnan(before[i]) : isnan(before[i]) || reinserts) {
             changes[n++] = (struct set_member){c->args[2 + i], 0};
+        } else {
+            transaction_rely_on_copy(c->t, set.key);
         }
     }
     struct value *distinct = NULL; /* a name may be given twice */
@@ -108,6 +110,8 @@ void redis_smove(struct redis_call *c)
     if (!bytes_equal(from.key, to.key)) {
         if (isnan(set_find(to.value, name)) || map_may_reinsert_members(transaction_map(c->t, to.key))) {
             container_change(c, &to, &(struct set_member){name, 0}, 1, no_increment);
+        } else {
+            transaction_rely_on_copy(c->t, to.key);
         }
         container_change(c, &from, &(struct set_member){name, SET_ABSENT}, 1, no_increment);
     }

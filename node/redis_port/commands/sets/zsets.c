@@ -209,6 +209,9 @@ static void zadd_members(
             members[n_changes++] = members[i];
         }
     }
+    if (n_changes < z->n) {
+        transaction_rely_on_copy(c->t, set->key);
+    }
     container_change(c, set, members, n_changes, (struct bytes){0});
     resp_integer(c->out, counted);
     free(old);
@@ -278,6 +281,9 @@ void redis_zrem(struct redis_call *c)
         if (first[i] == i && !isnan(old[i])) {
             members[removed++] = members[i];
         }
+    }
+    if (removed < n) {
+        transaction_rely_on_copy(c->t, set.key);
     }
     container_change(c, &set, members, removed, (struct bytes){0});
     resp_integer(c->out, removed);

@@ -466,6 +466,7 @@ static void remove_range_by(struct redis_call *c, enum range_kind kind)
 {
     struct range range;
     if (find_range(c, c->args + 1, &(struct range_query){.kind = kind, .count = -1}, &range)) {
+        transaction_rely_on_copy(c->t, range.set.key);
         remove_range(c, &range, reply_removed_count);
     }
 }

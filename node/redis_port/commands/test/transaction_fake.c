@@ -132,6 +132,15 @@ void transaction_put(
         .version = t->writes};
 }
 
+void transaction_rely_on_copy(struct transaction *t, struct bytes key)
+{
+}
+
+uint32_t transaction_writes_made(const struct transaction *t)
+{
+    return (uint32_t)t->writes;
+}
+
 void transaction_delete(struct transaction *t, struct bytes key)
 {
     uint32_t at = find(t, key);
