@@ -488,6 +488,9 @@ void sim_faults_heal(struct sim *sim)
     sim->db.cut_permille = 0;
     sim->db.transient_permille = 0;
     sim->db.slow_permille = 0;
+    /* A flush connects anew after each refused batch, and whenever groups take turns on a connection. So slow
+     * connects are a lasting fault: they delay batches, and with them the refresh of their rows. */
+    sim->db.connect_us = 0;
     for (unsigned i = 0; i < sim->n_nodes; i++) {
         struct sim_node *n = &sim->nodes[i];
         sim_node_resume(n);

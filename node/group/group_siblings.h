@@ -20,6 +20,7 @@ struct group_siblings {
     uint64_t heard_ms;        /* see change_watch.h; 0: the node does not watch */
     uint64_t used_ms;         /* when a group last had a request for keys */
     bool watch_rests;         /* such requests must wait */
+    bool lag_grew;            /* a group has found that its copies may be older than the lag says */
     struct key_filter filter;
     struct recent_cascades cascades;
     struct servers servers; /* the node's list: what its replicas, flushes and peers know */

@@ -101,10 +101,7 @@ void sim_fault_free_begin(struct sim *sim)
     sim->saved_cut_permille = sim->db.cut_permille;
     sim->saved_transient_permille = sim->db.transient_permille;
     sim->saved_slow_permille = sim->db.slow_permille;
-    /* A flush connects anew after each refused batch, and whenever groups pass a connection on. So slow
-     * connects would delay it throughout the period, and with it the refresh of the rows in its batch. */
     sim->saved_connect_us = sim->db.connect_us;
-    sim->db.connect_us = 0;
     sim_faults_heal(sim);
     if (sim->shop != NULL && sim_chance(&sim->clock, 700)) {
         sim_faults_lock_rows(sim);

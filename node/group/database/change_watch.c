@@ -168,8 +168,6 @@ void change_watch_on_leader_ready(struct change_watch *w, uint32_t group)
         w->undoubted[group] = w->any_undoubted = true;
     } else {
         w->ops->doubt_copies(w->host, group);
-        uint64_t reflected_ms = w->ops->reflected_ms(w->host);
-        w->known_ms = reflected_ms < w->known_ms ? reflected_ms : w->known_ms;
     }
 }
 
@@ -224,7 +222,8 @@ static void watch_count_lag(struct change_watch *w, const struct group_context *
     if (groups->heard_ms < w->answered_ms) {
         groups->heard_ms = w->answered_ms;
     }
-    if (w->known_ms != groups->heard_ms) {
+    if (w->known_ms != groups->heard_ms || groups->lag_grew) {
+        groups->lag_grew = false;
         uint64_t reflected_ms = w->ops->reflected_ms(w->host);
         w->known_ms = reflected_ms < groups->heard_ms ? reflected_ms : groups->heard_ms;
     }

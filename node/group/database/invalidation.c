@@ -219,13 +219,26 @@ void invalidation_add_all(struct invalidation *inv)
     sweep_add(inv, false, 0, node_heard_ms(inv->context));
 }
 
+/* Dirty rows may lack changes of any age. False: there are none that this node must refresh. */
+static bool sweep_for_dirty_rows(struct invalidation *inv)
+{
+    struct group_context *g = inv->context;
+    if (!g->leader_ready || node_heard_ms(g) == 0 || maps_count(g->state.maps) == 0 ||
+        state_unflushed_entries(&g->state) + g->state.quarantined == 0) {
+        return false;
+    }
+    sweep_add(inv, false, 0, HEARD_UNKNOWN_MS);
+    g->siblings->lag_grew = true;
+    return true;
+}
+
 void invalidation_doubt_all(struct invalidation *inv)
 {
     inv->context->state.doubt_epoch++;
     inv->context->doubts_copies = true;
-    const struct state *s = &inv->context->state;
-    bool may_have_dirty_rows = maps_count(s->maps) > 0 && state_unflushed_entries(s) + s->quarantined > 0;
-    sweep_add(inv, false, 0, may_have_dirty_rows ? HEARD_UNKNOWN_MS : UINT64_MAX);
+    if (!sweep_for_dirty_rows(inv)) {
+        sweep_add(inv, false, 0, UINT64_MAX);
+    }
 }
 
 uint64_t invalidation_heard_ms(const struct invalidation *inv)
@@ -357,6 +370,10 @@ void invalidation_on_outdated(struct invalidation *inv)
 {
     inv->drops_outdated = true;
     inv->outdated_cursor = 0;
+    if (inv->rewinds != inv->context->state.rewinds) {
+        inv->rewinds = inv->context->state.rewinds;
+        sweep_for_dirty_rows(inv); /* retained copies are dirty again, with columns of the lost time */
+    }
 }
 
 void invalidation_drop_outdated(struct invalidation *inv)

@@ -16,7 +16,6 @@ bool watch_wait_if_needed(struct watch_wait *w, struct group_request *r)
     if (w->from_ms == 0) {
         w->from_ms = queue->context->now_ms + 1; /* a question of this millisecond may be older than @r */
         w->give_up_ms = w->from_ms + ROUND_MAX_MS;
-        w->awaited_number = queue->last_number;
     }
     if (r->deadline_ms != 0 && r->deadline_ms < w->give_up_ms + ROUND_MAX_MS) {
         w->give_up_ms = w->from_ms + WATCH_PROMISE_MS;
@@ -42,12 +41,13 @@ void watch_wait_review(struct watch_wait *w, const struct change_watch *watch)
     w->enabled = hears && w->missed_ms == 0;
 }
 
-void watch_wait_hurry(const struct watch_wait *w, struct change_watch *watch)
+void watch_wait_hurry(struct watch_wait *w, struct change_watch *watch)
 {
     if (w->from_ms == 0) {
         return;
     }
     if (watch->asked_ms < w->from_ms) {
+        w->awaited_number = w->order->queue->last_number;
         uint64_t allowed_ms = watch->asked_ms + QUESTION_PAUSE_MS;
         change_watch_ask_from(watch, allowed_ms > w->from_ms ? allowed_ms : w->from_ms);
     }

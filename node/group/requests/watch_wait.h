@@ -5,7 +5,7 @@
  * SQL inserts after the SREM. So the request is evaluated again once the copies reflect all commits before
  * its arrival.
  *
- * One *round* serves all requests that the group has when it begins, so a pipeline waits once. A round is
+ * One *round* serves all requests that arrive before its question, so a pipeline waits once. A round is
  * given up if the watch is late, and no other begins until the watch has reached it. */
 #ifndef WB_NODE_WATCH_WAIT_H
 #define WB_NODE_WATCH_WAIT_H
@@ -29,6 +29,6 @@ bool watch_wait_if_needed(struct watch_wait *w, struct group_request *r);
 /* Before the group's turn: end the round, if that is due. */
 void watch_wait_review(struct watch_wait *w, const struct change_watch *watch);
 /* After the group's turn: have the round's question asked. */
-void watch_wait_hurry(const struct watch_wait *w, struct change_watch *watch);
+void watch_wait_hurry(struct watch_wait *w, struct change_watch *watch);
 
 #endif
