@@ -267,6 +267,18 @@ SCENARIO(long_a_recovery_follows_a_rescue)
     s->passed = true;
 }
 
+/* Until it steps down, a leader without a majority sends heartbeats, and a rescue skips its group. */
+static bool survivor_leads_nothing(struct cluster *c, void *data)
+{
+    struct wbcache_status *status = cluster_status(c);
+    bool none = status != NULL && cluster_node(status, 1) != NULL;
+    for (unsigned group = 0; none && group < BORN; group++) {
+        none = cluster_leader_of(status, group, NULL) == NULL;
+    }
+    wbcache_status_free(status);
+    return none;
+}
+
 /* The copy lacks group 1, as the folder of a node does that holds only some groups. */
 SCENARIO(long_a_copy_of_a_running_survivor_is_rescued)
 {
@@ -278,6 +290,7 @@ SCENARIO(long_a_copy_of_a_running_survivor_is_rescued)
     cluster_wait_caught_up(c, 1);
     lose_two_folders(c);
     cluster_start_node(c, 3, NULL);
+    cluster_wait(c, "node 1 has stepped down", AWAIT_MS, survivor_leads_nothing, NULL);
     char copy[192], output[1024];
     snprintf(copy, sizeof copy, "%s/copy", c->dir);
     static const char script[] = "cp -a \"$0/node-1\" \"$1\" && rm -r \"$1/group-1\"";
