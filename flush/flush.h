@@ -5,6 +5,7 @@
 #include <stdbool.h>
 
 #include "proto/base/buf.h"
+#include "proto/id_marks.h"
 #include "proto/limits.h"
 #include "proto/maps/maps.h"
 #include "proto/progress.h"
@@ -43,7 +44,8 @@ struct flush_table_row {
     uint64_t made_ms; /* for the column of `created`, since 1970; 0: the time of the flush */
     /* The rounds of the batch (tables/table_write.h) in which the row is deleted, and written. */
     uint32_t delete_round, write_round;
-    bool blind;         /* with CHANGED_BARE: the copy is a guess, and need not be compared with the row */
+    bool blind;      /* with CHANGED_BARE: the copy is a guess, and need not be compared with the row */
+    bool awaits_row; /* if the row is missing, refuse the write (SQLSTATE_MISSING) instead of giving it up */
     bool awaits_parent; /* refuse the write, as a foreign key would if the row's parent were missing */
     /* Encoded (proto/maps/sums.h): what to add to counters. Their bits are among the changed columns. A
      * counter with its bit and without a sum is set to its text. An insert gives every other counter its
@@ -123,6 +125,8 @@ struct flush_batch {
     struct buf fields;   /* bytea[], JSON text (fields_json.h), NULL for a string; empty without hashes */
     struct buf news;     /* bool[]: flush_row.is_new; without any bytes unless a plain INSERT pays */
     struct buf deleted;  /* bytea[]: keys to delete */
+    struct buf dropped;  /* bytea[]: records for wb.dropped, as JSON; without any bytes if there are none */
+    uint32_t n_dropped;
     /* The rows of mapped tables, unsorted, and borrowed until flusher_ops.send returns. Their mappings equal
      * fence_row.maps of the last acquire. */
     const struct flush_table_row *table_rows;
@@ -204,6 +208,7 @@ struct fence_row {
     /* A hash of the server's start time, and of the file of the fence rows. A restore or failover changes
      * it, so one incarnation never goes back in time. 0: not known. */
     uint64_t incarnation;
+    struct id_survey ids; /* borrowed */
     int schema_version;
     struct flush_server server;
     struct progress progress; /* of last_batch, if that has recorded any */

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "flush/fields_json.h"
+#include "proto/fields_json.h"
 #include "flush/pg/pg_array.h"
 #include "flush/pg/pg_time.h"
 #include "proto/base/alloc.h"
@@ -118,6 +118,21 @@ void flush_batch_deinit(struct flush_batch *b)
     buf_deinit(&b->fields);
     buf_deinit(&b->news);
     buf_deinit(&b->deleted);
+    buf_deinit(&b->dropped);
+}
+
+void flush_batch_add_dropped(struct flush_batch *b, const struct flush_row *record)
+{
+    enum { COUNT_AT = 12 }; /* see pg_array_begin */
+    if (record->deleted) {
+        return;
+    }
+    if (b->n_dropped++ == 0) {
+        pg_array_begin(&b->dropped, PG_OID_BYTEA, 1, false);
+    }
+    pg_array_bytes(&b->dropped, record->value);
+    CHECK(!b->dropped.failed);
+    store_be32(b->dropped.data + COUNT_AT, b->n_dropped);
 }
 
 /* Allocate each array once: a batch may have tens of megabytes. */

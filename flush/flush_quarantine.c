@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "flush/fields_json.h"
+#include "proto/fields_json.h"
 #include "flush/pg/pg_array.h"
 #include "flush/pg/pg_time.h"
 #include "proto/base/utf8.h"

@@ -57,6 +57,7 @@ enum flush_command_kind {
     FLUSH_COMMAND_MAPS,       /* adopt flush_session.maps, the mappings of the database */
     FLUSH_COMMAND_SET_ASIDE,  /* like QUARANTINE, for rows that other applications have locked */
     FLUSH_COMMAND_SERVERS,    /* store flush_view.servers */
+    FLUSH_COMMAND_ID_MARKS,   /* let flush_view.id_marks follow flush_session.ids */
 };
 struct flush_command {
     enum flush_command_kind kind;
@@ -102,6 +103,7 @@ struct flush_view {
     /* The node's list, which the session changes when it reaches a new server; NULL: there is none. */
     struct servers *servers;
     const struct servers *logged_servers; /* the list in this group's state */
+    const struct id_marks *id_marks;      /* NULL: the group keeps none */
 };
 
 /* ---- The parts of a session ---- */
@@ -152,11 +154,12 @@ struct flush_pacing {
 
 /* Restrictions on the next batches, which follow from recent batches and failures. */
 struct flush_limits {
-    bool isolate;            /* send batches isolating, until one has no fault */
-    bool cut;                /* batches may split transactions, to find a row that only COMMIT refuses */
-    uint32_t rows_max;       /* rows in a batch, unless a transaction needs more; 0: as the settings say */
-    uint32_t retry_rows_max; /* like rows_max, for batches of quarantined keys */
-    bool lock_met;           /* another application's lock was met since the last batch began */
+    bool isolate;              /* send batches isolating, until one has no fault */
+    uint64_t isolate_until_ms; /* and before this time, because rows were missing */
+    bool cut;                  /* batches may split transactions, to find a row that only COMMIT refuses */
+    uint32_t rows_max;         /* rows in a batch, unless a transaction needs more; 0: as the settings say */
+    uint32_t retry_rows_max;   /* like rows_max, for batches of quarantined keys */
+    bool lock_met;             /* another application's lock was met since the last batch began */
     uint64_t contended_until_ms; /* see flush_batch.contended */
     uint32_t locked_rows; /* by flusher_events.timed, like held_us; valid before locked_rows_until_ms */
     int64_t held_us;
@@ -259,13 +262,15 @@ struct flush_session {
     int64_t acquired_us;                      /* the server's clock when the fence was acquired */
     uint64_t *last_batches;                   /* by fence_row, for LIMIT_GROUPS; owned; NULL: not known */
     uint64_t incarnation;                     /* by fence_row */
-    uint32_t n_last_batches;                  /* of the fence rows; later groups have their ancestor's */
-    uint64_t acquisitions;                    /* how often the session began to acquire the fence */
-    bool calling;                             /* the flusher has not answered inspect, claim or acquire */
-    int64_t published_us;                     /* the newest fresh_as_of that was published; 0: none */
-    struct flush_server server;               /* on which the fence was last acquired */
-    uint64_t servers_at_connect;              /* servers.changes when the last acquire began */
-    uint64_t servers_proposed;                /* servers.changes at the last SERVERS of this term */
+    struct id_survey ids;                     /* by fence_row; its rows are in id_rows */
+    struct buf id_rows;
+    uint32_t n_last_batches;     /* of the fence rows; later groups have their ancestor's */
+    uint64_t acquisitions;       /* how often the session began to acquire the fence */
+    bool calling;                /* the flusher has not answered inspect, claim or acquire */
+    int64_t published_us;        /* the newest fresh_as_of that was published; 0: none */
+    struct flush_server server;  /* on which the fence was last acquired */
+    uint64_t servers_at_connect; /* servers.changes when the last acquire began */
+    uint64_t servers_proposed;   /* servers.changes at the last SERVERS of this term */
     struct flush_commands commands;
     struct flush_claim claim;
     struct flush_backoff backoff;

@@ -35,7 +35,8 @@ void session_abort_isolation(struct flush_session *s)
     for (uint32_t n = s->commands.n; n > 0; n--) {
         struct flush_command command = *flush_session_command(s);
         flush_session_pop(s);
-        if (command.kind != FLUSH_COMMAND_MAPS && command.kind != FLUSH_COMMAND_SET_ASIDE &&
+        if (command.kind != FLUSH_COMMAND_MAPS && command.kind != FLUSH_COMMAND_ID_MARKS &&
+            command.kind != FLUSH_COMMAND_SET_ASIDE &&
             (command.kind != FLUSH_COMMAND_QUARANTINE || command.n == 0)) {
             session_push(s, command);
         }
@@ -58,6 +59,7 @@ void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *f
         if (fault_is_lock(s, &faults[k])) {
             i->locked = true;
         }
+        session_meet_missing_row(s, faults[k].sqlstate);
     }
     if (i->locked) {
         s->limits.lock_met = true;
@@ -159,6 +161,17 @@ uint32_t flush_session_locked_rows(const struct flush_session *s, uint64_t now_m
     const struct flush_limits *l = &s->limits;
     return now_ms < l->locked_rows_until_ms ? flush_plan_locked_rows(l->locked_rows, l->held_us, most_ms)
                                             : FLUSH_LOCKED_ROWS_MIN;
+}
+
+bool session_meet_missing_row(struct flush_session *s, const char *sqlstate)
+{
+    enum { ISOLATE_MS = 10000 };
+    if (strcmp(sqlstate, SQLSTATE_MISSING) != 0 || s->pacing.retry) {
+        return false;
+    }
+    s->limits.isolate = true;
+    s->limits.isolate_until_ms = s->now_ms + ISOLATE_MS;
+    return true;
 }
 
 bool session_meet_lock(struct flush_session *s, const struct flush_error *error)

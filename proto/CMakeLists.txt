@@ -4,7 +4,7 @@ wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c
   maps/amount.c maps/map_key.c maps/map_kind.c maps/map_merge.c maps/maps.c maps/sums.c
-  scores.c slot.c pb.c loss.c progress.c
+  scores.c slot.c pb.c fields_json.c id_marks.c loss.c progress.c
   cluster/cluster_nodes.c cluster/cluster_nodes_change.c cluster/list_check.c cluster/mode.c
   cluster/placement.c cluster/placement_forecast.c
   cluster/recovery.c cluster/report.c servers.c traffic.c problems/problems.c problems/survey.c
@@ -27,6 +27,10 @@ wb_test(base_test SOURCES test/base_test.c LIBS proto_core)
 wb_test(log_test SOURCES test/log_test.c LIBS proto_shell)
 wb_test(fields_test SOURCES test/fields_test.c LIBS proto_core)
 wb_fuzz(test/fields_fuzz.c CORES proto_core)
+wb_test(fields_json_test SOURCES test/fields_json_test.c LIBS proto_core PkgConfig::JANSSON)
+wb_fuzz(test/fields_json_fuzz.c CORES proto_core LIBS PkgConfig::JANSSON)
+wb_test(id_marks_test SOURCES test/id_marks_test.c LIBS proto_core)
+wb_fuzz(test/id_marks_fuzz.c CORES proto_core)
 wb_test(maps_test SOURCES test/maps_test.c LIBS proto_core)
 wb_fuzz(test/maps_fuzz.c CORES proto_core)
 wb_test(map_kind_test SOURCES test/map_kind_test.c LIBS proto_core)

@@ -29,7 +29,8 @@ enum {
 enum inner_kind {
     INNER_ANCHOR = 'a',
     INNER_BUCKET = 'b',
-    INNER_TREE = 't', /* never stored: it names the assembled value in a leader's memory */
+    INNER_DROPPED = 'd', /* no part of a value, and stored in wb.dropped: see node/state/state_dropped.h */
+    INNER_TREE = 't',    /* never stored: it names the assembled value in a leader's memory */
 };
 
 struct large_id {
@@ -53,7 +54,7 @@ static inline bool key_is_inner(struct bytes key)
         }
     }
     const uint8_t kind = key.data[INNER_KEY_KIND_AT];
-    return kind == INNER_ANCHOR || kind == INNER_BUCKET || kind == INNER_TREE;
+    return kind == INNER_ANCHOR || kind == INNER_BUCKET || kind == INNER_DROPPED || kind == INNER_TREE;
 }
 
 static inline bool key_is_inner_of(struct bytes key, enum inner_kind kind)

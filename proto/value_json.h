@@ -1,5 +1,5 @@
 /* Values as JSON, in the format that `wbclient export` and a rescue write, and `wbclient import` reads. Pure.
- * Column entry.fields has another format: see flush/fields_json.h. */
+ * Column entry.fields has another format: see proto/fields_json.h. */
 #ifndef WB_PROTO_VALUE_JSON_H
 #define WB_PROTO_VALUE_JSON_H
 

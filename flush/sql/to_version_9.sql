@@ -8,7 +8,6 @@ $$;
 \ir current/dropped_tables.sql
 ALTER TYPE wb.map_table ADD ATTRIBUTE may_skip_inserts boolean;
 \ir current/functions.sql
-\ir current/rights.sql
 \ir current/rights_triggers.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where

@@ -211,8 +211,12 @@ static bool write_fill_values(
 {
     const struct map *map = row->part->map;
     struct bytes *texts = &row->elements[PARAM_FIELDS], *rest = &texts[map->n_fields];
-    uint64_t changed_columns =
-        from->changed_columns & ~(CHANGED_BARE | TABLE_WRITE_BARE | TABLE_WRITE_ADDS | TABLE_WRITE_SPARES);
+    uint64_t changed_columns = from->changed_columns & ~(CHANGED_BARE | TABLE_WRITE_BARE | TABLE_WRITE_ADDS |
+                                                           TABLE_WRITE_SPARES | TABLE_WRITE_WAITS);
+    if (from->awaits_row) {
+        changed_columns |= TABLE_WRITE_WAITS;
+        row->awaits_row = true;
+    }
     bool bare = (from->changed_columns & CHANGED_BARE) != 0;
     /* The statement of a mapping without counters knows no bare rows: it just gets no unchanged columns. */
     bool only_changed = bare && map->sum_bits == 0;

@@ -28,8 +28,8 @@ struct table_write_row {
     struct bytes key;
     uint64_t rank;  /* for sorting: an event's version; a key's first column if that is an integer; else 0 */
     uint32_t place; /* only of a mapped row that is no event */
-    bool awaits_parent;     /* see flush_table_row */
-    struct bytes *elements; /* one for each parameter; data is NULL for NULL */
+    bool awaits_parent, awaits_row; /* see flush_table_row */
+    struct bytes *elements;         /* one for each parameter; data is NULL for NULL */
 };
 
 struct table_write {

@@ -11,6 +11,7 @@
 
 #include "flush/flush_error.h"
 #include "flush/pg/pg_array.h"
+#include "flush/tables/table_drop_sql.h"
 #include "flush/tables/table_sql.h"
 #include "proto/maps/map_types.h"
 
@@ -802,13 +803,77 @@ static void put_refuse_skipped_sums(struct buf *out, const struct map *map, cons
         schema);
 }
 
+/* Append the condition that an update would not change the columns that r writes. */
+static void put_has_values(struct buf *out, const struct map *map, const char *schema)
+{
+    buf_printf(out, "true");
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        if (field->bit == 0 || field->merge->only_inserted) {
+            continue;
+        }
+        buf_printf(out,
+            " AND (r.m & %" PRIu64 "::int8 = 0 OR quote_nullable(t.%s::text) = quote_nullable((CASE",
+            field->bit, field->def->sql_column);
+        if (has_sums(map, i)) {
+            buf_printf(out, " WHEN ");
+            put_has_sum(out, map, i);
+            buf_printf(out, " THEN ");
+            put_summed(out, map, i, "t.", field->def->sql_column, INTEGERS_TEXT);
+        }
+        buf_printf(out, " WHEN true THEN ");
+        put_value(out, map, schema, i, sent_field(i).text, false);
+        buf_printf(out, " END)::text) COLLATE \"C\")");
+    }
+    if (map->def->sql_expires != NULL) {
+        buf_printf(out, " AND (r.m & %" PRIu64 " = 0 OR coalesce(", CHANGED_EXPIRY);
+        table_sql_expiry(out, map->def, map->def->sql_expires);
+        buf_printf(out, ", 'infinity') = coalesce(r.e, 'infinity'))");
+    }
+}
+
+/* Append the query `unwritten` (table_drop_sql.h): the rows that were neither updated nor, if the statement
+ * @inserts, inserted. The reason of a row that waits is NULL. */
+static void put_unwritten(struct buf *out, const struct map *map, const char *schema, bool inserts)
+{
+    buf_printf(out, ",\nunwritten AS MATERIALIZED (SELECT *, coalesce((SELECT CASE");
+    if (map->def->sql_deleted != NULL) {
+        buf_printf(out, " WHEN t.%s IS NOT NULL THEN 'deleted'", map->def->sql_deleted);
+    }
+    buf_printf(out, " WHEN ");
+    put_has_values(out, map, schema);
+    buf_printf(out, " THEN '' ELSE 'skipped' END FROM %s AS t WHERE ", map->def->sql_table);
+    put_key_matches(out, map);
+    buf_printf(out,
+        " FOR NO KEY UPDATE), CASE WHEN m & %" PRIu64 " = 0 THEN 'deleted' END) AS reason FROM r"
+        " WHERE " SOME_ROWS_NOT_DONE " AND NOT n = ANY (SELECT n FROM done)%s)",
+        TABLE_WRITE_WAITS, inserts ? " AND NOT n = ANY (SELECT n FROM missing)" : "");
+}
+
+/* Begin the result of a statement that updates. No row that it leaves out goes unnoticed. */
+static void put_update_result(struct buf *out, const struct map *map, const char *schema, bool inserts)
+{
+    if (map->def->records_drops) {
+        put_unwritten(out, map, schema, inserts);
+    }
+    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    put_refuse_skipped_sums(out, map, schema);
+    if (map->def->records_drops) {
+        buf_printf(out,
+            " UNION ALL SELECT n | %d FROM unwritten WHERE CASE WHEN reason IS NOT NULL THEN false"
+            " WHEN current_setting('" TABLE_WRITE_ISOLATING "', true) = 'on' THEN true"
+            " ELSE %s.map_refuse_row('" SQLSTATE_MISSING "', '" TABLE_WRITE_MISSING_TEXT "') END",
+            TABLE_WRITE_MISSING, schema);
+        table_drop_sql(out, map, schema, false);
+    }
+}
+
 char *table_write_update_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
     put_rows(out, map, false, INTEGERS_TEXT);
     put_update(out, map, schema);
-    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
-    put_refuse_skipped_sums(out, map, schema);
+    put_update_result(out, map, schema, false);
     return put_result_end(out);
 }
 
@@ -892,8 +957,7 @@ char *table_write_sql(const struct map *map, const char *schema)
     put_rows(out, map, false, INTEGERS_TEXT);
     put_update(out, map, schema);
     put_insert_not_done(out, map, schema);
-    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
-    put_refuse_skipped_sums(out, map, schema);
+    put_update_result(out, map, schema, true);
     put_refuse_taken(out, map, schema);
     buf_printf(out, " UNION ALL ");
     put_exact_inserts(out, map, schema);
@@ -909,8 +973,7 @@ char *table_write_sums_sql(const struct map *map, const char *schema, bool creat
     if (creates) {
         put_insert_not_done(out, map, schema);
     }
-    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
-    put_refuse_skipped_sums(out, map, schema);
+    put_update_result(out, map, schema, creates);
     if (creates) {
         buf_printf(out, " UNION ALL ");
         put_exact_inserts(out, map, schema);
@@ -920,33 +983,43 @@ char *table_write_sums_sql(const struct map *map, const char *schema, bool creat
 
 /* ---- Events ---- */
 
-/* No column is returned, so the role needs no right to read the table, and a trigger may skip a row. The rows
- * are inserted in the order of the arrays. */
+/* No column is returned, so the role needs no right to read the table. The rows are inserted one by one, in the
+ * order of the arrays. So a setting can carry the number of each row to RETURNING, which tells the skipped
+ * ones apart. */
 char *table_write_append_sql(const struct map *map, const char *schema)
 {
+    const Wbmap__Map *def = map->def;
+    bool skips_duplicates = def->skips_duplicates || def->sql_conflict != NULL;
     struct buf sql = {0}, *out = &sql;
     buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($%u::%s[]) AS e", map->n_fields + 1,
         table_write_stamp_type(map) == PG_OID_INT8 ? "int8" : "timestamptz");
     put_field_arrays(out, map, map->n_fields, 1, INTEGERS_TEXT);
-    buf_printf(out, "),\nmade AS (");
+    buf_printf(out, ", generate_series(1, cardinality($%u)) AS n),\nmade AS (", map->n_fields + 1);
     put_insert_begin(out, map, schema, false);
-    if (!map->def->skips_duplicates) {
+    if (!skips_duplicates && !def->may_skip_inserts) {
         buf_printf(out, " FROM r)");
-        put_result_begin(out, map->def->time_zone, "SELECT 0 WHERE false");
+        put_result_begin(out, def->time_zone, "SELECT 0 WHERE false");
         return put_result_end(out);
     }
-    buf_printf(out, " FROM r ON CONFLICT DO NOTHING RETURNING 1)");
-    put_result_begin(out, map->def->time_zone, "");
+    buf_printf(out, " FROM r WHERE set_config('wbcache.event', r.n::text, true) IS NOT NULL");
+    if (skips_duplicates) {
+        buf_printf(out, " ON CONFLICT %s DO NOTHING", def->sql_conflict != NULL ? def->sql_conflict : "");
+    }
     buf_printf(out,
-        "SELECT %d FROM pg_catalog.generate_series(1, pg_catalog.cardinality($%u) - "
-        "(SELECT pg_catalog.count(*) FROM made))",
-        TABLE_WRITE_DUPLICATE, map->n_fields + 1);
+        " RETURNING current_setting('wbcache.event')::int4 AS n),\nunwritten AS (SELECT *, '%s' AS reason FROM r"
+        " WHERE (SELECT count(*) FROM made) < cardinality($%u) AND NOT n = ANY (SELECT n FROM made))",
+        skips_duplicates ? "duplicate" : "skipped", map->n_fields + 1);
+    put_result_begin(out, def->time_zone, "");
+    buf_printf(out, "SELECT %d FROM unwritten WHERE reason = 'duplicate'", TABLE_WRITE_DUPLICATE);
+    if (def->records_drops) {
+        table_drop_sql(out, map, schema, false);
+    }
     return put_result_end(out);
 }
 
 /* ---- Deletes ---- */
 
-char *table_write_delete_sql(const struct map *map)
+char *table_write_delete_sql(const struct map *map, const char *schema)
 {
     const Wbmap__Map *def = map->def;
     struct buf sql = {0}, *out = &sql;
@@ -971,7 +1044,16 @@ char *table_write_delete_sql(const struct map *map)
     } else {
         buf_printf(out, ", false) RETURNING r.n, t.%s IS NOT NULL AS exact)", def->sql_deleted);
     }
+    buf_printf(out,
+        ",\nunwritten AS (SELECT *, 'skipped' AS reason FROM r WHERE " SOME_ROWS_NOT_DONE
+        " AND CASE WHEN e IS NULL AND NOT n = ANY (SELECT n FROM done) THEN EXISTS (SELECT FROM %s AS t WHERE ",
+        def->sql_table);
+    put_live_row_matches(out, map);
+    buf_printf(out, " FOR NO KEY UPDATE) END)");
     put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    if (def->records_drops) {
+        table_drop_sql(out, map, schema, true);
+    }
     buf_printf(out,
         " UNION ALL SELECT n FROM r WHERE CASE WHEN NOT n = ANY (SELECT n FROM done)"
         " THEN NOT EXISTS (SELECT FROM %s AS t WHERE ",

@@ -22,6 +22,12 @@
 enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + 2 * MAP_WRITTEN_FIELDS_MAX + 5 };
 enum { TABLE_WRITE_DUPLICATE = INT32_MAX };
 
+/* A missing row with TABLE_WRITE_WAITS is an error. But while this setting is on, the statement succeeds, and
+ * returns the row's place with the bit TABLE_WRITE_MISSING. */
+#define TABLE_WRITE_ISOLATING    "wbcache.isolating"
+#define TABLE_WRITE_MISSING_TEXT "the row is missing; the write waits for it"
+enum { TABLE_WRITE_MISSING = 1 << 29 };
+
 /* A flag in `changed_columns`: an unchanged field was sent as NULL because it is not valid text, so the row
  * can be updated but not inserted. This is the sign bit, so SQL tests for a complete row with m >= 0. */
 #define TABLE_WRITE_INCOMPLETE (UINT64_C(1) << 63)
@@ -29,6 +35,7 @@ enum { TABLE_WRITE_DUPLICATE = INT32_MAX };
 #define TABLE_WRITE_BARE   CHANGED_UNCHECKED /* CHANGED_BARE */
 #define TABLE_WRITE_ADDS   CHANGED_REFUSED   /* a sum is sure to change its column */
 #define TABLE_WRITE_SPARES CHANGED_DELETED   /* a row that is marked as deleted stays as it is */
+#define TABLE_WRITE_WAITS  CHANGED_EXPIRED   /* flush_table_row.awaits_row */
 
 /* The type in which @field is sent: int8 for an integer of the key, bytea, or text. */
 uint32_t table_write_field_type(const struct map_field *field);
@@ -50,7 +57,7 @@ enum { TABLE_WRITE_INT8_AMOUNT_BYTES = 18 };
 char *table_write_sums_sql(const struct map *map, const char *schema, bool creates);
 bool table_write_has_sums_sql(const struct map *map);
 bool table_write_is_integer(const struct map_field *field);
-char *table_write_delete_sql(const struct map *map);
+char *table_write_delete_sql(const struct map *map, const char *schema);
 char *table_write_append_sql(const struct map *map, const char *schema);
 
 /* A statement that locks the existing rows, including rows marked as deleted, without waiting. With @deletes,

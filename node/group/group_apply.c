@@ -8,6 +8,7 @@
 #include "node/state/rows/state_order.h"
 #include "node/state/state_progress.h"
 #include "node/state/state_recovery.h"
+#include "node/state/rows/state_doubt.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"
 
@@ -294,7 +295,7 @@ static void apply_limits(struct state *s, const Wblog__Limits *limits)
     }
 }
 
-/* The quarantine has dropped the writes of @key, if @effect. */
+/* The writes of @key were given up, if @effect. */
 static void note_dropped(struct group *group, struct bytes key, bool effect)
 {
     struct group_context *g = &group->context;
@@ -310,6 +311,24 @@ static void apply_discard(struct group *group, const Wblog__Discard *discard)
     for (size_t i = 0; i < discard->n_keys; i++) {
         struct bytes key = pb_bytes(discard->keys[i]->key);
         note_dropped(group, key, state_apply_discard(&group->context.state, key, discard->keys[i]->version));
+    }
+}
+
+static void note_doubted(void *group, struct bytes key)
+{
+    note_dropped(group, key, true);
+}
+
+static void apply_id_marks(struct group *group, const Wblog__IdMarks *ids)
+{
+    struct group_context *g = &group->context;
+    CHECK(id_marks_decode(pb_bytes(ids->marks), &g->state.id_marks));
+    if (ids->doubt != ID_DOUBT_NONE) {
+        state_apply_doubt(&g->state, (enum id_doubt)ids->doubt, note_doubted, group);
+        state_outdate_copies(&g->state);
+        invalidation_on_outdated(&group->invalidation);
+        collections_drop_all(&g->collections);
+        g->maps_changes++; /* a load that is under way may come from the old server */
     }
 }
 
@@ -479,6 +498,12 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
         break;
     case WBLOG__ENTRY__COMMAND_REWIND:
         apply_rewind(group, entry->rewind);
+        if (entry->rewind->id_marks != NULL) {
+            apply_id_marks(group, entry->rewind->id_marks);
+        }
+        break;
+    case WBLOG__ENTRY__COMMAND_ID_MARKS:
+        apply_id_marks(group, entry->id_marks);
         break;
     case WBLOG__ENTRY__COMMAND_SERVERS:
         state_apply_servers(&g->state, pb_bytes(entry->servers));

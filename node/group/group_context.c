@@ -194,7 +194,8 @@ bool group_requests_are_held(const struct group_context *g)
     const struct flush_command *next = flush_session_command(&g->flush);
     bool outdates =
         next != NULL && (next->kind == FLUSH_COMMAND_MAPS ||
-                            (next->kind == FLUSH_COMMAND_REWIND && maps_count(g->state.maps) > 0));
+                            ((next->kind == FLUSH_COMMAND_REWIND || next->kind == FLUSH_COMMAND_ID_MARKS) &&
+                                maps_count(g->state.maps) > 0));
     return g->leader_ready &&
            (outdates || group_is_in_flight(g, g->hold) || g->drains || group_is_in_flight(g, g->split));
 }

@@ -114,7 +114,7 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
         out->entry = g->absence;
     }
     if (!lookup_knows_value(g, out, view)) {
-        out->state = KEY_NOT_LOADED;
+        out->state = out->pending == NULL && state_entry_lacks_row(out->entry) ? KEY_ABSENT : KEY_NOT_LOADED;
         out->now = (struct transaction_value){.version_known = true};
         return;
     }

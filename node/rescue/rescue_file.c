@@ -145,7 +145,9 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
         json_object_set_new(
             record, "error", json_string("the key was deleted before this write: delete its row first"));
     }
-    if (value_type_is_large(e->type) || key_is_inner(state_entry_key(e))) {
+    if (key_is_inner_of(state_entry_key(e), INNER_DROPPED)) {
+        json_object_set_new(record, "error", json_string("no key, but a record for wb.dropped"));
+    } else if (value_type_is_large(e->type) || key_is_inner(state_entry_key(e))) {
         json_object_set_new(
             record, "error", json_string("a part of a large value: see docs/operate/recovery.md"));
     }

@@ -233,6 +233,7 @@ void state_apply_level(struct state *s, uint32_t level)
 {
     if (!s->level_held && level > s->level) {
         s->level = level;
+        state_quarantine_recount(s);
     }
 }
 

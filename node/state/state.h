@@ -32,6 +32,7 @@
 #include "proto/maps/maps.h"
 #include "proto/loss.h"
 #include "proto/cluster/cluster_nodes.h"
+#include "proto/id_marks.h"
 #include "proto/servers.h"
 #include "proto/slot.h"
 
@@ -83,7 +84,7 @@ struct state_quarantine {
     uint32_t attempts;
     bool retry_now;   /* local to the leader: an operator asked for a retry */
     bool postponed;   /* local: its last attempt has met a lock, and has not been refused */
-    bool discardable; /* local: the `discards` of its mapping cover its error */
+    bool discardable; /* local: it will be given up if it is refused for long (rows/state_discard.c) */
     char sqlstate[6];
     char message[]; /* NUL-terminated */
 };
@@ -176,6 +177,7 @@ struct state {
     uint64_t rewound_stamp_ms; /* from level 5 on: log timestamp of the last rewind */
     struct timeline timeline;  /* from level 5 on */
     struct servers servers;    /* from level 6 on */
+    struct id_marks id_marks;  /* from level 7 on */
     /* An upper bound of the rows that rewinds could not write again. An operator's acknowledgement lowers
      * it. */
     uint64_t lost;
@@ -327,10 +329,11 @@ bool state_apply_quarantine(
  * the end. */
 const struct state_quarantine *state_next_refusal(
     const struct state *s, struct bytes key, const struct state_quarantine *after);
-/* Discard the quarantined value of @key, and forget the key. False: the key is not in quarantine, is being
+/* Give up the quarantined value of @key, and forget the key. False: the key is not in quarantine, is being
  * retried, or its newest version is not @version. */
 bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version);
-/* Like state_apply_quarantine_drop, but only if the mapping's `discards` allow it; count the row. */
+/* Like state_apply_quarantine_drop, but only if the row is discardable; count the row. From level 7 on, a row
+ * that exists loses only the fields that are at fault. */
 bool state_apply_discard(struct state *s, struct bytes key, uint64_t version);
 /* Like state_apply_quarantine_drop, but discard only the change of the field @name. The key stays in
  * quarantine, gets a new version, and is due for a retry. Also returns false unless the key is a mapped row

@@ -420,7 +420,8 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
         state_classify(s, e);
     }
     if (state_entry_row(e) != NULL) {
-        e->pin->row->needs_reload = e->pin->row->incomplete = e->pin->row->blind = false;
+        e->pin->row->needs_reload = e->pin->row->incomplete = e->pin->row->blind = e->pin->row->missing =
+            false;
     }
     /* These two differences may be negative: unsigned addition wraps to the right sum. */
     uint64_t longer = (uint64_t)(value != NULL ? value->len : 0) - state_entry_value_len(e);

@@ -175,7 +175,8 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         state_entry_fetch_ahead(e);
         bool dirty = state_entry_dirty(e);
         /* The copy may differ from the row; or no command reads it, as with events and members. */
-        bool useless = e->maybe_changed || state_entry_needs_reload(e) ||
+        bool useless = e->maybe_changed || key_is_inner_of(state_entry_key(e), INNER_DROPPED) ||
+                       state_entry_needs_reload(e) ||
                        (state_entry_row(e) != NULL && !map_allows(state_entry_row(e)->map, MAP_USE_VALUE));
         bool refused = state_entry_quarantine(e) != NULL;
         state_unretain(s, e);

@@ -10,6 +10,7 @@
 #include "node/state/rows/state_order.h"
 #include "node/state/rows/state_remake.h"
 #include "node/state/rows/state_rows.h"
+#include "node/state/state_dropped.h"
 
 /* The allocator's overhead for one allocation, roughly. */
 enum { STATE_ALLOC_BYTES = 16 };
@@ -106,8 +107,17 @@ static inline bool state_slots_have(const struct state_slots *slots, struct byte
 struct state_quarantine *state_quarantine_enter(struct state *s, struct state_entry *e, uint64_t first_dirty,
     uint64_t dirty_stamp_ms, const char *sqlstate, struct bytes message);
 void state_quarantine_leave(struct state *s, struct state_entry *e);
-/* Count @q in state.quarantined_rows and state.quarantined_to_discard. */
-void state_quarantine_count(struct state *s, struct state_quarantine *q);
+/* Count state.quarantined_rows and state.quarantined_to_discard anew. */
+void state_quarantine_recount(struct state *s);
+/* For state_quarantine.discardable. */
+bool state_refusal_is_discardable(const struct state *s, const struct state_quarantine *q);
+/* The entry of @key, if it has @version, and rests in quarantine. Else NULL. */
+struct state_entry *state_find_droppable(const struct state *s, struct bytes key, uint64_t version);
+/* Give up the changes of the @fields (a mask) of such an entry, which may move. False: nothing has changed. */
+bool state_quarantine_drop_fields(
+    struct state *s, struct state_entry *e, uint64_t fields, enum drop_reason reason);
+/* Free @e, which is queued or in quarantine, and in no batch. Call state_give_up first. */
+void state_forget_dirty(struct state *s, struct state_entry *e);
 /* Memory of @q, as state.bytes counts it. */
 uint64_t state_quarantine_bytes(const struct state_quarantine *q);
 /* Take @e out of its batch of retries, because its row must wait. That counts as an attempt, and @e stays in
@@ -197,6 +207,11 @@ void state_row_detach(struct state *s, struct state_entry *e);
 /* Mark @row as needing a reload, unless it is an event. @incomplete: the copy may also lack fields. */
 void state_row_request_reload(struct state *s, struct state_row *row, bool incomplete);
 void state_row_mark_blind(struct state_row *row);
+/* Give up the unflushed and retained changes of @e, whose row is deleted. @detail is for the record. */
+void state_row_give_up(struct state *s, const struct state_entry *e, const char *detail);
+/* Call this when @b has committed, before its rows leave it. The database's cascades cannot reach the refused
+ * children of its deletes, which must not join the next parent with that key. */
+void state_cascade_to_orphans(struct state *s, const struct state_batch *b);
 /* Why the value of @e cannot be a row of its table, or NULL. */
 const char *state_row_misfit(const struct state_entry *e);
 /* Move the masks of changed columns from `changed` to `batched` for the rows of @b (may be NULL), which has
@@ -235,6 +250,8 @@ void state_additions_drop_counter(struct state *s, struct state_row *row, uint64
 struct field_change {
     const struct map_field *from, *to;
 };
+/* Does the new field of @change take an unflushed write of the old one? @due is its sum, or NULL. */
+bool state_field_change_keeps(struct field_change change, const struct sum *due);
 /* Move the sums of @row to their new fields. @changes are indexed by the positions of the old bits. */
 void state_additions_convert(
     struct state *s, struct state_row *row, const struct field_change changes[SUMS_BITS]);

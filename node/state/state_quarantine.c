@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/state_dropped.h"
 #include "node/state/state_internal.h"
 #include "node/state/values/large_value.h"
 #include "proto/base/alloc.h"
@@ -15,23 +16,23 @@ uint64_t state_quarantine_bytes(const struct state_quarantine *q)
     return state_alloc_bytes(sizeof *q + strlen(q->message) + 1);
 }
 
-/* Does the mapping of @q give up a write for its error? A refused delete is never given up. */
-static bool quarantine_is_discardable(const struct state_quarantine *q)
-{
-    const struct state_row *row = state_entry_present(q->entry) ? state_entry_row(q->entry) : NULL;
-    return row != NULL &&
-           ((row->map->def->discards_orphans && strcmp(q->sqlstate, SQLSTATE_ORPHAN) == 0) ||
-               (row->map->def->discards_duplicates && strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0));
-}
-
-void state_quarantine_count(struct state *s, struct state_quarantine *q)
+static void quarantine_count(struct state *s, struct state_quarantine *q)
 {
     if (state_entry_row(q->entry) != NULL) {
         s->quarantined_rows[q->entry->pin->row->map->index]++;
     }
-    q->discardable = quarantine_is_discardable(q);
+    q->discardable = state_refusal_is_discardable(s, q);
     if (q->discardable) {
         s->quarantined_to_discard++;
+    }
+}
+
+void state_quarantine_recount(struct state *s)
+{
+    memset(s->quarantined_rows, 0, sizeof s->quarantined_rows);
+    s->quarantined_to_discard = 0;
+    list_for_each (link, tmp, &s->quarantine) {
+        quarantine_count(s, list_entry(link, struct state_quarantine, link));
     }
 }
 
@@ -57,7 +58,7 @@ struct state_quarantine *state_quarantine_enter(struct state *s, struct state_en
     e->pin->quarantine = q;
     list_push_back(&s->quarantine, &q->link);
     s->quarantined++;
-    state_quarantine_count(s, q);
+    quarantine_count(s, q);
     s->quarantine_changes++;
     s->bytes += state_quarantine_bytes(q);
     return q;
@@ -147,7 +148,7 @@ void state_quarantine_postpone(struct state *s, struct state_entry *e)
     }
 }
 
-static struct state_entry *find_droppable(const struct state *s, struct bytes key, uint64_t version)
+struct state_entry *state_find_droppable(const struct state *s, struct bytes key, uint64_t version)
 {
     struct state_entry *e = state_find(s, key);
     if (e == NULL || state_entry_quarantine(e) == NULL || state_entry_batch(e) != NULL ||
@@ -158,13 +159,14 @@ static struct state_entry *find_droppable(const struct state *s, struct bytes ke
     return e;
 }
 
-bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version)
+void state_forget_dirty(struct state *s, struct state_entry *e)
 {
-    struct state_entry *e = find_droppable(s, key, version);
-    if (e == NULL) {
-        return false;
+    if (state_entry_quarantine(e) != NULL) {
+        state_quarantine_leave(s, e);
+    } else {
+        state_aside_leave(s, e);
+        state_unqueue(s, e);
     }
-    state_quarantine_leave(s, e);
     if (state_entry_flushed(e) != NULL) {
         state_unretain_lost(s, e); /* an older value was flushed, and is no longer in memory */
     }
@@ -172,21 +174,17 @@ bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t ver
         state_clean_enter(s, e);
     }
     state_drop(s, e);
-    return true;
 }
 
-bool state_apply_discard(struct state *s, struct bytes key, uint64_t version)
+bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version)
 {
-    const struct state_entry *e = find_droppable(s, key, version);
-    if (e == NULL || !quarantine_is_discardable(state_entry_quarantine(e))) {
+    struct state_entry *e = state_find_droppable(s, key, version);
+    if (e == NULL) {
         return false;
     }
-    if (strcmp(state_entry_quarantine(e)->sqlstate, SQLSTATE_ORPHAN) == 0) {
-        s->discarded.orphans++;
-    } else {
-        s->discarded.duplicates++;
-    }
-    return state_apply_quarantine_drop(s, key, version);
+    state_give_up(s, e, DROP_ALL_COLUMNS, DROP_OPERATOR, state_entry_quarantine(e)->message);
+    state_forget_dirty(s, e);
+    return true;
 }
 
 /* The field @name of @e, if an unflushed write has changed that field and the value fits its mapping. Else
@@ -205,32 +203,41 @@ static const struct map_field *find_changed_field(const struct state_entry *e, s
 
 bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64_t version, struct bytes name)
 {
-    struct state_entry *e = find_droppable(s, key, version);
+    struct state_entry *e = state_find_droppable(s, key, version);
     const struct map_field *field = find_changed_field(e, name);
-    if (field == NULL) {
-        return false;
-    }
-    /* Reset the field to its default, because an insert would send the whole copy. If the row exists, the
-     * reload brings the row's own value. */
+    return field != NULL && state_quarantine_drop_fields(s, e, field->bit, DROP_OPERATOR);
+}
+
+bool state_quarantine_drop_fields(
+    struct state *s, struct state_entry *e, uint64_t fields, enum drop_reason reason)
+{
+    /* Reset the fields to their defaults, because an insert would send the whole copy. If the row exists, the
+     * reload brings the row's own values. */
+    struct bytes key = state_entry_key(e);
     struct state_row *row = state_entry_row(e);
     struct bytes texts[MAP_FIELDS_MAX];
     struct buf value = {0};
     map_split_value(row->map, key, value_bytes(state_entry_value(e)), texts);
-    texts[field - row->map->fields] = field->initial;
+    for (uint32_t i = row->map->n_keys; i < row->map->n_fields; i++) {
+        if ((row->map->fields[i].bit & fields) != 0) {
+            texts[i] = row->map->fields[i].initial;
+        }
+    }
     map_join_value(row->map, texts, &value);
     if (value.len > row->map->kind->row_bytes_max) {
         buf_deinit(&value);
         return false;
     }
-    if ((row->kept & field->bit) != 0) {
+    state_give_up(s, e, fields, reason, state_entry_quarantine(e)->message);
+    if ((row->kept & fields) != 0) {
         state_count_trimmed(s, e->pin->flushed, 1,
             LOSS_DROPPED); /* a rewind cannot write the flushed value of this column again */
     }
-    row->changed &= ~field->bit;
-    row->kept &= ~field->bit;
-    state_additions_drop_counter(s, row, field->bit);
+    row->changed &= ~fields;
+    row->kept &= ~fields;
+    state_additions_drop_counter(s, row, fields);
     e->pin->quarantine->retry_now = true;
-    bool blind = row->blind || (field->bit & row->map->sum_bits) != 0;
+    bool blind = row->blind || (fields & row->map->sum_bits) != 0;
     state_apply_write(s, 0, key, e->type, value_create(buf_bytes(&value)), state_entry_expires_at_ms(e));
     state_row_request_reload(s, row, true);
     if (blind) {

@@ -285,6 +285,7 @@ bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor, 
     }
     struct retained_batch *f = state_flushed_add(s, b->id, b->first_dirty, b->dirty_stamp_ms, s->stamp_ms);
     f->ancestor = s->level >= LEVEL_TIMELINES;
+    state_cascade_to_orphans(s, b);
     size_t place = 0;
     list_for_each (link, tmp, &b->places) {
         struct state_entry *e = state_batch_entry(link);

@@ -12,6 +12,18 @@
 #include "proto/pb.h"
 #include "proto/slot.h"
 
+static bool constraints_are_valid(const Wbmap__Map *def)
+{
+    for (size_t i = 0; i < def->n_constraints; i++) {
+        for (size_t k = 0; k < def->constraints[i]->n_fields; k++) {
+            if (def->constraints[i]->fields[k] >= def->n_fields) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
 /* Fill in map->fields. Returns false if the definition is invalid: the key's columns must come first, all but
  * the last of them need a suffix, and no name may occur twice. */
 static bool map_read_fields(struct map *map, struct arena *arena)
@@ -49,12 +61,13 @@ static bool map_read_fields(struct map *map, struct arena *arena)
             }
         }
         map->field_bits |= fields[i].bit;
+        map->has_sequence = map->has_sequence || def->sequence != 0;
         if (i < map->n_keys || def->has_initial) {
             map->added_bytes += fields[i].name.len + fields[i].initial.len + 2 * sizeof(uint32_t);
         }
         map->n_fields++;
     }
-    if (map->kind->appended ? map->sum_bits != 0 : map->n_keys == 0) {
+    if ((map->kind->appended ? map->sum_bits != 0 : map->n_keys == 0) || !constraints_are_valid(map->def)) {
         return false;
     }
     uint32_t n_min = map->n_keys + (map_value_field(map) != NULL ? 1 : 0);

@@ -56,6 +56,7 @@ struct map {
     uint64_t field_bits;  /* the bits of all fields together */
     uint64_t sum_bits;    /* of the fields whose writes are sums (sums.h) */
     bool needs_old_texts; /* some field does: see merge_needs_old_text */
+    bool has_sequence;    /* some field has a wbmap.Field.sequence */
     bool has_children;    /* its deletes cascade to a mapping that is written, and that references it */
     size_t added_bytes;   /* the most that key columns and initial values add to a new hash */
     uint64_t hash;        /* of `def` */

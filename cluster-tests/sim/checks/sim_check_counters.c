@@ -78,7 +78,7 @@ void sim_counters_check_ids(struct sim_counters *c, const Wblog__Writes *writes)
     for (size_t i = 0; i < writes->n_writes; i++) {
         struct bytes key = pb_bytes(writes->writes[i]->key);
         unsigned id = (unsigned)counter_id(key);
-        if (!counter_is_stream(id)) {
+        if (key_is_inner(key) || !counter_is_stream(id)) {
             continue;
         }
         char text[COUNTER_KEY_BYTES], *dash;

@@ -196,6 +196,13 @@ static bool acquire_read_last_batches(struct pg_fence *f, const PGresult *update
     return true;
 }
 
+static void acquire_name_site(struct fence_row *row, struct bytes database, struct server_id server)
+{
+    uint64_t timeline = server.system ^ ((uint64_t)server.timeline << 32 | server.mark);
+    row->ids.site = bytes_hash(database, timeline);
+    row->ids.incarnation = (row->incarnation ^ row->ids.site) | 1;
+}
+
 void pg_fence_acquire_begin(struct pg_fence *f, struct pg_connection *c)
 {
     f->n_ended = 0;
@@ -251,6 +258,10 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
         .maps = maps,
         .last_batches = f->last_batches,
         .n_last_batches = n_last_batches};
+    pg_result_bytes(f->results[RESULT_MAPS], 0, 1, &f->row.ids.rows);
+    if (pg_result_bytes(f->results[RESULT_MAPS], 0, 2, &encoded)) {
+        acquire_name_site(&f->row, encoded, pg_connection_server(c).id);
+    }
     if (pg_result_bytes(updated, 0, 5, &encoded)) {
         progress_decode(encoded, f->row.last_batch, &f->row.progress);
     }

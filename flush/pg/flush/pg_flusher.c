@@ -61,13 +61,14 @@ struct pg_flusher {
     uint64_t isolated;     /* the batch whose transaction is open until `finish`; 0: none */
     bool impatient;        /* the last batch yields, so its transaction has a short lock timeout */
     struct pg_table_batch *isolated_tables; /* the rows of the isolated batch, or NULL */
-    bool heartbeat_pending;                 /* a heartbeat is not answered yet */
+    struct buf dropped;      /* flush_batch.dropped of the last batch; it is sent just before COMMIT */
+    struct buf id_rows;      /* for fence_row.ids */
+    bool heartbeat_pending;  /* a heartbeat is not answered yet */
     bool end_holders;        /* the last acquire timed out while it waited for the row's lock */
     char *refusals;          /* flush_error_row_pattern() */
     struct pg_holder holder; /* valid while the fence is held */
     struct pg_tables tables; /* valid while the fence is held */
     bool failure_logged;     /* log only the first failure after a success */
-    bool unknown_logged;     /* a server that does not tell its id was logged */
 };
 
 /* ---- closing and failing ---- */
@@ -128,7 +129,7 @@ static void flusher_fail(struct pg_flusher *f, const struct flush_error *error)
     if (copy.class == FLUSH_ERROR_MAPS) {
         log_info(f->client.config.logger, "flush-maps-changed", "group=%" PRIu32 " message=\"%s\"", f->group,
             copy.message);
-    } else if (!f->failure_logged) {
+    } else if (!f->failure_logged && strcmp(copy.sqlstate, SQLSTATE_MISSING) != 0) {
         f->failure_logged = true;
         log_warn(f->client.config.logger, "flush-connection-failed",
             "group=%" PRIu32 " class=%s sqlstate=%s message=\"%s\"", f->group,
@@ -358,13 +359,6 @@ static void flusher_log_acquired(struct pg_flusher *f, const struct pg_fence *en
         "group=%" PRIu32 " term=%" PRIu64 " epoch=%" PRIu64 " last_batch=%" PRIu64 " backend=%d server=%s",
         f->group, ended->term, ended->row.epoch, ended->row.last_batch,
         pg_connection_backend_pid(f->client.conn), server_id_text(ended->row.server.id, server));
-    if (f->client.config.rule.servers != NULL && ended->row.server.id.system == 0 && !f->unknown_logged) {
-        f->unknown_logged = true;
-        log_warn(f->client.config.logger, "database-server-unknown",
-            "group=%" PRIu32 " detail=\"the role cannot call pg_control_system, pg_current_wal_lsn or "
-            "pg_walfile_name, so an old primary would not be refused: see docs/operate/database.md\"",
-            f->group);
-    }
 }
 
 static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
@@ -380,7 +374,13 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
     if (f->fence.operation == PG_FENCE_ACQUIRE) {
         flusher_log_ended_backends(f);
     }
-    struct pg_fence ended = f->fence; /* a copy: the event below may begin another operation */
+    struct pg_fence ended = f->fence;          /* a copy: the event below may begin another operation */
+    if (ended.operation == PG_FENCE_ACQUIRE) { /* the reset frees the result that has these rows */
+        buf_clear(&f->id_rows);
+        buf_append(&f->id_rows, ended.row.ids.rows.data, ended.row.ids.rows.len);
+        CHECK(!f->id_rows.failed);
+        ended.row.ids.rows = buf_bytes(&f->id_rows);
+    }
     pg_fence_reset(&f->fence);
     if (f->slots != NULL && ended.operation != PG_FENCE_ACQUIRE) {
         flusher_reset(f); /* release the slot: the next call may come much later */
@@ -505,8 +505,31 @@ static struct sent *flusher_add_sent(struct pg_flusher *f, enum sent_kind kind, 
     return sent;
 }
 
+static void flusher_send_dropped(struct pg_flusher *f, struct sent *sent)
+{
+    if (f->dropped.len > 0) {
+        struct pg_params ps = {.n = 0};
+        pg_params_bytes(&ps, PG_OID_BYTEA_ARRAY, buf_bytes(&f->dropped));
+        pg_connection_query(f->client.conn, f->fence.sql[SCHEMA_RECORD_DROPPED], &ps);
+        sent->statements++;
+    }
+    buf_deinit(&f->dropped);
+}
+
+static void flusher_send_upkeep(struct pg_flusher *f, struct sent *sent)
+{
+    if (f->fence.row.schema_version >= SCHEMA_VERSION_DROPPED) {
+        struct pg_params ps = {.n = 0};
+        pg_params_int8(&ps, f->fence.row.ids.incarnation);
+        pg_params_int8(&ps, f->fence.row.ids.site);
+        pg_connection_query(f->client.conn, f->fence.sql[SCHEMA_UPKEEP], &ps);
+        sent->statements++;
+    }
+}
+
 static void flusher_send_commit(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
 {
+    flusher_send_dropped(f, sent);
     for (uint32_t i = 0; i < batch->n_table_rows; i++) {
         if (!batch->table_rows[i].map->kind->appended) {
             sent->locked_rows++;
@@ -570,6 +593,9 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
     CHECK(!batch->isolate || list_empty(&f->sent));
     struct sent *sent = flusher_add_sent(f, batch->isolate ? SENT_ISOLATE : SENT_BATCH, batch->id);
     f->impatient = batch->yields;
+    buf_deinit(&f->dropped);
+    f->dropped = batch->dropped;
+    buf_init(&batch->dropped);
     if (batch->has_types) { /* the schema may have been migrated since the fence was acquired */
         flusher_use_version_7(f);
     }
@@ -598,6 +624,7 @@ static void flusher_finish(
     }
     pg_send_advance(f->client.conn, &f->holder, sent->id, sent->id, heartbeat);
     sent->statements = sent->advance + 1 + pg_send_quarantine(f->client.conn, &f->holder, copy) + 1;
+    flusher_send_dropped(f, sent);
     pg_connection_execute(f->client.conn, PG_STATEMENT_COMMIT, NULL);
     pg_connection_sync(f->client.conn);
 }
@@ -614,6 +641,7 @@ static void flusher_heartbeat(void *flusher, const struct flush_heartbeat *heart
     sent->advance = 1;
     sent->statements = 2 + pg_tables_send_check(&f->tables);
     sent->statements += pg_send_quarantine(f->client.conn, &f->holder, copy) + 1;
+    flusher_send_upkeep(f, sent);
     sent->shared = heartbeat->shared;
     if (sent->shared != NULL) {
         pg_send_resting(f->client.conn, &f->fence, sent->shared);
@@ -659,6 +687,8 @@ static void flusher_free(void *owner)
 {
     struct pg_flusher *f = owner;
     free(f->refusals);
+    buf_deinit(&f->dropped);
+    buf_deinit(&f->id_rows);
     pg_fence_deinit(&f->fence);
     free(f);
 }

@@ -57,6 +57,9 @@ struct pg_table_batch {
     const struct table_part *sought; /* the part whose orphans are being looked for, or NULL */
     bool lock_met;
     uint32_t duplicates; /* the events that the accepted tries have skipped */
+    /* The places (uint32_t) whose rows are missing. The first `missing_len` bytes are of accepted tries. */
+    struct buf missing;
+    size_t missing_len;
     /* The current try. */
     uint32_t try_duplicates;
     bool has_table_rows;
@@ -173,6 +176,7 @@ void pg_table_batch_destroy(struct pg_table_batch *b)
         table_write_deinit(&b->write);
         table_search_deinit(&b->search);
         buf_deinit(&b->steps);
+        buf_deinit(&b->missing);
         free(b->exact);
         free(b->row_tables);
         free(b);
@@ -253,7 +257,7 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
         return table_write_lock_sql(part->map, part->deletes);
     }
     if (part->deletes) {
-        return table_write_delete_sql(part->map);
+        return table_write_delete_sql(part->map, t->fence->schema);
     }
     if (part->map->kind->appended) {
         return table_write_append_sql(part->map, t->fence->schema);
@@ -334,8 +338,7 @@ static void batch_send_part(struct pg_table_batch *b, const uint32_t *rows, uint
         return;
     }
     const struct table_part *part = b->write.rows[rows[0]].part;
-    bool counts = part->map != NULL && part->map->def->skips_duplicates;
-    struct step step = {.kind = STEP_ROWS, .part = part, .returns = part->final || counts};
+    struct step step = {.kind = STEP_ROWS, .part = part, .returns = part->map != NULL};
     struct buf *arrays = xcalloc(part->n_params, sizeof *arrays);
     struct pg_params ps = {.n = 0};
     for (uint32_t i = 0; i < part->n_params; i++) {
@@ -449,6 +452,7 @@ static void batch_send_try(struct pg_table_batch *b)
     b->refused = false;
     if (b->search.rewind) {
         b->duplicates = 0;
+        b->missing.len = b->missing_len = 0;
         batch_send_text(b, "ROLLBACK TO wb_rows");
         batch_send_text(b, "SAVEPOINT wb_try");
     }
@@ -479,6 +483,7 @@ static void batch_send_writes(struct pg_table_batch *b)
     }
     /* First run any deferred trigger of the fence row's update, so that its error is not blamed on a row. */
     batch_send_text(b, b->tables->fence->sql[SCHEMA_CONSTRAINTS_IMMEDIATE]);
+    batch_send_text(b, "SET LOCAL " TABLE_WRITE_ISOLATING " = on");
     batch_send_text(b, "SAVEPOINT wb_rows");
     batch_send_text(b, "SAVEPOINT wb_try");
     batch_send_try(b);
@@ -543,7 +548,11 @@ static void batch_read_places(struct pg_table_batch *b, const struct step *step,
             batch_set_orphan(b, place);
         } else if (place == TABLE_WRITE_DUPLICATE) {
             b->try_duplicates++;
-        } else if (step->kind == STEP_ROWS && place < b->write.places) {
+        } else if ((place & TABLE_WRITE_MISSING) != 0) {
+            place %= TABLE_WRITE_MISSING;
+            buf_append(&b->missing, &place, sizeof place);
+            CHECK(!b->missing.failed);
+        } else if (step->kind == STEP_ROWS && step->part->final && place < b->write.places) {
             b->exact[place / 8] |= (uint8_t)(1U << place % 8);
         }
     }
@@ -653,7 +662,9 @@ bool pg_table_batch_result(struct pg_table_batch *b, const PGresult *result, str
     }
     if (!b->refused) {
         b->duplicates += b->try_duplicates;
+        b->missing_len = b->missing.len;
     }
+    b->missing.len = b->missing_len;
     b->try_duplicates = 0;
     if (b->isolate) {
         batch_continue(b);
@@ -663,9 +674,21 @@ bool pg_table_batch_result(struct pg_table_batch *b, const PGresult *result, str
 
 struct flush_outcome pg_table_batch_outcome(const struct pg_table_batch *b)
 {
-    bool one_try = !b->isolate || (b->search.tries == 1 && !b->refused);
+    bool one_try = !b->isolate || (b->search.tries == 1 && !b->refused && b->missing.len == 0);
     return (struct flush_outcome){
         .exact = bytes_of(b->exact, one_try ? (b->write.places + 7) / 8 : 0), .duplicates = b->duplicates};
+}
+
+/* For each place: has an accepted try found no row for it? */
+static const bool *batch_list_missing(struct pg_table_batch *b)
+{
+    bool *missing = memset(arena_alloc(&b->write.arena, b->write.places + 1), 0, b->write.places + 1);
+    for (size_t at = 0; at < b->missing.len; at += sizeof(uint32_t)) {
+        uint32_t place;
+        memcpy(&place, b->missing.data + at, sizeof place);
+        missing[place < b->write.places ? place : b->write.places] = true;
+    }
+    return missing;
 }
 
 const struct flush_fault *pg_table_batch_faults(struct pg_table_batch *b, uint32_t *n, uint32_t *tries)
@@ -673,12 +696,16 @@ const struct flush_fault *pg_table_batch_faults(struct pg_table_batch *b, uint32
     struct flush_fault *faults = arena_alloc(&b->write.arena, (b->write.n_rows + 1) * sizeof *faults);
     *n = 0;
     *tries = b->search.tries;
+    const bool *missing = batch_list_missing(b);
     for (uint32_t i = 0; i < b->write.n_rows; i++) {
         const struct table_refusal *refusal = b->search.refusals[i];
         if (refusal != NULL) {
             struct flush_fault *fault = &faults[(*n)++];
             *fault = (struct flush_fault){.key = b->write.rows[i].key, .message = refusal->error.message};
             memcpy(fault->sqlstate, refusal->error.sqlstate, sizeof fault->sqlstate);
+        } else if (b->write.rows[i].awaits_row && missing[b->write.rows[i].place]) {
+            faults[(*n)++] =
+                (struct flush_fault){b->write.rows[i].key, SQLSTATE_MISSING, TABLE_WRITE_MISSING_TEXT};
         }
     }
     return faults;

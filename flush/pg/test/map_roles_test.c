@@ -120,6 +120,15 @@ TEST(a_trigger_function_runs_no_code_of_the_writer)
         "inserted");
 }
 
+TEST(looking_at_the_mappings_runs_no_code_of_another_owner)
+{
+    says("SET ROLE other; CREATE FUNCTION trap() RETURNS boolean " TRAP
+         "CREATE DOMAIN d AS text CHECK (trap());"
+         "ALTER TABLE theirs ALTER v SET DEFAULT 'x'::d;" AS_APP
+         "SELECT wb.check_maps(); RESET ROLE; SELECT pattern FROM wb.maps",
+        "t:<id>");
+}
+
 TEST(check_maps_names_each_way_to_run_code_as_another_role)
 {
     says(RISKS, "none");

@@ -126,25 +126,26 @@ static void execute_on_second(const char *sql)
     server = first;
 }
 
+/* The servers may be copies of one template, so the one with the earlier timeline is left. */
 static void assert_follows_the_writable_server(void)
 {
     struct client loads;
     known = (struct servers){0};
-    struct server_id old = first_admitted(&server, &second, false);
-    struct server_id next = first_admitted(&second, &server, false);
+    struct server_id old = first_admitted(&second, &server, false);
+    struct server_id next = first_admitted(&server, &second, false);
     servers_enter(&known, old);
-    execute("ALTER ROLE nodes SET default_transaction_read_only = on");
-    assert_same_server(first_admitted(&server, &server, false), old);
-    assert_same_server(first_admitted(&server, &second, false), next);
-    assert_true(connect_to(&loads, &server, &second, true));
+    execute_on_second("ALTER ROLE nodes SET default_transaction_read_only = on");
+    assert_same_server(first_admitted(&second, &second, false), old);
+    assert_same_server(first_admitted(&second, &server, false), next);
+    assert_true(connect_to(&loads, &second, &server, true));
     assert_same_server(pg_connection_server(loads.conn).id, old);
 
     servers_enter(&known, next);
     assert_int_equal(servers_judge(&known, old), SERVER_LEFT);
     pg_connection_check_server(loads.conn);
     client_assert_lost(&loads, FLUSH_ERROR_OUTAGE, "has left this server");
-    execute("ALTER ROLE nodes RESET default_transaction_read_only");
-    assert_same_server(first_admitted(&server, &second, true), next);
+    execute_on_second("ALTER ROLE nodes RESET default_transaction_read_only");
+    assert_same_server(first_admitted(&second, &server, true), next);
 }
 
 TEST(a_read_only_server_is_the_last_choice)
@@ -161,7 +162,7 @@ TEST(servers_that_hide_their_ids_are_told_apart_by_their_starts)
     assert_true(server_id_is_start(known.all[0].id));
     execute("GRANT ALL ON FUNCTION pg_control_system() TO PUBLIC");
     execute_on_second("GRANT ALL ON FUNCTION pg_current_wal_lsn() TO PUBLIC");
-    assert_same_server(first_admitted(&server, &second, false), known.all[0].id);
+    assert_same_server(first_admitted(&second, &server, false), known.all[0].id);
 }
 
 int main(void)

@@ -218,8 +218,9 @@ TEST_WITH(a_role_that_may_flush_gets_the_tables_of_version_9, create_roles, drop
 TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, create_roles, drop_roles)
 {
     static const char state_sql[] =
-        /* without the hash of the facts */
-        "SELECT (overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10),"
+        /* without the hash of the facts, and without records_drops at the end */
+        "SELECT (regexp_replace(overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10)::text,"
+        " 'a80301$', ''),"
         " ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
         " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname <> 'wbcache_guard' ORDER BY oid),"
         " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m,"
@@ -467,7 +468,7 @@ TEST_WITH(entry_text_shows_text_as_it_is_and_other_bytes_in_hexadecimal, create_
         "cart:17|\xc3\xa4 \\xff|\\x6100 \\x5c7831| tags|{\"red\": \"\"}|set");
 }
 
-TEST(entry_text_shows_a_character_that_the_encoding_lacks_in_hexadecimal)
+TEST(entry_text_and_dropped_escape_a_character_that_the_encoding_lacks)
 {
     char *sql = schema_create_sql("wb");
     execute("CREATE DATABASE latin ENCODING LATIN1 TEMPLATE template0");
@@ -477,6 +478,10 @@ TEST(entry_text_shows_a_character_that_the_encoding_lacks_in_hexadecimal)
     char *shown = query_in("latin", "INSERT INTO wb.entry VALUES ('\\xc3a4', '\\xe282ac', 1);"
                                     "SELECT ascii(key) || ' ' || value FROM wb.entry_text");
     assert_string_equal(shown, "228 \\xe282ac");
+    free(shown);
+    shown = query_in("latin", "SELECT wb.flush_dropped(ARRAY['{\"reason\": \"operator\", "
+                              "\"key\": \"\\342\\202\\254\\\\\"\"}'::bytea]); SELECT key FROM wb.dropped");
+    assert_string_equal(shown, "\\342\\202\\254\"");
     free(shown);
 }
 

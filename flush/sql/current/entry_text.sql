@@ -1,6 +1,6 @@
 -- Table entry as text, for people.
 
--- Bytes as entry.fields has them (flush/fields_json.h): valid text as it is, all else as \x and hexadecimal
+-- Bytes as entry.fields has them (proto/fields_json.h): valid text as it is, all else as \x and hexadecimal
 -- digits. A character that the database's encoding lacks counts as invalid.
 CREATE OR REPLACE FUNCTION wb.entry_escape(p_bytes bytea) RETURNS text
 LANGUAGE plpgsql STABLE STRICT SET search_path = pg_catalog, pg_temp AS $$

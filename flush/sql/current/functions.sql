@@ -10,6 +10,9 @@
 \ir maps/arguments.sql
 \ir maps/facts.sql
 \ir maps/refusals.sql
+\ir maps/sequences.sql
+\ir maps/discards.sql
+\ir maps/dropped_sql.sql
 \ir maps/time_zone.sql
 \ir maps/warnings.sql
 \ir maps/encode.sql
@@ -20,3 +23,4 @@
 \ir maps/status.sql
 \ir maps/map.sql
 \ir maps/suggest.sql
+\ir rights.sql

@@ -99,6 +99,7 @@ DO $$
 DECLARE
     generation bigint := (SELECT pg_catalog.to_jsonb(m) OPERATOR(pg_catalog.->>) 'maps' FROM wb.meta AS m);
     encoded pg_catalog.bytea;
+    marks pg_catalog.bytea;
     result pg_catalog.refcursor := 'wb_maps';
 BEGIN
     IF generation OPERATOR(pg_catalog.>) 0 THEN
@@ -113,10 +114,15 @@ BEGIN
             SET standard_conforming_strings = on;
         END IF;
     END IF;
-    OPEN result FOR SELECT encoded;
+    IF (SELECT schema_version FROM wb.meta) OPERATOR(pg_catalog.>=) 9 THEN
+        marks := wb.map_encode_marks();
+    END IF;
+    OPEN result FOR SELECT encoded, marks, pg_catalog.concat(d.oid, ' ', (SELECT tableoid FROM wb.meta))
+        FROM pg_catalog.pg_database AS d WHERE datname OPERATOR(pg_catalog.=) pg_catalog.current_database();
 END
 $$;
 
 -- SCHEMA_FETCH_MAPS
--- -> bytea: message Maps of proto/maps.proto; NULL for generation 0
+-- -> bytea: message Maps of proto/maps.proto; NULL for generation 0,
+--    bytea: id_survey.rows, text: differs between two restores of a dump on one server
 FETCH wb_maps;

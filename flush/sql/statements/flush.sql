@@ -134,3 +134,12 @@ UPDATE wb.quarantine AS q SET sums = u.sums, type = u.t
           FROM UNNEST($1::bytea[], $2::bytea[], $3::text[]) AS sent (k, s, t)) AS u
  WHERE q.key = u.k
    AND (coalesce(q.sums, 'null') <> coalesce(u.sums, 'null') OR coalesce(q.type, '') <> coalesce(u.t, ''));
+
+-- SCHEMA_RECORD_DROPPED
+-- From version 9 on, like the next.
+-- $1 bytea[]: flush_batch.dropped
+SELECT wb.flush_dropped($1);
+
+-- SCHEMA_UPKEEP
+-- $1 int8: id_survey.incarnation, $2 int8: id_survey.site
+SELECT wb.flush_upkeep($1, $2);

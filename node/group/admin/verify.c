@@ -122,7 +122,7 @@ static void collect_entry(void *data, const struct state_entry *e)
     struct verify *v = c->a->verify;
     struct bytes key = state_entry_key(e);
     c->a->looked++;
-    if (!key_is_selected(c->a, key)) {
+    if (!key_is_selected(c->a, key) || key_is_inner_of(key, INNER_DROPPED)) {
         return;
     }
     enum comparability comparability = comparability_of(c->g, e);

@@ -5,6 +5,7 @@
 
 #include "node/group/database/heartbeat.h"
 #include "node/state/rows/state_order.h"
+#include "node/state/rows/state_doubt.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"
@@ -81,18 +82,32 @@ static enum status propose_maps(struct group_context *g)
     return group_propose(g, LOG_COMMAND(MAPS, maps, pb_borrow(encoded)), LOG_ESSENTIAL, &g->hold);
 }
 
-static enum status propose_rewind(struct group_context *g, const struct flush_command *command)
+/* Propose a REWIND or ID_MARKS. */
+static enum status propose_new_database(struct group_context *g, const struct flush_command *command)
 {
-    bool mapped = maps_count(g->state.maps) > 0;
-    if (mapped && overlay_has_open_entry(&g->overlay)) {
+    struct log_mark *hold = maps_count(g->state.maps) > 0 ? &g->hold : NULL;
+    if (hold != NULL && overlay_has_open_entry(&g->overlay)) {
         return STATUS_AGAIN; /* its writes may build on rows that are gone, which the rewind must insert */
     }
+    bool rewinds = command->kind == FLUSH_COMMAND_REWIND;
+    struct id_marks marks = g->state.id_marks;
+    struct buf encoded = {0};
+    Wblog__IdMarks ids = WBLOG__ID_MARKS__INIT;
+    ids.doubt = id_marks_follow(&marks, &g->flush.ids, rewinds);
+    id_marks_encode(&marks, &encoded);
+    CHECK(!encoded.failed);
+    ids.marks = pb_borrow(buf_bytes(&encoded));
     Wblog__Rewind rewind = WBLOG__REWIND__INIT;
     uint8_t room[PROGRESS_BYTES_MAX];
     rewind.last_batch = command->batch;
     rewind.has_progress = command->with_progress;
     rewind.progress = pb_borrow(progress_encode(&g->flush.progress, room));
-    return group_propose(g, LOG_COMMAND(REWIND, rewind, &rewind), LOG_ESSENTIAL, mapped ? &g->hold : NULL);
+    rewind.id_marks = state_guards_ids(&g->state) && encoded.len > 0 && !command->with_progress ? &ids : NULL;
+    enum status status = group_propose(g,
+        rewinds ? LOG_COMMAND(REWIND, rewind, &rewind) : LOG_COMMAND(ID_MARKS, id_marks, &ids), LOG_ESSENTIAL,
+        hold);
+    buf_deinit(&encoded);
+    return status;
 }
 
 static enum status propose_servers(struct group_context *g)
@@ -187,7 +202,8 @@ static enum status propose_flush_command(struct flush_driver *d, const struct fl
         return group_propose(g, LOG_COMMAND(FLUSH_ABORT, flush_abort, &aborted), LOG_ESSENTIAL, NULL);
     }
     case FLUSH_COMMAND_REWIND:
-        return propose_rewind(g, command);
+    case FLUSH_COMMAND_ID_MARKS:
+        return propose_new_database(g, command);
     case FLUSH_COMMAND_MAPS:
         return propose_maps(g);
     case FLUSH_COMMAND_SERVERS:
@@ -222,6 +238,7 @@ static void make_flush_view(struct flush_driver *d, uint64_t awaited_index, stru
         .quarantine_changes = s->quarantine_changes,
         .servers = g->siblings != NULL ? &g->siblings->servers : NULL,
         .logged_servers = &s->servers,
+        .id_marks = state_guards_ids(s) ? &s->id_marks : NULL,
         .commands_pending = d->commands_in_flight};
     if (s->born) {
         memcpy(view->identity.cluster_id, s->cluster_id, CLUSTER_ID_BYTES);
@@ -347,6 +364,7 @@ void flush_driver_on_applied(struct flush_driver *d, const Wblog__Entry *entry)
     case WBLOG__ENTRY__COMMAND_QUARANTINE:
     case WBLOG__ENTRY__COMMAND_SET_ASIDE:
     case WBLOG__ENTRY__COMMAND_REWIND:
+    case WBLOG__ENTRY__COMMAND_ID_MARKS:
     case WBLOG__ENTRY__COMMAND_SERVERS:
     case WBLOG__ENTRY__COMMAND_MAPS:
         if (d->commands_in_flight > 0) {

@@ -92,7 +92,8 @@ static void invalidate_entry(struct group_context *g, struct state_entry *e)
         state_forget(&g->state, e);
     } else if (!state_entry_dirty(e)) {
         e->maybe_changed = true;
-    } else {
+    } else if (state_entry_row(e) != NULL) {
+        state_entry_row(e)->missing = false;
         retry_if_row_was_missing(g, state_entry_quarantine(e));
     }
 }

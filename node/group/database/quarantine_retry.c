@@ -8,7 +8,7 @@
  *   its table refuses all rows                in a sample: soon the first time, then at a random time
  *   any other                                 with growing pauses
  *
- * If its mapping discards it, a row is also tried when it has waited for DISCARD_WAIT_MS. It is given up when
+ * If it is discardable, a row is also tried when it has waited for DISCARD_WAIT_MS. It is given up when
  * it is refused after that time, or earlier if its table uses up its share of the dirty budget; an event that
  * is a duplicate at once. A row whose parent is still to be inserted is never given up.
  *
@@ -347,7 +347,7 @@ static void retry_schedule(struct quarantine_retries *rs, struct retry *r)
         retry_move(r, NULL);
         return;
     }
-    if (r->given_up && !r->woken && r->attempts == r->q->attempts &&
+    if (r->given_up && r->q->discardable && !r->woken && r->attempts == r->q->attempts &&
         r->q->refused_version == r->q->entry->version) {
         retry_move(r, &plan->given_up);
         return;

@@ -150,10 +150,18 @@ static void reload_dirty(struct open_entry *entry, const struct load *load, stru
     now.value = old.value != NULL ? value_ref(old.value) : NULL;
     struct unflushed unflushed;
     find_unflushed(g, row, w, last_batch, &unflushed);
-    merge_row(maps_find(g->state.maps, load->key), load, &unflushed, &now);
+    const struct map *map = maps_find(g->state.maps, load->key);
+    merge_row(map, load, &unflushed, &now);
     bool blind = w != NULL ? w->blind : row->blind;
     if (blind && now.value == NULL && load->written) {
         return; /* load again: the row may have been inserted, and then added to, after it was looked for */
+    }
+    if (blind && now.value == NULL && !load->hidden_row && state_row_may_wait(&g->state, map)) {
+        if (w == NULL) {
+            row->missing = true;
+            list_remove(&row->reload);
+        }
+        return;
     }
     bool same = values_equal(old.value, now.value) && old.expires_at_ms == now.expires_at_ms;
     bool usable = (w == NULL || !w->blind) && (row == NULL || !row->needs_reload);

@@ -43,6 +43,7 @@ static struct flush_table_row describe_row(
         out.map = state_entry_row(e)->map;
         out.changed_columns = state_row_to_send(e);
         out.blind = state_entry_row(e)->blind;
+        out.awaits_row = out.blind && state_row_may_wait(s, out.map);
         out.delete_round = state_entry_row(e)->past.remake.delete_round;
         out.write_round = state_entry_row(e)->past.remake.write_round;
         /* Send the present time with a delete, or that of a blind SET. If the key has expired, the flush then
@@ -93,8 +94,12 @@ static uint32_t send_rows(const struct sent_batch *b, struct group_context *g, u
         xmalloc(((g->state.maps != NULL ? b->n : 0) + 1) * sizeof *table_rows);
     uint32_t n = 0, n_table_rows = 0;
     struct buf key = {0};
+    struct flush_batch sent;
+    flush_batch_init(&sent);
     for (uint32_t place = 0; place < b->n; place++) {
-        if (b->rows[place].map == NULL) {
+        if (key_is_inner_of(b->rows[place].row.key, INNER_DROPPED)) {
+            flush_batch_add_dropped(&sent, &b->rows[place].row);
+        } else if (b->rows[place].map == NULL) {
             rows[n++] = b->rows[place].row;
         } else if (b->rows[place].changed_columns != 0) {
             table_rows[n_table_rows] = b->rows[place];
@@ -103,8 +108,6 @@ static uint32_t send_rows(const struct sent_batch *b, struct group_context *g, u
         }
     }
     buf_deinit(&key);
-    struct flush_batch sent;
-    flush_batch_init(&sent);
     flush_batch_build(&sent, id, b->predecessor, rows, n);
     free(rows);
     sent.table_rows = table_rows;

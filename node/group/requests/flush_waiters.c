@@ -160,7 +160,7 @@ void flush_waiters_fail_key(struct flush_waiters *w, struct bytes key)
             uint8_t room[LIMIT_KEY_BYTES];
             if (bytes_equal(update_written_key(r, i, room), key)) {
                 request_finish(r, STATUS_QUARANTINED,
-                    "the database refused the row, and an operator dropped it from the quarantine");
+                    "the write was dropped from the quarantine, or is in doubt: see wb.dropped");
                 break;
             }
         }

@@ -213,15 +213,19 @@ static bool row_check_texts(struct row_write *w, const struct bytes *texts)
 
 /* ---- Merges: see proto/maps/README.md ---- */
 
+/* An insert that lacks a required value has not happened yet. */
+static bool insert_lacks_text(const struct map_field *field, struct bytes text)
+{
+    return text.data == NULL && field->def->not_null && field->def->sql_default == NULL;
+}
+
 /* Turn the written *@text of @field into what the copy has after the write. @old is its text so far. */
 static bool row_merge_text(struct row_write *w, const struct map_field *field, struct bytes old,
     struct bytes *text, char room[SUM_TEXT_BYTES])
 {
     const struct map_merge *merge = field->merge;
     if (merge->only_inserted) {
-        /* An insert that lacks a required value has not happened yet. */
-        bool lacking = old.data == NULL && field->def->not_null && field->def->sql_default == NULL;
-        *text = w->copy != NULL && !lacking ? old : *text;
+        *text = w->copy != NULL && !insert_lacks_text(field, old) ? old : *text;
         return true;
     }
     if (merge_compares(merge) && text->data != NULL) {
@@ -243,6 +247,19 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
     return true;
 }
 
+/* A transaction that deletes a key and writes it again keeps the row, and so its columns of `once`. */
+static void row_keep_first_texts(const struct row_write *w, struct bytes *texts)
+{
+    struct bytes first[MAP_FIELDS_MAX];
+    map_split_value(w->map, w->key, value_bytes(w->replaced), first);
+    for (uint32_t i = w->map->n_keys; i < w->map->n_fields; i++) {
+        const struct map_field *field = &w->map->fields[i];
+        if (field->merge->only_inserted && !insert_lacks_text(field, first[i])) {
+            texts[i] = first[i];
+        }
+    }
+}
+
 /* Merge the changed ones of @texts with w->copy. @rooms get new texts. */
 static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*rooms)[SUM_TEXT_BYTES])
 {
@@ -258,6 +275,9 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
             !row_merge_text(w, field, has_old ? old[i] : bytes_of(NULL, 0), &texts[i], *rooms++)) {
             return false;
         }
+    }
+    if (map->needs_old_texts && w->replaced != NULL) {
+        row_keep_first_texts(w, texts);
     }
     return true;
 }

@@ -12,6 +12,7 @@ struct row_write {
     struct bytes key;
     const struct value *old;                 /* NULL: the key does not exist, or is not known */
     const struct value *copy;                /* `old`, or else a blind or outdated copy; may be NULL */
+    const struct value *replaced;            /* the value that this transaction has deleted; may be NULL */
     const struct transaction_change *change; /* NULL: value and expiry are replaced or deleted */
     bool old_fits;                           /* there is `old`, and it is not from before the mapping */
     bool absent;                             /* the key is known not to exist; false below feature level 5 */

@@ -7,6 +7,7 @@
 #include "node/group/requests/large_write.h"
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
+#include "node/state/state_dropped.h"
 #include "proto/base/check.h"
 
 void transaction_begin(struct transaction *t, struct group_request *r)
@@ -174,6 +175,8 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
+    row->replaced =
+        own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
     if (row->map->needs_old_texts && row->old == NULL && t->reads == NULL && !row_write_is_partial(row)) {
         struct transaction_value copy;
@@ -344,6 +347,11 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
         known = true;
         transaction_get(t, row->key, &now);
     }
+    if (!own && t->reads == NULL && k.pending == NULL && state_entry_lacks_row(k.entry)) {
+        known = false; /* join the additions that wait for the row */
+        now = (struct transaction_value){.value = state_entry_value(k.entry), .type = k.entry->type};
+    }
+    row->replaced = own && now.value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old = now.value;
     row->type = now.value != NULL ? now.type : row->map->kind->row_type;
     row->null_row = now.null_row;
@@ -355,6 +363,27 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     /* No row is inserted. Unless a client has deleted the row, another program may have made it by now, or
      * have brought it back. */
     return own || t->reads != NULL || (lookup_marks(t, &k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+}
+
+/* Write the record of the addition @row, which has no row to go to. */
+static void transaction_give_up_addition(struct transaction *t, const struct row_write *row)
+{
+    if (t->context->state.level < LEVEL_DROP_RECORDS) {
+        return;
+    }
+    const struct dropped_write dropped = {.reason = row->hidden ? DROP_DELETED : DROP_MISSING,
+        .key = row->key,
+        .map = row->map,
+        .type = row->type,
+        .value = row->value,
+        .changed_columns = row->changed_columns,
+        .sums = *row->sums};
+    char id[MAP_EVENT_ID_BYTES];
+    struct inner_key room;
+    group_next_event_id(t->context, id);
+    struct bytes key = dropped_key(row->key, bytes_hash(bytes_from_text(id), 0), &room);
+    struct value *record = dropped_value(&dropped, key, t->stamp_ms);
+    write_set_put(&t->writes, write_set_copy_key(&t->writes, key), record, VALUE_STRING, 0)->put = true;
 }
 
 /* Write the addition @row, whose base is set. */
@@ -369,6 +398,7 @@ static bool transaction_write_addition(
     }
     transaction_add_work(t, row->value->len);
     if (has_no_effect) {
+        transaction_give_up_addition(t, row);
         value_unref(row->value);
         return true;
     }

@@ -166,6 +166,16 @@ void state_row_due_sums(const struct state_row *row, bool has_batch, struct sums
     }
 }
 
+void state_row_sent_sums(const struct state_row *row, struct sums *sums)
+{
+    sums->counters = 0;
+    for (struct list *link = first_due_link(row); link != &row->additions; link = link->next) {
+        if (addition_at(row, link)->first_sent != 0) {
+            CHECK(sums_add_encoded(sums, state_addition_sums(addition_at(row, link))));
+        }
+    }
+}
+
 void state_row_sums(const struct state_row *row, struct sums *sums)
 {
     state_row_due_sums(row, false, sums);
@@ -361,24 +371,34 @@ void state_additions_drop_counter(struct state *s, struct state_row *row, uint64
 
 /* ---- New mappings ---- */
 
+/* Is @sum a bound of `highest` or `lowest` that the new field of @change does not compare in that way? */
+static bool sum_is_foreign_bound(struct field_change change, const struct sum *sum)
+{
+    return sum->bound_kind != BOUND_NONE && merge_compares(change.from->merge) &&
+           (change.to->merge->adds || !sum_bound_fits(change.to, sum));
+}
+
+bool state_field_change_keeps(struct field_change change, const struct sum *due)
+{
+    return change.to != NULL && change.to->bit != 0 &&
+           (due == NULL || !sum_is_foreign_bound(change, due) || !merge_has_sums(change.to->merge));
+}
+
 /* Add @sum to @sums as far as the new field of @change takes it. False: the sum is lost. */
 static bool sum_convert(
     struct state_row *row, struct field_change change, struct sum sum, bool is_due, struct sums *sums)
 {
     const struct map_field *field = change.to;
-    if (field == NULL || field->bit == 0) {
+    if (!state_field_change_keeps(change, &sum) || (!is_due && sum_is_foreign_bound(change, &sum))) {
         return false;
     }
-    if (sum.bound_kind != BOUND_NONE && !merge_compares(change.from->merge)) {
-        if (!field->merge->adds || !sum_bound_fits(field, &sum)) {
-            sum = (struct sum){.added = sum.added}; /* the counter may fall below 0 now */
-        }
-    } else if (sum.bound_kind != BOUND_NONE && (field->merge->adds || !sum_bound_fits(field, &sum))) {
-        if (!is_due || merge_has_sums(field->merge)) {
-            return false;
-        }
+    if (sum_is_foreign_bound(change, &sum)) {
         row->changed |= field->bit; /* a column that is set from now on gets the merged text of the copy */
         return true;
+    }
+    if (sum.bound_kind != BOUND_NONE && !merge_compares(change.from->merge) &&
+        (!field->merge->adds || !sum_bound_fits(field, &sum))) {
+        sum = (struct sum){.added = sum.added}; /* the counter may fall below 0 now */
     }
     sums_add(sums, field->bit, &sum);
     return true;
@@ -427,7 +447,7 @@ void state_additions_convert(
     if (dropped_in != 0) {
         state_flushed_count_trimmed(s, dropped_in);
     }
-    if (due_dropped) {
+    if (due_dropped && s->level < LEVEL_DROP_RECORDS) {
         state_count_lost(s, 1, LOSS_MAPPING);
     }
 }

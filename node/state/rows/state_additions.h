@@ -68,6 +68,8 @@ bool state_row_has_open_addition(const struct state_row *row);
 bool state_row_has_due_addition(const struct state_row *row);
 /* Set @sums to what the database lacks of @row. @has_batch: the database has the row's batch in flight. */
 void state_row_due_sums(const struct state_row *row, bool has_batch, struct sums *sums);
+/* Set @sums to the due sums that the batch in flight of @row carries. */
+void state_row_sent_sums(const struct state_row *row, struct sums *sums);
 /* Set @sums to what a flush adds to @row: its due sums, without those of counters that the flush sets. */
 void state_row_sums(const struct state_row *row, struct sums *sums);
 

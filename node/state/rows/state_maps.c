@@ -9,8 +9,8 @@
  *   is another one     goes to the quarantine; a delete is dropped        is given up
  *   is wb.entry again  goes there as a whole                              is given up
  *
- * Additions follow their counters. A row counts in state.lost if it has sums for a column that is no longer
- * written. If a row's table changes, its sums become fields such as "+visits", which
+ * What does not reach the table for which it was written is recorded (state_dropped.h); below level 7, sums
+ * for a column that is no longer written count in state.lost. Additions follow their counters. If a row's table changes, its sums become fields such as "+visits", which
  * no mapping has: the text of a counter in the copy must never be written as the counter's value. */
 #include <stdlib.h>
 #include <string.h>
@@ -122,6 +122,22 @@ static void row_convert_counters(struct state *s, struct state_row *row, const s
     }
 }
 
+/* Give up the unflushed writes of @e for which the mapping @to has no column. */
+static void row_give_up_unmapped_fields(struct state *s, const struct state_entry *e, const struct map *to)
+{
+    const struct map *from = e->pin->row->map;
+    uint64_t unmapped = from->field_bits | (to->def->sql_expires == NULL ? CHANGED_EXPIRY : 0);
+    struct sums sums;
+    state_row_sums(e->pin->row, &sums);
+    for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
+        const struct field_change change = {field_before(from, to, i), &to->fields[i]};
+        if (change.from != NULL && state_field_change_keeps(change, sums_find(&sums, change.from->bit))) {
+            unmapped &= ~change.from->bit;
+        }
+    }
+    state_give_up(s, e, unmapped, DROP_MAPPING, "the new mapping does not write these fields");
+}
+
 /* Convert the value and the masks of @e to the mapping @to, under which its key means the same row. */
 static void row_convert(struct state *s, struct state_entry *e, const struct map *to)
 {
@@ -131,6 +147,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     row_spell_out_delete(e, &e->pin->row->changed);
     e->pin->row->changed |= deletes; /* a remake takes nothing from the old row, not even the new columns */
     row_spell_out_delete(e, &e->pin->row->kept);
+    row_give_up_unmapped_fields(s, e, to);
     const struct state_row old = *e->pin->row;
     struct state_row *row = e->pin->row;
     struct bytes before[MAP_FIELDS_MAX], texts[MAP_FIELDS_MAX];
@@ -306,6 +323,12 @@ static void entry_remap(struct state *s, struct state_entry *e)
         if (state_entry_flushed(e) != NULL) {
             state_unretain_lost(s, e);
         }
+        if (!e->has_value) {
+            state_give_up(s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "the key has got another table");
+        } else if (to == NULL && (e->pin->row->changed & CHANGED_UNCHECKED) == 0) {
+            state_give_up(
+                s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "unmapped: the write is in table entry instead");
+        }
         if (from != NULL) {
             e = row_spell_out_additions(s, e);
         }
@@ -353,13 +376,10 @@ void state_apply_maps(struct state *s, struct maps *maps)
     list_for_each (link, tmp, &s->queue) {
         entry_remap(s, state_queue_entry(link));
     }
-    memset(s->quarantined_rows, 0, sizeof s->quarantined_rows);
-    s->quarantined_to_discard = 0;
     list_for_each (link, tmp, &s->quarantine) {
-        const struct state_pin *pin = list_entry(link, struct state_quarantine, link)->entry->pin;
-        entry_remap(s, pin->entry);
-        state_quarantine_count(s, pin->quarantine);
+        entry_remap(s, list_entry(link, struct state_quarantine, link)->entry);
     }
+    state_quarantine_recount(s);
     list_for_each (record, next_record, &s->flushed) {
         list_for_each (link, tmp, &list_entry(record, struct retained_batch, link)->places) {
             struct state_entry *e = state_retained_entry(link);

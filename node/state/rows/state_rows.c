@@ -121,13 +121,18 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
 void state_apply_row_gone(struct state *s, struct bytes key)
 {
     const struct state_entry *e = state_find(s, key);
-    if (!state_entry_present(e) || state_entry_row(e) == NULL) {
-        return;
+    if (state_entry_present(e) && state_entry_row(e) != NULL) {
+        state_row_give_up(s, e, NULL);
     }
+}
+
+void state_row_give_up(struct state *s, const struct state_entry *e, const char *detail)
+{
     if (state_entry_flushed(e) != NULL && e->pin->row->kept != 0) {
         state_count_trimmed(
             s, e->pin->flushed, 1, LOSS_DROPPED); /* a rewind cannot write these columns again */
     }
+    state_give_up(s, e, DROP_ALL_COLUMNS, DROP_DELETED, detail);
     e->pin->row->changed = e->pin->row->batched = e->pin->row->kept = 0;
     state_additions_give_up(s, e->pin->row);
     state_order_forget(e->pin->row);
@@ -305,6 +310,10 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     /* A rewind would write the kept columns from the copy. While a key is busy, its copy must therefore
      * follow what others write to them, even if it is blind. */
     bool keeps_others = (row->kept & ~row->batched) != 0;
+    if (state_entry_sends_nothing(s, row->entry)) {
+        state_dropped_flushed(s, row->entry);
+    }
+    row->missing = false;
     state_order_flushed(s, row);
     state_additions_store(s, row);
     if (sent) {

@@ -50,6 +50,8 @@ struct state_row {
     /* With incomplete: the row was added to without being known, so even the counters of the copy are wrong.
      * The row is loaded only if a client reads it, or a rewind would write its old fields. */
     bool blind;
+    bool
+        missing; /* local: with state_row_may_wait, a load has found no row. Until it comes, the key is absent */
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
     /* Masks of changed columns: */
@@ -77,6 +79,18 @@ static inline bool state_entry_needs_reload(const struct state_entry *e)
 static inline bool state_row_guards_revival(const struct state *s, const struct state_row *row)
 {
     return s->level >= LEVEL_ROW_BIRTHS && row->map->def->sql_deleted != NULL;
+}
+
+/* Do additions wait for a row of @map that is missing? Its INSERT may be about to commit. */
+static inline bool state_row_may_wait(const struct state *s, const struct map *map)
+{
+    return s->level >= LEVEL_NARROW_DISCARDS && !map->def->creates && map_allows(map, MAP_USE_VALUE);
+}
+
+/* Has @e (may be NULL) additions that wait for their row, which is known to be missing? */
+static inline bool state_entry_lacks_row(const struct state_entry *e)
+{
+    return e != NULL && state_entry_row(e) != NULL && state_entry_row(e)->missing;
 }
 
 /* Is @e (may be NULL) a blind copy? */

@@ -95,7 +95,8 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     s->recover_index = f->recover_index;
     s->rewinds = f->rewinds;
     s->rewound_stamp_ms = f->rewound_stamp_ms;
-    if (f->n_fork_newest != f->n_fork_resumed || !servers_merge_encoded(&s->servers, pb_bytes(f->servers))) {
+    if (f->n_fork_newest != f->n_fork_resumed || !servers_merge_encoded(&s->servers, pb_bytes(f->servers)) ||
+        (f->has_id_marks && !id_marks_decode(pb_bytes(f->id_marks), &s->id_marks))) {
         return false;
     }
     for (size_t i = 0; i < f->n_fork_newest; i++) {

@@ -342,8 +342,14 @@ void snapshot_put_scalars(const struct state *s, struct buf *out)
     CHECK(!servers.failed);
     f.has_servers = servers.len > 0;
     f.servers = pb_borrow(buf_bytes(&servers));
+    struct buf id_marks = {0};
+    id_marks_encode(&s->id_marks, &id_marks);
+    CHECK(!id_marks.failed);
+    f.has_id_marks = id_marks.len > 0;
+    f.id_marks = pb_borrow(buf_bytes(&id_marks));
     m.flush = &f;
     pb_pack(&m.base, out);
+    buf_deinit(&id_marks);
     buf_deinit(&servers);
 }
 

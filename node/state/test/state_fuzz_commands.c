@@ -409,6 +409,15 @@ static void make_loss_acknowledged(struct maker *m, Wblog__Entry *entry)
     entry->loss_acknowledged->rows = 1 + choose(m);
 }
 
+/* Without ranges, every id is in doubt. */
+static void make_id_marks(struct maker *m, Wblog__Entry *entry)
+{
+    struct buf encoded = {0};
+    id_marks_encode(&(struct id_marks){.incarnation = 1}, &encoded);
+    entry->id_marks->marks = take_buf(m, &encoded);
+    entry->id_marks->doubt = choose(m) % (ID_DOUBT_ALL_ROWS + 1);
+}
+
 static void make_servers(struct maker *m, Wblog__Entry *entry)
 {
     enum { SERVER_BYTES = 24, SYSTEM_AT = 7, RANK_AT = 23 };
@@ -448,6 +457,8 @@ static void make_map(struct maker *m, Wbmap__Map *map, const char *prefix)
     map->n_fields = map->is_string || has_bit(shape, 3) ? 2 : 3;
     map->fields = new_messages(m, &wbmap__field__descriptor, 3);
     make_field(map->fields[0], "id", WBMAP__FIELD__ROLE__KEY, 1);
+    map->fields[0]->has_sequence = true;
+    map->fields[0]->sequence = prefix[0] != 's';
     make_field(map->fields[1], has_bit(shape, 4) ? "renamed" : "x", WBMAP__FIELD__ROLE__WRITTEN, 2);
     make_field(
         map->fields[2], "y", has_bit(shape, 5) ? WBMAP__FIELD__ROLE__READ : WBMAP__FIELD__ROLE__WRITTEN, 3);
@@ -609,6 +620,7 @@ static const struct {
     {WBLOG__ENTRY__COMMAND_SPLIT, make_split},
     {WBLOG__ENTRY__COMMAND_SERVERS, make_servers},
     {WBLOG__ENTRY__COMMAND_DISCARD, make_discard},
+    {WBLOG__ENTRY__COMMAND_ID_MARKS, make_id_marks},
 };
 
 size_t fuzz_command_count(void)

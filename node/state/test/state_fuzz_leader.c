@@ -196,7 +196,6 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_FLUSH_ABORT:
     case WBLOG__ENTRY__COMMAND_LIMITS:
     case WBLOG__ENTRY__COMMAND_QUARANTINE:
-    case WBLOG__ENTRY__COMMAND_REWIND:
     case WBLOG__ENTRY__COMMAND_FLUSH_CONTROL:
     case WBLOG__ENTRY__COMMAND_LOSS_ACKNOWLEDGED:
     case WBLOG__ENTRY__COMMAND_FORGET:
@@ -210,6 +209,11 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
         return s->level >= LEVEL_TABLES && s->batch_count == 0 && maps_are_valid(pb_bytes(entry->maps), s);
     case WBLOG__ENTRY__COMMAND_RELOAD:
         return reload_is_valid(entry->reload, s) && s->level >= LEVEL_TABLES;
+    case WBLOG__ENTRY__COMMAND_REWIND:
+        return entry->rewind->id_marks == NULL;
+    case WBLOG__ENTRY__COMMAND_ID_MARKS:
+        return s->level >= LEVEL_ID_DOUBTS && s->batch_count == 0 &&
+               id_marks_decode(pb_bytes(entry->id_marks->marks), &(struct id_marks){0});
     case WBLOG__ENTRY__COMMAND_DISCARD:
         return s->level >= LEVEL_MERGES;
     case WBLOG__ENTRY__COMMAND_TRIM:

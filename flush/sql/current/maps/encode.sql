@@ -105,7 +105,7 @@ BEGIN
                   FROM pg_enum
                  WHERE m.key_types[i] = 'enum' AND format_type(enumtypid, -1) = m.declared_key_types[i]);
     END IF;
-    RETURN wb.map_put(5, field);
+    RETURN wb.map_put(5, field || wb.map_put(25, (SELECT id FROM wb.map_sequence(m, i))));
 END
 $$;
 
@@ -125,29 +125,6 @@ LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT m.merges <> '{}' OR (m.discards <> '{}') IS TRUE OR wb.map_has_member_fields(m)
 $$;
 
--- A condition on a sent row r (flush/tables/table_write_sql.c): a foreign key is sure to refuse its insert.
--- NULL if no foreign key is simple enough to tell. A trigger could insert the parent, and a policy hide it.
-CREATE OR REPLACE FUNCTION wb.map_orphan_sql(m wb.mapping, t wb.map_table) RETURNS text
-LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT format('NOT EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE NOT tgisinternal '
-           'AND tgname NOT LIKE ''wbcache%%'' AND tgrelid = ANY '
-           '(%1$L::oid || ARRAY(SELECT relid::oid FROM pg_partition_tree(%1$L::oid)))) AND (', t.oid)
-       || string_agg(lacks_parent, ' OR ' ORDER BY id) || ')'
-  FROM (SELECT k.oid AS id, format('%L::regclass = %L::oid AND NOT row_security_active(%2$L::oid) AND %s '
-                   'AND NOT EXISTS (SELECT FROM %1$s AS p WHERE %4$s OFFSET 0)',
-                   k.confrelid::regclass, k.confrelid,
-                   string_agg(format('r.c%s IS NOT NULL', c.ordinality - 1), ' AND ' ORDER BY pair.n),
-                   string_agg(format('p.%I OPERATOR(pg_catalog.=) r.c%s::%s', p.attname, c.ordinality - 1,
-                       c.sql_type), ' AND ' ORDER BY pair.n)) AS lacks_parent
-          FROM pg_constraint AS k, unnest(k.conkey, k.confkey) WITH ORDINALITY AS pair (ours, theirs, n),
-               unnest(t.columns) WITH ORDINALITY AS c, pg_attribute AS p
-         WHERE k.conrelid = t.oid AND k.contype = 'f' AND k.convalidated AND k.conparentid = 0
-           AND k.confrelid <> t.oid AND (p.attrelid, p.attnum) = (k.confrelid, pair.theirs)
-           AND c.number = pair.ours AND (c.role = 'key' OR m.appends AND c.role = 'fields')
-           AND ARRAY[c.type, p.atttypid]::regtype[] <@ '{int2, int4, int8, uuid, text, varchar}'
-         GROUP BY k.oid, k.confrelid, k.conkey HAVING count(*) = cardinality(k.conkey)) AS keys
-$$;
-
 -- Message Map.
 CREATE OR REPLACE FUNCTION wb.map_encode(m wb.mapping, t wb.map_table, p_problem text[]) RETURNS bytea
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
@@ -157,7 +134,16 @@ DECLARE
     stamps wb.map_column := t.columns[array_position(m.roles, 'stamps')];
     parents bytea := '';
     parent bigint[];
+    target text;
+    constraints bytea;
 BEGIN
+    IF p_problem IS NULL AND m.discards <> '{}' THEN
+        target := wb.map_conflict_target(m, t, quote_ident(current_user)::regrole);
+        SELECT string_agg(wb.map_put(56, wb.map_put(1, name)
+                   || (SELECT coalesce(string_agg(wb.map_put(2, i), ''), '') FROM unnest(fields) AS i)),
+                   '' ORDER BY name COLLATE "C")
+          INTO constraints FROM wb.map_constraints(m, t);
+    END IF;
     FOR parent IN SELECT unnest(t.parents) WHERE p_problem IS NULL LOOP
         parents := parents || wb.map_put(35, wb.map_put(1, parent[1])
             || (SELECT string_agg(wb.map_put(2, parent[i]), '' ORDER BY i)
@@ -183,14 +169,13 @@ BEGIN
         || wb.map_put(41, m.appends) || wb.map_put(43, stamps.type::bigint) || wb.map_put(44, m.row_security)
         || wb.map_put(45, array_position('{hash, set, zset}', m.collection)) || wb.map_put(46, m.braced)
         || wb.map_put(47, 'orphans' = ANY (m.discards)) || wb.map_put(48, 'duplicates' = ANY (m.discards))
-        || wb.map_put(49, m.appends AND 'duplicates' = ANY (m.discards)
-               AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = t.oid AND NOT indimmediate)
-               AND NOT EXISTS (SELECT FROM pg_inherits JOIN pg_index ON indrelid = inhrelid
-                                WHERE inhparent = t.oid AND (t.kind = 'r' OR NOT indimmediate)))
+        || wb.map_put(49, target = '')
         || wb.map_put(50, CASE WHEN p_problem IS NULL THEN expires.sql_default END)
         || wb.map_put(51, expires.sql_default IS NOT NULL AND wb.map_initial(expires) IS NULL)
         || wb.map_put(52, CASE WHEN p_problem IS NULL AND 'orphans' = ANY (m.discards)
-                               THEN wb.map_orphan_sql(m, t) END);
+                               THEN wb.map_orphan_sql(m, t) END)
+        || wb.map_put(53, true) || wb.map_put(54, t.may_skip_inserts) || wb.map_put(55, nullif(target, ''))
+        || coalesce(constraints, '');
 END
 $$;
 

@@ -63,6 +63,11 @@ BEGIN
         IF c.type <> ALL (plain) THEN
             c := wb.map_type_facts(c, p_role);
         END IF;
+        -- map_initial evaluates the tree. With a user's domain or cast, that runs the user's code, which only
+        -- the nodes must risk. Built-in objects have smaller oids.
+        IF c.default_tree ~ '(type|typeid|funcid) [0-9]{5}' AND pg_get_userbyid(p_role) <> current_user THEN
+            c.default_tree := NULL;
+        END IF;
         columns := array_append(columns, c);
     END LOOP;
     RETURN columns;
@@ -106,6 +111,9 @@ BEGIN
     t.deletes_cascade := false;
     t.has_rules_or_heirs := EXISTS (SELECT FROM pg_rewrite WHERE ev_class = t.oid);
     t.has_foreign_part := EXISTS (SELECT FROM pg_class WHERE oid = ANY (p_family[2:]) AND relkind = 'f');
+    -- 7 is BEFORE INSERT FOR EACH ROW. With heirs, such a trigger moves the row to one of them.
+    t.may_skip_inserts := (t.kind = 'p' OR cardinality(p_family) = 1)
+        AND EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (p_family) AND tgtype & 7 = 7);
     RETURN t;
 END
 $$;

@@ -30,7 +30,7 @@ BEGIN
 END
 $$;
 
--- The bytes of a name or value in entry.fields (flush/fields_json.h).
+-- The bytes of a name or value in entry.fields (proto/fields_json.h).
 CREATE OR REPLACE FUNCTION wb.map_unescape(p_text text) RETURNS bytea
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE WHEN p_text ~ E'^\\\\x([0-9a-fA-F]{2})*$' THEN p_text::bytea ELSE convert_to(p_text, 'UTF8') END

@@ -79,6 +79,19 @@ SELECT format('ids written by the cache do not advance %s: inserts by others can
   FROM unnest(t.columns) AS c
  WHERE m.creates AND NOT m.appends AND c.role = 'key' AND (c.identity OR c.sql_default ^@ 'nextval(')
 UNION ALL
+SELECT DISTINCT format('after a failover, a write could reach another row of %s that has got its id: '
+           'GRANT SELECT ON SEQUENCE %s TO %s', q.home, q.sequence, nodes)
+  FROM generate_subscripts(m.columns, 1) AS i, wb.map_sequence(m, i) AS q, wb.map_home()
+ WHERE NOT has_sequence_privilege(nodes, q.sequence, 'SELECT, USAGE')
+   AND NOT wb.map_may_probe(q.home, q.attname, nodes)
+UNION ALL
+SELECT format('each duplicate in %s costs failed statements, as ON CONFLICT cannot tell it from other '
+           'conflicts: that needs a plain unique index whose columns role %s may SELECT',
+           wb.map_table_name(m), nodes)
+  FROM wb.map_home()
+ WHERE CASE WHEN m.appends AND 'duplicates' = ANY (m.discards) AND NOT t.has_deferrable
+            THEN wb.map_conflict_target(m, t, nodes) IS NULL END
+UNION ALL
 SELECT format('%s.%I does not change when the cache writes, so an optimistic lock misses these writes: '
            'name it in bumps', wb.map_table_name(m), attname)
   FROM pg_attribute

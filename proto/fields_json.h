@@ -8,8 +8,8 @@
  *
  * A set is such an object with empty values, and a sorted set one with the texts of its scores. A list is an
  * array of strings. */
-#ifndef WB_FLUSH_FIELDS_JSON_H
-#define WB_FLUSH_FIELDS_JSON_H
+#ifndef WB_PROTO_FIELDS_JSON_H
+#define WB_PROTO_FIELDS_JSON_H
 
 #include "proto/fields.h"
 #include "proto/value_type.h"
@@ -20,6 +20,8 @@ enum { FIELDS_JSON_GROWTH_MAX = 6 };
 /* Append @encoded, a value of @type, as JSON text in UTF-8, with its fields in their order. Sets
  * @out->failed if there is no memory. */
 void fields_json_append(uint8_t type, struct bytes encoded, struct buf *out);
+/* Append @b as a JSON string: in the form with \x if it is no text, or with @in_hex. */
+void fields_json_append_text(struct bytes b, bool in_hex, struct buf *out);
 
 /* Encode a value of @type from @n fields, and append it to the empty @out. @texts has 2 * @n elements: name,
  * value, name, value, and so on; the values of a set or a list are ignored. A text that begins with \x but

@@ -1,4 +1,4 @@
-#include "flush/fields_json.h"
+#include "proto/fields_json.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -80,15 +80,20 @@ static void json_append_hex(struct bytes b, struct buf *out)
     out->len += len;
 }
 
-static void json_append_string(struct bytes b, struct buf *out)
+void fields_json_append_text(struct bytes b, bool in_hex, struct buf *out)
 {
     buf_append_u8(out, '"');
-    if (!json_text_is_hex(b) && json_is_text(b)) {
+    if (!in_hex && json_is_text(b)) {
         json_append_text(b, out);
     } else {
         json_append_hex(b, out);
     }
     buf_append_u8(out, '"');
+}
+
+static void json_append_string(struct bytes b, struct buf *out)
+{
+    fields_json_append_text(b, json_text_is_hex(b), out);
 }
 
 void fields_json_append(uint8_t type, struct bytes encoded, struct buf *out)

@@ -1,0 +1,263 @@
+/* An acknowledged write that does not reach its row is in wb.dropped, and only what is at fault is given up. */
+#include "cluster-tests/harness/tables/app.h"
+
+#include <string.h>
+
+static int dropped_setup(void **state)
+{
+    app_setup(state);
+    sql(*state, "TRUNCATE wb.dropped, wb.dropped_tally", "");
+    return 0;
+}
+#define DROPPED_TEST(name) TEST_WITH(name, dropped_setup, NULL)
+
+/* When nothing waits any more, expect all records: key, reason, and the JSON without its quotes. */
+static void recorded(struct app *a, const char *expected)
+{
+    all_flushed(a);
+    sql(a,
+        "SELECT translate(concat_ws(' ', key, reason, CASE WHEN deleted THEN 'DEL' END, fields, '+' || "
+        "sums::text), '\"', '') || ';' FROM wb.dropped ORDER BY key COLLATE \"C\", reason, fields",
+        expected);
+}
+
+#define JOBS                                                                                                      \
+    "CREATE TABLE job (id int PRIMARY KEY, name text, steps int NOT NULL DEFAULT 0, best int, gone timestamptz);" \
+    "INSERT INTO job (id, name) VALUES (1, 'a'), (2, 'b'), (3, 'c');"
+#define MAP_JOBS(more)                                                                                       \
+    "SELECT wb.map('job:<id>', 'job', fields => '{name}', adds => '{steps}', highest => '{best}'" more ");"
+#define SKIP "CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';"
+
+static void delete_a_dirty_row(struct app *a)
+{
+    app_pause_flush(a, true);
+    cache(a, "HINCRBY job:1 steps 5", "5");
+    cache(a, "HSET job:1 best 9", "1");
+    cache(a, "HDEL job:1 name", "1");
+    sql(a, "DELETE FROM job WHERE id = 1", "");
+}
+
+DROPPED_TEST(the_cache_records_the_changes_of_a_row_that_sql_has_deleted)
+{
+    struct app *a = *state;
+    app_change(a, JOBS MAP_JOBS(""));
+    delete_a_dirty_row(a);
+    cache_soon(a, "EXISTS job:1", "0");
+    app_pause_flush(a, false);
+    recorded(a, "job:1 deleted {id: 1, name: null} +{best: 9, steps: 5};");
+    sql(a, "SELECT * FROM wb.dropped_counts", "job:<id>|deleted|1");
+    sql(a, "SELECT count(*) FROM wb.entry", "0");
+    verified(a, "job:2", "");
+}
+
+DROPPED_TEST(without_the_watch_the_batch_makes_the_same_record)
+{
+    struct app *a = *state;
+    app_change(a, JOBS MAP_JOBS(", watch => false"));
+    delete_a_dirty_row(a);
+    app_pause_flush(a, false);
+    recorded(a, "job:1 deleted {id: 1, name: null} +{best: 9, steps: 5};");
+
+    say("an operator writes it after all");
+    sql(a, "SELECT wb.dropped_sql(d) FROM wb.dropped AS d", "*");
+    sql(a, TEXT("%s; SELECT name, steps, best FROM job WHERE id = 1", a->answer), "NULL|5|9");
+    recorded(a, "");
+    sql(a, "SELECT records FROM wb.dropped_counts", "1");
+}
+
+DROPPED_TEST(an_addition_waits_for_a_row_that_is_not_committed)
+{
+    struct app *a = *state;
+    app_change(a, JOBS MAP_JOBS(", creates => false"));
+    PGconn *request = sql_connect_or_fail(a->cluster->database);
+    sql_run_or_fail(request, "BEGIN; INSERT INTO job VALUES (7, 'new')");
+    cache(a, "WB.ADD job:7 steps 5 name busy", "OK");
+    cache(a, "WB.ADD job:8 steps 2", "OK");
+    cache(a, "WB.ADD job:1 steps 1", "OK");
+    quarantined(a, "job:7", "WB008 *");
+    app_pause_flush(a, true);
+    cache(a, "EXISTS job:7", "0");
+    cache(a, "WB.ADD job:7 steps 1", "OK");
+    cache(a, "HGET job:7 steps", "nil");
+    sql_run_or_fail(request, "COMMIT");
+    PQfinish(request);
+    cache_soon(a, "HGET job:7 steps", "6");
+    app_pause_flush(a, false);
+    recorded(a, "job:8 missing {id: 8} +{steps: 2};");
+    sql(a, "SELECT id, name, steps FROM job WHERE steps > 0 ORDER BY id", "1|a|1 7|busy|6");
+}
+
+DROPPED_TEST(additions_to_rows_that_are_marked_as_deleted_are_recorded)
+{
+    struct app *a = *state;
+    app_change(a, JOBS "UPDATE job SET gone = now() WHERE id = 1;" MAP_JOBS(", deletes => 'gone'"));
+    cache(a, "WB.ADD job:1 steps 5", "OK");
+    cache(a, "DEL job:2", "1");
+    cache(a, "WB.ADD job:2 steps 6", "OK");
+    recorded(a, "job:1 deleted {id: 1} +{steps: 5}; job:2 deleted {id: 2} +{steps: 6};");
+}
+
+DROPPED_TEST(what_a_trigger_skips_is_recorded_unless_it_changes_nothing)
+{
+    struct app *a = *state;
+    app_change(a, JOBS SKIP
+        "CREATE TRIGGER skip BEFORE UPDATE OR DELETE ON job FOR EACH ROW EXECUTE FUNCTION skip();"
+        "CREATE TABLE note (job int, body text, data bytea);"
+        "CREATE TRIGGER skip BEFORE INSERT ON note FOR EACH ROW WHEN (NEW.body = 'spam') EXECUTE FUNCTION skip();"
+        "SELECT wb.map('notes:<job>', 'note', appends => '{body, data}');" MAP_JOBS(""));
+    app_pause_flush(a, true);
+    cache(a, "HSET job:1 name other", "0");
+    cache(a, "HSET job:2 name x", "0");
+    cache(a, "HSET job:2 name b", "0");
+    cache(a, "DEL job:3", "1");
+    cache(a, "XADD notes:1 * body one", "*-*");
+    cache(a, "XADD notes:1 * body spam data A", "*-*");
+    cache(a, "XADD notes:1 * body two", "*-*");
+    app_pause_flush(a, false);
+    recorded(a, "job:1 skipped {id: 1, name: other}; job:3 skipped DEL {id: 3}; "
+                "notes:1 skipped {job: 1, body: spam, data: ??x41};");
+    sql(a, "SELECT body FROM note", "one two");
+}
+
+/* ON CONFLICT can name a plain @index. With any other, the nodes go by PostgreSQL's error. */
+static void append_behind_the_sequence(struct app *a, const char *index)
+{
+    app_change(a, TEXT("CREATE TABLE charge (id serial PRIMARY KEY, request text, cents int);"
+                       "CREATE UNIQUE INDEX ON charge (%s);"
+                       "INSERT INTO charge SELECT i, 'old' || i, 0 FROM generate_series(1, 5000) AS i;"
+                       "SELECT wb.map('charges', 'charge', appends => '{*}', discards => '{duplicates}')",
+                      index));
+    cache(a, "XADD charges * request new cents 5", "*-*");
+    sql_soon(a, "SELECT message FROM wb.quarantine WHERE attempts > 2", "*charge_pkey*");
+    sql(a, "SELECT setval('charge_id_seq', 5000)", "5000");
+    recorded(a, "");
+    cache(a, "XADD charges * request new cents 6", "*-*");
+    cache(a, "XADD charges * id 7 request own cents 7", "*-*");
+    cache(a, "XADD charges * request next cents 8", "*-*");
+    all_flushed(a);
+    sql(a, "SELECT reason, fields ->> 'cents' FROM wb.dropped ORDER BY 2", "duplicate|6 duplicate|7");
+    sql(a, "SELECT cents FROM charge WHERE cents > 0 ORDER BY id", "5 8");
+}
+
+DROPPED_TEST(only_a_column_that_the_client_sends_makes_a_duplicate)
+{
+    append_behind_the_sequence(*state, "request");
+}
+
+DROPPED_TEST(an_index_on_an_expression_makes_duplicates_too)
+{
+    append_behind_the_sequence(*state, "lower(request)");
+}
+
+DROPPED_TEST(a_stale_reference_does_not_cost_a_living_row_its_counts)
+{
+    struct app *a = *state;
+    app_change(a,
+        JOBS "CREATE TABLE thread (id int PRIMARY KEY, title text, views int DEFAULT 0,"
+             " latest int REFERENCES job); INSERT INTO thread VALUES (1, 'a', 100, 1);"
+             "SELECT wb.map('thread:<id>', 'thread', adds => '{views}', fields => '{title, latest}',"
+             " discards => '{orphans}')");
+    cache(a, "WB.ADD thread:1 latest 9 views 15 title b", "OK");
+    cache(a, "HSET thread:2 latest 9 title c", "2");
+    recorded(a, "thread:1 orphan {id: 1, latest: 9}; thread:2 orphan {id: 2, title: c, latest: 9};");
+    sql(a, "SELECT * FROM thread", "1|b|115|1");
+    cache(a, "HMGET thread:1 views latest", "115 1");
+}
+
+DROPPED_TEST(the_children_of_a_parent_that_was_never_inserted_do_not_join_the_next)
+{
+    struct app *a = *state;
+    app_change(a,
+        JOBS MAP_JOBS(
+            "") "CREATE TABLE label (job int REFERENCES job ON DELETE CASCADE, word text,"
+                " PRIMARY KEY (job, word)); SELECT wb.map('{job:<job>}:labels', 'label', members => 'word')");
+    transaction(
+        a, "job:7", WORDS("HSET job:7 name old", "SADD {job:7}:labels old both", "DEL job:7"), "1 2 1");
+    cache(a, "HSET job:7 name new", "1");
+    cache(a, "SADD {job:7}:labels both", "?");
+    recorded(a, "{job:7}:labels:both deleted *; {job:7}:labels:old deleted {job: 7, word: old};");
+    sql(a, "SELECT * FROM label", "7|both");
+    cache_soon(a, "SMEMBERS {job:7}:labels", "both");
+}
+
+static bool key_is_dropped(struct cluster *c, void *data)
+{
+    (void)c;
+    const struct app *a = data;
+    uint64_t n = 0;
+    wbcache_quarantine_drop(a->library, &(struct wbcache_key){"job:1", strlen("job:1")}, 1, &n);
+    return n == 1;
+}
+
+DROPPED_TEST(a_drop_from_the_quarantine_is_recorded_with_its_error)
+{
+    struct app *a = *state;
+    app_change(a, JOBS "ALTER TABLE job ADD CONSTRAINT few CHECK (steps < 10);" MAP_JOBS(""));
+    cache(a, "WB.ADD job:1 steps 11 name it's", "OK");
+    cluster_wait(a->cluster, "the key is dropped", APP_WAIT_MS, key_is_dropped, a);
+    recorded(a, "job:1 operator {id: 1, name: it's} +{steps: 11};");
+    sql(a, "SELECT detail FROM wb.dropped", "*\"few\"");
+}
+
+static void change_the_mapping_of_dirty_rows(struct app *a, const char *statement)
+{
+    app_change(a, JOBS MAP_JOBS(""));
+    app_pause_flush(a, true);
+    cache(a, "WB.ADD job:1 steps 5 name x best 3", "OK");
+    cache(a, "DEL job:2", "1");
+    sql(a, statement, "job*");
+    app_pause_flush(a, false);
+}
+
+DROPPED_TEST(a_new_mapping_records_the_fields_that_it_lacks)
+{
+    struct app *a = *state;
+    change_the_mapping_of_dirty_rows(
+        a, "SELECT wb.map('job:<id>', 'job', highest => '{best}', replaces => true)");
+    recorded(a, "job:1 mapping {id: 1, name: x} +{steps: 5};");
+    sql(a, "SELECT id, name, best FROM job ORDER BY id", "1|a|3 3|c|NULL");
+}
+
+DROPPED_TEST(unmap_records_what_has_not_reached_the_table)
+{
+    struct app *a = *state;
+    change_the_mapping_of_dirty_rows(a, "SELECT wb.unmap('job:<id>')");
+    recorded(a, "job:1 mapping {id: 1, name: x} +{best: 3, steps: 5}; job:2 mapping DEL {id: 2};");
+}
+
+DROPPED_TEST(the_record_is_bounded_but_its_counts_and_doubts_stay)
+{
+    struct app *a = *state;
+    sql(a,
+        "SELECT wb.flush_drop(jsonb_agg(jsonb_build_object('key', i, 'dropped_at', now() - i * interval '1s',"
+        " 'reason', CASE WHEN i > 100500 THEN 'in doubt' ELSE 'missing' END))) FROM generate_series(1, 100502) i",
+        "100502");
+    sql(a, "SELECT max(key::int), count(*) FROM wb.dropped WHERE reason = 'missing'", "100000|100000");
+    sql(a, "UPDATE wb.dropped SET dropped_at = now() - interval '31 days' WHERE key::int > 99990", "");
+    sql_soon(a, "SELECT reason, count(*) FROM wb.dropped GROUP BY 1 ORDER BY 1", "in doubt|2 missing|99990");
+    sql(a, "SELECT sum(records) FROM wb.dropped_counts", "100502");
+}
+
+DROPPED_TEST(a_once_column_outlives_a_delete_within_a_transaction)
+{
+    struct app *a = *state;
+    app_change(a, JOBS "SELECT wb.map('job:<id>', 'job', fields => '{steps}', once => '{name}')");
+    app_pause_flush(a, true);
+    for (unsigned id = 7; id <= 9; id++) {
+        cache(a, TEXT("HSET job:%u name first", id), "1");
+    }
+    transaction(a, "job:1", WORDS("DEL job:1", "HSET job:1 name second", "HGET job:1 name"), "1 1 a");
+    transaction(a, "job:7", WORDS("DEL job:7", "HSET job:7 name second"), "1 1");
+    transaction(a, "job:8", WORDS("DEL job:8", "HSET job:8 steps 1"), "1 1");
+    transaction(a, "job:9", WORDS("DEL job:9", "WB.ADD job:9 name second"), "1 OK");
+    app_pause_flush(a, false);
+    recorded(a, "");
+    sql(a, "SELECT name FROM job ORDER BY id", "a b c first first first");
+}
+
+int main(int argc, char **argv)
+{
+    struct app app = {
+        .settings = {"flush.quarantine_retry_min_ms=100", "flush.quarantine_retry_max_ms=6000"}};
+    return app_main(&app, argc, argv);
+}

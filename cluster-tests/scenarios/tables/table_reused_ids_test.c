@@ -1,0 +1,129 @@
+/* A standby that lags is promoted, and its sequence gives the ids of lost rows to new ones. */
+#include "cluster-tests/harness/tables/app.h"
+
+#include <stdio.h>
+
+#include "cluster-tests/harness/postgres/pg_copy.h"
+
+#define SIGN_UP(who) "INSERT INTO customer (login) SELECT '" who "' FROM generate_series(1, 60)"
+#define LAST_MARK    "SELECT unused FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1"
+
+/* Customer 1 and tag 1 are old. The application chooses the ids of tags itself. */
+static void map_customers(struct app *a)
+{
+    app_change(a,
+        "TRUNCATE wb.dropped;"
+        "CREATE TABLE customer (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, login text DEFAULT 'cache',"
+        " address text CHECK (address <> 'bad'), credit int NOT NULL DEFAULT 0);"
+        "CREATE TABLE wish (customer bigint REFERENCES customer, item text, PRIMARY KEY (customer, item));"
+        "CREATE TABLE payment (id serial, customer bigint REFERENCES customer, cents int, at timestamptz);"
+        "CREATE TABLE tag (id serial PRIMARY KEY, name text);"
+        "INSERT INTO customer (login) VALUES ('old'); INSERT INTO tag VALUES (1);"
+        "SELECT wb.map('customer:<id>', 'customer', fields => '{address}', adds => '{credit}'),"
+        " wb.map('wishes:<customer>', 'wish', members => 'item'), wb.map('tag:<id>', 'tag', fields => '{name}'),"
+        " wb.map('payments', 'payment', appends => '{customer, cents}', stamps => 'at')");
+    sql_soon(a, LAST_MARK, "*\"after\": 1,*");
+}
+
+/* Run @statement on the promoted @standby before the nodes can connect. */
+static void promote(struct app *a, const char *standby, const char *statement)
+{
+    struct cluster *c = a->cluster;
+    cluster_pg_stop(c, true);
+    pg_copy_swap(c, TEXT("before-%s", standby), standby);
+    FILE *signal = fopen(TEXT("%s/pg/data/standby.signal", c->dir), "w");
+    assert_true(signal != NULL && fclose(signal) == 0);
+    cluster_pg_start(c);
+    app_reconnect(a);
+    for (unsigned node = 1; node <= c->nodes; node++) {
+        cluster_pause(c, node);
+    }
+    sql(a, "SELECT pg_promote()", "t");
+    sql(a, statement, "");
+    for (unsigned node = 1; node <= c->nodes; node++) {
+        cluster_resume(c, node);
+    }
+    pg_copy_wait_loads(c);
+}
+
+static void write_for(struct app *a, unsigned id)
+{
+    cache(a, TEXT("HSET customer:%u address home", id), "1");
+    cache(a, TEXT("WB.ADD customer:%u credit 100", id), "OK");
+    cache(a, TEXT("SADD wishes:%u bike", id), "1");
+    cache(a, TEXT("XADD payments * customer %u cents 5", id), "*-*");
+}
+
+static void expect_only_the_old_customers_data(struct app *a)
+{
+    app_settle(a);
+    all_flushed(a);
+    sql(a, "SELECT id, address, credit FROM customer WHERE address IS NOT NULL OR credit > 0", "1|home|100");
+    sql(a, "SELECT customer FROM wish UNION ALL SELECT customer FROM payment", "1 1");
+    sql(a, "SELECT lost FROM wb.freshness", "0");
+}
+
+APP_TEST(no_write_reaches_the_next_row_with_its_id)
+{
+    struct app *a = *state;
+    map_customers(a);
+    pg_copy_create(a->cluster, "lagging");
+    sql(a, SIGN_UP("lost"), "");
+    write_for(a, 1);
+    write_for(a, 50);
+    cache(a, "DEL customer:51", "1");
+    cache(a, "HSET tag:50 name own", "1");
+    all_flushed(a);
+    cache(a, "HSET customer:52 address bad", "1");
+    quarantined(a, "customer:52", "23514 *");
+    promote(a, "lagging", SIGN_UP("next"));
+    expect_only_the_old_customers_data(a);
+    sql(a, "SELECT count(*) FROM customer WHERE id BETWEEN 50 AND 52 AND login = 'next'", "3");
+    cache_on_each_node(a, "HMGET customer:50 address credit", "nil 0");
+    cache(a, "SMEMBERS wishes:50", "");
+    cache(a, "HINCRBY customer:52 credit 1", "1");
+    sql(a, "SELECT name FROM tag WHERE id = 50", "own");
+    sql(a, "SELECT key FROM wb.dropped WHERE reason = 'in doubt' ORDER BY key COLLATE \"C\"",
+        "customer:50 customer:51 customer:52 {payments}:* {wishes:50}:bike");
+}
+
+APP_TEST(no_row_is_inserted_above_the_sequence_although_no_batch_was_lost)
+{
+    struct app *a = *state;
+    map_customers(a);
+    app_pause_flush(a, true);
+    pg_copy_create(a->cluster, "idle");
+    sql(a, SIGN_UP("lost"), "");
+    write_for(a, 1);
+    write_for(a, 50);
+    promote(a, "idle", "SELECT");
+    app_pause_flush(a, false);
+    expect_only_the_old_customers_data(a);
+
+    say("an operator wants customer 50 back");
+    sql(a, "SELECT string_agg(wb.dropped_sql(d), '; ' ORDER BY mapping) FROM wb.dropped AS d", "*");
+    sql(a, TEXT("%s; SELECT count(*) FROM wb.dropped", a->answer), "0");
+    sql(a, SIGN_UP("next"), "");
+    cache_soon(a, "HMGET customer:50 address credit", "home 100");
+    cache_soon(a, "SMEMBERS wishes:50", "bike");
+    sql(a, "SELECT cents, at BETWEEN now() - interval '1h' AND now() FROM payment WHERE customer = 50",
+        "5|t");
+}
+
+APP_TEST(a_restart_puts_nothing_in_doubt)
+{
+    struct app *a = *state;
+    map_customers(a);
+    cluster_pg_stop(a->cluster, true);
+    cache(a, "WB.ADD customer:500 credit 7", "OK");
+    cluster_pg_start(a->cluster);
+    app_reconnect(a);
+    all_flushed(a);
+    sql(a, "SELECT credit, (SELECT count(*) FROM wb.dropped) FROM customer WHERE id = 500", "7|0");
+}
+
+int main(int argc, char **argv)
+{
+    struct app app = {0};
+    return app_main(&app, argc, argv);
+}

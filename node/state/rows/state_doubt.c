@@ -1,0 +1,84 @@
+#include "node/state/rows/state_doubt.h"
+
+#include <stdio.h>
+
+#include "node/state/state_dropped.h"
+#include "node/state/state_internal.h"
+#include "proto/base/check.h"
+#include "proto/base/integer.h"
+
+bool state_guards_ids(const struct state *s)
+{
+    bool guards = s->id_marks.incarnation != 0;
+    for (uint32_t i = 0; s->level >= LEVEL_ID_DOUBTS && !guards && i < maps_count(s->maps); i++) {
+        guards = s->maps->all[i].has_sequence;
+    }
+    return guards;
+}
+
+/* A reference may be spelled as only PostgreSQL reads it, such as "007". */
+static bool id_is_in_doubt(const struct state *s, const struct map_field *field, struct bytes text)
+{
+    int64_t id;
+    return !integer_parse(text, &id) || id_marks_doubt(&s->id_marks, field->def->sequence, id);
+}
+
+/* The field of the dirty entry @e that has an id in doubt, or NULL. */
+static const struct map_field *find_doubtful_field(
+    const struct state *s, const struct state_entry *e, enum id_doubt doubt)
+{
+    const struct state_row *row = state_entry_row(e);
+    if (row == NULL || maps_find_collection(s->maps, state_entry_key(e)) != NULL) {
+        return NULL;
+    }
+    const struct map *map = row->map;
+    bool has_fields = e->has_value && e->type == map->kind->row_type;
+    bool key_has_survived = doubt == ID_DOUBT_NEW_ROWS && state_entry_flushed(e) != NULL &&
+                            row_lives_at(&row->past.lives, &s->timeline, s->last_batch) == LIFE_CURRENT;
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(
+        map, state_entry_key(e), has_fields ? value_bytes(state_entry_value(e)) : bytes_of(NULL, 0), texts);
+    for (uint32_t i = key_has_survived ? map->n_keys : 0; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        bool is_sent = i < map->n_keys || (row->changed & (field->bit | CHANGED_MADE)) != 0 ||
+                       (field->bit & map->sum_bits) != 0;
+        if (field->def->sequence != 0 && is_sent && texts[i].data != NULL &&
+            id_is_in_doubt(s, field, texts[i])) {
+            return field;
+        }
+    }
+    return NULL;
+}
+
+struct doubting {
+    enum id_doubt doubt;
+    void (*given_up)(void *data, struct bytes key);
+    void *data;
+};
+
+static void give_up_if_doubtful(struct state *s, struct state_entry *e, const struct doubting *d)
+{
+    const struct map_field *field = find_doubtful_field(s, e, d->doubt);
+    if (field != NULL) {
+        char detail[STATE_FAULT_MESSAGE_MAX];
+        snprintf(detail, sizeof detail, "after a failover or a restore, its %s may mean another row",
+            field->def->name);
+        state_give_up(s, e, DROP_ALL_COLUMNS, DROP_IN_DOUBT, detail);
+        d->given_up(d->data, state_entry_key(e));
+        state_forget_dirty(s, e);
+    }
+}
+
+void state_apply_doubt(
+    struct state *s, enum id_doubt doubt, void (*given_up)(void *data, struct bytes key), void *data)
+{
+    CHECK(s->batch_count == 0 && "ids are doubted when the fence has settled all batches");
+    const struct doubting d = {.doubt = doubt, .given_up = given_up, .data = data};
+    state_aside_resume_all(s);
+    list_for_each (link, tmp, &s->queue) {
+        give_up_if_doubtful(s, state_queue_entry(link), &d);
+    }
+    list_for_each (link, tmp, &s->quarantine) {
+        give_up_if_doubtful(s, list_entry(link, struct state_quarantine, link)->entry, &d);
+    }
+}

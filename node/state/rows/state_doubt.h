@@ -1,0 +1,17 @@
+/* After a failover, a write to an id that its sequence may give out again (proto/id_marks.h) must not reach the
+ * next row with that id. Nor may the write stay under its key, where that row's clients would read it and
+ * build on it. So it is given up into wb.dropped, where it waits for an operator. Pure. */
+#ifndef WB_NODE_STATE_DOUBT_H
+#define WB_NODE_STATE_DOUBT_H
+
+#include "node/state/state.h"
+
+/* Must state.id_marks follow the database? */
+bool state_guards_ids(const struct state *s);
+
+/* Give up the dirty rows whose key, or a reference that they write, is in a range of state.id_marks. No batch
+ * may be in flight. @given_up is called with the key of each. */
+void state_apply_doubt(
+    struct state *s, enum id_doubt doubt, void (*given_up)(void *data, struct bytes key), void *data);
+
+#endif

@@ -1,0 +1,196 @@
+#include "node/state/state_dropped.h"
+
+#include <inttypes.h>
+
+#include "proto/fields_json.h"
+#include "node/state/state_internal.h"
+#include "proto/base/check.h"
+#include "proto/maps/map_types.h"
+
+static const char *const reason_words[] = {
+    [DROP_ORPHAN] = "orphan",
+    [DROP_DUPLICATE] = "duplicate",
+    [DROP_MISSING] = "missing",
+    [DROP_DELETED] = "deleted",
+    [DROP_OPERATOR] = "operator",
+    [DROP_MAPPING] = "mapping",
+    [DROP_IN_DOUBT] = "in doubt",
+};
+
+/* ---- A record ---- */
+
+struct bytes dropped_key(struct bytes key, uint64_t serial, struct inner_key *room)
+{
+    uint64_t hash = bytes_hash(key, serial);
+    return inner_key_make(
+        INNER_DROPPED, large_id_make(slot_of(key), hash >> 56, hash), (uint32_t)serial, room);
+}
+
+static void json_begin_member(struct buf *out, const char *name)
+{
+    if (out->data[out->len - 1] != '{') {
+        buf_append_u8(out, ',');
+    }
+    fields_json_append_text(bytes_from_text(name), false, out);
+    buf_append_u8(out, ':');
+}
+
+static void json_add_text(struct buf *out, const char *name, struct bytes text)
+{
+    json_begin_member(out, name);
+    fields_json_append_text(text, false, out);
+}
+
+/* The key's columns, and the fields that @w sets. A write that may insert the row sets all that it has. */
+static void record_add_fields(struct buf *out, const struct dropped_write *w)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(w->map, w->key, w->value != NULL ? value_bytes(w->value) : bytes_of(NULL, 0), texts);
+    buf_printf(out, ",\"fields\":{");
+    for (uint32_t i = 0; i < w->map->n_fields && (i < w->map->n_keys || w->value != NULL); i++) {
+        const struct map_field *field = &w->map->fields[i];
+        bool named = (w->changed_columns & field->bit) != 0;
+        bool inserted = (w->changed_columns & CHANGED_MADE) != 0 && (field->bit & ~w->map->sum_bits) != 0;
+        if (texts[i].data != NULL && (i < w->map->n_keys || named || inserted)) {
+            json_begin_member(out, field->def->name);
+            fields_json_append_text(texts[i], field->bit != 0 && field->def->type_oid == MAP_TYPE_BYTEA, out);
+        } else if (named && !w->map->kind->appended) {
+            json_begin_member(out, field->def->name);
+            buf_printf(out, "null");
+        }
+    }
+    buf_printf(out, "}");
+}
+
+static void record_add_sums(struct buf *out, const struct dropped_write *w)
+{
+    buf_printf(out, ",\"sums\":{");
+    for (uint32_t i = w->map->n_keys; i < w->map->n_fields && w->value != NULL; i++) {
+        const struct map_field *field = &w->map->fields[i];
+        const struct sum *sum = sums_find(&w->sums, field->bit);
+        char room[SUM_TEXT_BYTES];
+        if (sum != NULL) {
+            json_add_text(out, field->def->name, sum_print(field, sum, room));
+        }
+    }
+    buf_printf(out, "}");
+}
+
+/* A value that is no row: as in wb.entry, unless it is larger than any row. */
+static void record_add_whole_value(struct buf *out, const struct dropped_write *w)
+{
+    if (w->value->len > LIMIT_EVENT_BYTES || value_type_is_large(w->type)) {
+        return;
+    }
+    json_begin_member(out, "fields");
+    if (w->type == VALUE_STRING) {
+        fields_json_append_text(value_bytes(w->value), false, out);
+    } else {
+        fields_json_append(w->type, value_bytes(w->value), out);
+    }
+}
+
+struct value *dropped_value(const struct dropped_write *w, struct bytes record_key, uint64_t stamp_ms)
+{
+    struct buf json = {0};
+    buf_printf(&json, "{\"dropped_at\":%" PRIu64 ",\"reason\":\"%s\",\"deleted\":%s", stamp_ms,
+        reason_words[w->reason], w->value == NULL ? "true" : "false");
+    json_add_text(&json, "id", record_key);
+    json_add_text(&json, "key", w->key);
+    if (w->detail != NULL) {
+        json_add_text(&json, "detail", bytes_from_text(w->detail));
+    }
+    if (w->expires_at_ms != 0 && (w->map == NULL || (w->changed_columns & CHANGED_EXPIRY) != 0)) {
+        buf_printf(&json, ",\"expires_at\":%" PRIu64, w->expires_at_ms);
+    }
+    if (w->map != NULL) {
+        json_add_text(&json, "mapping", bytes_from_text(w->map->def->pattern));
+        record_add_sums(&json, w);
+    }
+    if (w->map != NULL && (w->changed_columns & CHANGED_UNCHECKED) == 0) {
+        record_add_fields(&json, w);
+    } else if (w->value != NULL) {
+        record_add_whole_value(&json, w);
+    }
+    buf_printf(&json, "}");
+    CHECK(!json.failed);
+    struct value *value = value_create(buf_bytes(&json));
+    buf_deinit(&json);
+    return value;
+}
+
+/* ---- The writes of a key ---- */
+
+/* Set the changes of @w to those of @row that are @in_batch, or to the others, as far as they concern the
+ * @columns. False: there are none. */
+static bool select_changes(
+    const struct state_row *row, bool in_batch, uint64_t columns, struct dropped_write *w)
+{
+    const struct map *map = row->map;
+    uint64_t changed = in_batch ? row->batched : row->changed;
+    if (w->value == NULL) { /* an expiry is no client's write */
+        w->changed_columns = changed & (columns | CHANGED_NEW);
+        return (w->changed_columns & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED;
+    }
+    if (map->kind->appended) {
+        changed |= CHANGED_MADE;
+    } else if ((changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        changed |= map->field_bits & ~map->sum_bits;
+    }
+    if (row->blind) {
+        columns &= ~CHANGED_MADE; /* the other fields of the copy are only defaults */
+    }
+    w->changed_columns = changed & columns;
+    if (in_batch) {
+        state_row_sent_sums(row, &w->sums);
+    } else {
+        state_row_due_sums(row, state_entry_batch(row->entry) != NULL, &w->sums);
+    }
+    w->sums.counters &= columns & ~changed;
+    return (w->changed_columns | w->sums.counters) != 0 &&
+           (!map->kind->appended || state_row_has_due_addition(row));
+}
+
+static struct state_entry *add_record(struct state *s, const struct dropped_write *w, uint64_t serial)
+{
+    struct inner_key room;
+    struct bytes key = dropped_key(w->key, serial, &room);
+    state_apply_write(s, 0, key, VALUE_STRING, dropped_value(w, key, s->stamp_ms), 0);
+    return state_find(s, key);
+}
+
+void state_give_up(struct state *s, const struct state_entry *e, uint64_t columns, enum drop_reason reason,
+    const char *detail)
+{
+    if (s->level < LEVEL_DROP_RECORDS || !state_entry_dirty(e)) {
+        return;
+    }
+    const struct state_row *row = e->pin->row; /* also of a key that has just lost its mapping */
+    struct dropped_write w = {.reason = reason,
+        .detail = detail,
+        .key = state_entry_key(e),
+        .map = row != NULL ? row->map : NULL,
+        .type = e->type,
+        .value = state_entry_value(e),
+        .expires_at_ms = state_entry_expires_at_ms(e)};
+    if (row != NULL && state_entry_batch(e) != NULL && select_changes(row, true, columns, &w)) {
+        /* The tie keeps the record in the queue until the batch has ended. */
+        state_tie(s, add_record(s, &w, state_entry_batch(e)->id));
+    }
+    if (row == NULL || select_changes(row, false, columns, &w)) {
+        add_record(s, &w, e->version + (s->applied_index << 32));
+    }
+}
+
+void state_dropped_flushed(struct state *s, const struct state_entry *e)
+{
+    struct inner_key room;
+    struct state_entry *record =
+        state_find(s, dropped_key(state_entry_key(e), state_entry_batch(e)->id, &room));
+    if (record != NULL && state_entry_queued(record)) {
+        state_before_change(s, record);
+        record = state_assign(s, record, VALUE_STRING, NULL, record->version, 0);
+        CHECK(!record->has_value);
+        state_flushed_count_trimmed(s, state_entry_batch(e)->id); /* a rewind cannot repeat these writes */
+    }
+}
