@@ -6,7 +6,8 @@ target_link_libraries(sim_io PUBLIC raft_core wb_raft)
 add_library(fake_db STATIC
             fakes/fake_backend.c fakes/fake_client.c fakes/fake_content.c fakes/fake_counters.c
             fakes/fake_db.c fakes/fake_fields.c fakes/fake_collections.c fakes/fake_loader.c fakes/fake_shop.c
-            fakes/fake_table.c fakes/fake_transaction.c fakes/fake_changes.c fakes/fake_merges.c)
+            fakes/fake_table.c fakes/fake_transaction.c fakes/fake_changes.c fakes/fake_merges.c
+            fakes/fake_accounts.c)
 target_link_libraries(fake_db PUBLIC sim_io flush_core PRIVATE PkgConfig::JANSSON)
 
 add_library(sim_cluster STATIC
@@ -23,7 +24,7 @@ add_library(sim_cluster STATIC
             workloads/sim_recover.c workloads/sim_recover_defects.c workloads/sim_relay.c
             workloads/sim_relay_client.c workloads/sim_relay_defects.c workloads/sim_relay_links.c
             workloads/sim_scale.c workloads/sim_script.c workloads/sim_shop.c workloads/sim_table.c
-            workloads/sim_table_client.c workloads/sim_watch.c workloads/sim_merges.c
+            workloads/sim_table_client.c workloads/sim_watch.c workloads/sim_merges.c workloads/sim_signups.c
             workloads/sim_large.c workloads/sim_large_client.c workloads/sim_large_model.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber redis_port
@@ -74,6 +75,7 @@ if(BUILD_TESTING)
   wb_sim_seeds(wbsim_filter_seeds --filter --seeds 1..2)
   wb_sim_seeds(wbsim_large_seeds --large --seed 1)
   wb_sim_seeds(wbsim_member_seeds --members --seed 1)
+  wb_sim_seeds(wbsim_signup_seeds --signups --seeds 1..6)
   wb_sim_seeds(wbsim_merge_seeds --merges --seeds 1..3)
   wb_sim_seeds(wbsim_merge_tombstone_seeds --merges --seed 92) # WB.ADD over a retained soft delete
   wb_sim_seeds(wbsim_recover_seeds --recover --seed 1)

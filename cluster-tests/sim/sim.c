@@ -1,5 +1,6 @@
 #include "cluster-tests/sim/workloads/sim_collections.h"
 #include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_signups.h"
 #include "cluster-tests/sim/workloads/sim_filter.h"
 #include "cluster-tests/sim/workloads/sim_large.h"
 #include "cluster-tests/sim/workloads/sim_recover.h"
@@ -209,6 +210,7 @@ static void sim_tear_down(struct sim *sim)
     sim_watch_deinit(sim);
     sim_shop_deinit(sim);
     sim_counters_deinit(sim);
+    sim_signups_deinit(sim);
     sim_collections_deinit(sim);
     sim_large_deinit(sim);
     sim_greetings_deinit(sim);
@@ -337,6 +339,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     sim_watch_start(sim);
     sim_shop_start(sim);
     sim_counters_start(sim);
+    sim_signups_start(sim);
     sim_collections_start(sim);
     sim_large_start(sim);
     sim_filter_start(sim);
@@ -355,7 +358,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     for (unsigned i = 0; i < sim->n_clients; i++) {
         sim_client_init(sim, i);
     }
-    bool is_short = (config->lean && !config->scale) || config->shop || config->counters ||
+    bool is_short = (config->lean && !config->scale) || config->shop || config->counters || config->signups ||
                     config->collections || config->large || config->recover;
     sim->faults_left = config->steps != 0 ? config->steps : is_short ? STEPS_LEAN : STEPS_DEFAULT;
     sim_faults_start(sim);

@@ -28,6 +28,7 @@ struct sim_config {
     bool forks;                 /* servers have ids, and an old primary may answer beside its successor */
     bool counters;              /* instead, with counters and events: see sim_counters.h */
     bool merges;                /* with counters: the pages have merged columns, see sim_merges.h */
+    bool signups;               /* instead, with ids from a sequence: see sim_signups.h */
     bool collections;           /* instead, with mapped collections: see sim_collections.h */
     bool large;                 /* instead, with large values: see sim_large.h */
     bool members;               /* with member changes: see sim_members.h */
@@ -185,6 +186,12 @@ struct sim_config {
     X(foreign_removals, "deletes and restores of merged rows by the application")                            \
     X(orphans_discarded, "orphans discarded")
 
+/* The same for sign-ups. */
+#define SIM_SIGNUP_COUNTS(X)                                                                                 \
+    X(writes_in_doubt, "records of writes whose id was in doubt")                                            \
+    X(writes_dropped_by_cache, "records of the cache for rows that were missing or deleted")                 \
+    X(writes_dropped_by_batch, "records of batches for deleted rows")
+
 /* The same for mapped collections. */
 #define SIM_COLLECTION_COUNTS(X)                                                                             \
     X(collection_writes, "transactions on collections in the log")                                           \
@@ -297,6 +304,7 @@ struct sim_config {
     SIM_SHOP_COUNTS(X)                                                                                       \
     SIM_SERVER_COUNTS(X)                                                                                     \
     SIM_COUNTER_COUNTS(X)                                                                                    \
+    SIM_SIGNUP_COUNTS(X)                                                                                     \
     SIM_MERGE_COUNTS(X)                                                                                      \
     SIM_COLLECTION_COUNTS(X)                                                                                 \
     SIM_LARGE_COUNTS(X)                                                                                      \

@@ -58,6 +58,9 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_ABORT_FORGETS] = "abort-forgets",
         [SIM_NOT_RESTATED] = "not-restated",
         [SIM_KEPT_NOT_REWOUND] = "kept-not-rewound",
+        [SIM_IDS_TRUSTED] = "ids-trusted",
+        [SIM_DROPS_UNRECORDED] = "drops-unrecorded",
+        [SIM_DROPS_RECORDED_TWICE] = "drops-recorded-twice",
         [SIM_MERGES_OLD_ROW] = "merges-old-row",
         [SIM_GONE_STAYS_NAMED] = "gone-stays-named",
         [SIM_DELETE_FORGOTTEN] = "delete-forgotten",
@@ -531,6 +534,31 @@ void __wrap_state_row_sums(const struct state_row *row, struct sums *sums)
         if (field->merge->adds && sums_find(sums, field->bit) != NULL) {
             sums->of[__builtin_ctzll(field->bit)].bound = (struct amount){0};
         }
+    }
+}
+
+/* ---- Sign-ups ---- */
+
+__typeof__(id_marks_doubt) __real_id_marks_doubt, __wrap_id_marks_doubt;
+bool __wrap_id_marks_doubt(const struct id_marks *marks, uint64_t sequence, int64_t id)
+{
+    return active != SIM_IDS_TRUSTED && __real_id_marks_doubt(marks, sequence, id);
+}
+
+__typeof__(state_give_up) __real_state_give_up, __wrap_state_give_up;
+void __wrap_state_give_up(struct state *s, const struct state_entry *e, uint64_t columns,
+    enum drop_reason reason, const char *detail)
+{
+    if (active != SIM_DROPS_UNRECORDED) {
+        __real_state_give_up(s, e, columns, reason, detail);
+    }
+}
+
+__typeof__(state_dropped_flushed) __real_state_dropped_flushed, __wrap_state_dropped_flushed;
+void __wrap_state_dropped_flushed(struct state *s, const struct state_entry *e)
+{
+    if (active != SIM_DROPS_RECORDED_TWICE) {
+        __real_state_dropped_flushed(s, e);
     }
 }
 

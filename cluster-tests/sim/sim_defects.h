@@ -62,6 +62,10 @@ enum sim_defect {
     /* only in runs with merges */
     SIM_REWIND_REVIVES, /* increments that a rewind repeats bring back a row that is marked as deleted */
     SIM_FLOOR_ONCE,     /* the increments of a flush are bounded by 0 together, and not one by one */
+    /* only in runs with sign-ups */
+    SIM_IDS_TRUSTED,          /* no id is in doubt after a failover */
+    SIM_DROPS_UNRECORDED,     /* the cache gives writes up without a record */
+    SIM_DROPS_RECORDED_TWICE, /* the record of writes in flight stays although their batch commits */
     /* only in runs with collections */
     SIM_DIRTY_NOT_PATCHED, /* the rows that are dirty when a load begins are not laid over its pages */
     SIM_STALE_IGNORED,     /* rows that change without a command are not brought into the copies */

@@ -8,6 +8,7 @@
 #include "cluster-tests/history/linear.h"
 #include "cluster-tests/sim/workloads/sim_collections.h"
 #include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/workloads/sim_signups.h"
 #include "cluster-tests/sim/workloads/sim_large.h"
 #include "cluster-tests/sim/workloads/sim_members.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
@@ -140,8 +141,8 @@ static bool is_settled(struct sim *sim)
     }
     return list_empty(&sim->ops) && sim_roster_find_without_vote(sim) == NULL && sim_table_settled(sim) &&
            sim_members_find_unsettled(sim) == NULL && sim_shop_find_unsettled(sim) == NULL &&
-           sim_counters_find_unsettled(sim) == NULL && sim_collections_find_unsettled(sim) == NULL &&
-           sim_large_find_unsettled(sim) == NULL;
+           sim_counters_find_unsettled(sim) == NULL && sim_signups_are_settled(sim) &&
+           sim_collections_find_unsettled(sim) == NULL && sim_large_find_unsettled(sim) == NULL;
 }
 
 static void fail_unsettled(struct sim *sim)
@@ -179,6 +180,9 @@ static void fail_unsettled(struct sim *sim)
     }
     if (sim_members_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_members_find_unsettled(sim));
+    }
+    if (!sim_signups_are_settled(sim)) {
+        sim_history_fail(&sim->history, "a request or an account still waits long after the last fault");
     }
     if (sim_counters_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_counters_find_unsettled(sim));
@@ -357,6 +361,7 @@ void sim_compare(struct sim *sim)
     sim_table_compare(sim);
     sim_shop_compare(sim);
     sim_counters_compare(sim);
+    sim_signups_compare(sim);
     sim_collections_compare(sim);
     sim_large_compare(sim);
     check_counters(sim);

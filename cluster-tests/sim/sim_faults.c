@@ -266,6 +266,9 @@ static struct fake_text draw_key_to_lock(struct sim *sim)
     if (sim->collections != NULL) {
         return member_row_key(sim_collections_draw_row(sim->collections));
     }
+    if (sim->signups != NULL) {
+        return account_key(sim->db.content.accounts.sequence);
+    }
     if (sim->counters != NULL) {
         return counter_key(
             sim_chance(c, 400) ? sim->counters->hot_page : (unsigned)sim_random(c, COUNTER_PAGES));
@@ -422,7 +425,8 @@ static void on_fault(struct sim_event *event);
 static void schedule_fault(struct sim *sim)
 {
     uint64_t most_us = sim->config->outage_minutes != 0 ? OUTAGE_EVERY_MAX_US : EVERY_MAX_US;
-    most_us *= sim->shop != NULL || sim->counters != NULL || sim->collections != NULL || sim->large != NULL
+    most_us *= sim->shop != NULL || sim->counters != NULL || sim->signups != NULL ||
+                       sim->collections != NULL || sim->large != NULL
                    ? SHOP_SLOWER
                    : 1;
     sim_schedule(&sim->clock, &sim->fault, NULL, sim_between(&sim->clock, EVERY_MIN_US, most_us), on_fault);
@@ -446,7 +450,7 @@ static void on_fault(struct sim_event *event)
         return;
     }
     if (((sim->shop != NULL || sim->collections != NULL || sim->large != NULL) && die < 10) ||
-        (sim->counters != NULL && die < 14)) {
+        ((sim->counters != NULL || sim->signups != NULL) && die < 14)) {
         travel_in_time(sim);
     } else if (die < (outage ? 80 : 30)) {
         disturb_database(sim);

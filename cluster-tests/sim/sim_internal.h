@@ -265,6 +265,7 @@ struct sim {
     struct sim_watch *watch;             /* likewise */
     struct sim_shop *shop;               /* likewise */
     struct sim_counters *counters;       /* likewise */
+    struct sim_signups *signups;         /* likewise */
     struct sim_collections *collections; /* likewise */
     struct sim_large *large;             /* likewise */
     struct sim_members *members;         /* NULL: they never change */

@@ -28,7 +28,7 @@ static bool may_fork(const struct sim *sim)
     if (sim->collections != NULL) {
         return sim->collections->forks;
     }
-    return sim->shop == NULL && sim->counters == NULL && sim->large == NULL;
+    return sim->shop == NULL && sim->counters == NULL && sim->signups == NULL && sim->large == NULL;
 }
 
 static void replace_database(struct sim *sim, const struct sim_copy *copy)

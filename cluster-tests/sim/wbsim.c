@@ -11,7 +11,8 @@
 
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
-    "             [--tables | --shop | --counters | --merges | --collections | --large] [--members]\n"
+    "             [--tables | --shop | --counters | --merges | --signups | --collections | --large]\n"
+    "             [--members]\n"
     "             [--scale] [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
     "             [--scripts] [--forks] [--watch] [--relay] [--recover] [--slow-connects] [--changing-age]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
@@ -25,6 +26,7 @@ static const char usage[] =
     "  --forks        with servers that tell their ids, and old primaries that come back\n"
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
     "  --merges       like --counters, with highest, lowest, nonnegative, once and decimal columns\n"
+    "  --signups      with rows whose ids come from a sequence, and with the record of dropped writes\n"
     "  --collections  with mapped sets, sorted sets and hashes, whose rows other programs write too\n"
     "  --large        with hashes, sets, sorted sets and lists that cross a small line of size\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
@@ -134,6 +136,7 @@ static const struct option options[] = {
     {"forks", no_argument, NULL, 'f'},
     {"counters", no_argument, NULL, 'C'},
     {"merges", no_argument, NULL, 'M'},
+    {"signups", no_argument, NULL, 'U'},
     {"collections", no_argument, NULL, 'S'},
     {"large", no_argument, NULL, 'B'},
     {"scripts", no_argument, NULL, 'L'},
@@ -205,6 +208,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'C':
             a->config.counters = true;
             break;
+        case 'U':
+            a->config.signups = true;
+            break;
         case 'M':
             a->config.merges = a->config.counters = true;
             break;
@@ -257,8 +263,8 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         }
     }
     const struct sim_config *c = &a->config;
-    const int modes = c->tables + c->shop + c->counters + c->collections + c->large + c->recover;
-    if (c->relay && (modes > 0 || c->outage_minutes != 0)) {
+    const int modes = c->tables + c->shop + c->counters + c->signups + c->collections + c->large + c->recover;
+    if ((c->relay && (modes > 0 || c->outage_minutes != 0)) || (c->signups && c->forks)) {
         return false;
     }
     return seeded && optind == argc && modes <= 1;
@@ -281,6 +287,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     }
     if (a->config.forks) {
         printf(" --forks");
+    }
+    if (a->config.signups) {
+        printf(" --signups");
     }
     if (a->config.counters) {
         printf(" --%s", a->config.merges ? "merges" : "counters");

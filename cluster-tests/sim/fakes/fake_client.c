@@ -151,6 +151,9 @@ static struct maps *maps_of_catalog(const struct fake_db *db, const struct fake_
     if (catalog->has_collections) {
         return fake_collections_maps(catalog);
     }
+    if (catalog->has_accounts) {
+        return fake_accounts_maps(catalog);
+    }
     return catalog->has_counters ? fake_counters_maps(catalog) : fake_catalog_maps(catalog);
 }
 
@@ -178,6 +181,8 @@ static void on_answer(struct sim_event *event)
         f->catalog = a.catalog;
         a.row.last_batches = a.last_batches;
         a.row.n_last_batches = a.n_last_batches;
+        a.row.ids =
+            (struct id_survey){a.row.incarnation, a.row.incarnation, bytes_of(a.marks.rows, a.marks.len)};
         a.row.maps = maps_of_catalog(f->db, &a.catalog);
         f->events->acquired(f->events_data, &a.row);
         maps_unref(a.row.maps);
@@ -297,6 +302,8 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
             st->shop_writes[st->n_shop_writes++] = decode_shop_write(f->db, &batch->table_rows[i]);
         } else if (f->catalog.has_collections) {
             st->counter_writes[st->n_counter_writes++] = member_write_of(&batch->table_rows[i]);
+        } else if (f->catalog.has_accounts) {
+            st->counter_writes[st->n_counter_writes++] = account_write_of(&batch->table_rows[i]);
         } else if (f->catalog.has_counters) {
             st->counter_writes[st->n_counter_writes++] = counter_write_of(&f->catalog, &batch->table_rows[i]);
         } else {

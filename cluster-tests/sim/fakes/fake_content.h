@@ -2,6 +2,7 @@
 #ifndef WB_SIM_FAKE_CONTENT_H
 #define WB_SIM_FAKE_CONTENT_H
 
+#include "cluster-tests/sim/fakes/fake_accounts.h"
 #include "cluster-tests/sim/fakes/fake_collections.h"
 #include "cluster-tests/sim/fakes/fake_shop.h"
 #include "cluster-tests/sim/sim_net.h"
@@ -47,6 +48,7 @@ struct fake_content {
     struct fake_table table;
     struct fake_shop shop;
     struct fake_counters counters;
+    struct fake_accounts accounts;
     struct fake_collection collections[COLLECTIONS];
     uint64_t version_ceiling; /* above every version ever written */
 };

@@ -40,7 +40,7 @@ struct counter_write {
     char key[COUNTER_KEY_BYTES];
     unsigned id;           /* of the page, or of the event's stream */
     struct fake_page sent; /* the copy; an event has only its mark */
-    bool sets_visits, sets_mark, deletes, inserts, bare;
+    bool sets_visits, sets_mark, deletes, inserts, bare, awaits_row;
     int64_t sum; /* 0: none */
     uint64_t version;
     uint32_t place;

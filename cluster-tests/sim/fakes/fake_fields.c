@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "flush/fields_json.h"
+#include "proto/fields_json.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 

@@ -167,6 +167,17 @@ static void load_read_page(struct load *load, struct bytes key)
     }
 }
 
+static void load_read_account(struct load *load, struct bytes key)
+{
+    unsigned id = (unsigned)account_id(key);
+    const struct fake_account *account = &load->loader->db->content.accounts.all[id];
+    if (account->life == ACCOUNT_LIVE) {
+        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
+        fake_page_load(id, (struct fake_page){.visits = account->visits}, value);
+        load->rows[load->n++] = (struct load_row){.key = key, .value = buf_bytes(value), .type = VALUE_HASH};
+    }
+}
+
 static void load_read_merged_row(struct load *load, struct bytes key)
 {
     int id = counter_id(key);
@@ -228,6 +239,8 @@ static void load_read_key(struct load *load, struct bytes key)
         load_read_member(load, key);
     } else if (load->loader->db->content.table.catalog.is_shop) {
         load_read_shop_row(load, key);
+    } else if (load->loader->db->content.table.catalog.has_accounts) {
+        load_read_account(load, key);
     } else if (load->loader->db->content.table.catalog.has_merges) {
         load_read_merged_row(load, key);
     } else if (load->loader->db->content.table.catalog.has_counters) {

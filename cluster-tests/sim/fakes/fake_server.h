@@ -109,6 +109,7 @@ struct answer {
     } kind;
     struct flush_inspected inspected;
     struct fence_row row;
+    struct fake_marks marks;
     uint64_t last_batches[SIM_GROUPS_MAX];
     uint32_t n_last_batches;
     struct fake_catalog catalog;

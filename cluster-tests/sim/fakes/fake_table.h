@@ -45,6 +45,7 @@ struct fake_catalog {
     bool has_sequence;    /* it numbers their orders */
     bool has_counters;    /* the tables of fake_counters.h are mapped instead */
     bool has_collections; /* those of fake_collections.h, in the order from first_column on */
+    bool has_accounts;    /* the table of fake_accounts.h is mapped instead */
     bool has_merges;      /* with has_counters: the pages are those of fake_merges.h */
     struct merged_mapping merged;
 };

@@ -12,6 +12,7 @@
 #include "proto/base/check.h"
 
 enum { LOST_COMMIT_PERMILLE = 100 };
+enum { OID_BYTEA = 17, OID_INT8 = 20, OID_TIMESTAMPTZ = 1184 };
 #define USER_REFUSED "the row does not fit its table"
 static const struct fake_refusal row_is_locked = {
     FAKE_AT_STATEMENT, SQLSTATE_LOCKED, "could not obtain lock"};
@@ -80,7 +81,6 @@ static void decode_value(struct array *values, struct array *fields, struct buf 
 
 void statement_decode_batch(struct statement *st)
 {
-    enum { OID_BYTEA = 17, OID_INT8 = 20, OID_TIMESTAMPTZ = 1184 };
     const struct flush_batch *batch = &st->batch;
     struct array keys = array_open(&batch->keys, OID_BYTEA), values = array_open(&batch->values, OID_BYTEA);
     struct array versions = array_open(&batch->versions, OID_INT8);
@@ -147,6 +147,15 @@ static bool shop_write_meets_lock(const struct fake_db *db, const struct shop_wr
 static struct fake_write counter_write_at(const struct statement *st, size_t i)
 {
     return (struct fake_write){.key = bytes_from_text(st->counter_writes[i].key)};
+}
+
+static bool counter_write_is_refused(const struct backend *b, size_t i, struct fake_refusal *why)
+{
+    const struct counter_write *w = &b->current->counter_writes[i];
+    const struct fake_write key = counter_write_at(b->current, i);
+    *why = (struct fake_refusal){FAKE_AT_STATEMENT, SQLSTATE_MISSING, "the row is missing"};
+    return (w->awaits_row && b->db->content.accounts.all[w->id].life != ACCOUNT_LIVE) ||
+           is_refused(b->db, &key, why);
 }
 
 /* ---- Checks ---- */
@@ -301,6 +310,7 @@ static void commit_acquire(struct backend *b)
     b->db->fences_acquired++;
     struct answer taken = {.kind = ANSWER_ACQUIRED,
         .catalog = b->db->content.table.catalog,
+        .marks = b->db->content.accounts.marks,
         .n_last_batches = fake_content_fence_rows(&b->db->content, &b->current->identity),
         .row = {.schema_version = SCHEMA_VERSION,
             .server.id = b->db->id,
@@ -342,6 +352,16 @@ static void report_change(struct backend *b)
 {
     if (b->db->on_changed != NULL) {
         b->db->on_changed(b->db->on_data, b->current->identity.group);
+    }
+}
+
+static void write_records(struct fake_db *db, const struct statement *st)
+{
+    if (st->catalog.has_accounts && st->batch.n_dropped > 0) {
+        struct array records = array_open(&st->batch.dropped, OID_BYTEA);
+        for (struct bytes json; records.n-- > 0 && array_next(&records, &json);) {
+            fake_accounts_record(&db->content.accounts, json);
+        }
     }
 }
 
@@ -392,12 +412,15 @@ static void write_rows(struct backend *b)
         const struct counter_write *w = &st->counter_writes[i];
         if (st->catalog.has_collections) {
             fake_member_apply(db->content.collections, w);
+        } else if (st->catalog.has_accounts) {
+            fake_accounts_apply(&db->content.accounts, w);
         } else if (st->catalog.has_merges) {
             merged_write_apply(&w->merged, st->catalog.merged, &db->content.counters.merged[w->id]);
         } else if (!counter_is_stream(w->id)) {
             fake_page_apply(&db->content.counters.pages[w->id], w);
         }
     }
+    write_records(db, st);
     db->content.table = table;
     db->content.shop = shop;
     fake_fence_advance(current_fence(b), st->batch.id);
@@ -429,6 +452,10 @@ static void send_committed(struct backend *b)
         }
         if (b->current->catalog.has_collections) {
             note_exact(&committed, w->place, fake_member_is_exact(b->db->content.collections, w));
+        } else if (b->current->catalog.has_accounts) {
+            const struct fake_account *account = &b->db->content.accounts.all[w->id];
+            note_exact(
+                &committed, w->place, account->life == ACCOUNT_LIVE && account->visits == w->sent.visits);
         } else if (b->current->catalog.has_merges) {
             note_exact(&committed, w->place,
                 merged_rows_look_equal(&b->db->content.counters.merged[w->id], &w->merged.sent));
@@ -455,8 +482,7 @@ static bool find_refused_row(const struct backend *b, struct fake_refusal *why)
         }
     }
     for (size_t i = 0; i < st->n_counter_writes; i++) {
-        const struct fake_write w = counter_write_at(st, i);
-        if (is_refused(b->db, &w, why)) {
+        if (counter_write_is_refused(b, i, why)) {
             return true;
         }
     }
@@ -512,7 +538,7 @@ static void remove_refused_counter_writes(struct backend *b)
         struct fake_write w = counter_write_at(st, i);
         struct fake_refusal why;
         bool locked = must_yield(b, w.key);
-        if (locked || is_refused(b->db, &w, &why)) {
+        if (locked || counter_write_is_refused(b, i, &why)) {
             struct counter_write removed = st->counter_writes[i];
             st->counter_writes[i] = st->counter_writes[--st->n_counter_writes];
             st->counter_writes[st->n_counter_writes] = removed; /* the fault borrows its key */
@@ -655,6 +681,7 @@ static void commit_heartbeat(struct backend *b)
     }
     store_heartbeat(b, &b->current->heartbeat);
     b->db->heartbeats++;
+    fake_accounts_mark(&b->db->content.accounts, 1 + (uint64_t)b->db->restores);
     struct answer noted = {.kind = ANSWER_HEARTBEAT, .clock_us = b->current->clock_us};
     send_answer(b, &noted);
     report_change(b);
