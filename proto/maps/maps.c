@@ -61,7 +61,6 @@ static bool map_read_fields(struct map *map, struct arena *arena)
             }
         }
         map->field_bits |= fields[i].bit;
-        map->has_sequence = map->has_sequence || def->sequence != 0;
         if (i < map->n_keys || def->has_initial) {
             map->added_bytes += fields[i].name.len + fields[i].initial.len + 2 * sizeof(uint32_t);
         }
@@ -156,6 +155,15 @@ static void maps_note_cascades(struct maps *maps, struct map *map)
     }
 }
 
+static void maps_note_sequences(struct maps *maps, const struct map *map)
+{
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        if (map->fields[i].def->sequence != 0) {
+            maps->any_sequences = true;
+        }
+    }
+}
+
 static bool maps_read(struct maps *maps)
 {
     const Wbmap__Maps *message =
@@ -189,6 +197,7 @@ static bool maps_read(struct maps *maps)
     }
     for (uint32_t i = 0; i < maps->n; i++) {
         maps_note_cascades(maps, &all[i]);
+        maps_note_sequences(maps, &all[i]);
     }
     return true;
 }

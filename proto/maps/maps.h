@@ -56,7 +56,6 @@ struct map {
     uint64_t field_bits;  /* the bits of all fields together */
     uint64_t sum_bits;    /* of the fields whose writes are sums (sums.h) */
     bool needs_old_texts; /* some field does: see merge_needs_old_text */
-    bool has_sequence;    /* some field has a wbmap.Field.sequence */
     bool has_children;    /* its deletes cascade to a mapping that is written, and that references it */
     size_t added_bytes;   /* the most that key columns and initial values add to a new hash */
     uint64_t hash;        /* of `def` */
@@ -71,6 +70,7 @@ struct maps {
     uint32_t n;
     bool any_appends, any_collections;
     bool any_parents_expire;   /* a mapping has_children, and an expiry */
+    bool any_sequences;        /* some field has a wbmap.Field.sequence */
     bool cascades_cross_slots; /* a cascade may reach a readable row that is not in the slot of its parent */
     struct bytes encoded;      /* a wbmap.Maps */
     struct arena arena;
@@ -90,6 +90,11 @@ static inline uint64_t maps_generation(const struct maps *maps)
 static inline uint32_t maps_count(const struct maps *maps)
 {
     return maps == NULL ? 0 : maps->n;
+}
+
+static inline bool maps_have_sequence(const struct maps *maps)
+{
+    return maps != NULL && maps->any_sequences;
 }
 /* The mapping of @key, or NULL. */
 const struct map *maps_find(const struct maps *maps, struct bytes key);

@@ -109,6 +109,7 @@ APP_TEST(one_folder_saves_keys_and_rows)
     sql(a, "SELECT convert_from(key, 'UTF8') FROM wb.entry", "gone");
 
     interrupt_a_rescue(a);
+    sql_soon(a, "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'wbcache node=%'", "0");
     sql(a, "UPDATE users SET name = 'Later' WHERE id = 100", "");
     expect_run(WORDS(RESCUE), 4,
         "*\n1 key was written*1 key was NOT written*not-written.jsonl*acknowledged from 20*--begin-again*");

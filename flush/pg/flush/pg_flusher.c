@@ -63,6 +63,7 @@ struct pg_flusher {
     struct pg_table_batch *isolated_tables; /* the rows of the isolated batch, or NULL */
     struct buf dropped;      /* flush_batch.dropped of the last batch; it is sent just before COMMIT */
     struct buf id_rows;      /* for fence_row.ids */
+    uint64_t heartbeats;     /* how many were sent */
     bool heartbeat_pending;  /* a heartbeat is not answered yet */
     bool end_holders;        /* the last acquire timed out while it waited for the row's lock */
     char *refusals;          /* flush_error_row_pattern() */
@@ -516,9 +517,12 @@ static void flusher_send_dropped(struct pg_flusher *f, struct sent *sent)
     buf_deinit(&f->dropped);
 }
 
+/* Without sequences, the upkeep only trims wb.dropped, which can wait. */
 static void flusher_send_upkeep(struct pg_flusher *f, struct sent *sent)
 {
-    if (f->fence.row.schema_version >= SCHEMA_VERSION_DROPPED) {
+    enum { HEARTBEATS_PER_TRIM = 60 };
+    bool due = ++f->heartbeats % HEARTBEATS_PER_TRIM == 0 || maps_have_sequence(f->tables.maps);
+    if (due && f->fence.row.schema_version >= SCHEMA_VERSION_DROPPED) {
         struct pg_params ps = {.n = 0};
         pg_params_int8(&ps, f->fence.row.ids.incarnation);
         pg_params_int8(&ps, f->fence.row.ids.site);

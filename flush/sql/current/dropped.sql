@@ -19,7 +19,7 @@ $$;
 -- p_records is an array of objects with the columns of table dropped. A record whose id is there already is
 -- ignored. Returns the number of records.
 CREATE OR REPLACE FUNCTION wb.flush_drop(p_records jsonb) RETURNS int
-LANGUAGE plpgsql STRICT SET search_path = pg_catalog, pg_temp AS $$
+LANGUAGE plpgsql STRICT SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 DECLARE
     total int := jsonb_array_length(p_records);
     added record;

@@ -9,11 +9,7 @@
 
 bool state_guards_ids(const struct state *s)
 {
-    bool guards = s->id_marks.incarnation != 0;
-    for (uint32_t i = 0; s->level >= LEVEL_ID_DOUBTS && !guards && i < maps_count(s->maps); i++) {
-        guards = s->maps->all[i].has_sequence;
-    }
-    return guards;
+    return s->level >= LEVEL_ID_DOUBTS && (s->id_marks.incarnation != 0 || maps_have_sequence(s->maps));
 }
 
 /* A reference may be spelled as only PostgreSQL reads it, such as "007". */

@@ -24,7 +24,7 @@ $$;
 -- nodes must find them by their errors. Naming columns needs the right to read them. A random uuid does not
 -- collide.
 CREATE OR REPLACE FUNCTION wb.map_conflict_target(m wb.mapping, t wb.map_table, p_role oid) RETURNS text
-LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 SELECT CASE WHEN bool_or(NOT (index).indimmediate OR t.kind = 'r' AND (index).indrelid <> t.oid)
                  OR EXISTS (SELECT FROM pg_index WHERE indrelid = t.oid AND NOT indimmediate) THEN NULL
             WHEN bool_and(numbered IS NULL AND (fields IS NOT NULL OR has_uuid)) THEN ''
@@ -37,7 +37,8 @@ $$;
 
 -- The constraints by which a client's write can be at fault. Of very many partitions, the newest count.
 CREATE OR REPLACE FUNCTION wb.map_constraints(m wb.mapping, t wb.map_table)
-RETURNS TABLE (name text, fields int[]) LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+RETURNS TABLE (name text, fields int[])
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 SELECT conname::text, ARRAY(SELECT ordinality::int - 1 FROM unnest(t.columns) WITH ORDINALITY
                              WHERE role IN ('key', 'fields') AND number = ANY (conkey) ORDER BY 1)
   FROM pg_constraint
@@ -52,7 +53,7 @@ $$;
 -- A condition on a sent row r (flush/tables/table_write_sql.c): a foreign key is sure to refuse its insert.
 -- NULL if no foreign key is simple enough to tell. A trigger could insert the parent, and a policy hide it.
 CREATE OR REPLACE FUNCTION wb.map_orphan_sql(m wb.mapping, t wb.map_table) RETURNS text
-LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 SELECT format('NOT EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE NOT tgisinternal '
            'AND tgname NOT LIKE ''wbcache%%'' AND tgrelid = ANY '
            '(%1$L::oid || ARRAY(SELECT relid::oid FROM pg_partition_tree(%1$L::oid)))) AND (', t.oid)

@@ -38,7 +38,7 @@ SELECT quote_ident(c.name), c.role,
 $$;
 
 CREATE OR REPLACE FUNCTION wb.dropped_sql(d wb.dropped) RETURNS text
-LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 DECLARE
     m wb.mapping := wb.map_find(d.mapping);
     relation text := wb.map_table_name(m);

@@ -18,7 +18,7 @@ $$;
 -- and `attname` are the column that the sequence fills. `id` survives dump and restore.
 CREATE OR REPLACE FUNCTION wb.map_sequence(m wb.mapping, i int)
 RETURNS TABLE (id bigint, sequence regclass, home regclass, attname name)
-LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 DECLARE
     mapped oid := wb.map_table_oid(m);
 BEGIN
@@ -83,7 +83,7 @@ $$;
 -- Store the unused ids of all mappings. The session remembers their sequences: a flush connects again
 -- whenever a mapping or its table changes. A table that is locked keeps its last mark.
 CREATE OR REPLACE FUNCTION wb.map_mark_sequences(p_incarnation bigint, p_site bigint) RETURNS void
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '5ms' AS $$
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     sequences jsonb := nullif(current_setting('wbcache.sequences', true), '');
     marks jsonb;
@@ -134,9 +134,9 @@ SELECT string_agg(int8send(incarnation) || int8send(site) || int8send(key::bigin
   FROM wb.sequence_mark, jsonb_each(unused)
 $$;
 
--- What each heartbeat does. A lock on these tables must not stop the flush.
+-- For heartbeats. A lock on these tables must not stop the flush.
 CREATE OR REPLACE FUNCTION wb.flush_upkeep(p_incarnation bigint, p_site bigint) RETURNS void
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '5ms' AS $$
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '5ms' SET jit = off AS $$
 BEGIN
     PERFORM wb.map_mark_sequences(p_incarnation, p_site), wb.dropped_trim(now() - interval '30 days', 1000);
 EXCEPTION WHEN lock_not_available THEN
