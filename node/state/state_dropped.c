@@ -121,13 +121,15 @@ struct value *dropped_value(const struct dropped_write *w, struct bytes record_k
 
 /* ---- The writes of a key ---- */
 
-/* Set the changes of @w to those of @row that are @in_batch, or to the others, as far as they concern the
- * @columns. False: there are none. */
+enum drop_part { PART_ALL, PART_SENT, PART_UNSENT };
+
+/* Set the changes of @w to a @part of those of @row, as far as they concern the @columns. False: there are
+ * none. */
 static bool select_changes(
-    const struct state_row *row, bool in_batch, uint64_t columns, struct dropped_write *w)
+    const struct state_row *row, enum drop_part part, uint64_t columns, struct dropped_write *w)
 {
     const struct map *map = row->map;
-    uint64_t changed = in_batch ? row->batched : row->changed;
+    uint64_t changed = part == PART_SENT ? row->batched : row->changed;
     if (w->value == NULL) { /* an expiry is no client's write */
         w->changed_columns = changed & (columns | CHANGED_NEW);
         return (w->changed_columns & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED;
@@ -141,12 +143,12 @@ static bool select_changes(
         columns &= ~CHANGED_MADE; /* the other fields of the copy are only defaults */
     }
     w->changed_columns = changed & columns;
-    if (in_batch) {
+    if (part == PART_SENT) {
         state_row_sent_sums(row, &w->sums);
     } else {
-        state_row_due_sums(row, state_entry_batch(row->entry) != NULL, &w->sums);
+        state_row_due_sums(row, part == PART_UNSENT, &w->sums);
     }
-    w->sums.counters &= columns & ~changed;
+    w->sums.counters &= columns & ~(changed | row->changed);
     return (w->changed_columns | w->sums.counters) != 0 &&
            (!map->kind->appended || state_row_has_due_addition(row));
 }
@@ -173,11 +175,20 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
         .type = e->type,
         .value = state_entry_value(e),
         .expires_at_ms = state_entry_expires_at_ms(e)};
-    if (row != NULL && state_entry_batch(e) != NULL && select_changes(row, true, columns, &w)) {
-        /* The tie keeps the record in the queue until the batch has ended. */
-        state_tie(s, add_record(s, &w, state_entry_batch(e)->id));
+    const struct state_batch *batch = state_entry_batch(e);
+    bool may_have_two_owners =
+        reason == DROP_IN_DOUBT && row != NULL && (row->past.flags & PAST_WRITTEN) != 0;
+    bool in_parts = row != NULL && (batch != NULL || (may_have_two_owners && !row->map->kind->appended));
+    if (in_parts && select_changes(row, PART_SENT, columns, &w)) {
+        struct state_entry *record = add_record(s, &w, batch != NULL ? batch->id : s->applied_index);
+        if (batch != NULL) {
+            state_tie(s, record); /* that keeps the record in the queue until the batch has ended */
+        }
     }
-    if (row == NULL || select_changes(row, false, columns, &w)) {
+    if (may_have_two_owners) {
+        w.detail = "not flushed before the failover: this may be for the old row, for a new one, or for both";
+    }
+    if (row == NULL || select_changes(row, in_parts ? PART_UNSENT : PART_ALL, columns, &w)) {
         add_record(s, &w, e->version + (s->applied_index << 32));
     }
 }

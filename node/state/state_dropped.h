@@ -43,7 +43,8 @@ struct value *dropped_value(const struct dropped_write *w, struct bytes record_k
 
 #define DROP_ALL_COLUMNS UINT64_MAX
 
-/* Record the unflushed writes of @e to the @columns (a mask), if it has any. The caller then removes them. */
+/* Record the unflushed writes of @e to the @columns (a mask), if it has any. The caller then removes them.
+ * What a batch in flight has gets a record of its own. So do sums in doubt that the old server has got. */
 void state_give_up(struct state *s, const struct state_entry *e, uint64_t columns, enum drop_reason reason,
     const char *detail);
 /* The batch of @e has committed. If its writes were given up meanwhile, take that record back: the batch has

@@ -76,7 +76,10 @@ APP_TEST(no_write_reaches_the_next_row_with_its_id)
     all_flushed(a);
     cache(a, "HSET customer:52 address bad", "1");
     quarantined(a, "customer:52", "23514 *");
+    app_pause_flush(a, true);
+    cache(a, "WB.ADD customer:50 credit 3", "OK");
     promote(a, "lagging", SIGN_UP("next"));
+    app_pause_flush(a, false);
     expect_only_the_old_customers_data(a);
     sql(a, "SELECT count(*) FROM customer WHERE id BETWEEN 50 AND 52 AND login = 'next'", "3");
     cache_on_each_node(a, "HMGET customer:50 address credit", "nil 0");
@@ -84,7 +87,9 @@ APP_TEST(no_write_reaches_the_next_row_with_its_id)
     cache(a, "HINCRBY customer:52 credit 1", "1");
     sql(a, "SELECT name FROM tag WHERE id = 50", "own");
     sql(a, "SELECT key FROM wb.dropped WHERE reason = 'in doubt' ORDER BY key COLLATE \"C\"",
-        "customer:50 customer:51 customer:52 {payments}:* {wishes:50}:bike");
+        "customer:50 customer:50 customer:51 customer:52 {payments}:* {wishes:50}:bike");
+    sql(a, "SELECT sums ->> 'credit', detail FROM wb.dropped WHERE key = 'customer:50' ORDER BY 1",
+        "100|sent before * 3|not flushed before *");
 }
 
 APP_TEST(no_row_is_inserted_above_the_sequence_although_no_batch_was_lost)

@@ -57,8 +57,8 @@ static void give_up_if_doubtful(struct state *s, struct state_entry *e, const st
     const struct map_field *field = find_doubtful_field(s, e, d->doubt);
     if (field != NULL) {
         char detail[STATE_FAULT_MESSAGE_MAX];
-        snprintf(detail, sizeof detail, "after a failover or a restore, its %s may mean another row",
-            field->def->name);
+        snprintf(detail, sizeof detail,
+            "sent before the failover: this is for the row that its %s meant then", field->def->name);
         state_give_up(s, e, DROP_ALL_COLUMNS, DROP_IN_DOUBT, detail);
         d->given_up(d->data, state_entry_key(e));
         state_forget_dirty(s, e);
