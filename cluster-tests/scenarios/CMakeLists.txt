@@ -127,6 +127,7 @@ foreach(name columns constraints dropped first_start large_members members merge
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
 wb_long(table_first_start_test)
+target_compile_definitions(table_reused_ids_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
 
 foreach(name additions_database additions_once additions_time_travel additions_upgrade events_memory shapes)
   wb_scenario(additions ${name} cluster_tables)

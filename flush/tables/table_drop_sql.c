@@ -46,6 +46,12 @@ static void put_sums(struct buf *out, const struct map *map)
             table_sql_literal(out, map->fields[i].def->name);
             buf_printf(out, ", r.%c%u", map->fields[i].merge->adds ? 's' : 'b', i);
         }
+        if (map->fields[i].merge->adds && map->fields[i].merge->bound != BOUND_NONE) {
+            buf_printf(out, ", concat('>', ");
+            table_sql_literal(out, map->fields[i].def->name);
+            buf_printf(
+                out, "), CASE WHEN r.b%u::numeric > greatest(r.s%u::numeric, 0) THEN r.b%u END", i, i, i);
+        }
     }
     buf_printf(out, "]))");
 }
@@ -66,7 +72,8 @@ void table_drop_sql(struct buf *out, const struct map *map, const char *schema, 
         put_sums(out, map);
     }
     if (!deletes && map->def->sql_expires != NULL) {
-        buf_printf(out, ", 'expires_at', CASE WHEN r.m & %" PRIu64 " <> 0 THEN r.e END", CHANGED_EXPIRY);
+        buf_printf(out, ", 'expires_at', CASE WHEN r.m & %" PRIu64 " <> 0 THEN coalesce(r.e, 'infinity') END",
+            CHANGED_EXPIRY);
     }
     buf_printf(out, "))) < 0");
 }

@@ -43,7 +43,8 @@ struct rescue {
     /* Keys of batches in flight that PostgreSQL had before the rescue. The report subtracts them from
      * rows_flushed. */
     uint64_t written_before;
-    uint64_t lost; /* see state.lost */
+    uint64_t records_before, given_up; /* state.records_made before the flush, and by it */
+    uint64_t lost;                     /* see state.lost */
     uint32_t lost_causes;
     bool any_log;
     uint64_t complete_ms; /* PostgreSQL has every write that was acknowledged before this time */
@@ -239,25 +240,31 @@ static const char *keys_were(uint64_t n)
 
 static void rescue_report_end(struct rescue *r)
 {
-    uint64_t written = 0;
+    uint64_t written = 0, records = 0;
     for (uint32_t i = 0; i < r->groups; i++) {
         struct group_info info;
         group_info(r->logs[i]->group, 0, &info);
         written += info.rows_flushed;
+        records += group_state(r->logs[i]->group)->records_made;
         r->lost += info.lost;
         r->lost_causes |= state_loss_causes(group_state(r->logs[i]->group));
         if (r->config->dry_run) {
             r->left += r->logs[i]->undecided;
         }
     }
+    r->given_up = records > r->records_before ? records - r->records_before : 0;
     if (r->config->dry_run) {
         printf("\nThis was a dry run: nothing was changed.\n");
     } else {
-        written -= r->written_before < written ? r->written_before : written;
+        written -= r->written_before + r->given_up < written ? r->written_before + r->given_up : written;
         printf("\n%" PRIu64 " %s written to PostgreSQL.\n", written, keys_were(written));
     }
     if (r->left > 0 && !r->config->dry_run) {
         printf("%" PRIu64 " %s NOT written: see %s.\n", r->left, keys_were(r->left), r->file_path);
+    }
+    if (r->given_up > 0) {
+        printf("Writes that are in doubt, or were given up: %" PRIu64 ". See the table wb.dropped.\n",
+            r->given_up);
     }
     if (r->lost > 0) {
         printf("%s %" PRIu64 " older rows are lost, because PostgreSQL went back in time.\n",
@@ -371,6 +378,7 @@ static bool rescue_load_group(struct rescue *r, uint32_t group)
     }
     rescue_log_destroy(other);
     r->logs[group] = fitting != NULL ? fitting : rescue_log_create_empty(&r->group);
+    r->records_before += group_state(r->logs[group]->group)->records_made;
     fflush(stdout);
     return ok;
 }
@@ -475,7 +483,7 @@ static int rescue_attempt(const struct rescue_config *config, struct servers *se
 
     int status = EXIT_FAILURE;
     if (rescue_take_steps(r)) {
-        status = r->left + r->lost > 0 ? RESCUE_EXIT_KEYS_LEFT : EXIT_SUCCESS;
+        status = r->left + r->lost + r->given_up > 0 ? RESCUE_EXIT_KEYS_LEFT : EXIT_SUCCESS;
     }
     if (r->on_left_server) {
         *servers = r->host.siblings.servers;

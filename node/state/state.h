@@ -185,7 +185,8 @@ struct state {
     uint32_t lost_causes; /* from level 6 on: bits of enum loss_cause */
     struct {
         uint64_t orphans, duplicates;
-    } discarded; /* from level 6 on: the rows that the `discards` of mappings have given up */
+    } discarded;           /* from level 6 on: the rows that the `discards` of mappings have given up */
+    uint64_t records_made; /* local: by state_give_up */
     struct sessions sessions;
     unsigned doubt_epoch : DOUBT_EPOCH_BITS; /* local: changes when a new leader doubts all copies */
     /* mapped tables: see state_rows.h */

@@ -62,6 +62,7 @@ static void record_add_fields(struct buf *out, const struct dropped_write *w)
     buf_printf(out, "}");
 }
 
+/* A counter of `nonnegative` that falls and rises again also has a least result. */
 static void record_add_sums(struct buf *out, const struct dropped_write *w)
 {
     buf_printf(out, ",\"sums\":{");
@@ -71,6 +72,14 @@ static void record_add_sums(struct buf *out, const struct dropped_write *w)
         char room[SUM_TEXT_BYTES];
         if (sum != NULL) {
             json_add_text(out, field->def->name, sum_print(field, sum, room));
+        }
+        if (sum != NULL && field->merge->adds && sum->bound_kind != BOUND_NONE &&
+            amount_compare(sum->bound, sum->added) > 0 &&
+            amount_compare(sum->bound, (struct amount){0}) > 0) {
+            struct buf name = {0};
+            buf_printf(&name, ">%s", field->def->name);
+            json_add_text(out, (const char *)name.data, sum_print_bound(field, sum, room));
+            buf_deinit(&name);
         }
     }
     buf_printf(out, "}");
@@ -94,13 +103,15 @@ struct value *dropped_value(const struct dropped_write *w, struct bytes record_k
 {
     struct buf json = {0};
     buf_printf(&json, "{\"dropped_at\":%" PRIu64 ",\"reason\":\"%s\",\"deleted\":%s", stamp_ms,
-        reason_words[w->reason], w->value == NULL ? "true" : "false");
+        reason_words[w->reason], w->value == NULL || w->remakes ? "true" : "false");
     json_add_text(&json, "id", record_key);
     json_add_text(&json, "key", w->key);
     if (w->detail != NULL) {
         json_add_text(&json, "detail", bytes_from_text(w->detail));
     }
-    if (w->expires_at_ms != 0 && (w->map == NULL || (w->changed_columns & CHANGED_EXPIRY) != 0)) {
+    bool sets_expiry =
+        w->map != NULL && w->map->def->sql_expires != NULL && (w->changed_columns & CHANGED_EXPIRY) != 0;
+    if (w->value != NULL && (sets_expiry || (w->map == NULL && w->expires_at_ms != 0))) {
         buf_printf(&json, ",\"expires_at\":%" PRIu64, w->expires_at_ms);
     }
     if (w->map != NULL) {
@@ -143,6 +154,8 @@ static bool select_changes(
         columns &= ~CHANGED_MADE; /* the other fields of the copy are only defaults */
     }
     w->changed_columns = changed & columns;
+    w->remakes = (w->changed_columns & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED &&
+                 map->field_bits != 0 && (state_row_follows_delete(row) || state_row_deletes_again(row));
     if (part == PART_SENT) {
         state_row_sent_sums(row, &w->sums);
     } else {
@@ -158,6 +171,7 @@ static struct state_entry *add_record(struct state *s, const struct dropped_writ
     struct inner_key room;
     struct bytes key = dropped_key(w->key, serial, &room);
     state_apply_write(s, 0, key, VALUE_STRING, dropped_value(w, key, s->stamp_ms), 0);
+    s->records_made++;
     return state_find(s, key);
 }
 

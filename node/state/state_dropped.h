@@ -31,6 +31,7 @@ struct dropped_write {
     const struct map *map; /* NULL: a key of wb.entry */
     uint8_t type;
     const struct value *value; /* NULL: a delete */
+    bool remakes;              /* the value follows a delete of its row */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped key */
     struct sums sums;         /* likewise */

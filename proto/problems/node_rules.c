@@ -352,7 +352,7 @@ static void rule_ids_in_doubt(const struct survey *s, struct problems *out)
         return;
     }
     struct problem *p = problem_add(out, PROBLEM_IDS_IN_DOUBT, s, 0);
-    buf_printf(&p->title, "an operator must decide on %s from before a failover",
+    buf_printf(&p->title, "an operator must decide on %s from the time of a failover",
         phrase_count(most->in_doubt, "write").s);
     buf_printf(&p->text, "A sequence went back, and may have given the same ids to other rows.");
     buf_printf(&p->todo,

@@ -122,7 +122,7 @@ groups:
         expr: max by (job) (wbcache_in_doubt_writes) > 0
         labels: {severity: critical, problem: ids-in-doubt}
         annotations:
-          summary: "Writes from before a failover whose ids other rows may have: {{ $value }}"
+          summary: "Writes from the time of a failover whose ids other rows may have: {{ $value }}"
           description: >-
             Apply or delete the rows of SELECT * FROM wb.dropped WHERE reason = 'in doubt'. See
             docs/operate/backup.md#ids-in-doubt.

@@ -196,9 +196,9 @@ static void rescue(struct shapes *s)
         output, sizeof output);
     say("%s", output);
     shapes_expect_rows(s);
-    say("the rescue gives up nothing: orphans and duplicates are in its file, and no other row is");
+    say("the rescue gives up nothing: its file has orphans, duplicates and missing rows, and no others");
     assert_int_equal(code, 4);
-    code = program_run(WORDS("grep", "-vE", "foreign key|unique constraint",
+    code = program_run(WORDS("grep", "-vE", "foreign key|unique constraint|row is missing",
                            TEXT("%s/node-1/not-written.jsonl", a->cluster->dir)),
         output, sizeof output);
     assert_string_equal(output, "");

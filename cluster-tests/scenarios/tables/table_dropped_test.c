@@ -1,7 +1,11 @@
 /* An acknowledged write that does not reach its row is in wb.dropped, and only what is at fault is given up. */
 #include "cluster-tests/harness/tables/app.h"
 
+#include <pthread.h>
+#include <stdatomic.h>
 #include <string.h>
+
+#include "cluster-tests/harness/group_sums.h"
 
 static int dropped_setup(void **state)
 {
@@ -149,19 +153,59 @@ DROPPED_TEST(an_index_on_an_expression_makes_duplicates_too)
     append_behind_the_sequence(*state, "lower(request)");
 }
 
-DROPPED_TEST(a_stale_reference_does_not_cost_a_living_row_its_counts)
+static void map_threads(struct app *a)
 {
-    struct app *a = *state;
     app_change(a,
         JOBS "CREATE TABLE thread (id int PRIMARY KEY, title text, views int DEFAULT 0,"
              " latest int REFERENCES job); INSERT INTO thread VALUES (1, 'a', 100, 1);"
              "SELECT wb.map('thread:<id>', 'thread', adds => '{views}', fields => '{title, latest}',"
              " discards => '{orphans}')");
+}
+
+DROPPED_TEST(a_stale_reference_does_not_cost_a_living_row_its_counts)
+{
+    struct app *a = *state;
+    map_threads(a);
     cache(a, "WB.ADD thread:1 latest 9 views 15 title b", "OK");
     cache(a, "HSET thread:2 latest 9 title c", "2");
-    recorded(a, "thread:1 orphan {id: 1, latest: 9}; thread:2 orphan {id: 2, title: c, latest: 9};");
+    cache(a, "HINCRBY thread:2 views 1", "1");
+    recorded(
+        a, "thread:1 orphan {id: 1, latest: 9}; thread:2 orphan {id: 2, title: c, latest: 9} +{views: 1};");
     sql(a, "SELECT * FROM thread", "1|b|115|1");
     cache(a, "HMGET thread:1 views latest", "115 1");
+}
+
+struct viewer {
+    struct wbcache *cache;
+    atomic_bool stops;
+    unsigned views;
+};
+
+static void *count_views(void *data)
+{
+    struct viewer *v = data;
+    int64_t sum;
+    while (!v->stops && wbcache_hincr(v->cache, "thread:1", 8, "views", 5, 1, &sum, NULL) == WBCACHE_OK) {
+        v->views++;
+    }
+    return NULL;
+}
+
+DROPPED_TEST(a_row_that_is_written_all_the_time_loses_its_stale_reference_too)
+{
+    struct app *a = *state;
+    map_threads(a);
+    static struct viewer viewer;
+    viewer.cache = cluster_open_cache(a->cluster, APP_WAIT_MS);
+    pthread_t thread;
+    cache(a, "HSET thread:1 latest 9", "0");
+    assert_int_equal(pthread_create(&thread, NULL, count_views, &viewer), 0);
+    sql_soon(a, "SELECT views > 100 FROM thread", "t");
+    viewer.stops = true;
+    pthread_join(thread, NULL);
+    wbcache_close(viewer.cache);
+    recorded(a, "thread:1 orphan {id: 1, latest: 9};");
+    sql(a, "SELECT views - 100 FROM thread", TEXT("%u", viewer.views));
 }
 
 DROPPED_TEST(the_children_of_a_parent_that_was_never_inserted_do_not_join_the_next)
@@ -180,13 +224,48 @@ DROPPED_TEST(the_children_of_a_parent_that_was_never_inserted_do_not_join_the_ne
     cache_soon(a, "SMEMBERS {job:7}:labels", "both");
 }
 
-static bool key_is_dropped(struct cluster *c, void *data)
+static bool quarantine_is_dropped(struct cluster *c, void *data)
 {
-    (void)c;
     const struct app *a = data;
-    uint64_t n = 0;
-    wbcache_quarantine_drop(a->library, &(struct wbcache_key){"job:1", strlen("job:1")}, 1, &n);
-    return n == 1;
+    for (unsigned id = 1; id <= 4; id++) {
+        const char *key = TEXT("job:%u", id);
+        wbcache_quarantine_drop(a->library, &(struct wbcache_key){key, strlen(key)}, 1, NULL);
+    }
+    struct group_sums sums;
+    return group_sums(c, &sums) && sums.dirty + sums.quarantined == 0;
+}
+
+DROPPED_TEST(a_record_that_is_written_after_all_does_what_its_flush_would_have_done)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE job (id int PRIMARY KEY, name text, steps int DEFAULT 1, seen timestamptz, until timestamptz,"
+        " other text, at timestamp DEFAULT now());"
+        "INSERT INTO job SELECT i, 'a', 2, NULL, '2999-01-01', 'x', NULL FROM generate_series(1, 3) AS i;"
+        "CREATE TABLE twin (LIKE job INCLUDING ALL); INSERT INTO twin TABLE job;"
+        "ALTER TABLE job ADD CONSTRAINT never CHECK (false) NOT VALID;"
+        "SELECT wb.map(t || ':<id>', t::regclass, fields => '{name, seen}', nonnegative => '{steps}',"
+        " from_zero => '{steps}', expires => 'until', time_zone => 'Asia/Tokyo') FROM unnest('{job, twin}'::text[]) t");
+    app_pause_flush(a, true);
+    for (const char *const *table = WORDS("job", "twin"); *table != NULL; table++) {
+        cache(a, TEXT("PERSIST %s:1", *table), "1");
+        cache(a, TEXT("HINCRBY %s:2 steps -5", *table), "0");
+        cache(a, TEXT("HINCRBY %s:2 steps 1", *table), "1");
+        cache(a, TEXT("DEL %s:3", *table), "1");
+        cache(a, TEXT("HSET %s:3 name it's", *table), "1");
+        cache(a, TEXT("HSET %s:4 seen 2030-01-01T10:00", *table), "1");
+    }
+    app_pause_flush(a, false);
+    cluster_wait(a->cluster, "the keys are dropped", APP_WAIT_MS, quarantine_is_dropped, a);
+    sql(a, "ALTER TABLE job DROP CONSTRAINT never", "");
+    for (unsigned id = 1; id <= 4; id++) {
+        sql(a, TEXT("SELECT wb.dropped_sql(d) FROM wb.dropped AS d WHERE key = 'job:%u'", id), "SET *");
+        sql(a, TEXT("%s", a->answer), "");
+    }
+    static const char columns[] = "id, name, steps, seen, until, other, at > now() + interval '8h'";
+    sql(a, TEXT("SELECT %s FROM twin ORDER BY id", columns), "1|a|2|NULL|NULL|x|NULL 2|a|1|*|t");
+    sql(a, TEXT("SELECT %s FROM job ORDER BY id", columns), TEXT("%s", a->answer));
+    recorded(a, "");
 }
 
 DROPPED_TEST(a_drop_from_the_quarantine_is_recorded_with_its_error)
@@ -194,7 +273,7 @@ DROPPED_TEST(a_drop_from_the_quarantine_is_recorded_with_its_error)
     struct app *a = *state;
     app_change(a, JOBS "ALTER TABLE job ADD CONSTRAINT few CHECK (steps < 10);" MAP_JOBS(""));
     cache(a, "WB.ADD job:1 steps 11 name it's", "OK");
-    cluster_wait(a->cluster, "the key is dropped", APP_WAIT_MS, key_is_dropped, a);
+    cluster_wait(a->cluster, "the key is dropped", APP_WAIT_MS, quarantine_is_dropped, a);
     recorded(a, "job:1 operator {id: 1, name: it's} +{steps: 11};");
     sql(a, "SELECT detail FROM wb.dropped", "*\"few\"");
 }
@@ -223,6 +302,7 @@ DROPPED_TEST(unmap_records_what_has_not_reached_the_table)
     struct app *a = *state;
     change_the_mapping_of_dirty_rows(a, "SELECT wb.unmap('job:<id>')");
     recorded(a, "job:1 mapping {id: 1, name: x} +{best: 3, steps: 5}; job:2 mapping DEL {id: 2};");
+    sql(a, "SELECT wb.dropped_sql(d) FROM wb.dropped AS d LIMIT 1", "SELECT * AS write_by_hand");
 }
 
 DROPPED_TEST(the_record_is_bounded_but_its_counts_and_doubts_stay)

@@ -2,8 +2,10 @@
 #include "cluster-tests/harness/tables/app.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "cluster-tests/harness/postgres/pg_copy.h"
+#include "cluster-tests/harness/program.h"
 
 #define SIGN_UP(who) "INSERT INTO customer (login) SELECT '" who "' FROM generate_series(1, 60)"
 #define LAST_MARK    "SELECT unused FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1"
@@ -25,8 +27,7 @@ static void map_customers(struct app *a)
     sql_soon(a, LAST_MARK, "*\"after\": 1,*");
 }
 
-/* Run @statement on the promoted @standby before the nodes can connect. */
-static void promote(struct app *a, const char *standby, const char *statement)
+static void start_standby(struct app *a, const char *standby)
 {
     struct cluster *c = a->cluster;
     cluster_pg_stop(c, true);
@@ -35,6 +36,13 @@ static void promote(struct app *a, const char *standby, const char *statement)
     assert_true(signal != NULL && fclose(signal) == 0);
     cluster_pg_start(c);
     app_reconnect(a);
+}
+
+/* Run @statement on the promoted @standby before the nodes can connect. */
+static void promote(struct app *a, const char *standby, const char *statement)
+{
+    struct cluster *c = a->cluster;
+    start_standby(a, standby);
     for (unsigned node = 1; node <= c->nodes; node++) {
         cluster_pause(c, node);
     }
@@ -115,6 +123,21 @@ APP_TEST(no_row_is_inserted_above_the_sequence_although_no_batch_was_lost)
         "5|t");
 }
 
+APP_TEST(fewer_rights_only_widen_the_doubt)
+{
+    struct app *a = *state;
+    static const char after[] =
+        "SET LOCAL ROLE reader; SELECT after FROM wb.map_unused_ids('customer_id_seq', "
+        "'customer', 'id', wb.map_may_probe('customer', 'id', 'reader'::regrole))";
+    map_customers(a);
+    sql(a,
+        "CREATE ROLE reader; GRANT USAGE ON SCHEMA wb, public TO reader; SELECT setval('customer_id_seq', 9)",
+        "9");
+    sql(a, after, "-9223372036854775807");
+    sql(a, TEXT("GRANT SELECT (id) ON customer TO reader; %s", after), "1");
+    sql(a, TEXT("GRANT SELECT ON customer_id_seq TO reader; %s", after), "9");
+}
+
 APP_TEST(a_restart_puts_nothing_in_doubt)
 {
     struct app *a = *state;
@@ -125,6 +148,28 @@ APP_TEST(a_restart_puts_nothing_in_doubt)
     app_reconnect(a);
     all_flushed(a);
     sql(a, "SELECT credit, (SELECT count(*) FROM wb.dropped) FROM customer WHERE id = 500", "7|0");
+}
+
+/* The last test, as it ends the cluster. */
+APP_TEST(a_rescue_tells_of_the_ids_in_doubt)
+{
+    struct app *a = *state;
+    map_customers(a);
+    pg_copy_create(a->cluster, "last");
+    sql(a, SIGN_UP("lost"), "");
+    write_for(a, 50);
+    cluster_wait_caught_up(a->cluster, 1);
+    for (unsigned node = 1; node <= a->cluster->nodes; node++) {
+        cluster_kill(a->cluster, node);
+    }
+    start_standby(a, "last");
+    sql(a, "SELECT pg_promote()", "t");
+    sql(a, SIGN_UP("next"), "");
+    const char *config = TEXT("%s/node-1.conf", a->cluster->dir);
+    assert_int_equal(
+        program_run(WORDS(WBNODE, "--config", config, "--rescue"), a->answer, sizeof a->answer), 4);
+    assert_non_null(strstr(a->answer, "in doubt"));
+    sql(a, "SELECT sum(credit), (SELECT count(DISTINCT key) FROM wb.dropped) FROM customer", "0|3");
 }
 
 int main(int argc, char **argv)

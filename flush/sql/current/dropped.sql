@@ -65,7 +65,8 @@ BEGIN
     END;
     RETURN r || jsonb_build_object('id', encode(substr(sha256(p_record), 1, 16), 'hex'),
         'dropped_at', to_timestamp((r -> 'dropped_at')::numeric / 1000),
-        'expires_at', to_timestamp((r -> 'expires_at')::numeric / 1000));
+        'expires_at', CASE r ->> 'expires_at' WHEN '0' THEN 'infinity'
+                           ELSE to_timestamp((r -> 'expires_at')::numeric / 1000) END);
 END
 $$;
 

@@ -75,7 +75,7 @@ struct retry {
     bool woken;        /* a parent has arrived since the last refused attempt began */
     bool sent;         /* an attempt has begun since `woken` was set */
     bool chosen;       /* for the batch that is being put together */
-    bool given_up;     /* its last refusal is final, unless it was written since */
+    bool given_up;     /* its last refusal is final, as far as retry_is_given_up agrees */
 };
 
 struct retry_table {
@@ -339,6 +339,20 @@ static void retry_move(struct retry *r, struct list *due_in)
     }
 }
 
+/* May @r be discarded with its writes up to @version? A write since the refusal may have mended the row. But a
+ * hot row always has such writes, so they protect it only for a third of the wait more. */
+static bool retry_is_given_up(const struct quarantine_retries *rs, const struct retry *r, uint64_t version)
+{
+    const struct state_quarantine *q = r->q;
+    if (!r->given_up || !q->discardable || r->woken || r->attempts != q->attempts) {
+        return false;
+    }
+    return q->refused_version == version ||
+           (rs->context->state.level >= LEVEL_NARROW_DISCARDS && !q->retry_now && q->entry->has_value &&
+               q->refused_stamp_ms >= r->since_stamp_ms + retry_discard_wait_ms(rs) * 4 / 3 &&
+               group_stamp(rs->context) < q->refused_stamp_ms + SOON_MS);
+}
+
 /* Put @r into the list of due rows where it belongs now, or into none. */
 static void retry_schedule(struct quarantine_retries *rs, struct retry *r)
 {
@@ -347,8 +361,7 @@ static void retry_schedule(struct quarantine_retries *rs, struct retry *r)
         retry_move(r, NULL);
         return;
     }
-    if (r->given_up && r->q->discardable && !r->woken && r->attempts == r->q->attempts &&
-        r->q->refused_version == r->q->entry->version) {
+    if (retry_is_given_up(rs, r, r->q->entry->version)) {
         retry_move(r, &plan->given_up);
         return;
     }
@@ -728,8 +741,8 @@ enum status quarantine_retries_propose(struct quarantine_retries *rs, struct asi
 
 /* ---- Discards ---- */
 
-/* A write of a mapped key builds on the columns that earlier writes have changed. So a row with a pending
- * write stays, and no request is evaluated while the Discard is in flight. */
+/* A write of a mapped key builds on the columns that earlier writes have changed. So a row with a write in
+ * the open entry stays, and no request is evaluated while the Discard is in flight. */
 void quarantine_retries_discard(struct quarantine_retries *rs)
 {
     struct group_context *g = rs->context;
@@ -742,7 +755,10 @@ void quarantine_retries_discard(struct quarantine_retries *rs)
     for (struct retry *r;
         discard.n_keys < DISCARD_ROWS_MAX && (r = retry_first(rs, &rs->plan->given_up)) != NULL;) {
         struct bytes key = state_entry_key(r->q->entry);
-        if (overlay_find(&g->overlay, key) != NULL || r->waits) {
+        const struct pending_write *w = overlay_find(&g->overlay, key);
+        uint64_t version =
+            w != NULL ? state_version(&g->state, w->proposal->index, w->ordinal) : r->q->entry->version;
+        if ((w != NULL && w->proposal->index == 0) || r->waits || !retry_is_given_up(rs, r, version)) {
             r->given_up = false;
             retry_schedule(rs, r);
             continue;
@@ -751,7 +767,7 @@ void quarantine_retries_discard(struct quarantine_retries *rs)
         Wblog__ForgetKey *listed = list[discard.n_keys] = &keys[discard.n_keys];
         wblog__forget_key__init(listed);
         listed->key = pb_borrow(key);
-        listed->version = r->q->entry->version;
+        listed->version = version;
         discard.n_keys++;
     }
     if (discard.n_keys > 0 &&

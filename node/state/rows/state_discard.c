@@ -75,14 +75,17 @@ bool state_refusal_is_discardable(const struct state *s, const struct state_quar
 }
 
 /* The fields for which @row is refused, if its other changes can be written without them. Else 0. */
-static uint64_t find_fields_at_fault(const struct state_row *row, const char *message)
+static uint64_t find_fields_at_fault(const struct state *s, const struct state_row *row)
 {
-    const Wbmap__Constraint *violated = find_violated(row->map, message);
+    const struct state_quarantine *q = state_entry_quarantine(row->entry);
+    const Wbmap__Constraint *violated = find_violated(row->map, q->message);
     struct sums sums;
     state_row_sums(row, &sums);
-    bool is_new_row = (row->changed & CHANGED_NEW) != 0 || state_row_follows_delete(row) ||
-                      row->map->kind->appended ||
-                      ((row->changed & CHANGED_MADE) != 0 && sums.counters == 0 && row->past.flushed_us == 0);
+    /* A rewind lets all rows insert themselves. */
+    bool was_made = (row->changed & CHANGED_MADE) != 0 && state_entry_flushed(row->entry) == NULL &&
+                    q->dirty_stamp_ms > s->rewound_stamp_ms;
+    bool is_new_row = was_made || (row->changed & CHANGED_NEW) != 0 || state_row_follows_delete(row) ||
+                      row->map->kind->appended;
     if (violated == NULL || is_new_row || (row->changed & CHANGED_UNCHECKED) != 0 ||
         row->map->kind->row_type == VALUE_STRING) {
         return 0;
@@ -110,7 +113,7 @@ bool state_apply_discard(struct state *s, struct bytes key, uint64_t version)
         reason = DROP_DUPLICATE;
         s->discarded.duplicates++;
     }
-    uint64_t fields = s->level >= LEVEL_NARROW_DISCARDS ? find_fields_at_fault(row, q->message) : 0;
+    uint64_t fields = s->level >= LEVEL_NARROW_DISCARDS ? find_fields_at_fault(s, row) : 0;
     if (fields != 0 && state_quarantine_drop_fields(s, e, fields, reason)) {
         row->changed &= ~(CHANGED_MADE | CHANGED_BARE); /* a new row would be incomplete without the fields */
         return true;
@@ -143,6 +146,15 @@ static bool row_depends_on(const struct state_row *row, const Wbmap__Reference *
     return row->map->def->cascades;
 }
 
+/* A transaction that makes the @parent and deletes it logs one write, in the place of the first. */
+static bool child_precedes_delete(
+    const struct state *s, const struct state_entry *child, const struct state_entry *parent)
+{
+    return child->version < parent->version ||
+           (state_entry_written(s, child) == state_entry_written(s, parent) && parent->tied_batched &&
+               (state_entry_row(parent)->batched & (CHANGED_MADE | CHANGED_BARE)) != 0);
+}
+
 static bool orphan_is_outlived(
     const struct state *s, const struct state_entry *e, const struct state_batch *b, struct buf *key)
 {
@@ -156,7 +168,7 @@ static bool orphan_is_outlived(
     for (size_t i = 0; i < row->map->def->n_references; i++) {
         const struct state_entry *parent =
             map_parent_key(row->map, i, texts, key) ? state_find(s, buf_bytes(key)) : NULL;
-        if (entry_ends_parent(parent, b) && state_entry_written(s, e) <= state_entry_written(s, parent) &&
+        if (entry_ends_parent(parent, b) && child_precedes_delete(s, e, parent) &&
             row_depends_on(row, row->map->def->references[i])) {
             return true;
         }

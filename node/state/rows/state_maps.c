@@ -324,7 +324,7 @@ static void entry_remap(struct state *s, struct state_entry *e)
             state_unretain_lost(s, e);
         }
         if (!e->has_value) {
-            state_give_up(s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "the key has got another table");
+            state_give_up(s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "the key has left the table of this delete");
         } else if (to == NULL && (e->pin->row->changed & CHANGED_UNCHECKED) == 0) {
             state_give_up(
                 s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "unmapped: the write is in table entry instead");

@@ -55,7 +55,7 @@ $$;
 
 -- The ids between `after` and `before` are still to be given out. A row above the sequence ends the range:
 -- there the application chooses ids itself. Without a right on the sequence, the highest id stands in for it;
--- without that either, the range is empty. STABLE keeps rows out of sight that get their ids meanwhile.
+-- without that either, any id may be. STABLE keeps rows out of sight that get their ids meanwhile.
 CREATE OR REPLACE FUNCTION wb.map_unused_ids(p_sequence regclass, p_home regclass, p_column name,
     p_may_probe boolean, OUT after bigint, OUT before bigint)
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET row_security = on AS $$
@@ -65,7 +65,7 @@ BEGIN
     IF has_sequence_privilege(p_sequence, 'SELECT, USAGE') THEN
         after := pg_sequence_last_value(p_sequence);
     ELSIF NOT p_may_probe THEN
-        after := highest;
+        after := -highest;
     END IF;
     IF after IS NULL AND has_sequence_privilege(p_sequence, 'SELECT') AND p_may_probe THEN
         EXECUTE format('SELECT last_value - 1 FROM %s', p_sequence) INTO after; -- new, or after RESTART

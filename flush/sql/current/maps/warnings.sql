@@ -79,7 +79,7 @@ SELECT format('ids written by the cache do not advance %s: inserts by others can
   FROM unnest(t.columns) AS c
  WHERE m.creates AND NOT m.appends AND c.role = 'key' AND (c.identity OR c.sql_default ^@ 'nextval(')
 UNION ALL
-SELECT DISTINCT format('after a failover, a write could reach another row of %s that has got its id: '
+SELECT DISTINCT format('after a failover, all unflushed writes with an id of %s would be in doubt: '
            'GRANT SELECT ON SEQUENCE %s TO %s', q.home, q.sequence, nodes)
   FROM generate_subscripts(m.columns, 1) AS i, wb.map_sequence(m, i) AS q, wb.map_home()
  WHERE NOT has_sequence_privilege(nodes, q.sequence, 'SELECT, USAGE')
