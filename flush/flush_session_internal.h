@@ -41,8 +41,8 @@ void session_propose_faults(struct flush_session *s);
 /* Set limits.lock_met if @error suggests that another application holds a lock. Returns true if the error
  * does not count as a failure, because the next batch will set the locked rows aside. */
 bool session_meet_lock(struct flush_session *s, const struct flush_error *error);
-/* Is @sqlstate that of an addition whose row is missing? That is no failure. More are likely to follow, and an
- * isolating batch reports them without an error. */
+/* Is @sqlstate that of an addition whose row is missing? That is no failure. More are likely to follow, and
+ * an isolating batch reports them without an error. */
 bool session_meet_missing_row(struct flush_session *s, const char *sqlstate);
 void session_on_timed(void *data, uint32_t rows, int64_t held_us);
 /* A batch failed: adapt the limits of the next ones. */

@@ -1,9 +1,9 @@
 /* The ids that sequences may give out a second time. Pure.
  *
- * A failover can lose the newest rows of a table together with the advance of its sequence. The next rows then
- * get the same ids. So each heartbeat stores a *mark* in the database: the range of ids that each sequence
- * has not given out yet. The mark is later in the WAL than the advance that it has seen. Whichever mark
- * survives, the ids below its range therefore keep their meaning, and those in the range are in doubt.
+ * A failover can lose the newest rows of a table together with the advance of its sequence. The next rows
+ * then get the same ids. So each heartbeat stores a *mark* in the database: the range of ids that each
+ * sequence has not given out yet. The mark is later in the WAL than the advance that it has seen. Whichever
+ * mark survives, the ids below its range therefore keep their meaning, and those in the range are in doubt.
  *
  * There is a mark for each *incarnation* (flush.h), because groups notice a failover at different times: one
  * must not overwrite the mark that another still needs. A *site* is a database on a timeline of a server;

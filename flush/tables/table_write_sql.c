@@ -1,8 +1,4 @@
-/* In the statements, t is the application's table and r is the set of rows that were sent. The columns of r
- * are: n, the row's place; m, the mask of changed columns; cN, the text of field N; sN and bN, the amount and
- * the bound of its sum; e, the expiry, or the time of an event; made, the time for `created`; v, the version.
- * Columns are qualified wherever t is visible, so that no column of the application can be mistaken for a
- * column of r. */
+/* table_value_sql.h explains the names t and r, which all statements use. */
 #include "flush/tables/table_write_sql.h"
 
 #include <inttypes.h>
@@ -13,60 +9,16 @@
 #include "flush/pg/pg_array.h"
 #include "flush/tables/table_drop_sql.h"
 #include "flush/tables/table_sql.h"
+#include "flush/tables/table_value_sql.h"
 #include "proto/maps/map_types.h"
 
 #define EXACT_ROWS         "SELECT n FROM done WHERE exact"
-#define CREATED_AT         "coalesce(r.made, now())"
 #define SOME_ROWS_NOT_DONE "(SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
 
 /* Each item of a list is written with ", " after it. Remove that separator after the last item. */
 static void end_list(struct buf *out)
 {
     out->len -= strlen(", ");
-}
-
-/* The expression for the text of a field in r. */
-struct sent {
-    char text[96];
-};
-
-static struct sent sent_field(uint32_t i)
-{
-    struct sent sent;
-    snprintf(sent.text, sizeof sent.text, "r.c%u", i);
-    return sent;
-}
-
-/* The expression @value, or NULL if the row is bare and @bit is not among its changed columns. Only the
- * statements of mappings with counters know bare rows. */
-static struct sent sent_unless_bare(const struct map *map, uint64_t bit, const char *value)
-{
-    struct sent sent;
-    if (map->sum_bits == 0) {
-        snprintf(sent.text, sizeof sent.text, "%.16s", value);
-    } else {
-        snprintf(sent.text, sizeof sent.text,
-            "CASE WHEN r.m & %" PRIu64 "::int8 <> %" PRIu64 " THEN %.16s END", bit | TABLE_WRITE_BARE,
-            TABLE_WRITE_BARE, value);
-    }
-    return sent;
-}
-
-/* The text that a new row takes from the copy for field @i, which is not of the key. */
-static struct sent sent_for_new_row(const struct map *map, uint32_t i)
-{
-    return sent_unless_bare(map, map->fields[i].bit, sent_field(i).text);
-}
-
-static bool has_sums(const struct map *map, uint32_t i)
-{
-    return merge_has_sums(map->fields[i].merge);
-}
-
-/* Append the condition that r has a sum for field @i. */
-static void put_has_sum(struct buf *out, const struct map *map, uint32_t i)
-{
-    buf_printf(out, "r.%c%u IS NOT NULL", map->fields[i].merge->adds ? 's' : 'b', i);
 }
 
 uint32_t table_write_field_type(const struct map_field *field)
@@ -104,9 +56,6 @@ bool table_write_needs_bitmap_scan(const struct map *map)
 
 /* ---- Parts of several statements ---- */
 
-/* How the fields with table_write_is_integer, and their amounts, are sent, and what they are in r. */
-enum integers { INTEGERS_TEXT, INTEGERS_INT8, INTEGERS_INT8_TO_TEXT };
-
 /* Append the column of r whose name is @letter and @i, from the array in parameter @param. */
 static void put_array(
     struct buf *out, uint32_t param, uint32_t type, enum integers integers, char letter, uint32_t i)
@@ -119,11 +68,6 @@ static void put_array(
         integers == INTEGERS_INT8_TO_TEXT ? "::text" : "", letter, i);
 }
 
-static enum integers integers_of(const struct map_field *field, enum integers integers)
-{
-    return table_write_is_integer(field) ? integers : INTEGERS_TEXT;
-}
-
 /* Append the columns of r for the first @n fields, whose arrays begin at parameter @param. Returns the number
  * of the next parameter. */
 static uint32_t put_field_arrays(
@@ -131,7 +75,7 @@ static uint32_t put_field_arrays(
 {
     for (uint32_t i = 0; i < n; i++) {
         const struct map_field *field = &map->fields[i];
-        put_array(out, param++, table_write_field_type(field), integers_of(field, integers), 'c', i);
+        put_array(out, param++, table_write_field_type(field), table_value_integers(field, integers), 'c', i);
     }
     return param;
 }
@@ -148,7 +92,7 @@ static void put_sent_rows(struct buf *out, const struct map *map, bool deletes, 
     }
     for (uint32_t i = map->n_keys; i < map->n_fields && !deletes; i++) {
         if (map->fields[i].merge->adds) {
-            put_array(out, param++, PG_OID_TEXT, integers_of(&map->fields[i], integers), 's', i);
+            put_array(out, param++, PG_OID_TEXT, table_value_integers(&map->fields[i], integers), 's', i);
         }
         if (map->fields[i].merge->bound != BOUND_NONE) {
             put_array(out, param++, PG_OID_TEXT, INTEGERS_TEXT, 'b', i);
@@ -179,7 +123,7 @@ static void put_key_matches(struct buf *out, const struct map *map)
     bool any = !table_write_needs_bitmap_scan(map);
     for (uint32_t i = 0; i < map->n_keys; i++) {
         buf_printf(out, "%s", i == 0 ? "" : " AND ");
-        table_sql_key_matches(out, map->fields[i].def, sent_field(i).text, any);
+        table_sql_key_matches(out, map->fields[i].def, table_value_sent(i).text, any);
     }
 }
 
@@ -235,40 +179,6 @@ static char *put_result_end(struct buf *out)
 
 /* ---- Writes ---- */
 
-static bool is_among(const char *column, char *const *columns, size_t n)
-{
-    for (size_t i = 0; i < n; i++) {
-        if (strcmp(columns[i], column) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_column(const Wbmap__Field *field, const char *column)
-{
-    return column != NULL && strcmp(field->sql_column, column) == 0;
-}
-
-/* Return the SQL expression that is stored if @field is sent as NULL, or NULL if the field has no default. */
-static const char *field_default(const struct map *map, const Wbmap__Field *field)
-{
-    const Wbmap__Map *def = map->def;
-    bool is_value_field = map_value_field(map) != NULL && map_value_field(map)->def == field;
-    if (is_column(field, def->sql_created)) {
-        return CREATED_AT;
-    }
-    if (is_among(field->sql_column, def->sql_clocks, def->n_sql_clocks)) {
-        return "now()";
-    }
-    if (is_among(field->sql_column, def->sql_zeroed, def->n_sql_zeroed) ||
-        (field->adds && map->kind->counts_from_zero && is_value_field) ||
-        (field->adds && field->not_null && field->sql_default == NULL)) {
-        return "0";
-    }
-    return field->sql_default;
-}
-
 static bool is_field(const Wbmap__Map *def, const char *column)
 {
     for (size_t i = 0; i < def->n_fields; i++) {
@@ -277,114 +187,6 @@ static bool is_field(const Wbmap__Map *def, const char *column)
         }
     }
     return false;
-}
-
-/* Whether @field must be converted by a function that runs in UTC, because the mapping's time zone could
- * change the field's text or its meaning. */
-static bool needs_utc(const Wbmap__Map *def, const Wbmap__Field *field)
-{
-    switch (field->type_oid) {
-    case MAP_TYPE_TIMESTAMPTZ:
-    case MAP_TYPE_TIMESTAMPTZ_ARRAY:
-    case MAP_TYPE_TIMETZ:
-    case MAP_TYPE_TIMETZ_ARRAY:
-    case MAP_TYPE_TSTZRANGE:
-    case MAP_TYPE_TSTZRANGE_ARRAY:
-    case MAP_TYPE_TSTZMULTIRANGE:
-    case MAP_TYPE_TSTZMULTIRANGE_ARRAY:
-        return def->time_zone != NULL;
-    default: /* a type of the application may contain one of the types above */
-        return def->time_zone != NULL && field->type_oid >= MAP_TYPE_BUILT_IN_END &&
-               field->role != WBMAP__FIELD__ROLE__KEY;
-    }
-}
-
-/* Append the value to store for the @text of field @i, which is not of the key; with @or_default, its default
- * replaces NULL. The cast is to the type without its length, because a cast to varchar(n) would truncate
- * silently. The assignment to the column then checks the length. */
-static void put_value(
-    struct buf *out, const struct map *map, const char *schema, uint32_t i, const char *text, bool or_default)
-{
-    const Wbmap__Field *def = map->fields[i].def;
-    const char *otherwise = or_default ? field_default(map, def) : NULL;
-    buf_printf(out, "%s", otherwise != NULL ? "coalesce(" : "");
-    if (needs_utc(map->def, def)) {
-        buf_printf(out, "%s.map_from_utc_text(%s, NULL::%s)", schema, text, def->sql_type);
-    } else {
-        buf_printf(out, "%s::%s", text, def->sql_type);
-    }
-    if (otherwise != NULL) {
-        buf_printf(out, ", (%s)::%s)", otherwise, def->sql_type);
-    }
-}
-
-/* Append the value @old plus the amount of counter @i, within its bound, calculated in @type. */
-static void put_plus_amount(
-    struct buf *out, const struct map *map, uint32_t i, const char *old, const char *type)
-{
-    const struct map_field *field = &map->fields[i];
-    if (field->merge->bound == BOUND_NONE) {
-        buf_printf(out, "(%s::%s + r.s%u::%s)", old, type, i, type);
-    } else {
-        buf_printf(out, "greatest(%s::%s + r.s%u::%s, r.b%u::%s)", old, type, i, type, i, type);
-    }
-    buf_printf(out, "::%s", field->def->sql_type);
-}
-
-/* Append the result of the sum of field @i for a value, which is @prefix followed by @base. A counter counts
- * NULL as 0, and only its result has to fit the column. So an amount that may be too long for an int8 is
- * added as a numeric, which is slower. */
-static void put_summed(struct buf *out, const struct map *map, uint32_t i, const char *prefix,
-    const char *base, enum integers integers)
-{
-    const struct map_merge *merge = map->fields[i].merge;
-    const Wbmap__Field *def = map->fields[i].def;
-    if (merge_compares(merge)) {
-        buf_printf(out, "%s((%s%s)::%s, r.b%u::%s)", merge->bound == BOUND_AT_LEAST ? "greatest" : "least",
-            prefix, base, def->sql_type, i, def->sql_type);
-        return;
-    }
-    struct buf text = {0};
-    buf_printf(&text, "coalesce((%s%s)::%s, 0)", prefix, base, def->sql_type);
-    const char *old = (const char *)text.data;
-    if (def->type_oid == MAP_TYPE_FLOAT4 || def->type_oid == MAP_TYPE_FLOAT8) {
-        put_plus_amount(out, map, i, old, "float8");
-    } else if (def->type_oid == MAP_TYPE_NUMERIC) {
-        put_plus_amount(out, map, i, old, "numeric");
-    } else if (integers_of(&map->fields[i], integers) == INTEGERS_INT8) {
-        put_plus_amount(out, map, i, old, "int8");
-    } else {
-        buf_printf(out, "CASE WHEN octet_length(r.s%u) <= %d THEN ", i, TABLE_WRITE_INT8_AMOUNT_BYTES);
-        put_plus_amount(out, map, i, old, "int8");
-        buf_printf(out, " ELSE ");
-        put_plus_amount(out, map, i, old, "numeric");
-        buf_printf(out, " END");
-    }
-    buf_deinit(&text);
-}
-
-/* Append the value of field @i in a row that is inserted or revived. A bound replaces the default. */
-static void put_new_value(struct buf *out, const struct map *map, const char *schema, uint32_t i)
-{
-    const Wbmap__Field *def = map->fields[i].def;
-    if (i < map->n_keys) {
-        table_sql_key_value(out, def, sent_field(i).text);
-    } else if (has_sums(map, i)) {
-        const char *initial = field_default(map, def) != NULL ? field_default(map, def) : "NULL";
-        buf_printf(out, "CASE WHEN ");
-        put_has_sum(out, map, i);
-        buf_printf(out, " THEN ");
-        put_summed(out, map, i, "", def->adds ? initial : "NULL", INTEGERS_TEXT);
-        buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0 THEN ", map->fields[i].bit);
-        put_value(out, map, schema, i, sent_field(i).text, true);
-        if (!def->adds) { /* after a rewind, the copy may be all that is left of the row */
-            buf_printf(out, " WHEN r.m & %" PRIu64 " = 0 THEN ", TABLE_WRITE_BARE);
-            put_value(out, map, schema, i, sent_field(i).text, true);
-        }
-        buf_printf(out, " ELSE (%s)::%s END", initial, def->sql_type);
-    } else {
-        put_value(out, map, schema, i, sent_for_new_row(map, i).text, true);
-    }
 }
 
 /* Append the columns of t that a load reads, under the names that they have in r. The column that marks a
@@ -401,98 +203,6 @@ static void put_stored(struct buf *out, const struct map *map)
         }
     }
     end_list(out);
-}
-
-/* Append the @column of t that holds field @i, converted to the type in which that field is sent. */
-static void put_as_sent(
-    struct buf *out, const struct map *map, const char *schema, uint32_t i, const char *column)
-{
-    if (table_write_field_type(&map->fields[i]) != PG_OID_TEXT) {
-        buf_printf(out, "t.%s", column);
-        return;
-    }
-    if (needs_utc(map->def, map->fields[i].def)) {
-        buf_printf(out, "%s.map_to_utc_text(t.%s)", schema, column);
-    } else if (i < map->n_keys) {
-        table_sql_key_text(out, map->fields[i].def, column);
-    } else {
-        buf_printf(out, "t.%s::text", column);
-    }
-    buf_printf(out, " COLLATE \"C\"");
-}
-
-enum exact_form {
-    EXACT_TABLE,
-    EXACT_RENAMED, /* t has the column names of put_stored, and its key is already known to match */
-    EXACT_INT8,    /* r has INTEGERS_INT8 */
-};
-
-/* Append the condition that row t is exactly what was sent in r. */
-static void put_exact(struct buf *out, const struct map *map, const char *schema, enum exact_form form)
-{
-    const Wbmap__Map *def = map->def;
-    bool renamed = form == EXACT_RENAMED;
-    buf_printf(out, "r.m >= 0");
-    for (uint32_t i = renamed ? map->n_keys : 0; i < map->n_fields; i++) {
-        char name[16];
-        snprintf(name, sizeof name, "c%u", i);
-        const char *column = renamed ? name : map->fields[i].def->sql_column;
-        if (form == EXACT_INT8 && table_write_is_integer(&map->fields[i])) {
-            buf_printf(out, " AND coalesce(t.%s::int8 = r.%s, t.%s IS NULL AND r.%s IS NULL)", column, name,
-                column, name);
-            continue;
-        }
-        buf_printf(out, " AND coalesce(");
-        if (map->kind->columns == MAP_COLUMNS_SCORE && i == map->n_keys) {
-            table_sql_same_score(out, map->fields[i].def, column, sent_field(i).text);
-            buf_printf(out, ", false)");
-            continue;
-        }
-        put_as_sent(out, map, schema, i, column);
-        buf_printf(out, " = r.%s, ", name);
-        put_as_sent(out, map, schema, i, column);
-        buf_printf(out, " IS NULL AND r.%s IS NULL)", name);
-    }
-    if (def->sql_expires != NULL) {
-        buf_printf(out, " AND date_trunc('milliseconds', coalesce(");
-        table_sql_expiry(out, def, renamed ? "e" : def->sql_expires);
-        buf_printf(out, ", 'infinity')) = coalesce(r.e, 'infinity')");
-    }
-    if (def->sql_version != NULL) {
-        buf_printf(out, " AND t.%s = r.v", renamed ? "v" : def->sql_version);
-    }
-    if (def->sql_deleted != NULL) {
-        buf_printf(out, " AND t.%s IS NULL", renamed ? "d" : def->sql_deleted);
-    }
-}
-
-/* Append the DEFAULT of the expiry's column, or NULL if a row with that value would have expired already. */
-static void put_expiry_default(struct buf *out, const Wbmap__Map *def)
-{
-    const char *type = def->expires_type == MAP_TYPE_TIMESTAMP ? "timestamp" : "timestamptz";
-    buf_printf(out, "(SELECT t.e FROM (SELECT (%s)::%s AS e) AS t WHERE (", def->sql_expires_default,
-        def->expires_type == MAP_TYPE_INT8 ? "int8" : type);
-    table_sql_expiry(out, def, "e");
-    buf_printf(out, " <= now()) IS NOT TRUE)");
-}
-
-/* A key without an expiry gets the column's DEFAULT. If that is a time to live, PERSIST overrides it. */
-static void put_expiry_value(struct buf *out, const struct map *map)
-{
-    const Wbmap__Map *def = map->def;
-    buf_printf(out, "coalesce(");
-    table_sql_expiry_value(out, def, sent_unless_bare(map, CHANGED_EXPIRY, "r.e").text);
-    if (def->sql_expires_default != NULL) {
-        buf_printf(
-            out, ", CASE WHEN r.m & %" PRIu64 " = 0 THEN ", def->expires_by_default ? CHANGED_EXPIRY : 0);
-        put_expiry_default(out, def);
-        buf_printf(out, " END");
-    }
-    if (def->expires_not_null) {
-        buf_printf(out, ", ");
-        table_sql_expiry_value(out, def, "'infinity'::timestamptz");
-    }
-    buf_printf(out, ")");
 }
 
 /* Begin a WHEN clause that takes effect if @bit is among the changed columns, or if the row is marked as
@@ -520,24 +230,25 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
             continue;
         }
         buf_printf(out, "%s = CASE", field->def->sql_column);
-        if (def->sql_deleted != NULL && has_sums(map, i)) { /* a revived row counts anew */
+        if (def->sql_deleted != NULL &&
+            merge_has_sums(map->fields[i].merge)) { /* a revived row counts anew */
             buf_printf(out, " WHEN t.%s IS NOT NULL THEN ", def->sql_deleted);
-            put_new_value(out, map, schema, i);
+            table_value_of_new_row(out, map, schema, i);
         }
-        if (has_sums(map, i)) {
+        if (merge_has_sums(map->fields[i].merge)) {
             buf_printf(out, " WHEN ");
-            put_has_sum(out, map, i);
+            table_value_has_sum(out, map, i);
             buf_printf(out, " THEN ");
-            put_summed(out, map, i, "t.", field->def->sql_column, INTEGERS_TEXT);
+            table_value_summed(out, map, i, "t.", field->def->sql_column, INTEGERS_TEXT);
         }
         put_when_named(out, def, field->bit);
-        put_value(out, map, schema, i, sent_field(i).text, field->def->not_null);
+        table_value_of_text(out, map, schema, i, table_value_sent(i).text, field->def->not_null);
         buf_printf(out, " ELSE t.%s::%s END, ", field->def->sql_column, field->def->sql_type);
     }
     if (def->sql_expires != NULL) {
         buf_printf(out, "%s = CASE", def->sql_expires);
         put_when_named(out, def, CHANGED_EXPIRY);
-        put_expiry_value(out, map);
+        table_value_of_expiry(out, map);
         buf_printf(out, " ELSE t.%s END, ", def->sql_expires);
     }
     if (def->sql_deleted != NULL) {
@@ -571,7 +282,7 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
     put_assignments(&set, map, schema);
     if (set.len == 0) {
         buf_printf(out, ",\ndone AS (SELECT r.n, found.exact FROM r, LATERAL (SELECT ");
-        put_exact(out, map, schema, EXACT_TABLE);
+        table_value_is_exact(out, map, schema, EXACT_TABLE);
         buf_printf(out, " AS exact FROM %s AS t WHERE ", def->sql_table);
         put_key_matches(out, map);
         buf_printf(out, " OFFSET 0) AS found)");
@@ -591,7 +302,7 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
         put_live_row_matches(out, map);
     }
     buf_printf(out, "\nRETURNING r.n, ");
-    put_exact(out, map, schema, EXACT_TABLE);
+    table_value_is_exact(out, map, schema, EXACT_TABLE);
     buf_printf(out, " AS exact)");
 }
 
@@ -605,14 +316,14 @@ static void put_update_sums(struct buf *out, const struct map *map, const char *
         if (map->fields[i].bit == 0 || map->fields[i].merge->only_inserted) {
             continue;
         }
-        if (!has_sums(map, i)) {
+        if (!merge_has_sums(map->fields[i].merge)) {
             buf_printf(out, "%s = t.%s, ", def->sql_column, def->sql_column);
             continue;
         }
         buf_printf(out, "%s = CASE WHEN ", def->sql_column);
-        put_has_sum(out, map, i);
+        table_value_has_sum(out, map, i);
         buf_printf(out, " THEN ");
-        put_summed(out, map, i, "t.", def->sql_column, INTEGERS_INT8);
+        table_value_summed(out, map, i, "t.", def->sql_column, INTEGERS_INT8);
         buf_printf(out, " ELSE t.%s::%s END, ", def->sql_column, def->sql_type);
     }
     if (map->def->sql_expires != NULL) {
@@ -625,7 +336,7 @@ static void put_update_sums(struct buf *out, const struct map *map, const char *
     buf_printf(out, " AS r WHERE ");
     put_key_matches(out, map);
     buf_printf(out, "\nRETURNING r.n, ");
-    put_exact(out, map, schema, EXACT_INT8);
+    table_value_is_exact(out, map, schema, EXACT_INT8);
     buf_printf(out, " AS exact)");
 }
 
@@ -633,12 +344,13 @@ static bool is_inserted(const struct map *map, uint32_t i, bool with_identities)
 {
     const Wbmap__Field *field = map->fields[i].def;
     return !field->generated && (with_identities || i < map->n_keys || !field->identity) &&
-           !is_column(field, map->def->sql_expires) && !is_column(field, map->def->sql_version) &&
-           !is_column(field, map->def->sql_deleted);
+           !table_value_is_column(field, map->def->sql_expires) &&
+           !table_value_is_column(field, map->def->sql_version) &&
+           !table_value_is_column(field, map->def->sql_deleted);
 }
 
 /* Add @column and its @value to an INSERT. Do nothing if @column is NULL, or is a mapped field, whose value
- * comes from put_new_value. */
+ * comes from table_value_of_new_row. */
 static void put_filled(
     struct buf *columns, struct buf *values, const Wbmap__Map *def, const char *column, const char *value)
 {
@@ -658,13 +370,13 @@ static void put_insert_begin(struct buf *out, const struct map *map, const char 
     for (uint32_t i = 0; i < map->n_fields; i++) {
         if (is_inserted(map, i, with_identities)) {
             buf_printf(out, "%s, ", map->fields[i].def->sql_column);
-            put_new_value(&values, map, schema, i);
+            table_value_of_new_row(&values, map, schema, i);
             buf_printf(&values, ", ");
         }
     }
     if (def->sql_expires != NULL) {
         buf_printf(out, "%s, ", def->sql_expires);
-        put_expiry_value(&values, map);
+        table_value_of_expiry(&values, map);
         buf_printf(&values, ", ");
     }
     if (def->sql_version != NULL) {
@@ -698,7 +410,7 @@ static void put_insert(struct buf *out, const struct map *map, const char *schem
     buf_printf(out, " FROM missing AS r WHERE %s(true", with_identities ? "" : "NOT ");
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         if (map->fields[i].def->identity) {
-            buf_printf(out, " AND %s IS NOT NULL", sent_for_new_row(map, i).text);
+            buf_printf(out, " AND %s IS NOT NULL", table_value_sent_for_new_row(map, i).text);
         }
     }
     buf_printf(out, ")\nRETURNING ");
@@ -733,7 +445,7 @@ static void put_refuse_upper_case(struct buf *out, const struct map *map, const 
     for (uint32_t i = 0; i < map->n_keys; i++) {
         if (map->fields[i].def->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
             buf_printf(out, " WHEN NOT ");
-            table_sql_is_lower_case(out, sent_field(i).text);
+            table_sql_is_lower_case(out, table_value_sent(i).text);
             buf_printf(out,
                 " THEN %s.map_refuse_row('22023', 'a citext in a key must be in lower case: "
                 "drop this key from the quarantine, and spell it as lower() does')",
@@ -763,7 +475,7 @@ static void put_keep_skipped(struct buf *out, const struct map *map, const char 
         buf_printf(out, "true");
     } else {
         buf_printf(out, "r.m & %" PRIu64 " <> 0 OR ", TABLE_WRITE_BARE);
-        put_exact(out, map, schema, EXACT_TABLE);
+        table_value_is_exact(out, map, schema, EXACT_TABLE);
     }
     buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
     put_live_row_matches(out, map);
@@ -803,35 +515,6 @@ static void put_refuse_skipped_sums(struct buf *out, const struct map *map, cons
         schema);
 }
 
-/* Append the condition that an update would not change the columns that r writes. */
-static void put_has_values(struct buf *out, const struct map *map, const char *schema)
-{
-    buf_printf(out, "true");
-    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        const struct map_field *field = &map->fields[i];
-        if (field->bit == 0 || field->merge->only_inserted) {
-            continue;
-        }
-        buf_printf(out,
-            " AND (r.m & %" PRIu64 "::int8 = 0 OR quote_nullable(t.%s::text) = quote_nullable((CASE",
-            field->bit, field->def->sql_column);
-        if (has_sums(map, i)) {
-            buf_printf(out, " WHEN ");
-            put_has_sum(out, map, i);
-            buf_printf(out, " THEN ");
-            put_summed(out, map, i, "t.", field->def->sql_column, INTEGERS_TEXT);
-        }
-        buf_printf(out, " WHEN true THEN ");
-        put_value(out, map, schema, i, sent_field(i).text, false);
-        buf_printf(out, " END)::text) COLLATE \"C\")");
-    }
-    if (map->def->sql_expires != NULL) {
-        buf_printf(out, " AND (r.m & %" PRIu64 " = 0 OR coalesce(", CHANGED_EXPIRY);
-        table_sql_expiry(out, map->def, map->def->sql_expires);
-        buf_printf(out, ", 'infinity') = coalesce(r.e, 'infinity'))");
-    }
-}
-
 /* Append the query `unwritten` (table_drop_sql.h): the rows that were neither updated nor, if the statement
  * @inserts, inserted. The reason of a row that waits is NULL. */
 static void put_unwritten(struct buf *out, const struct map *map, const char *schema, bool inserts)
@@ -841,7 +524,7 @@ static void put_unwritten(struct buf *out, const struct map *map, const char *sc
         buf_printf(out, " WHEN t.%s IS NOT NULL THEN 'deleted'", map->def->sql_deleted);
     }
     buf_printf(out, " WHEN ");
-    put_has_values(out, map, schema);
+    table_value_is_unchanged(out, map, schema);
     buf_printf(out, " THEN '' ELSE 'skipped' END FROM %s AS t WHERE ", map->def->sql_table);
     put_key_matches(out, map);
     buf_printf(out,
@@ -913,13 +596,13 @@ static void put_exact_inserts(struct buf *out, const struct map *map, const char
         buf_printf(out, " AND ");
         table_sql_key_column(out, map->fields[i].def, name);
         table_sql_key_operator(out, map->fields[i].def, "=");
-        put_new_value(out, map, schema, i);
+        table_value_of_new_row(out, map, schema, i);
     }
     buf_printf(out,
         "\nWHERE CASE WHEN t.c0 IS NULL THEN %s.map_refuse_row('" SQLSTATE_SWALLOWED
         "', 'a trigger skipped the new row, or its key was stored differently') ELSE ",
         schema);
-    put_exact(out, map, schema, EXACT_RENAMED);
+    table_value_is_exact(out, map, schema, EXACT_RENAMED);
     buf_printf(out, " END");
 }
 
@@ -983,9 +666,9 @@ char *table_write_sums_sql(const struct map *map, const char *schema, bool creat
 
 /* ---- Events ---- */
 
-/* No column is returned, so the role needs no right to read the table. The rows are inserted one by one, in the
- * order of the arrays. So a setting can carry the number of each row to RETURNING, which tells the skipped
- * ones apart. */
+/* No column is returned, so the role needs no right to read the table. The rows are inserted one by one, in
+ * the order of the arrays. So a setting can carry the number of each row to RETURNING, which tells the
+ * skipped ones apart. */
 char *table_write_append_sql(const struct map *map, const char *schema)
 {
     const Wbmap__Map *def = map->def;
@@ -1006,7 +689,8 @@ char *table_write_append_sql(const struct map *map, const char *schema)
         buf_printf(out, " ON CONFLICT %s DO NOTHING", def->sql_conflict != NULL ? def->sql_conflict : "");
     }
     buf_printf(out,
-        " RETURNING current_setting('wbcache.event')::int4 AS n),\nunwritten AS (SELECT *, '%s' AS reason FROM r"
+        " RETURNING current_setting('wbcache.event')::int4 AS n),"
+        "\nunwritten AS (SELECT *, '%s' AS reason FROM r"
         " WHERE (SELECT count(*) FROM made) < cardinality($%u) AND NOT n = ANY (SELECT n FROM made))",
         skips_duplicates ? "duplicate" : "skipped", map->n_fields + 1);
     put_result_begin(out, def->time_zone, "");
@@ -1046,7 +730,8 @@ char *table_write_delete_sql(const struct map *map, const char *schema)
     }
     buf_printf(out,
         ",\nunwritten AS (SELECT *, 'skipped' AS reason FROM r WHERE " SOME_ROWS_NOT_DONE
-        " AND CASE WHEN e IS NULL AND NOT n = ANY (SELECT n FROM done) THEN EXISTS (SELECT FROM %s AS t WHERE ",
+        " AND CASE WHEN e IS NULL AND NOT n = ANY (SELECT n FROM done)"
+        " THEN EXISTS (SELECT FROM %s AS t WHERE ",
         def->sql_table);
     put_live_row_matches(out, map);
     buf_printf(out, " FOR NO KEY UPDATE) END)");

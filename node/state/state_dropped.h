@@ -4,7 +4,8 @@
  * columns of wb.dropped. So it is replicated, retained and written again after a rewind like any write. Only
  * its batch treats it differently, and hands it to wb.flush_dropped (flush/sql/current/dropped.sql).
  *
- * What a batch sends and PostgreSQL does not store is recorded by the batch: flush/tables/table_drop_sql.h. */
+ * What a batch sends and PostgreSQL does not store is recorded by the batch:
+ * flush/tables/table_drop_sql.h. */
 #ifndef WB_NODE_STATE_DROPPED_H
 #define WB_NODE_STATE_DROPPED_H
 

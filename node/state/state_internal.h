@@ -113,7 +113,8 @@ void state_quarantine_recount(struct state *s);
 bool state_refusal_is_discardable(const struct state *s, const struct state_quarantine *q);
 /* The entry of @key, if it has @version, and rests in quarantine. Else NULL. */
 struct state_entry *state_find_droppable(const struct state *s, struct bytes key, uint64_t version);
-/* Give up the changes of the @fields (a mask) of such an entry, which may move. False: nothing has changed. */
+/* Give up the changes of the @fields (a mask) of such an entry, which may move. False: nothing has
+ * changed. */
 bool state_quarantine_drop_fields(
     struct state *s, struct state_entry *e, uint64_t fields, enum drop_reason reason);
 /* Free @e, which is queued or in quarantine, and in no batch. Call state_give_up first. */

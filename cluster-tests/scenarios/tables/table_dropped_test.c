@@ -1,4 +1,5 @@
-/* An acknowledged write that does not reach its row is in wb.dropped, and only what is at fault is given up. */
+/* An acknowledged write that does not reach its row is in wb.dropped, and only what is at fault is given
+ * up. */
 #include "cluster-tests/harness/tables/app.h"
 
 #include <pthread.h>
@@ -25,8 +26,9 @@ static void recorded(struct app *a, const char *expected)
         expected);
 }
 
-#define JOBS                                                                                                      \
-    "CREATE TABLE job (id int PRIMARY KEY, name text, steps int NOT NULL DEFAULT 0, best int, gone timestamptz);" \
+#define JOBS                                                                                                 \
+    "CREATE TABLE job (id int PRIMARY KEY, name text, steps int NOT NULL DEFAULT 0, best int,"               \
+    " gone timestamptz);"                                                                                    \
     "INSERT INTO job (id, name) VALUES (1, 'a'), (2, 'b'), (3, 'c');"
 #define MAP_JOBS(more)                                                                                       \
     "SELECT wb.map('job:<id>', 'job', fields => '{name}', adds => '{steps}', highest => '{best}'" more ");"
@@ -104,11 +106,12 @@ DROPPED_TEST(additions_to_rows_that_are_marked_as_deleted_are_recorded)
 DROPPED_TEST(what_a_trigger_skips_is_recorded_unless_it_changes_nothing)
 {
     struct app *a = *state;
-    app_change(a, JOBS SKIP
-        "CREATE TRIGGER skip BEFORE UPDATE OR DELETE ON job FOR EACH ROW EXECUTE FUNCTION skip();"
-        "CREATE TABLE note (job int, body text, data bytea);"
-        "CREATE TRIGGER skip BEFORE INSERT ON note FOR EACH ROW WHEN (NEW.body = 'spam') EXECUTE FUNCTION skip();"
-        "SELECT wb.map('notes:<job>', 'note', appends => '{body, data}');" MAP_JOBS(""));
+    app_change(a,
+        JOBS SKIP "CREATE TRIGGER skip BEFORE UPDATE OR DELETE ON job FOR EACH ROW EXECUTE FUNCTION skip();"
+                  "CREATE TABLE note (job int, body text, data bytea);"
+                  "CREATE TRIGGER skip BEFORE INSERT ON note FOR EACH ROW WHEN (NEW.body = 'spam')"
+                  " EXECUTE FUNCTION skip();"
+                  "SELECT wb.map('notes:<job>', 'note', appends => '{body, data}');" MAP_JOBS(""));
     app_pause_flush(a, true);
     cache(a, "HSET job:1 name other", "0");
     cache(a, "HSET job:2 name x", "0");
@@ -239,13 +242,14 @@ DROPPED_TEST(a_record_that_is_written_after_all_does_what_its_flush_would_have_d
 {
     struct app *a = *state;
     app_change(a,
-        "CREATE TABLE job (id int PRIMARY KEY, name text, steps int DEFAULT 1, seen timestamptz, until timestamptz,"
-        " other text, at timestamp DEFAULT now());"
+        "CREATE TABLE job (id int PRIMARY KEY, name text, steps int DEFAULT 1, seen timestamptz,"
+        " until timestamptz, other text, at timestamp DEFAULT now());"
         "INSERT INTO job SELECT i, 'a', 2, NULL, '2999-01-01', 'x', NULL FROM generate_series(1, 3) AS i;"
         "CREATE TABLE twin (LIKE job INCLUDING ALL); INSERT INTO twin TABLE job;"
         "ALTER TABLE job ADD CONSTRAINT never CHECK (false) NOT VALID;"
         "SELECT wb.map(t || ':<id>', t::regclass, fields => '{name, seen}', nonnegative => '{steps}',"
-        " from_zero => '{steps}', expires => 'until', time_zone => 'Asia/Tokyo') FROM unnest('{job, twin}'::text[]) t");
+        " from_zero => '{steps}', expires => 'until', time_zone => 'Asia/Tokyo')"
+        " FROM unnest('{job, twin}'::text[]) t");
     app_pause_flush(a, true);
     for (const char *const *table = WORDS("job", "twin"); *table != NULL; table++) {
         cache(a, TEXT("PERSIST %s:1", *table), "1");
@@ -310,7 +314,8 @@ DROPPED_TEST(the_record_is_bounded_but_its_counts_and_doubts_stay)
     struct app *a = *state;
     sql(a,
         "SELECT wb.flush_drop(jsonb_agg(jsonb_build_object('key', i, 'dropped_at', now() - i * interval '1s',"
-        " 'reason', CASE WHEN i > 100500 THEN 'in doubt' ELSE 'missing' END))) FROM generate_series(1, 100502) i",
+        " 'reason', CASE WHEN i > 100500 THEN 'in doubt' ELSE 'missing' END)))"
+        " FROM generate_series(1, 100502) i",
         "100502");
     sql(a, "SELECT max(key::int), count(*) FROM wb.dropped WHERE reason = 'missing'", "100000|100000");
     sql(a, "UPDATE wb.dropped SET dropped_at = now() - interval '31 days' WHERE key::int > 99990", "");

@@ -15,14 +15,15 @@ static void map_customers(struct app *a)
 {
     app_change(a,
         "TRUNCATE wb.dropped;"
-        "CREATE TABLE customer (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, login text DEFAULT 'cache',"
+        "CREATE TABLE customer (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, login text,"
         " address text CHECK (address <> 'bad'), credit int NOT NULL DEFAULT 0);"
         "CREATE TABLE wish (customer bigint REFERENCES customer, item text, PRIMARY KEY (customer, item));"
         "CREATE TABLE payment (id serial, customer bigint REFERENCES customer, cents int, at timestamptz);"
         "CREATE TABLE tag (id serial PRIMARY KEY, name text);"
         "INSERT INTO customer (login) VALUES ('old'); INSERT INTO tag VALUES (1);"
         "SELECT wb.map('customer:<id>', 'customer', fields => '{address}', adds => '{credit}'),"
-        " wb.map('wishes:<customer>', 'wish', members => 'item'), wb.map('tag:<id>', 'tag', fields => '{name}'),"
+        " wb.map('wishes:<customer>', 'wish', members => 'item'),"
+        " wb.map('tag:<id>', 'tag', fields => '{name}'),"
         " wb.map('payments', 'payment', appends => '{customer, cents}', stamps => 'at')");
     sql_soon(a, LAST_MARK, "*\"after\": 1,*");
 }

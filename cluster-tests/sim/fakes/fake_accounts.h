@@ -1,5 +1,6 @@
-/* A table whose ids come from a sequence, with wb.dropped and wb.sequence_mark. A plain value, so the sequence
- * goes back in time with the rows. Its keys are account:<id>, with the counter `visits` and creates => false. */
+/* A table whose ids come from a sequence, with wb.dropped and wb.sequence_mark. A plain value, so the
+ * sequence goes back in time with the rows. Its keys are account:<id>, with the counter `visits` and creates
+ * => false. */
 #ifndef WB_CLUSTER_TESTS_FAKE_ACCOUNTS_H
 #define WB_CLUSTER_TESTS_FAKE_ACCOUNTS_H
 

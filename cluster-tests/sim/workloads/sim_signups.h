@@ -1,6 +1,7 @@
 /* Runs in which the application inserts and deletes the rows of fake_accounts.h, while clients add to them
- * through the cache (wbsim --signups). The checks: no row and no read has an increment that was meant for another
- * owner of its id; and each acknowledged increment ends in its row, or in wb.dropped, once, or counts as lost.
+ * through the cache (wbsim --signups). The checks: no row and no read has an increment that was meant for
+ * another owner of its id; and each acknowledged increment ends in its row, or in wb.dropped, once, or counts
+ * as lost.
  *
  * Each function does nothing in other runs. */
 #ifndef WB_CLUSTER_TESTS_SIM_SIGNUPS_H

@@ -339,8 +339,8 @@ static void retry_move(struct retry *r, struct list *due_in)
     }
 }
 
-/* May @r be discarded with its writes up to @version? A write since the refusal may have mended the row. But a
- * hot row always has such writes, so they protect it only for a third of the wait more. */
+/* May @r be discarded with its writes up to @version? A write since the refusal may have mended the row. But
+ * a hot row always has such writes, so they protect it only for a third of the wait more. */
 static bool retry_is_given_up(const struct quarantine_retries *rs, const struct retry *r, uint64_t version)
 {
     const struct state_quarantine *q = r->q;

@@ -77,7 +77,7 @@ bool state_refusal_is_discardable(const struct state *s, const struct state_quar
 /* The fields for which @row is refused, if its other changes can be written without them. Else 0. */
 static uint64_t find_fields_at_fault(const struct state *s, const struct state_row *row)
 {
-    const struct state_quarantine *q = state_entry_quarantine(row->entry);
+    const struct state_quarantine *q = row->entry->pin->quarantine;
     const Wbmap__Constraint *violated = find_violated(row->map, q->message);
     struct sums sums;
     state_row_sums(row, &sums);

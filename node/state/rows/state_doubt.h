@@ -1,5 +1,5 @@
-/* After a failover, a write to an id that its sequence may give out again (proto/id_marks.h) must not reach the
- * next row with that id. Nor may the write stay under its key, where that row's clients would read it and
+/* After a failover, a write to an id that its sequence may give out again (proto/id_marks.h) must not reach
+ * the next row with that id. Nor may the write stay under its key, where that row's clients would read it and
  * build on it. So it is given up into wb.dropped, where it waits for an operator. Pure. */
 #ifndef WB_NODE_STATE_DOUBT_H
 #define WB_NODE_STATE_DOUBT_H

@@ -50,8 +50,7 @@ struct state_row {
     /* With incomplete: the row was added to without being known, so even the counters of the copy are wrong.
      * The row is loaded only if a client reads it, or a rewind would write its old fields. */
     bool blind;
-    bool
-        missing; /* local: with state_row_may_wait, a load has found no row. Until it comes, the key is absent */
+    bool missing; /* local: see state_entry_lacks_row. The key reads as absent */
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
     /* Masks of changed columns: */
