@@ -258,6 +258,10 @@ static void rescue_report_end(struct rescue *r)
     } else {
         written -= r->written_before + r->given_up < written ? r->written_before + r->given_up : written;
         printf("\n%" PRIu64 " %s written to PostgreSQL.\n", written, keys_were(written));
+        const struct state *first = group_state(r->logs[0]->group);
+        if (written > 0 && first->level >= LEVEL_DROP_RECORDS && maps_count(first->maps) > 0) {
+            printf("That includes any that went to wb.dropped, such as those of deleted rows.\n");
+        }
     }
     if (r->left > 0 && !r->config->dry_run) {
         printf("%" PRIu64 " %s NOT written: see %s.\n", r->left, keys_were(r->left), r->file_path);

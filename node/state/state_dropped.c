@@ -200,7 +200,8 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
         }
     }
     if (may_have_two_owners) {
-        w.detail = "not flushed before the failover: this may be for the old row, for a new one, or for both";
+        w.detail =
+            "has writes that were never flushed: this may be for the old row, for a new one, or for both";
     }
     if (row == NULL || select_changes(row, in_parts ? PART_UNSENT : PART_ALL, columns, &w)) {
         add_record(s, &w, e->version + (s->applied_index << 32));

@@ -98,7 +98,7 @@ APP_TEST(no_write_reaches_the_next_row_with_its_id)
     sql(a, "SELECT key FROM wb.dropped WHERE reason = 'in doubt' ORDER BY key COLLATE \"C\"",
         "customer:50 customer:50 customer:51 customer:52 {payments}:* {wishes:50}:bike");
     sql(a, "SELECT sums ->> 'credit', detail FROM wb.dropped WHERE key = 'customer:50' ORDER BY 1",
-        "100|sent before * 3|not flushed before *");
+        "100|sent before * 3|* never flushed*");
 }
 
 APP_TEST(no_row_is_inserted_above_the_sequence_although_no_batch_was_lost)
@@ -122,6 +122,26 @@ APP_TEST(no_row_is_inserted_above_the_sequence_although_no_batch_was_lost)
     cache_soon(a, "SMEMBERS wishes:50", "bike");
     sql(a, "SELECT cents, at BETWEEN now() - interval '1h' AND now() FROM payment WHERE customer = 50",
         "5|t");
+}
+
+APP_TEST(an_overwritten_field_counts_as_lost_and_a_retry_ahead_of_the_sequence_is_told)
+{
+    struct app *a = *state;
+    map_customers(a);
+    pg_copy_create(a->cluster, "third");
+    sql(a, SIGN_UP("lost"), "");
+    write_for(a, 50);
+    all_flushed(a);
+    app_pause_flush(a, true);
+    cache(a, "HSET customer:50 address next", "0");
+    promote(a, "third", "SELECT");
+    app_pause_flush(a, false);
+    sql_soon(a, "SELECT lost FROM wb.freshness", "1");
+
+    cache(a, "WB.ADD customer:55 credit 1", "OK");
+    sql_soon(a, "SELECT substring(message, 'SELECT setval.*') FROM wb.check_maps() WHERE message ~ 'setval'",
+        "SELECT *");
+    sql(a, TEXT("%s; " SIGN_UP("next"), a->answer), "");
 }
 
 APP_TEST(fewer_rights_only_widen_the_doubt)

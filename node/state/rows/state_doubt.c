@@ -60,6 +60,9 @@ static void give_up_if_doubtful(struct state *s, struct state_entry *e, const st
         snprintf(detail, sizeof detail,
             "sent before the failover: this is for the row that its %s meant then", field->def->name);
         state_give_up(s, e, DROP_ALL_COLUMNS, DROP_IN_DOUBT, detail);
+        if (state_entry_row(e)->overwritten_at == s->applied_index) {
+            state_count_lost(s, 1, LOSS_DROPPED); /* the new value may be another owner's */
+        }
         d->given_up(d->data, state_entry_key(e));
         state_forget_dirty(s, e);
     }

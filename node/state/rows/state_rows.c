@@ -337,6 +337,9 @@ void state_row_rewound(const struct state *s, struct state_entry *e, bool undone
     if (row == NULL) {
         return;
     }
+    if (undone && (row->kept & row->changed & row->map->field_bits) != 0) {
+        row->overwritten_at = s->applied_index;
+    }
     if (undone) {
         state_remake_put_back(row, row->kept);
         row->kept = 0;

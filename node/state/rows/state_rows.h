@@ -54,12 +54,13 @@ struct state_row {
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
     /* Masks of changed columns: */
-    uint64_t changed;      /* of the writes that are in no batch yet */
-    uint64_t batched;      /* of the writes in its batch in flight */
-    uint64_t kept;         /* of the flushed writes that a rewind would have to repeat */
-    uint64_t commanded;    /* local: the version of its newest write that was no mere reload; 0: unknown */
-    struct list additions; /* of state_addition.link */
-    struct list reload;    /* local: in state.reloads, or empty */
+    uint64_t changed;        /* of the writes that are in no batch yet */
+    uint64_t batched;        /* of the writes in its batch in flight */
+    uint64_t kept;           /* of the flushed writes that a rewind would have to repeat */
+    uint64_t commanded;      /* local: the version of its newest write that was no mere reload; 0: unknown */
+    uint64_t overwritten_at; /* local: the index of a rewind that found a flushed field set anew */
+    struct list additions;   /* of state_addition.link */
+    struct list reload;      /* local: in state.reloads, or empty */
     struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
     /* local, and only in a member of a collection: see state_collections.h */
     struct list siblings;

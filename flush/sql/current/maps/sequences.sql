@@ -144,3 +144,20 @@ EXCEPTION WHEN lock_not_available THEN
 END
 $$;
 COMMENT ON FUNCTION wb.flush_upkeep IS 'For nodes: mark the sequences, and trim table dropped.';
+
+-- After a failover, a client's retry can insert a lost id ahead of its sequence.
+CREATE OR REPLACE FUNCTION wb.map_sequence_warnings(m wb.mapping) RETURNS SETOF text
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF m.creates AND has_table_privilege('wb.sequence_mark', 'SELECT') THEN
+        RETURN QUERY
+        SELECT format('%s has the id %s, which its sequence is yet to give out, so an INSERT will fail: '
+                   'SELECT setval(%L, max(%I)) FROM %1$s', q.home, ids ->> 'before', q.sequence, q.attname)
+          FROM generate_subscripts(m.key_types, 1) AS i, wb.map_sequence(m, i) AS q, LATERAL (
+               SELECT unused -> q.id::text FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1) AS mark (ids)
+         WHERE q.home = wb.map_table_oid(m) AND (ids -> 'after')::numeric > 0
+           AND (ids -> 'before')::numeric - (ids -> 'after')::numeric < 1000000
+           AND (SELECT count(DISTINCT site) > 1 FROM wb.sequence_mark);
+    END IF;
+END
+$$;

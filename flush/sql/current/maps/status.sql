@@ -85,6 +85,8 @@ SELECT (d.m).pattern, found.*
        UNION ALL
        SELECT 'WARNING', wb.map_warnings(d.m, d.t) WHERE d.problem IS NULL
        UNION ALL
+       SELECT 'WARNING', wb.map_sequence_warnings(d.m) WHERE d.problem IS NULL
+       UNION ALL
        SELECT 'WARNING', status FROM wb.map_watch_status(d.m) AS status WHERE status <> 'watched'
        UNION ALL
        SELECT 'WARNING', format('its trigger is of an earlier release, and slows the application down: '
