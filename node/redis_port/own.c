@@ -200,9 +200,14 @@ static const struct state_quarantine *find_key_refusal(const struct state *s, st
 }
 
 /* May the last write of @key be among the rows that its group reports as lost? Not if the key is dirty or
- * retained: a rewind writes such keys again. */
+ * retained: a rewind writes such keys again. Streams and mapped collections have no entry to tell by, and
+ * the waits for their new writes must go on working. */
 static bool key_may_be_lost(const struct state *s, struct bytes key)
 {
+    const struct map *map = maps_find(s->maps, key);
+    if (map != NULL && !map_allows(map, MAP_USE_VALUE)) {
+        return false;
+    }
     const struct state_entry *e = state_find(s, key);
     return s->lost > 0 && (e == NULL || (!state_entry_dirty(e) && state_entry_flushed(e) == NULL));
 }

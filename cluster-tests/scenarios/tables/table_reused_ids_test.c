@@ -137,6 +137,9 @@ APP_TEST(an_overwritten_field_counts_as_lost_and_a_retry_ahead_of_the_sequence_i
     promote(a, "third", "SELECT");
     app_pause_flush(a, false);
     sql_soon(a, "SELECT lost FROM wb.freshness", "1");
+    write_for(a, 1);
+    flushed(a, "payments");
+    flushed(a, "wishes:1");
 
     cache(a, "WB.ADD customer:55 credit 1", "OK");
     sql_soon(a, "SELECT substring(message, 'SELECT setval.*') FROM wb.check_maps() WHERE message ~ 'setval'",
