@@ -503,6 +503,7 @@ void pg_fence_deinit(struct pg_fence *f)
         free(f->sql[i]);
     }
     maps_unref(f->row.maps);
+    buf_deinit(&f->id_rows);
     free(f->state_table);
     free(f->schema);
     free(f->schema_name);

@@ -33,6 +33,7 @@ struct pg_fence {
     /* The outcome: `inspected` or `row`, or else `error`. */
     struct flush_inspected inspected;
     struct fence_row row;                /* owns its maps, until the next acquire has succeeded */
+    struct buf id_rows;                  /* of row.ids */
     uint64_t last_batches[LIMIT_GROUPS]; /* the storage of row.last_batches */
     int32_t max_connections;             /* acquire: see SCHEMA_SELECT_FENCE */
     struct flush_error error;

@@ -258,7 +258,12 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
         .maps = maps,
         .last_batches = f->last_batches,
         .n_last_batches = n_last_batches};
-    pg_result_bytes(f->results[RESULT_MAPS], 0, 1, &f->row.ids.rows);
+    if (pg_result_bytes(f->results[RESULT_MAPS], 0, 1, &encoded)) {
+        buf_clear(&f->id_rows);
+        buf_append(&f->id_rows, encoded.data, encoded.len);
+        CHECK(!f->id_rows.failed);
+        f->row.ids.rows = buf_bytes(&f->id_rows);
+    }
     if (pg_result_bytes(f->results[RESULT_MAPS], 0, 2, &encoded)) {
         acquire_name_site(&f->row, encoded, pg_connection_server(c).id);
     }

@@ -62,7 +62,6 @@ struct pg_flusher {
     bool impatient;        /* the last batch yields, so its transaction has a short lock timeout */
     struct pg_table_batch *isolated_tables; /* the rows of the isolated batch, or NULL */
     struct buf dropped;      /* flush_batch.dropped of the last batch; it is sent just before COMMIT */
-    struct buf id_rows;      /* for fence_row.ids */
     uint64_t heartbeats;     /* how many were sent */
     bool heartbeat_pending;  /* a heartbeat is not answered yet */
     bool end_holders;        /* the last acquire timed out while it waited for the row's lock */
@@ -375,13 +374,7 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
     if (f->fence.operation == PG_FENCE_ACQUIRE) {
         flusher_log_ended_backends(f);
     }
-    struct pg_fence ended = f->fence;          /* a copy: the event below may begin another operation */
-    if (ended.operation == PG_FENCE_ACQUIRE) { /* the reset frees the result that has these rows */
-        buf_clear(&f->id_rows);
-        buf_append(&f->id_rows, ended.row.ids.rows.data, ended.row.ids.rows.len);
-        CHECK(!f->id_rows.failed);
-        ended.row.ids.rows = buf_bytes(&f->id_rows);
-    }
+    struct pg_fence ended = f->fence; /* a copy: the event below may begin another operation */
     pg_fence_reset(&f->fence);
     if (f->slots != NULL && ended.operation != PG_FENCE_ACQUIRE) {
         flusher_reset(f); /* release the slot: the next call may come much later */
@@ -692,7 +685,6 @@ static void flusher_free(void *owner)
     struct pg_flusher *f = owner;
     free(f->refusals);
     buf_deinit(&f->dropped);
-    buf_deinit(&f->id_rows);
     pg_fence_deinit(&f->fence);
     free(f);
 }

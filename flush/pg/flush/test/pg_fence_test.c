@@ -368,6 +368,20 @@ TEST_WITH(a_read_only_server_is_an_outage, empty_database, NULL)
     probe_close(&p);
 }
 
+/* The rows are read after libpq's results are freed, which the build with ASan checks. */
+TEST_WITH(an_acquire_returns_the_ids_in_doubt, empty_database, NULL)
+{
+    struct flush_identity id = probe_cluster(1, 0, 0);
+    struct probe p;
+    probe_open(&p, server.dsn, 0, NULL);
+    claim_as_empty(&p, &id);
+    execute("INSERT INTO wb.sequence_mark VALUES (11, 1, 1, '{\"7\": {\"after\": 50, \"before\": 99}}')");
+    probe_acquire(&p, &id, 5);
+    assert_int_equal(p.row.ids.rows.len, 40);
+    assert_int_equal(load_be64(p.row.ids.rows.data + 24), 50);
+    probe_close(&p);
+}
+
 /* Restart the server as a standby, which accepts sessions (hot_standby). */
 TEST_WITH(every_operation_on_a_standby_is_an_outage, empty_database, NULL)
 {
