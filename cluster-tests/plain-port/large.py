@@ -324,6 +324,10 @@ def quarantined(site):
     return [json.loads(line)["key"] for line in site.wbclient("--json", "quarantine", "list").splitlines()]
 
 
+def dirty_keys(site):
+    return json.loads(site.wbclient("--json", "status", check=False))["groups"][0]["dirty_entries"]
+
+
 def await_sweep_of_another(site, ours):
     """Two values are swept in turn. So the sweep has been at all anchors in between."""
     for _ in range(2):
@@ -373,6 +377,29 @@ def a_refused_row_of_a_large_value_is_told_and_loses_no_other(site):
     same(len(content_in_sql(site, "hidden")[1]), 6000)
     assert "1 MiB" in sql_error(site, "SELECT wb.map('long:<id>', 'texts', value => 'body', moves => true)")
     ours.call("DEL", "hash", "hidden", "long:1")
+
+
+def no_member_is_swept_before_the_database_has_taken_the_overwrite(site):
+    ours = site.follower()
+    for key in "{t}first", "{t}second":  # the order of the sweep
+        fill([ours], "hash", key, 0, 6000)
+    want = content(ours, "{t}first")
+    site.wbclient("flush")
+    (id,), = sql(site, "SELECT fields ->> 'id' FROM wb.entry WHERE key = '{t}second'")
+    sql(site, "ALTER TABLE wb.entry ADD CONSTRAINT picky CHECK (value <> 'bad') NOT VALID")
+    ours.call("DEL", "{t}second")
+    site.wbclient("flush")
+    site.wbclient("flush", "pause")
+    ours.call("SET", "{t}first", "bad")
+    until("the sweep is at the second value", lambda: dirty_keys(site) > 1 or not sql(
+        site, "SELECT 1 FROM wb.entry WHERE key LIKE '~part~:_%s%%' LIMIT 1" % id.decode()))
+    site.wbclient("flush", "resume")
+    until("the string is refused", lambda: quarantined(site) == ["{t}first"])
+    await_sweep_of_another(site, ours)
+    site.wbclient("quarantine", "drop", "{t}first", "--yes")
+    same(content(ours, "{t}first"), want)
+    sql(site, "ALTER TABLE wb.entry DROP CONSTRAINT picky")
+    ours.call("DEL", "{t}first")
 
 
 def a_repair_says_how_to_write_a_large_value_again(site):

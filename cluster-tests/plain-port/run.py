@@ -90,6 +90,7 @@ SUITES = {
         large.a_mapped_hash_has_no_wall_either,
         large.only_the_exact_form_of_an_inner_key_is_reserved,
         large.a_refused_row_of_a_large_value_is_told_and_loses_no_other,
+        large.no_member_is_swept_before_the_database_has_taken_the_overwrite,
         large.a_repair_says_how_to_write_a_large_value_again,
         large.a_restored_database_gets_the_buckets_again,
         large.a_restore_beyond_the_retention_keeps_the_members_of_the_backup,

@@ -51,6 +51,19 @@ static bool head_is_gone(struct transaction *t, struct bytes owner, struct large
            (large_head_decode(now.type, now.value, &head) && !large_id_equal(head.id, id));
 }
 
+/* Must the present anchor wait, because PostgreSQL may still have its head in the row @owner? A hot key is
+ * always dirty, so the second walk over the page relies on the flushed index. */
+static bool defer_if_unflushed(struct large_sweep *s, struct bytes owner)
+{
+    const struct state_entry *e = state_find(&s->context->state, owner);
+    if (!s->second_walk &&
+        (overlay_find(&s->context->overlay, owner) != NULL || (e != NULL && state_entry_dirty(e)))) {
+        s->deferred |= UINT64_C(1) << s->at;
+        return true;
+    }
+    return false;
+}
+
 static enum status evaluate_sweep_step(struct group_request *r, struct transaction *t)
 {
     struct large_sweep *s = list_entry(r, struct large_sweep, r);
@@ -68,6 +81,9 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
     if (c != NULL) {
         collection_drop(&g->collections, c);
     }
+    if (defer_if_unflushed(s, anchor.owner)) {
+        return STATUS_OK;
+    }
     /* Leave most of the dirty budget to clients. */
     uint64_t n =
         g->config.dirty_entries_max / 4 < STEP_BUCKETS ? g->config.dirty_entries_max / 4 + 1 : STEP_BUCKETS;
@@ -79,12 +95,27 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
     return STATUS_OK;
 }
 
+static void go_to_next_anchor(struct large_sweep *s)
+{
+    if (!s->second_walk && ++s->at == s->n) {
+        s->second_walk = true;
+        s->awaited_index = s->context->state.applied_index;
+    }
+    if (s->second_walk) {
+        s->at = s->deferred != 0 ? (uint32_t)__builtin_ctzll(s->deferred) : s->n;
+        s->deferred &= s->deferred - 1;
+    }
+}
+
 static void sweep_step_done(struct group_request *r)
 {
     struct large_sweep *s = list_entry(r, struct large_sweep, r);
     s->state = SWEEP_BETWEEN_STEPS;
     if (r->status != STATUS_OK || !s->has_more) { /* the next pass makes up for a failure */
-        s->at++;
+        if (r->status != STATUS_OK) {
+            s->deferred &= ~(UINT64_C(1) << s->at);
+        }
+        go_to_next_anchor(s);
         s->due_ms = s->context->now_ms + ANCHOR_PAUSE_MS;
     }
     group_wake(s->context);
@@ -152,6 +183,7 @@ void large_sweep_on_listed(struct large_sweep *s, const struct load_result *resu
         return;
     }
     s->n = s->at = 0;
+    s->second_walk = false;
     for (uint32_t i = 0; i < result->n && i < SWEEP_PAGE_ANCHORS; i++) {
         if (key_is_inner_of(result->rows[i].key, INNER_ANCHOR)) {
             memcpy(s->page[s->n++].data, result->rows[i].key.data, INNER_KEY_BYTES);
@@ -183,7 +215,7 @@ void large_sweep_turn(struct large_sweep *s)
         list_anchors(s);
     } else if (group_over_budget(g, g->config.dirty_bytes_max / 2, g->config.dirty_entries_max / 2)) {
         group_wake_at(g, g->now_ms + ANCHOR_PAUSE_MS);
-    } else {
+    } else if (!s->second_walk || state_flushed_index(&g->state) >= s->awaited_index) {
         submit_sweep_step(s);
     }
 }

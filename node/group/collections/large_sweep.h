@@ -2,9 +2,9 @@
  * overwritten, has expired, or was never written.
  *
  * A pass lists the group's anchors in wb.entry. For each, a transaction of the leader's own reads the key
- * that the anchor names. If that key has no head of the anchor's id, it never will. Then the transaction
- * deletes some of the buckets, and leaves the range of the others in the anchor, so any later leader can go
- * on. Passes end when a group has no large value. Pure. */
+ * that the anchor names. If that key has no head of the anchor's id, it never will. Once that is flushed,
+ * the transaction deletes some of the buckets, and leaves the range of the others in the anchor, so any later
+ * leader can go on. Passes end when a group has no large value. Pure. */
 #ifndef WB_NODE_LARGE_SWEEP_H
 #define WB_NODE_LARGE_SWEEP_H
 
@@ -24,6 +24,9 @@ struct large_sweep {
 
     struct inner_key page[SWEEP_PAGE_ANCHORS];
     uint32_t n, at;
+    uint64_t deferred; /* a bit for each anchor of the page whose key was dirty */
+    bool second_walk;  /* over the deferred anchors, once the flush has reached awaited_index */
+    uint64_t awaited_index;
     struct group_request r;
     struct bytes key; /* page[at] */
     bool has_more;    /* the last step has left buckets */
