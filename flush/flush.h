@@ -131,6 +131,8 @@ struct flush_batch {
      * fence_row.maps of the last acquire. */
     const struct flush_table_row *table_rows;
     uint32_t n_table_rows;
+    uint32_t n_built; /* private to flush_batch.c, like the next */
+    struct sorted_row *sorted;
 };
 
 /* What the database has made of the mapped rows of a batch. Borrowed. */

@@ -119,6 +119,8 @@ void flush_batch_deinit(struct flush_batch *b)
     buf_deinit(&b->news);
     buf_deinit(&b->deleted);
     buf_deinit(&b->dropped);
+    free(b->sorted);
+    b->sorted = NULL;
 }
 
 void flush_batch_add_dropped(struct flush_batch *b, const struct flush_row *record)
@@ -180,15 +182,14 @@ static void batch_mark_new_rows(struct flush_batch *b, const struct sorted_row *
     CHECK(!b->news.failed);
 }
 
-void flush_batch_build(
-    struct flush_batch *b, uint64_t id, uint64_t predecessor, const struct flush_row *rows, uint32_t n)
+void flush_batch_begin(struct flush_batch *b, const struct flush_row *rows, uint32_t n)
 {
     CHECK(b->keys.len == 0 && b->deleted.len == 0);
     /* Sorting has two benefits: the server writes neighbouring index entries one after the other, and two
      * transactions that write the same rows lock them in the same order. */
     struct sorted_row *sorted = batch_sort_rows(rows, n);
-    b->id = id;
-    b->predecessor = predecessor;
+    b->sorted = sorted;
+    b->n_built = 0;
     b->upserts = 0;
     b->hashes = 0;
     b->deletes = 0;
@@ -219,8 +220,15 @@ void flush_batch_build(
     bool mixed = b->hashes > 0 && b->hashes < b->upserts;
     pg_array_begin(&b->fields, PG_OID_BYTEA, b->hashes > 0 ? b->upserts : 0, mixed);
     pg_array_begin(&b->deleted, PG_OID_BYTEA, b->deletes, false);
-    for (uint32_t i = 0; i < n; i++) {
-        const struct flush_row *row = sorted[i].row;
+    batch_mark_new_rows(b, sorted, n);
+}
+
+bool flush_batch_step(struct flush_batch *b, size_t bytes)
+{
+    const uint32_t n = b->upserts + b->deletes;
+    for (size_t done = 0; b->n_built < n && done < bytes; b->n_built++) {
+        const struct flush_row *row = b->sorted[b->n_built].row;
+        done += row->key.len + row->value.len;
         if (row->deleted) {
             pg_array_bytes(&b->deleted, row->key);
         } else {
@@ -230,8 +238,20 @@ void flush_batch_build(
             batch_append_expiry(&b->expires, row->expires_at_ms);
         }
     }
-    batch_mark_new_rows(b, sorted, n);
-    free(sorted);
     CHECK(!b->keys.failed && !b->values.failed && !b->versions.failed && !b->expires.failed &&
           !b->fields.failed && !b->deleted.failed);
+    if (b->n_built == n) {
+        free(b->sorted);
+        b->sorted = NULL;
+    }
+    return b->n_built == n;
+}
+
+void flush_batch_build(
+    struct flush_batch *b, uint64_t id, uint64_t predecessor, const struct flush_row *rows, uint32_t n)
+{
+    b->id = id;
+    b->predecessor = predecessor;
+    flush_batch_begin(b, rows, n);
+    flush_batch_step(b, SIZE_MAX);
 }

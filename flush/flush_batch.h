@@ -10,6 +10,9 @@ void flush_batch_deinit(struct flush_batch *b);
  * are left unchanged. */
 void flush_batch_build(
     struct flush_batch *b, uint64_t id, uint64_t predecessor, const struct flush_row *rows, uint32_t n);
+/* The same in steps of about @bytes, without the ids. @rows are borrowed until a step returns true. */
+void flush_batch_begin(struct flush_batch *b, const struct flush_row *rows, uint32_t n);
+bool flush_batch_step(struct flush_batch *b, size_t bytes);
 /* Add the @record of a write that was given up, unless it was taken back, and so is a delete. */
 void flush_batch_add_dropped(struct flush_batch *b, const struct flush_row *record);
 

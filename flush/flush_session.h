@@ -228,6 +228,12 @@ struct flush_stored {
     uint32_t duplicates;
 };
 
+/* The last signs of the server on which the session has settled. 0: none in this term. */
+struct flush_contact {
+    uint64_t confirmed_ms, lost_ms;
+    bool lost; /* since it was confirmed */
+};
+
 struct flush_session {
     /* Set by flush_session_init. */
     struct flush_settings settings;
@@ -274,6 +280,7 @@ struct flush_session {
     struct flush_commands commands;
     struct flush_claim claim;
     struct flush_backoff backoff;
+    struct flush_contact contact;
     struct flush_pacing pacing;
     struct flush_limits limits;
     struct flush_isolation isolation;
@@ -366,6 +373,10 @@ static inline void flush_session_note_schema(struct flush_session *s, int versio
         s->schema_version = version;
     }
 }
+/* Has the server on which the session has settled answered lately, and not failed since? */
+bool flush_session_has_contact(const struct flush_session *s, uint64_t now_ms);
+/* Connect, or send a heartbeat, at @at_ms at the latest. */
+void flush_session_seek_contact(struct flush_session *s, uint64_t at_ms);
 /* Find out now, not with the next heartbeat, whether the mappings have changed. */
 void flush_session_check_maps(struct flush_session *s);
 /* What flusher_events.stored has reported for @batch; all zero if that is not known. */

@@ -113,6 +113,7 @@ void session_on_heartbeat(void *data, int64_t clock_us)
     struct flush_session *s = data;
     s->heartbeat.pending = false;
     s->heartbeat.answered = true;
+    session_confirm_contact(s);
     s->freshness.clock_us = clock_us;
     s->shared.clock_us = clock_us;
 }
@@ -161,6 +162,7 @@ void flush_session_joined(
         return;
     }
     s->heartbeat.answered = true;
+    session_confirm_contact(s);
     s->heartbeat.due_ms = s->now_ms + session_heartbeat_interval_ms(s) + CONFIRM_PATIENCE_MS;
     if (s->rest.server_us == 0) {
         s->rest.server_us = shared->server_us;
@@ -169,5 +171,27 @@ void flush_session_joined(
     if (s->now_ms >= s->rest.sample_at_ms) {
         s->rest.sample_at_ms = s->now_ms + SAMPLE_EVERY_MS;
         s->freshness.clock_us = shared->clock_us;
+    }
+}
+
+/* ---- Contact ---- */
+
+void session_confirm_contact(struct flush_session *s)
+{
+    s->contact.confirmed_ms = s->now_ms;
+    s->contact.lost = false;
+}
+
+bool flush_session_has_contact(const struct flush_session *s, uint64_t now_ms)
+{
+    return !s->contact.lost &&
+           now_ms < s->contact.confirmed_ms + session_heartbeat_interval_ms(s) + CONFIRM_PATIENCE_MS;
+}
+
+void flush_session_seek_contact(struct flush_session *s, uint64_t at_ms)
+{
+    uint64_t *due_ms = s->state == FLUSH_BACKOFF ? &s->backoff.retry_at_ms : &s->heartbeat.due_ms;
+    if (!s->heartbeat.pending && *due_ms > at_ms) {
+        *due_ms = at_ms;
     }
 }

@@ -51,6 +51,7 @@ void session_tighten_limits(struct flush_session *s, const struct flush_error *e
 void session_relax_limits(struct flush_session *s);
 
 /* ---- flush_session_heartbeat.c ---- */
+void session_confirm_contact(struct flush_session *s);
 void session_on_heartbeat(void *data, int64_t clock_us);
 /* If the lease is valid, pair the server's last reported time with the applied index, as a flush_sample. */
 void session_take_sample(struct flush_session *s, const struct flush_view *view);

@@ -3,7 +3,8 @@ wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.prot
 wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c
-  maps/amount.c maps/map_key.c maps/map_kind.c maps/map_merge.c maps/maps.c maps/sums.c
+  maps/amount.c maps/key_spelling.c
+  maps/map_key.c maps/map_kind.c maps/map_merge.c maps/maps.c maps/sums.c
   scores.c slot.c pb.c fields_json.c id_marks.c loss.c progress.c
   cluster/cluster_nodes.c cluster/cluster_nodes_change.c cluster/list_check.c cluster/mode.c
   cluster/placement.c cluster/placement_forecast.c

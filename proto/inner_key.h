@@ -19,6 +19,7 @@
 enum {
     LARGE_ID_BYTES = 20,
     LARGE_ID_SLOT_DIGITS = 4,
+    LARGE_ID_NUMBER_AT = 6, /* behind the slot and the term */
     INNER_NUMBER_DIGITS = 8,
     INNER_KEY_KIND_AT = sizeof INNER_KEY_PREFIX - 1,
     INNER_KEY_ID_AT = INNER_KEY_KIND_AT + 1,
@@ -41,14 +42,16 @@ struct inner_key {
     uint8_t data[INNER_KEY_BYTES];
 };
 
-/* All keys that begin with the prefix, a kind and an id are reserved. Others with the prefix are not: clients
- * of releases may have written them. */
+/* Only keys that the cache could have made are reserved: with a slot, a time since 2004 in the id, and a
+ * number below 2^28. Clients of releases may have written any other. */
 static inline bool key_is_inner(struct bytes key)
 {
-    if (key.len < INNER_KEY_NUMBER_AT || memcmp(key.data, INNER_KEY_PREFIX, INNER_KEY_KIND_AT) != 0) {
+    if (key.len != INNER_KEY_BYTES || memcmp(key.data, INNER_KEY_PREFIX, INNER_KEY_KIND_AT) != 0 ||
+        key.data[INNER_KEY_ID_AT] > '3' || key.data[INNER_KEY_ID_AT + LARGE_ID_NUMBER_AT] < '4' ||
+        key.data[INNER_KEY_NUMBER_AT] != '0') {
         return false;
     }
-    for (const uint8_t *c = key.data + INNER_KEY_ID_AT; c < key.data + INNER_KEY_NUMBER_AT; c++) {
+    for (const uint8_t *c = key.data + INNER_KEY_ID_AT; c < key.data + key.len; c++) {
         if ((*c < '0' || *c > '9') && (*c < 'a' || *c > 'f')) {
             return false;
         }
@@ -59,7 +62,12 @@ static inline bool key_is_inner(struct bytes key)
 
 static inline bool key_is_inner_of(struct bytes key, enum inner_kind kind)
 {
-    return key.len == INNER_KEY_BYTES && key_is_inner(key) && key.data[INNER_KEY_KIND_AT] == kind;
+    return key_is_inner(key) && key.data[INNER_KEY_KIND_AT] == kind;
+}
+
+static inline bool key_is_part(struct bytes key)
+{
+    return key_is_inner_of(key, INNER_BUCKET) || key_is_inner_of(key, INNER_ANCHOR);
 }
 
 /* Write the lowest @n digits of @number. */
@@ -98,11 +106,17 @@ static inline struct large_id inner_key_id(struct bytes key)
     return id;
 }
 
+static inline uint32_t inner_key_number(struct bytes key)
+{
+    return inner_number_read(key.data + INNER_KEY_NUMBER_AT, INNER_NUMBER_DIGITS);
+}
+
 /* @number must be new among the leaders of @slot whose terms have the same lowest byte as @term. */
 static inline struct large_id large_id_make(uint32_t slot, uint64_t term, uint64_t number)
 {
-    enum { TERM_DIGITS = 2, NUMBER_AT = LARGE_ID_SLOT_DIGITS + TERM_DIGITS };
+    enum { NUMBER_AT = LARGE_ID_NUMBER_AT, TERM_DIGITS = NUMBER_AT - LARGE_ID_SLOT_DIGITS };
     struct large_id id;
+    number |= (uint64_t)((number >> 54 & 3) == 0) << 54; /* see key_is_inner */
     inner_number_write(slot, LARGE_ID_SLOT_DIGITS, id.data);
     inner_number_write(term, TERM_DIGITS, id.data + LARGE_ID_SLOT_DIGITS);
     inner_number_write(number, LARGE_ID_BYTES - NUMBER_AT, id.data + NUMBER_AT);

@@ -104,6 +104,8 @@ enum {
     LEVEL_NARROW_DISCARDS = 7,
     /* After a failover, writes to ids that a sequence may give out again are in doubt (state_doubt.h). */
     LEVEL_ID_DOUBTS = 7,
+    /* Large values stay whole through cut batches and rewinds (state_large.h); heads have new field names. */
+    LEVEL_WHOLE_VALUES = 7,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

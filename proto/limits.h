@@ -14,6 +14,11 @@ enum {
     /* The keys that one transaction uses, and its writes. A version has 16 bits for a write's position in
      * its log entry. */
     LIMIT_TRANSACTION_KEYS = 65536,
+    /* The members that one command may return or combine, and their bytes; those that it may name, store or
+     * remove. Such a command takes up to a second. */
+    LIMIT_READ_MEMBERS = 1000000,
+    LIMIT_READ_BYTES = 32 * 1024 * 1024,
+    LIMIT_CHANGED_MEMBERS = 250000,
     /* What one transaction writes: 16 MiB of values, and 64 bytes for each key and its framing. */
     LIMIT_TRANSACTION_BYTES = LIMIT_LARGE_VALUE_BYTES + 64 * LIMIT_TRANSACTION_KEYS,
     /* A log entry has room for the largest transaction and a header. */

@@ -15,6 +15,7 @@ static const struct {
         "A database came back that the cluster had given up, and it is not known which increments, "
         "events, inserts and deletes it has: see docs/operate/backup.md."},
     {LOSS_MAPPING, "A new mapping has no counter for increments that were not flushed."},
+    {LOSS_INCOMPLETE, "A value above 1 MiB has lost members, and counts as one row."},
     {LOSS_UNCOUNTED,
         "The count is only an estimate, and may be far too low, because of a recovery or a second restore."},
 };

@@ -10,6 +10,7 @@ enum loss_cause {
     LOSS_ORDER = 4,       /* a rewind could not repeat deletes and inserts in their order (state_order.h) */
     LOSS_RETURNED = 8,    /* a database came back with writes that the cluster had taken for undone */
     LOSS_MAPPING = 16,    /* a new mapping has no counter for their unflushed sums */
+    LOSS_INCOMPLETE = 32, /* a large value lacks members; it counts as one row */
     LOSS_UNCOUNTED = 256, /* only in the status: more rows may be lost than were counted */
 };
 

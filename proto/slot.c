@@ -38,7 +38,7 @@ struct bytes slot_hashed_part(struct bytes key)
 
 uint16_t slot_of(struct bytes key)
 {
-    if (key.len == INNER_KEY_BYTES && key_is_inner(key)) {
+    if (key_is_inner(key)) {
         return large_id_slot(inner_key_id(key));
     }
     return crc16_xmodem(slot_hashed_part(key)) % SLOT_COUNT;

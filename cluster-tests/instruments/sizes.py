@@ -39,8 +39,8 @@ def refusals_are_counted_once_and_logged(cluster, node, redis):
                   ("EVAL", script, 1, "scripted", offset),
                   ("EVAL", "return redis.error_reply('TOOBIG in name only')", 0),
                   ("MSET", "short", 1, "skipped", UNBUFFERED))
-    assert replies[0].word == replies[4][1].word == replies[5].word == replies[7].word == "ERR", replies
-    until(lambda: counted(cluster, node) == 5, lambda: counted(cluster, node))
+    assert replies[0].word == replies[4].word == replies[5].word == replies[7].word == "ERR", replies
+    until(lambda: counted(cluster, node) == 4, lambda: counted(cluster, node))
     redis.call("SET", "row:2", "x" * MIB)
     run("wbclient", "append", "row:2", "x", code=None)
     redis.call("DEL", "row:2")

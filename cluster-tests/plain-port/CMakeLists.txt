@@ -11,6 +11,7 @@ wb_plain_port_test(limits limits --rounds 1)
 wb_plain_port_test(large_writes large_writes --only large*)
 wb_plain_port_test(guarded guarded)
 wb_plain_port_test(large large --rounds 1)
+wb_plain_port_test(large_whole large_whole)
 
 wb_plain_port_test(one_group_long one_group --only counters_* --rounds 30)
 wb_plain_port_test(three_groups_long three_groups_long --rounds 9)

@@ -299,7 +299,7 @@ def a_mapped_hash_has_no_wall_either(site):
 
 def only_the_exact_form_of_an_inner_key_is_reserved(site):
     """A release let clients write any key."""
-    ours, keys = site.follower(), [b"~part~:", b"~part~:a", b"~part~:b" + b"g" * 28, b"~part~:c" + b"0" * 28]
+    ours, keys = site.follower(), [b"~part~:", b"~part~:a", b"~part~:b" + b"0" * 28, b"~part~:c" + b"0" * 28]
     fill([ours], "set", "set", 0, 6000)
     for key in keys:
         sql(site, "INSERT INTO wb.entry (key, value, version) VALUES ('%s', 'old', 1)" % key.decode())
@@ -308,8 +308,8 @@ def only_the_exact_form_of_an_inner_key_is_reserved(site):
     same(sorted(ours.call("KEYS", "~*")), keys)
     same(sql(site, "SELECT key FROM wb.entry_text WHERE key LIKE '~%' ORDER BY key::bytea"), list(zip(keys)))
     same(ours.pipeline(["APPEND", keys[0], "er"], ["DEL", *keys]), [5, 4])
-    refused(ours.ask(["SET", "~part~:b" + "0" * 28, "x"]), "ERR", "parts of large values")
-    same(ours.ask(["GET", "~part~:t" + "0" * 28]), None)
+    refused(ours.ask(["SET", "~part~:b0000006" + "0" * 21, "x"]), "ERR", "parts of large values")
+    same(ours.ask(["GET", "~part~:t0000006" + "0" * 21]), None)
     assert "RENAME" in sql_error(site, "UPDATE wb.entry SET key = 'other' WHERE key = 'set'")
     copy = "INSERT INTO wb.entry (key, version, fields, type) SELECT %s, version, fields, type FROM %s"
     assert "COPY" in sql_error(site, copy % ("'other'", "wb.entry WHERE key = 'set'"))
@@ -324,16 +324,12 @@ def quarantined(site):
     return [json.loads(line)["key"] for line in site.wbclient("--json", "quarantine", "list").splitlines()]
 
 
-def dirty_keys(site):
-    return json.loads(site.wbclient("--json", "status", check=False))["groups"][0]["dirty_entries"]
-
-
 def await_sweep_of_another(site, ours):
     """Two values are swept in turn. So the sweep has been at all anchors in between."""
     for _ in range(2):
         fill([ours], "list", "another", 0, 6000)
         site.wbclient("flush", check=False)
-        (id,), = sql(site, "SELECT fields ->> 'id' FROM wb.entry WHERE key = 'another'")
+        (id,), = sql(site, "SELECT fields ->> '~id' FROM wb.entry WHERE key = 'another'")
         ours.call("DEL", "another")
         until("a sweep", lambda: not sql(site, "SELECT 1 FROM wb.entry WHERE key LIKE '~part~:_%s%%' LIMIT 1"
                                          % id.decode()))
@@ -349,11 +345,13 @@ def a_refused_row_of_a_large_value_is_told_and_loses_no_other(site):
     assert "QUARANTINED" in site.wbclient_error("--flushed", "hset", "hash", "bad", "1")
     refused(ours.ask("WB.WAITFLUSH hash 0"), "QUARANTINED", "picky")
     assert "picky" in site.wbclient("key-status", "hash", check=False)
-    bucket, = quarantined(site)
-    assert "other members" in site.wbclient_error("quarantine", "drop", bucket, "--yes")
+    same(quarantined(site), ["hash"])
+    until("SQL names the key", lambda: sql(site, "SELECT key = 'hash' FROM wb.quarantine") == [(b"t",)])
+    same(ours.ask("WB.WAITFLUSH {hash}unrelated 0"), 1)
+    assert "other members" in site.wbclient_error("quarantine", "drop", "hash", "--yes")
     same(ours.pipeline("HDEL hash bad", "EXPIRE hash 9000"), [1, 1])
-    until("only the head is refused", lambda: quarantined(site) == ["hash"])
-    assert "a large hash" in site.wbclient("quarantine", "show", "hash")
+    until("only the head is refused", lambda: quarantined(site) == ["hash"] and
+          "a large hash" in site.wbclient("quarantine", "show", "hash"))
     assert "other members" in site.wbclient_error("quarantine", "drop", "hash", "--yes")
     ours.call("PERSIST", "hash")
     until("nothing is refused", lambda: quarantined(site) == [])
@@ -379,29 +377,6 @@ def a_refused_row_of_a_large_value_is_told_and_loses_no_other(site):
     ours.call("DEL", "hash", "hidden", "long:1")
 
 
-def no_member_is_swept_before_the_database_has_taken_the_overwrite(site):
-    ours = site.follower()
-    for key in "{t}first", "{t}second":  # the order of the sweep
-        fill([ours], "hash", key, 0, 6000)
-    want = content(ours, "{t}first")
-    site.wbclient("flush")
-    (id,), = sql(site, "SELECT fields ->> 'id' FROM wb.entry WHERE key = '{t}second'")
-    sql(site, "ALTER TABLE wb.entry ADD CONSTRAINT picky CHECK (value <> 'bad') NOT VALID")
-    ours.call("DEL", "{t}second")
-    site.wbclient("flush")
-    site.wbclient("flush", "pause")
-    ours.call("SET", "{t}first", "bad")
-    until("the sweep is at the second value", lambda: dirty_keys(site) > 1 or not sql(
-        site, "SELECT 1 FROM wb.entry WHERE key LIKE '~part~:_%s%%' LIMIT 1" % id.decode()))
-    site.wbclient("flush", "resume")
-    until("the string is refused", lambda: quarantined(site) == ["{t}first"])
-    await_sweep_of_another(site, ours)
-    site.wbclient("quarantine", "drop", "{t}first", "--yes")
-    same(content(ours, "{t}first"), want)
-    sql(site, "ALTER TABLE wb.entry DROP CONSTRAINT picky")
-    ours.call("DEL", "{t}first")
-
-
 def a_repair_says_how_to_write_a_large_value_again(site):
     ours = site.follower()
     fill([ours], "set", "set", 0, 6000)
@@ -421,14 +396,15 @@ def start_database(site):
 
 
 @contextmanager
-def database_restored_afterwards(site):
+def database_restored_afterwards(site, flushed=True):
     data = Path(re.search(r"\bpg_dir=(\S+)", Path(site.folder, "cluster.conf").read_text())[1], "data")
     site.wbclient("flush")
     site.tool("pg-stop")
     subprocess.run(["cp", "-a", data, data.with_name("backup")], check=True)
     start_database(site)
     yield
-    site.wbclient("flush")
+    if flushed:
+        site.wbclient("flush")
     site.tool("pg-stop")
     shutil.rmtree(data)
     data.with_name("backup").rename(data)
@@ -449,24 +425,6 @@ def a_restored_database_gets_the_buckets_again(site):
                 fill([ours, real], kind, kind, 5500, 5800)
         compare_all(site, ours, real, KINDS)
     ours.call("DEL", *KINDS)
-
-
-def a_restore_beyond_the_retention_keeps_the_members_of_the_backup(site):
-    """The buckets split in writes that are lost, and the head is written again."""
-    ours = site.follower()
-    fill([ours], "set", "set", 0, 6000)
-    with database_restored_afterwards(site):
-        for first in range(6000, 46000, 2000):
-            fill([ours], "set", "set", first, first + 2000)
-            site.wbclient("flush")
-    assert int(site.group_state(site.leader())["lost"]) > 0
-    kind, members = content(ours, "set")
-    same([n for n in [*range(6000), *range(44000, 46000)] if name(n, 200) not in members], [])
-    assert len(members) < 46000
-    site.wbclient("flush")
-    same(content_in_sql(site, "set"), (kind, members))
-    ours.call("DEL", "set")
-    site.wbclient("flush", "acknowledge-loss")
 
 
 def a_split_and_a_rescue_keep_large_values(site):

@@ -76,7 +76,7 @@ def larger_writes_are_refused_under_a_memory_cap(site):
             ([["RPUSH", "a", STRING, "x"]], "TOOBIG", "16777216"),
             ([["MSET", *pairs(KEYS + ["one more"], "")]], "ERR", "65536", "65537"),
             ([["MSET", *pairs(numbers, "")]], "ERR", "65536", "450000"),
-            ([["ZADD", "a", *pairs(numbers, 1)]], "TOOBIG", "65536"),
+            ([["ZADD", "a", *pairs(numbers, 1)]], "TOOBIG", "250000"),
             (["MULTI", "COPY string a", "COPY string b", "EXEC"], "TOOBIG", "20971520"),
             (["MULTI", *("BITOP NOT a%d string" % i for i in range(100)), "EXEC"], "TOOBIG"),
             (["MULTI", *[["SET", "a", STRING]] * 16, "EXEC"], "ERR", "33554432"),

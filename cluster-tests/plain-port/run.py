@@ -14,6 +14,7 @@ import failover  # noqa: E402
 import groups  # noqa: E402
 import guarded  # noqa: E402
 import large  # noqa: E402
+import large_whole  # noqa: E402
 import large_writes  # noqa: E402
 import limits  # noqa: E402
 import one_server  # noqa: E402
@@ -90,11 +91,22 @@ SUITES = {
         large.a_mapped_hash_has_no_wall_either,
         large.only_the_exact_form_of_an_inner_key_is_reserved,
         large.a_refused_row_of_a_large_value_is_told_and_loses_no_other,
-        large.no_member_is_swept_before_the_database_has_taken_the_overwrite,
         large.a_repair_says_how_to_write_a_large_value_again,
         large.a_restored_database_gets_the_buckets_again,
-        large.a_restore_beyond_the_retention_keeps_the_members_of_the_backup,
         large.a_split_and_a_rescue_keep_large_values]),
+    "large_whole": (1, ["flush.retention_s=1", "sole_writer=false", "limits.client_bytes=96MiB"], [
+        large_whole.a_restore_writes_trees_again_and_no_two_keys_share_buckets,
+        large_whole.without_a_tree_the_value_of_the_backup_stays,
+        large_whole.sql_cannot_take_buckets_in_silence,
+        large_whole.sql_shows_only_the_buckets_that_the_head_names,
+        large_whole.counts_members_and_pages_need_no_tree,
+        large_whole.a_new_leader_serves_the_buckets_that_it_has_during_an_outage,
+        large_whole.a_delete_costs_a_row_for_each_bucket_that_exists,
+        large_whole.two_copies_of_one_value_end,
+        large_whole.an_export_does_not_mix_a_value_with_its_successor,
+        large_whole.a_removal_may_change_more_buckets_than_one_log_entry_takes,
+        large_whole.each_limit_refuses_the_whole_transaction_or_script,
+        large_whole.a_client_may_send_a_long_pipeline_before_it_reads]),
     "large_writes": (1, ["raft.election_timeout_ms=%d" % (500 if TIMED else 2000),
                          "limits.memory_max=512MiB", "raft.snapshot_trailing=64",
                          "sole_writer=false"], [  # a test inserts into wb.entry

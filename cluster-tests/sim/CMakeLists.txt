@@ -19,6 +19,7 @@ add_library(sim_cluster STATIC
             checks/sim_check_scale.c checks/sim_check_shop.c checks/sim_check_table.c
             checks/sim_check_transaction.c checks/sim_check_watch.c checks/sim_fault_free.c
             checks/sim_history.c checks/sim_recover_check.c checks/sim_check_merges.c checks/sim_check_large.c
+  checks/sim_check_whole.c
             workloads/sim_collections.c workloads/sim_collections_client.c workloads/sim_counters.c
             workloads/sim_counters_client.c workloads/sim_filter.c workloads/sim_members.c
             workloads/sim_recover.c workloads/sim_recover_defects.c workloads/sim_relay.c

@@ -59,6 +59,7 @@ static void on_commit(void *data, const struct fake_commit *commit)
     sim_table_check_commit(sim, commit);
     sim_watch_committed(sim, commit);
     sim_shop_committed(sim, commit);
+    sim_whole_before_commit(sim, commit);
     sim_counters_check_commit(sim, commit);
     sim_history_check_commit(&sim->history, commit);
     sim->result->pairs_torn += sim_history_check_pairs(&sim->history, commit);
@@ -68,6 +69,7 @@ static void on_changed(void *data, uint32_t group)
 {
     struct sim *sim = data;
     sim_history_check_fence(&sim->history, group);
+    sim_whole_after_commit(sim);
 }
 
 /* Draw the sizes and times of this run. They are small, so that limits are reached often. */

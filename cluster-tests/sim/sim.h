@@ -215,6 +215,9 @@ struct sim_config {
     X(buckets_loaded, "buckets loaded from the database")                                                    \
     X(heads_renamed, "heads that went to another key with their buckets")                                    \
     X(copies_staged, "copies that were written before their head")                                           \
+    X(values_torn, "values that a commit left incomplete, where that is allowed")                            \
+    X(values_withheld, "rewinds that withheld large values")                                                 \
+    X(values_given_up, "withheld values that were given up")                                                 \
     X(values_swept, "large values that the sweep deleted")
 
 /* The same for member changes. */

@@ -93,7 +93,8 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_DROPS_UNFILTERED] = "drops-unfiltered",
         [SIM_RESTORE_FILTERED] = "restore-filtered",
         [SIM_REWIND_FILTERED] = "rewind-filtered",
-        [SIM_ANCHOR_SHORT] = "anchor-short",
+        [SIM_HEADS_REWOUND] = "heads-rewound",
+        [SIM_CUTS_UNORDERED] = "cuts-unordered",
         [SIM_OWNER_MISREAD] = "owner-misread",
         [SIM_REMOVAL_UNWRITTEN] = "removal-unwritten",
         [SIM_FENCE_UNWATCHED] = "fence-unwatched",
@@ -581,11 +582,12 @@ void __wrap_changed_members_add(struct changed_members *rows, const struct maps 
     }
 }
 
-__typeof__(collections_drop_all) __real_collections_drop_all, __wrap_collections_drop_all;
-void __wrap_collections_drop_all(struct collections *cs)
+__typeof__(collections_drop_copies_of_rows) __real_collections_drop_copies_of_rows,
+    __wrap_collections_drop_copies_of_rows;
+void __wrap_collections_drop_copies_of_rows(struct collections *cs)
 {
     if (active != SIM_COPIES_REWOUND || !rewinding) {
-        __real_collections_drop_all(cs);
+        __real_collections_drop_copies_of_rows(cs);
     }
 }
 

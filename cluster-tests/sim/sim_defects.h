@@ -76,7 +76,8 @@ enum sim_defect {
     SIM_RESTORE_FILTERED, /* the filter goes on after a snapshot was restored */
     SIM_REWIND_FILTERED,  /* the filter goes on after time travel */
     /* only in runs with large values: see sim_large.c */
-    SIM_ANCHOR_SHORT,      /* an anchor does not grow with its value */
+    SIM_HEADS_REWOUND,     /* a head is written again although its buckets may be lost */
+    SIM_CUTS_UNORDERED,    /* a cut batch takes a head or a delete before the new buckets */
     SIM_OWNER_MISREAD,     /* the sweep looks for a head in the wrong key */
     SIM_REMOVAL_UNWRITTEN, /* the removal of a single member writes no bucket */
     /* only in runs in which servers have ids */

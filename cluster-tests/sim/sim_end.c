@@ -20,6 +20,7 @@
 
 enum {
     SETTLE_MS = 60000,
+    SETTLE_WRITES_MAX = 30000, /* a minute of endless writes would take hours to simulate */
     READ_MS = 10000,
     CHUNK_MS = 50,
     SOON_MS = 20000, /* keys that expire within this time must be deleted first */
@@ -202,12 +203,17 @@ static void fail_unsettled(struct sim *sim)
 bool sim_settle(struct sim *sim)
 {
     uint64_t end_us = sim->clock.now_us + (uint64_t)SETTLE_MS * 1000;
+    const uint64_t writes = sim->writes_logged;
     do {
         uint64_t began_us = sim->clock.now_us;
         if (!sim_run_until(sim, began_us + (uint64_t)CHUNK_MS * 1000)) {
             return false;
         }
         sim->clock.now_us += (uint64_t)CHUNK_MS * 1000 * (sim->clock.now_us == began_us); /* no event */
+        if (sim->writes_logged > writes + SETTLE_WRITES_MAX) {
+            sim_history_fail(&sim->history, "the cluster goes on writing although its clients have stopped");
+            return false;
+        }
     } while (!is_settled(sim) && sim->clock.now_us < end_us);
     if (sim_members_majority_is_lost(sim) && !is_settled(sim)) {
         sim->result->majorities_lost++;

@@ -292,8 +292,9 @@ struct sim {
     uint64_t upgrade_wait_ms;
 
     /* phases */
-    bool fault_free;         /* a period without faults, in which clients go on */
-    bool faults_over;        /* the end of the run: no more faults, no more writes */
+    bool fault_free;  /* a period without faults, in which clients go on */
+    bool faults_over; /* the end of the run: no more faults, no more writes */
+    uint64_t writes_logged;
     bool repaired;           /* no row is refused any more */
     bool trace_off;          /* everything is being released */
     int64_t faults_over_us;  /* the time at which the end began, by the database's clock */

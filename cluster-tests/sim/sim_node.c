@@ -240,6 +240,8 @@ static void on_first_apply(const struct sim_replica *s, uint64_t index, struct b
     sim_counters_applied(s, index, entry);
     sim_collections_applied(s, entry);
     sim_large_applied(s, entry);
+    s->node->sim->writes_logged +=
+        entry->command_case == WBLOG__ENTRY__COMMAND_WRITES ? entry->writes->n_writes : 0;
     sim_members_applied(s);
     if (group_groups_known(s->group) > s->node->sim->n_groups) {
         uint32_t child = s->node->sim->n_groups;

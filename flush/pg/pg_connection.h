@@ -63,7 +63,8 @@ struct pg_checks {
 /* The last result of wb.status_counts, which a connection with pg_checks.schema reads with each check. */
 struct pg_counts {
     int64_t dropped, in_doubt, changes, held_by;
-    uint64_t valid_until_ms; /* by the loop's clock */
+    char sequence_warning[1024]; /* "": none */
+    uint64_t valid_until_ms;     /* by the loop's clock */
 };
 
 /* What all connections of one node share. It outlives their pg_connection_close. */
@@ -72,7 +73,8 @@ struct pg_site {
     uint64_t
         refused_ms; /* when the server last had no room for a connection, by the loop's clock; 0: never */
     struct pg_counts counts;
-    struct list pooled; /* private: the open connections that lead through a pooler */
+    struct id_marks young_ids; /* read with the counts, but valid during an outage, too */
+    struct list pooled;        /* private: the open connections that lead through a pooler */
 };
 /* @dsn is copied. */
 void pg_site_init(struct pg_site *site, const char *dsn);

@@ -5,6 +5,7 @@
  * loader asks the server whether a flush is locked out, and disconnects if so. These
  * connections ask at random times, so that not all of them leave: once one has left, the server is no longer
  * full. */
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "flush/flush_error.h"
@@ -56,7 +57,16 @@ static void counts_on_values(void *data, const PGresult *result)
     k->has_counts = pg_result_int8(result, 0, 0, &c.dropped) && pg_result_int8(result, 0, 1, &c.in_doubt) &&
                     pg_result_int8(result, 0, 2, &c.changes) && pg_result_int8(result, 0, 3, &c.held_by);
     if (k->has_counts) {
-        k->config->site->counts = c;
+        struct pg_site *site = k->config->site;
+        struct bytes young, warning;
+        if (!pg_result_bytes(result, 0, 4, &young) || !id_marks_decode(young, &site->young_ids)) {
+            site->young_ids.n = 0;
+        }
+        if (pg_result_bytes(result, 0, 5, &warning)) {
+            snprintf(c.sequence_warning, sizeof c.sequence_warning, "%.*s", (int)warning.len,
+                (const char *)warning.data);
+        }
+        site->counts = c;
     } else if (!k->counts_failed) {
         struct flush_error error;
         pg_result_error(result, "status_counts", &error);

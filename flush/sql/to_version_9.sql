@@ -1,4 +1,5 @@
--- Version 9: the record of writes that are given up, and of the ids that sequences have given out; rights.
+-- Version 9: the record of writes that are given up, and of the ids that sequences have given out; rights;
+-- a guard for the parts of large values.
 DO $$
 BEGIN
     PERFORM set_config('wbcache.old_objects', array_agg((classid, objid)::text)::text, true) FROM pg_depend
@@ -9,6 +10,8 @@ $$;
 ALTER TYPE wb.map_table ADD ATTRIBUTE may_skip_inserts boolean;
 \ir current/functions.sql
 \ir current/rights_triggers.sql
+DO $$ BEGIN PERFORM wb.anchor_parts(); END $$;
+\ir current/part_triggers.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
 -- functions are granted one by one, the roles that may flush, map or check get the new ones, except for

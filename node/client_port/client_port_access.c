@@ -154,6 +154,7 @@ void client_port_hide_status(const struct user *user, struct arena *arena, Wbrpc
 {
     for (size_t i = 0; i < status->n_groups; i++) {
         client_port_hide_error(user, &status->groups[i]->flush_error);
+        client_port_hide_error(user, &status->groups[i]->incomplete_key);
         for (size_t k = 0; k < status->groups[i]->n_near_limits; k++) {
             client_port_hide_error(user, &status->groups[i]->near_limits[k]->key);
         }

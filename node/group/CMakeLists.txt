@@ -1,9 +1,10 @@
 wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.c admin/upgrade.c
   admin/split.c requests/foreign.c admin/verify.c
   collections/collections.c collections/collection_loads.c collections/corrections.c
-  collections/large_sweep.c collections/large_trees.c requests/large_read.c requests/large_write.c
+  collections/large_repair.c collections/large_sweep.c collections/large_trees.c
+  requests/large_read.c requests/large_write.c
   collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
-  requests/budget_wait.c requests/watch_wait.c
+  requests/budget_wait.c requests/watch_wait.c requests/young_id_wait.c
   requests/cascade_wait.c requests/transaction_internal.c requests/transaction_read.c
   database/recent_cascades.c
   database/aside.c database/bloom.c database/change_watch.c database/database_reads.c database/expiry.c
@@ -13,7 +14,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   database/refresh.c database/xact_set.c group.c
   group_apply.c group_context.c group_host.c key_lookup.c log_change.c overlay.c requests/added_keys.c
   requests/column_text.c requests/commit_delay.c requests/cursors.c requests/draft.c requests/evaluator.c
-  requests/flush_waiters.c requests/key_spelling.c requests/native.c requests/open_entry.c
+  requests/flush_waiters.c requests/native.c requests/open_entry.c
   requests/operation.c requests/operation_hash.c requests/outcome.c requests/ready_queue.c
   requests/request_order.c requests/request_queue.c requests/row_write.c requests/scan.c
   requests/stopwatches.c requests/transaction.c requests/write_set.c stamp.c

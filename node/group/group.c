@@ -34,6 +34,7 @@ struct group *group_create(const struct group_config *config, const struct group
     group->preload = (struct preload){.loads = &group->collection_loads};
     large_trees_init(&group->trees, queue);
     group->sweep = (struct large_sweep){.context = g, .queue = queue};
+    group->repair.queue = queue;
     group->corrections = (struct corrections){.context = g, .invalidation = &group->invalidation};
     group->read_through = (struct read_through){
         .context = g, .queue = queue, .entry = &group->entry, .collection_loads = &group->collection_loads};
@@ -231,6 +232,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
         expiry_turn(&group->expiry);
         reloads_start(&group->reloads);
         large_sweep_turn(&group->sweep);
+        large_repair_turn(&group->repair);
     }
     open_entry_propose_when_due(&group->entry);
     request_queue_propose_barrier(queue);
@@ -477,7 +479,7 @@ void group_invalidate_key(struct group *group, struct bytes key)
 
 void group_invalidate_all(struct group *group)
 {
-    collections_drop_all(&group->context.collections);
+    collections_drop_copies_of_rows(&group->context.collections);
     invalidation_add_all(&group->invalidation);
 }
 

@@ -6,6 +6,7 @@
 #include "node/group/requests/foreign.h"
 #include "node/state/snapshots/snapshot_writer.h"
 #include "node/state/rows/state_order.h"
+#include "node/state/state_large.h"
 #include "node/state/state_progress.h"
 #include "node/state/state_recovery.h"
 #include "node/state/rows/state_doubt.h"
@@ -80,6 +81,9 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
             state_apply_row_gone(&g->state, key);
         }
         collections_on_row_applied(&g->collections, g->state.maps, key, value, (uint8_t)w->type, p != NULL);
+        if (value != NULL && value_type_is_large(w->type)) {
+            collections_on_head_applied(&g->collections, key, (uint8_t)w->type, value);
+        }
         bool may_be_near_limit =
             value != NULL && (value->len >= NEAR_LIMITS_STRING_BYTES_MIN || value_type_is_large(w->type));
         state_apply_write(
@@ -233,6 +237,12 @@ static void apply_rewind(struct group *group, const Wblog__Rewind *rewind)
 {
     struct group_context *g = &group->context;
     uint64_t last_batch = rewind->last_batch;
+    for (uint32_t i = 0; i < rewind->n_heads; i++) {
+        const Wblog__Write *w = rewind->heads[i];
+        state_apply_write(&g->state, i, pb_bytes(w->key), (uint8_t)w->type, value_create(pb_bytes(w->value)),
+            w->expires_at_ms);
+        loads_key_written(&g->loads, pb_bytes(w->key));
+    }
     struct progress progress;
     bool recorded = last_batch < g->state.applied_index &&
                     progress_decode(pb_bytes(rewind->progress), last_batch, &progress);
@@ -246,7 +256,11 @@ static void apply_rewind(struct group *group, const Wblog__Rewind *rewind)
         state_outdate_copies(&g->state);
         invalidation_on_outdated(&group->invalidation);
     }
-    collections_drop_all(&g->collections);
+    if (g->state.level >= LEVEL_WHOLE_VALUES) {
+        collections_drop_copies_of_rows(&g->collections);
+    } else {
+        collections_drop_all(&g->collections);
+    }
     large_sweep_need(&group->sweep, g->state.applied_index);
     group_filter_uncover(g);
 }
@@ -327,9 +341,20 @@ static void apply_id_marks(struct group *group, const Wblog__IdMarks *ids)
         state_apply_doubt(&g->state, (enum id_doubt)ids->doubt, note_doubted, group);
         state_outdate_copies(&g->state);
         invalidation_on_outdated(&group->invalidation);
-        collections_drop_all(&g->collections);
+        collections_drop_copies_of_rows(&g->collections);
         g->maps_changes++; /* a load that is under way may come from the old server */
     }
+}
+
+static void note_released(void *group, struct bytes key)
+{
+    note_dropped(group, key, false);
+}
+
+static void apply_incomplete(struct group *group, const Wblog__Incomplete *loss)
+{
+    state_apply_incomplete(&group->context.state, pb_bytes(loss->key), loss->version, loss->detail);
+    note_dropped(group, pb_bytes(loss->key), loss->version != 0);
 }
 
 static bool apply_quarantine_drop(struct group *group, const Wblog__QuarantineDrop *drop)
@@ -505,6 +530,12 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
     case WBLOG__ENTRY__COMMAND_ID_MARKS:
         apply_id_marks(group, entry->id_marks);
         break;
+    case WBLOG__ENTRY__COMMAND_INCOMPLETE:
+        apply_incomplete(group, entry->incomplete);
+        break;
+    case WBLOG__ENTRY__COMMAND_RELEASE:
+        state_apply_release(&g->state, note_released, group);
+        break;
     case WBLOG__ENTRY__COMMAND_SERVERS:
         state_apply_servers(&g->state, pb_bytes(entry->servers));
         group_share_servers(g);
@@ -552,8 +583,10 @@ bool group_may_apply(struct group *group, struct bytes raw)
     /* The frequent commands keep the rules of snapshot_writer.h. Any other waits until the queue is
      * encoded. */
     switch (entry->command_case) {
-    case WBLOG__ENTRY__COMMAND_WRITES:
     case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
+        return !state_flush_begin_reorders(&group->context.state, entry->flush_begin->rows_max,
+            entry->flush_begin->bytes_max, entry->flush_begin->cut);
+    case WBLOG__ENTRY__COMMAND_WRITES:
     case WBLOG__ENTRY__COMMAND_FLUSHED:
     case WBLOG__ENTRY__COMMAND_TRIM:
     case WBLOG__ENTRY__COMMAND_RESUME:

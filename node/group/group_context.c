@@ -189,13 +189,18 @@ bool group_is_in_flight(const struct group_context *g, struct log_mark mark)
 
 /* ---- What the leader may do now ---- */
 
+bool group_rewind_holds_requests(const struct group_context *g)
+{
+    return maps_count(g->state.maps) > 0 || g->state.level >= LEVEL_WHOLE_VALUES;
+}
+
 bool group_requests_are_held(const struct group_context *g)
 {
     const struct flush_command *next = flush_session_command(&g->flush);
     bool outdates =
         next != NULL && (next->kind == FLUSH_COMMAND_MAPS ||
                             ((next->kind == FLUSH_COMMAND_REWIND || next->kind == FLUSH_COMMAND_ID_MARKS) &&
-                                maps_count(g->state.maps) > 0));
+                                group_rewind_holds_requests(g)));
     return g->leader_ready &&
            (outdates || group_is_in_flight(g, g->hold) || g->drains || group_is_in_flight(g, g->split));
 }

@@ -116,6 +116,8 @@ static inline bool group_lease_proves_reads(const struct group_context *g)
  * against mappings, or build on a value, that are gone when the write applies. Also true just before a split,
  * and while the Split is in flight: the child may serve before this leader has applied that entry. */
 bool group_requests_are_held(const struct group_context *g);
+/* Can a rewind outdate what a write builds on? */
+bool group_rewind_holds_requests(const struct group_context *g);
 /* This node's replica of the group that has @key: @g or a sibling. It is empty unless the node holds it. */
 const struct group_context *group_of_key(const struct group_context *g, struct bytes key);
 /* Would @bytes and @entries more exceed the dirty budget? */

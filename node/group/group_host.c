@@ -129,7 +129,9 @@ static void visit_group(struct group_host *host, struct group *group)
 {
     struct group_context *g = &group->context;
     watch_wait_review(&group->evaluator.watch_wait, &host->watch);
+    young_id_wait_review(&group->evaluator.young_id_wait, &host->watch);
     group_turn(group, host->siblings.now_ms, host->siblings.wall_ms);
+    young_id_wait_hurry(&group->evaluator.young_id_wait);
     watch_wait_hurry(&group->evaluator.watch_wait, &host->watch);
     if (host->turned != NULL) {
         host->turned(host->data, g->config.group, host->siblings.now_ms);

@@ -7,6 +7,7 @@
 #include "node/group/admin/replica_compare.h"
 #include "node/group/admin/split.h"
 #include "node/group/collections/corrections.h"
+#include "node/group/collections/large_repair.h"
 #include "node/group/collections/large_sweep.h"
 #include "node/group/collections/large_trees.h"
 #include "node/group/collections/preload.h"
@@ -37,6 +38,7 @@ struct group {
     struct corrections corrections;
     struct preload preload;
     struct large_trees trees;
+    struct large_repair repair;
     struct large_sweep sweep;
 
     struct admin admin;

@@ -21,6 +21,7 @@ struct group_siblings {
     uint64_t used_ms;         /* when a group last had a request for keys */
     bool watch_rests;         /* such requests must wait */
     bool lag_grew;            /* a group has found that its copies may be older than the lag says */
+    const struct id_marks *young_ids; /* borrowed; see young_id_wait.h. NULL: all are young */
     struct key_filter filter;
     struct recent_cascades cascades;
     struct servers servers; /* the node's list: what its replicas, flushes and peers know */

@@ -20,6 +20,7 @@ struct near_limits {
 struct near_limit {
     struct bytes key;
     uint64_t bytes, limit;
+    const char *unit; /* of the two numbers */
 };
 
 static inline bool is_near_limit(uint64_t bytes, uint64_t limit)

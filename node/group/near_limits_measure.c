@@ -4,10 +4,10 @@
 /* The result has 0 bytes unless this replica has the value of @key in memory. */
 static struct near_limit measure_key(const struct group_context *g, struct bytes key, uint64_t stamp_ms)
 {
-    struct near_limit size = {.key = key, .limit = g->collections.bytes_max};
+    struct near_limit size = {.key = key, .limit = g->collections.bytes_max, .unit = "bytes"};
     const struct state_entry *e = state_find(&g->state, key);
     const struct collection *c = NULL;
-    struct large_head head;
+    struct large_head head = {0};
     if (maps_find_collection(g->state.maps, key) != NULL) {
         c = collections_find(&g->collections, key);
     } else if (e == NULL || !e->has_value || state_entry_expired(e, stamp_ms)) {
@@ -19,14 +19,21 @@ static struct near_limit measure_key(const struct group_context *g, struct bytes
     } else if (value_type_is_large(e->type) && large_head_decode(e->type, state_entry_value(e), &head)) {
         if (head.type == VALUE_LIST) {
             return (struct near_limit){
-                .key = key, .bytes = head.flat_bytes, .limit = LIMIT_LARGE_VALUE_BYTES};
+                .key = key, .bytes = head.flat_bytes, .limit = LIMIT_LARGE_VALUE_BYTES, .unit = size.unit};
         }
         c = collections_find_large(&g->collections, head.id);
     }
     if (c != NULL) {
         size.bytes = value_memory(c->value);
     }
-    return size;
+    if (is_near_limit(size.bytes, size.limit) || head.members == 0) {
+        return size;
+    }
+    if (is_near_limit(head.members, LIMIT_READ_MEMBERS)) {
+        return (struct near_limit){
+            key, head.members, LIMIT_READ_MEMBERS, "members that one command can read"};
+    }
+    return (struct near_limit){key, head.flat_bytes, LIMIT_READ_BYTES, "bytes that one command can read"};
 }
 
 void near_limits_note_written(struct group_context *g, struct bytes key)

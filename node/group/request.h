@@ -186,6 +186,8 @@ static inline struct bytes group_scan_next_key(const struct group_scan *scan, si
 /* The requests that a group makes itself have values of `conn_id` from this one on. */
 #define GROUP_OWN_CONN_ID (UINT64_C(1) << 62)
 
+enum { LARGE_TRIES_MAX = 32 };
+
 /* It is embedded in the caller's struct. What its pointers refer to must stay valid and unchanged until
  * `done` is called. */
 struct group_request {
@@ -201,6 +203,7 @@ struct group_request {
     /* read, transaction, scan: answer from this replica's memory, leader or not. The group clears this if
      * only the leader can know a key's value. */
     bool stale;
+    bool own;                 /* the leader has made it, for a large value */
     uint32_t n;               /* keys or operations: 1 to LIMIT_REQUEST_KEYS; 0 for kinds without keys */
     const struct bytes *keys; /* read, transaction; those of a transaction are all different */
     /* read, update: `n` results, initially zero; the caller releases their values after `done`. Else NULL. */
@@ -236,20 +239,24 @@ struct group_request {
         char *refusal;            /* see group_explain_refusal; malloc'd, or NULL */
         bool loaded;              /* it has waited for a load */
         bool checks_maps;         /* unless `loaded`: it waits for a load, to notice new mappings */
-        bool writes_member;    /* it has written the key of a member, and so needs the member's collection */
-        bool awaits_tree;      /* its function needs the tree of a large value: see large_read.h */
-        bool missed;           /* it was counted as a cache miss */
-        bool load_for_order;   /* it goes on if its load fails: it needs no row, e.g. only keeps order */
-        bool follows_cascade;  /* cascade_wait.c has held it up; it stays a blocker during a load */
-        bool relies_on_copy;   /* see transaction_rely_on_copy */
-        bool answered;         /* its answer is computed, and waits for writes to apply or for the lease */
-        bool lease_proved;     /* a barrier that was proposed after its evaluation has applied */
-        bool in_quarantine;    /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
+        bool writes_member;   /* it has written the key of a member, and so needs the member's collection */
+        bool awaits_tree;     /* its function needs the tree of a large value: see large_read.h */
+        bool missed;          /* it was counted as a cache miss */
+        bool load_for_order;  /* it goes on if its load fails: it needs no row, e.g. only keeps order */
+        bool follows_cascade; /* cascade_wait.c has held it up; it stays a blocker during a load */
+        bool relies_on_copy;  /* see transaction_rely_on_copy */
+        bool answered;        /* its answer is computed, and waits for writes to apply or for the lease */
+        bool lease_proved;    /* a barrier that was proposed after its evaluation has applied */
+        bool in_quarantine;   /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
+        /* How often it has waited for a tree or for buckets, and begun a copy. Eviction could undo that for
+         * ever. So from LARGE_TRIES_MAX on, a wait gets no more time, and a copy is refused. */
+        uint8_t large_waits, large_copies;
         uint32_t writes_made;  /* see transaction_writes_made */
         uint64_t insert_index; /* of a delete that has waited for the insert of its row: see cascade_wait.h */
         uint64_t flush_index;  /* WAIT_FLUSH: the flushed index that it waits for */
         uint64_t quarantine_changes; /* state.quarantine_changes when `in_quarantine` was set */
         struct large_id awaited_tree;
+        uint32_t awaited_first, awaited_end; /* unless equal: it needs only these buckets of that tree */
     } progress;
     struct list link;       /* in the list of its state */
     struct list live;       /* in request_queue.live */

@@ -58,6 +58,7 @@ const struct metric_row metric_rows[] = {
     {NODE(dropped), "dropped_writes", "Records that wb.dropped has ever had; 0 if not known."},
     {NODE(in_doubt), "in_doubt_writes", "Rows of wb.dropped that wait for an operator; 0 if not known."},
     {NODE(change_rows), "change_rows", "An estimate of the rows in wb.change; 0 if not known."},
+    {NODE(sequence_warning), NULL, "wbcache_problem has sequence-behind"},
     {NODE(changes_held_by), NULL, "wbcache_problem has changes-pile-up"},
     {NODE(unprotected), "unprotected", "1 if it listens beyond loopback and needs no password."},
     {NODE(tls_mode), "tls_mode", "off, optional or required."},
@@ -129,6 +130,7 @@ const struct metric_row metric_rows[] = {
     {GROUP(discards_would_help), NULL, "for the text of the problem quarantine"},
     {GROUP(moving_ms), NULL, "wbcache_problem has move-stuck"},
     {GROUP(incremented), NULL, "names of fields; see the problem not-in-adds"},
+    {GROUP(incomplete_key), NULL, "the name of a key; see the problem value-incomplete"},
     {GROUP(near_limits), NULL, "names of keys; see the problem near-limit"},
     {GROUP(flush_settings), NULL, "the SETTINGS rows"},
 

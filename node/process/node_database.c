@@ -264,6 +264,9 @@ void node_fill_database_status(const struct node *n, Wbrpc__StatusReply *out)
         out->in_doubt = (uint64_t)counts->in_doubt;
         out->change_rows = (uint64_t)counts->changes;
         out->changes_held_by = (uint64_t)counts->held_by;
+        if (counts->sequence_warning[0] != '\0') {
+            out->sequence_warning = (char *)(uintptr_t)counts->sequence_warning;
+        }
     }
 }
 

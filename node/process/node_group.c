@@ -308,9 +308,13 @@ static void node_group_on_apply(void *data, uint64_t index, struct bytes entry)
     bool replayed = g->node->replaying || index <= g->replay_until;
     if (entry.len >= LONG_ENTRY_BYTES && !replayed) {
         node_group_announce_work(data);
+        node_note_long_entry(g->node, entry.len);
     }
     group_on_apply(g->group, index, entry, replayed ? 0 : clock_boot_ms());
     const struct state *s = group_state(g->group);
+    if (s->incomplete.index == index && !replayed) {
+        node_log_incomplete(g);
+    }
     const struct state_batch *begun = s->newest_batch == index ? state_batch_find(s, index) : NULL;
     if (begun != NULL && (begun->bytes >= LONG_BATCH_BYTES || begun->rows >= LONG_BATCH_ROWS) && !replayed) {
         node_group_announce_work(data);
@@ -646,6 +650,7 @@ bool node_create_groups(struct node *n)
     }
     flush_slots_init(&n->slots, config->flush.connections);
     group_host_init(&n->host, node_on_group_turned, n);
+    n->host.siblings.young_ids = &n->site.young_ids;
     n->host.watch.mode = config->watch ? WATCH_CHANGES : WATCH_UPGRADE;
     n->groups = xcalloc(LIMIT_GROUPS, sizeof *n->groups);
     n->budgets = node_group_config(config, 0, false);

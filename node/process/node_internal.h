@@ -157,6 +157,7 @@ struct node {
     struct node_recovery recovery;
     struct node_flag_note flag_note;
     struct node_quiet quiet;
+    uint64_t reserved_bytes, reserved_until_ms; /* see node_note_long_entry */
     struct node_refusals refusals;
     struct client_watch clients;
     struct access *access;
@@ -273,6 +274,8 @@ uint64_t node_memory(const struct node *n);
 /* Evict clean keys while the groups hold more than memory_max, as far as one turn of the loop allows. Returns
  * true if there is more to evict. */
 bool node_evict(struct node *n);
+/* A log entry of @bytes applies. For a while, clean keys make room for the copies that such writes take. */
+void node_note_long_entry(struct node *n, size_t bytes);
 /* Once the node is idle and has no dirty or retained keys, compact the Raft logs and return free memory to
  * the system. */
 void node_release_memory(struct node *n, uint64_t now_ms);
@@ -310,6 +313,8 @@ Wbrpc__UpgradeStatus *node_pack_upgrade_status(const struct node *n, struct aren
 
 /* Log what has changed in @g since the last call. */
 void node_log_events(struct node_group *g, uint64_t now_ms);
+/* Log state.incomplete, whose entry has just applied. */
+void node_log_incomplete(const struct node_group *g);
 
 /* ---- node_status.c ---- */
 

@@ -47,6 +47,15 @@ static void log_loss(const struct node *n, const struct node_group *g, const str
     }
 }
 
+void node_log_incomplete(const struct node_group *g)
+{
+    const struct state *s = group_state(g->group);
+    char key[SLOW_LOG_KEY_TEXT_BYTES];
+    slow_log_encode_key(bytes_of(s->incomplete.key, s->incomplete.key_len), key);
+    log_error(g->node->logger, "value-incomplete",
+        "group=%" PRIu32 " key=\"%s\" detail=\"this value has lost members: see wb.dropped\"", g->index, key);
+}
+
 static uint64_t count_rows_to_repair(const struct state *s)
 {
     return s->quarantined - s->quarantined_to_discard;

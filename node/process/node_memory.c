@@ -65,16 +65,29 @@ static void evict_used_collections(struct node *n, uint64_t bytes)
     }
 }
 
+void node_note_long_entry(struct node *n, size_t bytes)
+{
+    enum { COPIES = 16, RESERVED_MS = 10000 };
+    const uint64_t half = n->config->limits.memory_max / 2, now_ms = uv_now(n->loop);
+    const uint64_t reserve = COPIES * bytes < half ? COPIES * bytes : half;
+    if (bytes > LIMIT_SMALL_TRANSACTION_BYTES &&
+        (reserve >= n->reserved_bytes / 2 || now_ms >= n->reserved_until_ms)) {
+        n->reserved_bytes = reserve;
+        n->reserved_until_ms = now_ms + RESERVED_MS;
+    }
+}
+
 bool node_evict(struct node *n)
 {
-    uint64_t held = node_memory(n), max = n->config->limits.memory_max;
+    const uint64_t reserved = uv_now(n->loop) < n->reserved_until_ms ? n->reserved_bytes : 0;
+    uint64_t held = node_memory(n), max = n->config->limits.memory_max - reserved;
     if (held <= max) {
         return false;
     }
     uint64_t spare = max / SPARE_DIVISOR < SPARE_BYTES_MAX ? max / SPARE_DIVISOR : SPARE_BYTES_MAX;
     uint64_t over = held - max + spare;
     uint64_t bytes = over < EVICT_BYTES_MAX ? over : EVICT_BYTES_MAX;
-    if (evict_in_shares(n, bytes) < bytes && node_memory(n) > max) {
+    if (evict_in_shares(n, bytes) < bytes && node_memory(n) > max + reserved) {
         evict_used_collections(n, bytes);
     }
     /* If nothing was freed, no key is clean; dirty keys have a limit of their own. */
@@ -82,8 +95,9 @@ bool node_evict(struct node *n)
 }
 
 /* A busy node frees its Raft log after each snapshot, and soon needs that memory again. So from some size on,
- * let malloc keep the free end of the heap, and take the buffers of batches from the heap. */
-static void keep_large_heap(struct node_quiet *q)
+ * let malloc keep the free end of the heap, and take the buffers of batches from the heap, unless their
+ * holes would matter. */
+static void keep_large_heap(struct node_quiet *q, uint64_t memory_max)
 {
     enum { MIB = 1 << 20, LARGE_BYTES = 64 * MIB, GROWTH_BYTES = 4 * MIB };
     enum { BLOCK_BYTES_MAX = 24 * MIB, KEPT_BYTES_MAX = 256 * MIB };
@@ -93,7 +107,8 @@ static void keep_large_heap(struct node_quiet *q)
     } else if (end >= q->large_heap_end) {
         q->large_heap_end = UINTPTR_MAX;
         mallopt(M_TOP_PAD, GROWTH_BYTES);
-        mallopt(M_MMAP_THRESHOLD, BLOCK_BYTES_MAX);
+        mallopt(
+            M_MMAP_THRESHOLD, (int)(memory_max / 64 < BLOCK_BYTES_MAX ? memory_max / 64 : BLOCK_BYTES_MAX));
         mallopt(M_TRIM_THRESHOLD, KEPT_BYTES_MAX);
     }
 }
@@ -119,7 +134,7 @@ void node_release_memory(struct node *n, uint64_t now_ms)
         return;
     }
     q->check_ms = now_ms + 1000;
-    keep_large_heap(q);
+    keep_large_heap(q, n->config->limits.memory_max);
     uint64_t writes = 0, pinned = 0;
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct state *s = group_state(n->groups[i].group);

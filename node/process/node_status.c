@@ -77,6 +77,14 @@ static void fill_incremented(
     }
 }
 
+static void fill_incomplete_key(const struct state *s, struct arena *arena, Wbrpc__GroupStatus *out)
+{
+    if ((s->lost_causes & LOSS_INCOMPLETE) != 0) {
+        out->incomplete_key = arena_alloc(arena, SLOW_LOG_KEY_TEXT_BYTES);
+        slow_log_encode_key(bytes_of(s->incomplete.key, s->incomplete.key_len), out->incomplete_key);
+    }
+}
+
 static void fill_near_limits(const struct group_info *info, struct arena *arena, Wbrpc__GroupStatus *out)
 {
     out->n_near_limits = info->n_near_limits;
@@ -88,6 +96,7 @@ static void fill_near_limits(const struct group_info *info, struct arena *arena,
         slow_log_encode_key(info->near_limits[i].key, near->key);
         near->bytes = info->near_limits[i].bytes;
         near->limit = info->near_limits[i].limit;
+        near->unit = (char *)(uintptr_t)info->near_limits[i].unit;
         out->near_limits[i] = near;
     }
 }
@@ -202,6 +211,7 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     out->differs_from = compared->digest != compared->leader_digest ? compared->leader_id : 0;
     fill_incremented(group_state(g->group)->maps, info.incremented_fields, arena, out);
     fill_near_limits(&info, arena, out);
+    fill_incomplete_key(group_state(g->group), arena, out);
     fill_scaling_status(g, out);
     return out;
 }

@@ -320,6 +320,7 @@ static void run_job(struct redis_job *job, struct transaction *t, struct script_
     }
     job->engine = engine;
     job->end = SCRIPT_DONE;
+    job->p->error = NULL;
     job->time_read = false;
     job->polls = 0;
     job->too_big.n = 0;
@@ -394,7 +395,9 @@ static enum status job_result(struct redis_job *job)
     if (job->p->r.n != job->declared_keys) {
         job->p->d.conn->adds_keys = true;
     }
-    job->p->error = explain_job_end(job);
+    if (explain_job_end(job) != NULL) {
+        job->p->error = explain_job_end(job);
+    }
     job->status = redis_pending_count_reply(job->p, job->status); /* this may drop the reply */
     return job->status;
 }
@@ -455,8 +458,8 @@ static void end_job(struct redis_job *job)
         write_job_log(job);
     }
     struct job_refusals *refusals = &job->too_big;
-    if (refusals->n > 0 && p->r.status == STATUS_OK) {
-        p->too_big += refusals->n;
+    if (refusals->n > 0 && (p->r.status == STATUS_OK || job->end == SCRIPT_REFUSED)) {
+        p->too_big += p->r.status == STATUS_OK ? refusals->n : 0;
         redis_meter_log_too_big(
             p->d.meter, refusals->command, buf_bytes(&refusals->key), buf_bytes(&refusals->reply));
     }

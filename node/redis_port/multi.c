@@ -254,6 +254,7 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
     enum status status = STATUS_OK;
     uint64_t local_work = 0;
     buf_clear(w.out);
+    p->error = NULL;
     if (t != NULL && !exec_ranks_fit(e, t)) {
         return STATUS_TOO_BIG;
     }
@@ -271,6 +272,13 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
         status = exec_command(p, q, t, &w);
         if (status == STATUS_OK && t != NULL && transaction_is_refused(t)) {
             status = STATUS_TOO_BIG; /* the group replaces it by the status of the refusal */
+        }
+        const struct bytes reply = bytes_of(w.out->data + q->reply_at, w.out->len - q->reply_at);
+        if (status == STATUS_OK && t != NULL && q->command->script == REDIS_NO_SCRIPT &&
+            redis_command_refuses_all(
+                q->command, q->args, q->n, reply, p->d.context->config.delete_on_refused_set)) {
+            status = redis_pending_refuse(p, reply);
+            redis_meter_log_refused(p->d.meter, q->command, q->args, q->n, reply);
         }
         if (q->command->local != NULL) {
             local_work += p->d.context->local_work - before;

@@ -3,6 +3,7 @@
 #include "node/group/admin/group_admin.h"
 #include "node/redis_port/relay/envelope.h"
 #include "node/redis_port/keyed.h"
+#include "node/state/rows/state_collections.h"
 #include "proto/base/clock.h"
 
 enum { WAIT_MS_MAX = 60 * 60 * 1000 };
@@ -199,17 +200,37 @@ static const struct state_quarantine *find_key_refusal(const struct state *s, st
     return NULL;
 }
 
-/* May the last write of @key be among the rows that its group reports as lost? Not if the key is dirty or
- * retained: a rewind writes such keys again. Streams and mapped collections have no entry to tell by, and
- * the waits for their new writes must go on working. */
+/* Is an event of the stream @key of @map among the newest retained rows? */
+static bool stream_is_retained(const struct state *s, const struct map *map, struct bytes key)
+{
+    enum { ROWS_MAX = 100000 };
+    unsigned rows = 0;
+    for (struct list *at = s->flushed.prev; at != &s->flushed && rows++ < ROWS_MAX; at = at->prev) {
+        list_for_each (it, next, &list_entry(at, struct retained_batch, link)->places) {
+            if (row_belongs_to(map, state_entry_key(state_retained_entry(it)), key)) {
+                return true;
+            }
+            rows++;
+        }
+    }
+    return false;
+}
+
+/* May the last write of @key be among the rows that its group reports as lost? Not if it is dirty or
+ * retained: a rewind writes such rows again. */
 static bool key_may_be_lost(const struct state *s, struct bytes key)
 {
-    const struct map *map = maps_find(s->maps, key);
-    if (map != NULL && !map_allows(map, MAP_USE_VALUE)) {
+    if (s->lost == 0) {
         return false;
     }
+    if (maps_find_stream(s->maps, key) != NULL) {
+        return !stream_is_retained(s, maps_find_stream(s->maps, key), key);
+    }
+    if (maps_find_collection(s->maps, key) != NULL) {
+        return state_collection_steps(s, key) == 0;
+    }
     const struct state_entry *e = state_find(s, key);
-    return s->lost > 0 && (e == NULL || (!state_entry_dirty(e) && state_entry_flushed(e) == NULL));
+    return e == NULL || state_entry_evictable(e);
 }
 
 static bool end_waitflush(struct redis_pending *p, struct resp_writer *w)

@@ -188,6 +188,15 @@ enum status redis_pending_exceeds(struct redis_pending *p, const char *what, uin
     return STATUS_TOO_BIG;
 }
 
+enum status redis_pending_refuse(struct redis_pending *p, struct bytes reply)
+{
+    const struct bytes text = redis_error_text(reply);
+    char *error = memcpy(arena_alloc(&p->d.request->arena, text.len + 1), text.data, text.len);
+    error[text.len] = '\0';
+    p->error = error;
+    return STATUS_TOO_BIG;
+}
+
 enum status redis_pending_count_reply(struct redis_pending *p, enum status status)
 {
     enum { SMALL_BYTES = 1024 }; /* replies up to this size are always allowed */

@@ -131,6 +131,8 @@ enum status redis_pending_count_reply(struct redis_pending *p, enum status statu
 
 /* Explain that the @size bytes of @what, such as "the reply has", exceed @limit. Returns STATUS_TOO_BIG. */
 enum status redis_pending_exceeds(struct redis_pending *p, const char *what, uint64_t size, uint64_t limit);
+/* Let the error @reply of one command be that of all. Returns STATUS_TOO_BIG. */
+enum status redis_pending_refuse(struct redis_pending *p, struct bytes reply);
 
 /* Return when the command @d times out. */
 uint64_t redis_deadline_ms(const struct redis_dispatch *d);

@@ -71,6 +71,7 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
     if (script->no_cluster && !call.plain && !call.compile_only) {
         resp_error(w, "ERR Can not run script on cluster, 'no-cluster' flag is set.");
     } else {
+        const size_t begin = w->out->len;
         enum script_end end = redis_job_run_script(p->job, &call);
         if (end == SCRIPT_INVALID) {
             script_store_remove(&p->d.context->scripts, script);
@@ -80,6 +81,8 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
         } else if (end == SCRIPT_TOO_BIG) {
             p->exceeded = "a reply has more than 32 MiB, or is nested too deeply";
             status = STATUS_TOO_BIG;
+        } else if (end == SCRIPT_REFUSED) {
+            status = redis_pending_refuse(p, bytes_of(w->out->data + begin, w->out->len - begin));
         } else if (end != SCRIPT_DONE) {
             status = STATUS_TOO_BIG;
         }

@@ -204,6 +204,9 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
     }
     if (state_entry_quarantine(e) != NULL) {
         s->quarantine_changes++; /* the value in quarantine has changed */
+        if (state_entry_quarantine(e)->withheld) {
+            state_quarantine_leave(s, e);
+        }
     }
     /* If the key is set aside, queue it again: this write may be tied to keys in the queue. */
     state_aside_resume(s, e);

@@ -85,6 +85,7 @@ struct state_quarantine {
     bool retry_now;   /* local to the leader: an operator asked for a retry */
     bool postponed;   /* local: its last attempt has met a lock, and has not been refused */
     bool discardable; /* local: it will be given up if it is refused for long (rows/state_discard.c) */
+    bool withheld;    /* it is never retried: see state_large.h */
     char sqlstate[6];
     char message[]; /* NUL-terminated */
 };
@@ -135,9 +136,10 @@ struct state {
     struct state_slots slots;
     bool has_foreign; /* local: clean copies of the child's keys may be left; see state_drop_outdated */
     /* the flush */
-    uint64_t last_batch;   /* the newest batch known to be in the database; 0 at first */
-    uint64_t newest_batch; /* the newest batch ever begun */
-    uint64_t steady_from;  /* local: the index at which a row last left its batch without being written */
+    uint64_t last_batch;      /* the newest batch known to be in the database; 0 at first */
+    uint64_t newest_batch;    /* the newest batch ever begun */
+    uint64_t steady_from;     /* local: the index at which a row last left its batch without being written */
+    uint64_t reordered_index; /* from level 7 on: when state_large_order_queue last moved a row */
     /* A ring of the pins that were queued last, for prefetching; NULL: none, or freed since. */
     struct state_pin *recent[STATE_AHEAD];
     uint32_t recent_at;
@@ -152,6 +154,7 @@ struct state {
     /* quarantine */
     struct list quarantine; /* of state_quarantine, the oldest first */
     uint64_t quarantined;
+    uint64_t withheld;           /* those with state_quarantine.withheld */
     uint64_t quarantine_changes; /* local: changes whenever the quarantine may have changed */
     /* keys that are set aside: see state_aside.h */
     struct list aside;   /* of state_aside.link, by first_dirty */
@@ -183,6 +186,11 @@ struct state {
     uint64_t lost;
     uint64_t lost_stamp_ms;
     uint32_t lost_causes; /* from level 6 on: bits of enum loss_cause */
+    struct {
+        uint8_t key[LIMIT_KEY_BYTES];
+        uint32_t key_len;
+        uint64_t index; /* local: of its log entry */
+    } incomplete;       /* with LOSS_INCOMPLETE: the last value that lacked members */
     struct {
         uint64_t orphans, duplicates;
     } discarded;           /* from level 6 on: the rows that the `discards` of mappings have given up */
@@ -306,6 +314,8 @@ struct state_batch *state_apply_flush_begin(struct state *s, uint32_t rows_max, 
 /* Like state_apply_flush_begin, but the batch may split transactions. The leader uses this to find the bad
  * row when the database refuses a batch as a whole. */
 struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_max, uint64_t bytes_max);
+/* Might one of the two reorder the queue? Then no snapshot may be under way. */
+bool state_flush_begin_reorders(const struct state *s, uint32_t rows_max, uint64_t bytes_max, bool cut);
 /* Begin a batch of retries, with those of @keys that are in quarantine and not in a batch. NULL: there is no
  * such key. */
 struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes *keys, uint32_t n);
@@ -345,6 +355,8 @@ bool state_apply_quarantine_drop_field(
  * later batches wrote, and abort the batches in flight. Returns false, and changes nothing, if @last_batch is
  * state.last_batch, or newer than any batch ever begun. */
 bool state_apply_rewind(struct state *s, uint64_t last_batch);
+/* If that rewind would go beyond the retention: the oldest index whose writes it may lose. Else 0. */
+uint64_t state_rewind_loses_from(const struct state *s, uint64_t last_batch);
 void state_apply_control(struct state *s, const struct state_control *control);
 /* An operator has acknowledged that @rows were lost. */
 void state_apply_loss_acknowledged(struct state *s, uint64_t rows);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "node/state/state_internal.h"
+#include "node/state/state_large.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/slot.h"
@@ -283,6 +284,7 @@ static void set_slot_aside(struct state *s, struct candidate *rows, uint32_t n)
             a->index = s->steady_from = s->applied_index;
             a->tied = rows[i].tied;
             state_batch_leave(s, rows[i].entry);
+            state_large_undo(s, rows[i].entry);
             state_aside_wait(s, a);
         }
     }

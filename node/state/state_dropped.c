@@ -15,6 +15,7 @@ static const char *const reason_words[] = {
     [DROP_OPERATOR] = "operator",
     [DROP_MAPPING] = "mapping",
     [DROP_IN_DOUBT] = "in doubt",
+    [DROP_INCOMPLETE] = "incomplete",
 };
 
 /* ---- A record ---- */
@@ -23,7 +24,7 @@ struct bytes dropped_key(struct bytes key, uint64_t serial, struct inner_key *ro
 {
     uint64_t hash = bytes_hash(key, serial);
     return inner_key_make(
-        INNER_DROPPED, large_id_make(slot_of(key), hash >> 56, hash), (uint32_t)serial, room);
+        INNER_DROPPED, large_id_make(slot_of(key), hash >> 56, hash), (uint32_t)serial & 0xfffffff, room);
 }
 
 static void json_begin_member(struct buf *out, const char *name)
@@ -103,7 +104,8 @@ struct value *dropped_value(const struct dropped_write *w, struct bytes record_k
 {
     struct buf json = {0};
     buf_printf(&json, "{\"dropped_at\":%" PRIu64 ",\"reason\":\"%s\",\"deleted\":%s", stamp_ms,
-        reason_words[w->reason], w->value == NULL || w->remakes ? "true" : "false");
+        reason_words[w->reason],
+        (w->value == NULL && w->reason != DROP_INCOMPLETE) || w->remakes ? "true" : "false");
     json_add_text(&json, "id", record_key);
     json_add_text(&json, "key", w->key);
     if (w->detail != NULL) {
@@ -166,7 +168,7 @@ static bool select_changes(
            (!map->kind->appended || state_row_has_due_addition(row));
 }
 
-static struct state_entry *add_record(struct state *s, const struct dropped_write *w, uint64_t serial)
+struct state_entry *state_add_record(struct state *s, const struct dropped_write *w, uint64_t serial)
 {
     struct inner_key room;
     struct bytes key = dropped_key(w->key, serial, &room);
@@ -194,7 +196,7 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
         reason == DROP_IN_DOUBT && row != NULL && (row->past.flags & PAST_WRITTEN) != 0;
     bool in_parts = row != NULL && (batch != NULL || (may_have_two_owners && !row->map->kind->appended));
     if (in_parts && select_changes(row, PART_SENT, columns, &w)) {
-        struct state_entry *record = add_record(s, &w, batch != NULL ? batch->id : s->applied_index);
+        struct state_entry *record = state_add_record(s, &w, batch != NULL ? batch->id : s->applied_index);
         if (batch != NULL) {
             state_tie(s, record); /* that keeps the record in the queue until the batch has ended */
         }
@@ -204,7 +206,7 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
             "has writes that were never flushed: this may be for the old row, for a new one, or for both";
     }
     if (row == NULL || select_changes(row, in_parts ? PART_UNSENT : PART_ALL, columns, &w)) {
-        add_record(s, &w, e->version + (s->applied_index << 32));
+        state_add_record(s, &w, e->version + (s->applied_index << 32));
     }
 }
 

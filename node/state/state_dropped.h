@@ -21,6 +21,7 @@ enum drop_reason {
     DROP_OPERATOR,
     DROP_MAPPING,
     DROP_IN_DOUBT,
+    DROP_INCOMPLETE,
 };
 
 /* Writes of one key. Borrowed. */
@@ -42,6 +43,9 @@ struct dropped_write {
 struct bytes dropped_key(struct bytes key, uint64_t serial, struct inner_key *room);
 /* The value of the record @record_key, for the caller. */
 struct value *dropped_value(const struct dropped_write *w, struct bytes record_key, uint64_t stamp_ms);
+
+/* Add the record of @w, with a @serial as for dropped_key. */
+struct state_entry *state_add_record(struct state *s, const struct dropped_write *w, uint64_t serial);
 
 #define DROP_ALL_COLUMNS UINT64_MAX
 

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "node/state/state_internal.h"
+#include "node/state/state_large.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -296,7 +297,7 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
             state_count_trimmed(s, f, 1, LOSS_DROPPED);
             continue;
         }
-        bool tied = e->tied;
+        bool tied = state_large_undo(s, e) || e->tied;
         if (state_entry_queued(e)) {
             state_unqueue(s, e);
         }
@@ -490,11 +491,29 @@ static void rows_count_doubtful(struct state *s)
     }
 }
 
+/* A database with an undone batch may have what an earlier rewind has lost, and lack what was built on that. */
+uint64_t state_rewind_loses_from(const struct state *s, uint64_t last_batch)
+{
+    uint64_t from = s->applied_index;
+    bool loses = false;
+    struct list *link = s->flushed.prev;
+    for (; link != &s->flushed && record_of(link)->id > last_batch; link = link->prev) {
+        const struct retained_batch *f = record_of(link);
+        from = f->first_dirty < from ? f->first_dirty : from;
+        loses = loses || (!f->undone && (f->trimmed_causes & LOSS_RETENTION) != 0 &&
+                             (f->trimmed_until == 0 || f->trimmed_until > last_batch));
+    }
+    const bool returns =
+        link != &s->flushed && (!record_of(link)->ancestor || record_of(link)->id != last_batch);
+    return loses || (returns && s->lost > 0) ? from : 0;
+}
+
 bool state_apply_rewind(struct state *s, uint64_t last_batch)
 {
     if (last_batch == s->last_batch || last_batch > s->newest_batch) {
         return false;
     }
+    const bool may_lack_buckets = state_rewind_loses_from(s, last_batch) != 0;
     /* After a rewind, the database may be replaced by one that has only some of the undone batches. Move
      * forward to the newest of them first, so that the others are undone again, and the group recovers. That
      * step names no real database, so additions ignore it. Below level 5 it is a log entry of its own. */
@@ -509,6 +528,9 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
     if (aborted) {
         rows_count_doubtful(s);
     }
+    if (may_lack_buckets) {
+        state_large_withhold(s);
+    }
     return true;
 }
 
@@ -519,7 +541,7 @@ uint64_t state_newest_flushed(const struct state *s)
 
 bool state_recovering(const struct state *s)
 {
-    return state_flushed_index(s) < s->recover_index;
+    return state_flushed_index(s) < s->recover_index || s->withheld > 0;
 }
 
 void state_apply_control(struct state *s, const struct state_control *control)

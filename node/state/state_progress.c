@@ -40,7 +40,7 @@ static uint64_t hash_of_basis(const struct state *s)
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         store_le64(encoded + i * sizeof *words, words[i]);
     }
-    return bytes_hash(bytes_of(encoded, sizeof encoded), 0);
+    return bytes_hash(bytes_of(encoded, sizeof encoded), 0) ^ s->reordered_index;
 }
 
 /* Returns whether more keys may be added. */

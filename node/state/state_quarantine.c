@@ -6,6 +6,7 @@
 
 #include "node/state/state_dropped.h"
 #include "node/state/state_internal.h"
+#include "node/state/state_large.h"
 #include "node/state/values/large_value.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -58,6 +59,8 @@ struct state_quarantine *state_quarantine_enter(struct state *s, struct state_en
     e->pin->quarantine = q;
     list_push_back(&s->quarantine, &q->link);
     s->quarantined++;
+    q->withheld = strcmp(q->sqlstate, SQLSTATE_WITHHELD) == 0 && strcmp(q->message, STATE_WITHHELD_TEXT) == 0;
+    s->withheld += q->withheld;
     quarantine_count(s, q);
     s->quarantine_changes++;
     s->bytes += state_quarantine_bytes(q);
@@ -70,6 +73,7 @@ void state_quarantine_leave(struct state *s, struct state_entry *e)
     CHECK(q != NULL);
     s->bytes -= state_quarantine_bytes(q);
     s->quarantined--;
+    s->withheld -= q->withheld;
     if (state_entry_row(e) != NULL) {
         s->quarantined_rows[e->pin->row->map->index]--;
     }
@@ -262,9 +266,9 @@ const struct state_quarantine *state_next_refusal(
     for (const struct list *it = after == own ? s->quarantine.next : after->link.next; it != &s->quarantine;
         it = it->next) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
-        const struct bytes part = state_entry_key(q->entry);
-        if (key_is_inner(part) &&
-            (e != NULL ? large_id_equal(inner_key_id(part), head.id) : slot_of(part) == slot_of(key))) {
+        const struct bytes part = state_entry_key(q->entry), owner = state_large_owner(s, part);
+        const bool may_own = key_is_part(owner) ? slot_of(part) == slot_of(key) : bytes_equal(owner, key);
+        if (key_is_part(part) && (e != NULL ? large_id_equal(inner_key_id(part), head.id) : may_own)) {
             return q;
         }
     }

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 
 #include "node/state/state_internal.h"
+#include "node/state/state_large.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -163,15 +164,22 @@ uint64_t state_entry_reach(const struct state *s, const struct state_entry *e)
 
 /* ---- Applying the log ---- */
 
+static uint32_t whole_limit_factor(const struct state *s)
+{
+    return s->level >= LEVEL_LARGE_WRITES ? 2 : 1;
+}
+
 /* Count the rows from the head of the queue that form a batch which splits no transaction.
  *
  * A transaction that wrote a tied key has a log index of at most the key's reach (state_entry_reach). So all
  * keys of that transaction have a first_dirty of at most that reach, and the queue is ordered by first_dirty.
- * Thus the batch may end before a row whose first_dirty is above the reach of all tied rows so far. */
+ * Thus the batch may end before a row whose first_dirty is above the reach of all tied rows so far.
+ *
+ * Returns 0 if such a batch would be too large. */
 static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
     uint32_t rows = 0, whole = 0;
-    uint64_t bytes = 0, reach = 0, times = s->level >= LEVEL_LARGE_WRITES ? 2 : 1;
+    uint64_t bytes = 0, reach = 0, times = whole_limit_factor(s);
     list_for_each (link, tmp, &s->queue) {
         const struct state_entry *e = state_queue_entry(link);
         state_entry_fetch_ahead(e);
@@ -183,7 +191,7 @@ static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t by
             return whole;
         }
         if (rows > 0 && (rows >= times * STATE_WHOLE_ROWS_MAX || bytes > times * STATE_WHOLE_BYTES_MAX)) {
-            return whole > 0 ? whole : rows;
+            return whole;
         }
         rows++;
         if (e->tied && state_entry_reach(s, e) > reach) {
@@ -193,7 +201,7 @@ static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t by
     return rows;
 }
 
-struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_max, uint64_t bytes_max)
+static struct state_batch *begin_batch(struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
     struct state_batch *newest = last_batch(s);
     CHECK(s->applied_index > s->last_batch && (newest == NULL || s->applied_index > newest->id));
@@ -219,6 +227,9 @@ struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_m
         state_unqueue(s, e);
         state_batch_push(s, b, e, place.first_dirty, place.dirty_stamp_ms);
         e->tied_batched = tied;
+        if (key_is_part(state_entry_key(e))) {
+            e->pin->created = false; /* now, since a write during the batch may set it again */
+        }
     }
     if (b != NULL) {
         s->newest_batch = b->id;
@@ -227,15 +238,34 @@ struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_m
     return b;
 }
 
+struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_max, uint64_t bytes_max)
+{
+    state_large_order_queue(s, rows_max);
+    return begin_batch(s, rows_max, bytes_max);
+}
+
 struct state_batch *state_apply_flush_begin(struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
-    if (s->tied > 0 && !list_empty(&s->batches)) {
-        rows_max = 0; /* a transaction may have a key in a batch in flight: wait for that batch */
-    } else if (s->tied > 0 && rows_max > 0) {
-        rows_max = whole_rows(s, rows_max, bytes_max);
-        bytes_max = UINT64_MAX;
+    if (s->tied == 0 || rows_max == 0) {
+        return begin_batch(s, rows_max, bytes_max);
     }
-    return state_apply_flush_begin_cut(s, rows_max, bytes_max);
+    if (!list_empty(&s->batches)) {
+        return begin_batch(
+            s, 0, 0); /* a transaction may have a key in a batch in flight: wait for that batch */
+    }
+    const uint32_t rows = whole_rows(s, rows_max, bytes_max), times = whole_limit_factor(s);
+    return rows > 0 ? begin_batch(s, rows, UINT64_MAX)
+                    : state_apply_flush_begin_cut(
+                          s, times * STATE_WHOLE_ROWS_MAX, (uint64_t)times * STATE_WHOLE_BYTES_MAX);
+}
+
+bool state_flush_begin_reorders(const struct state *s, uint32_t rows_max, uint64_t bytes_max, bool cut)
+{
+    if (cut) {
+        return state_large_needs_order(s, rows_max);
+    }
+    return s->tied > 0 && whole_rows(s, rows_max, bytes_max) == 0 &&
+           state_large_needs_order(s, whole_limit_factor(s) * STATE_WHOLE_ROWS_MAX);
 }
 
 struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes *keys, uint32_t n)
@@ -243,7 +273,8 @@ struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes 
     struct state_batch *b = NULL;
     for (uint32_t i = 0; i < n; i++) {
         struct state_entry *e = state_find(s, keys[i]);
-        if (e == NULL || state_entry_quarantine(e) == NULL || e->pin->batch != NULL) {
+        if (e == NULL || state_entry_quarantine(e) == NULL || e->pin->batch != NULL ||
+            state_entry_withheld(e)) {
             continue;
         }
         if (b == NULL) {
@@ -264,7 +295,7 @@ void state_batch_store(struct state *s, struct retained_batch *f, struct state_e
         state_before_change(s, e);
         state_row_flushed(s, state_entry_row(e), exact);
     }
-    if (e->pin->created) {
+    if (e->pin->created && !(state_entry_queued(e) && key_is_part(state_entry_key(e)))) {
         state_before_change(s, e);
         e->pin->created = false;
     }
@@ -311,6 +342,7 @@ static void abort_batch(struct state *s, struct state_batch *b)
             state_unqueue(s, e); /* it was written again: keep only the older place */
         }
         state_batch_leave(s, e);
+        state_large_undo(s, e);
         if (e->pin->quarantine == NULL) {
             state_enqueue_before(s, e, s->queue.next, place.first_dirty, place.dirty_stamp_ms);
             if (tied) {

@@ -26,6 +26,7 @@ static void init_without_keys(struct state *empty, const struct state *s)
     empty->lost = s->lost;
     empty->lost_stamp_ms = s->lost_stamp_ms;
     empty->lost_causes = s->lost_causes;
+    empty->incomplete = s->incomplete;
 }
 
 static void put_with_members(

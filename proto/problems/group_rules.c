@@ -792,6 +792,28 @@ static void rule_increments(const struct survey *s, const struct map *map, struc
     }
 }
 
+static void rule_incomplete_values(const struct survey *s, struct problems *out)
+{
+    struct problem *p = NULL;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        const char *key = s->groups[group].status->incomplete_key;
+        if (key == NULL) {
+            continue;
+        }
+        if (p == NULL) {
+            p = problem_add(out, PROBLEM_VALUE_INCOMPLETE, s, 0);
+            buf_printf(&p->title, "a value above 1 MiB has lost members");
+            buf_printf(&p->text, "Its other members are served. The last such key of each group:");
+            buf_printf(&p->todo, "Write again what the keys with the reason `incomplete` in wb.dropped lack. "
+                                 "Then run `wbclient flush acknowledge-loss`.");
+        } else {
+            buf_printf(&p->quote, "; ");
+        }
+        p->groups[group] = true;
+        problem_quote(p, PROBLEM_FOR_READERS_OF_ALL_ROWS, key);
+    }
+}
+
 static void rule_near_limits(const struct survey *s, struct problems *out)
 {
     enum { NAMED_MAX = 8 };
@@ -807,17 +829,17 @@ static void rule_near_limits(const struct survey *s, struct problems *out)
             if (n++ < NAMED_MAX) {
                 buf_printf(&p->quote, "%s", n > 1 ? "; " : "");
                 problem_quote(p, PROBLEM_FOR_READERS_OF_ALL_ROWS, g->near_limits[i]->key);
-                buf_printf(&p->quote, ": %" PRIu64 " of %" PRIu64 " bytes", g->near_limits[i]->bytes,
-                    g->near_limits[i]->limit);
+                buf_printf(&p->quote, ": %" PRIu64 " of %" PRIu64 " %s", g->near_limits[i]->bytes,
+                    g->near_limits[i]->limit, g->near_limits[i]->unit);
             }
         }
     }
     if (p != NULL) {
         buf_printf(
             &p->title, "%s %s near the limit of size", phrase_count(n, "key").s, n == 1 ? "is" : "are");
-        buf_printf(&p->text, "A write beyond the limit is refused, and many applications hide that error.");
+        buf_printf(&p->text, "A command beyond the limit is refused, and many applications hide that error.");
         buf_printf(&p->todo,
-            "Shorten or split the value. For a hash, a set or a sorted set, you can also raise "
+            "Shorten or split the value, or scan it instead of reading it whole. For more memory, raise "
             "`limits.memory_max`: see docs/reference/limits.md.");
     }
 }
@@ -837,6 +859,7 @@ void group_rules_apply(const struct survey *s, struct problems *out)
     rule_clock(s, out);
     rule_servers(s, out);
     rule_mappings(s, out);
+    rule_incomplete_values(s, out);
     rule_near_limits(s, out);
     for (uint32_t i = 0; i < maps_count(s->in->maps); i++) {
         rule_increments(s, &s->in->maps->all[i], out);

@@ -361,6 +361,20 @@ static void rule_ids_in_doubt(const struct survey *s, struct problems *out)
         most->schema);
 }
 
+static void rule_sequence_behind(const struct survey *s, struct problems *out)
+{
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        if (status != NULL && status->sequence_warning != NULL) {
+            struct problem *p = problem_add(out, PROBLEM_SEQUENCE_BEHIND, s, 0);
+            buf_printf(&p->title, "since a failover, a row lies ahead of its table's sequence");
+            buf_printf(&p->text, "%s", status->sequence_warning);
+            buf_printf(&p->todo, "Run this statement as the table's owner.");
+            return;
+        }
+    }
+}
+
 static void rule_changes_pile_up(const struct survey *s, struct problems *out)
 {
     enum { HARMLESS_ROWS = 100000 };
@@ -618,6 +632,7 @@ void node_rules_apply(const struct survey *s, struct problems *out)
     apply_common_rules(s, out);
     rule_old_triggers(s, out);
     rule_ids_in_doubt(s, out);
+    rule_sequence_behind(s, out);
     rule_changes_pile_up(s, out);
     rule_refusals(s, out);
     rule_refused_clients(s, true, out);

@@ -19,6 +19,7 @@
     X(REPLICAS_DIFFER, "replicas-differ", CRITICAL)                                                          \
     X(WRITES_IN_DOUBT, "writes-in-doubt", CRITICAL)                                                          \
     X(ROWS_LOST, "rows-lost", CRITICAL)                                                                      \
+    X(VALUE_INCOMPLETE, "value-incomplete", CRITICAL)                                                        \
     X(IDS_IN_DOUBT, "ids-in-doubt", CRITICAL)                                                                \
     X(SERVERS_DIFFER, "servers-differ", CRITICAL)                                                            \
     X(FLUSH_HALTED, "flush-halted", CRITICAL)                                                                \
@@ -51,6 +52,7 @@
     X(NEAR_LIMIT, "near-limit", WARNING)                                                                     \
     X(WATCH_LOST, "watch-lost", WARNING)                                                                     \
     X(WATCH_LATE, "watch-late", WARNING)                                                                     \
+    X(SEQUENCE_BEHIND, "sequence-behind", WARNING)                                                           \
     X(CHANGES_PILE_UP, "changes-pile-up", WARNING)                                                           \
     X(OLD_TRIGGERS, "old-triggers", WARNING)                                                                 \
     X(CLOCK_AHEAD, "clock-ahead", WARNING)                                                                   \

@@ -364,7 +364,8 @@ WBCACHE_API bool wbcache_next_field(
  *   PAGE       none     like MEMBERS, but only some members, or none; also of a hash. A list comes whole
  *
  * To read a value of any size, begin with `delta` 0, and repeat PAGE with the result's number as `delta`
- * until that is 0. A member that is there from the first page to the last is returned exactly once.
+ * until that is 0. A member that is there from the first page to the last is returned exactly once. If the
+ * result's `length` differs from that of the first page, the value may have been replaced: begin again.
  *
  * They return INVALID if the node is too old, or for a mapped collection; the writes also below feature
  * level 5. */

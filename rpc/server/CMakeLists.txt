@@ -1,6 +1,7 @@
 wb_shell(rpc_shell
   server_tls.c
-  resp_server.c rpc_server.c server_budget.c server_conn.c server_listen.c server_loop.c server_output.c)
+  resp_server.c rpc_server.c server_backlog.c
+  server_budget.c server_conn.c server_listen.c server_loop.c server_output.c)
 target_link_libraries(rpc_shell PUBLIC rpc_core proto_shell proto_tls PkgConfig::UV)
 
 wb_shell(http_shell http_server.c)

@@ -465,6 +465,7 @@ static const struct server_codec resp_codec = {
     .log_prefix = "redis-",
     .in_order = true,
     .abandons_requests = true,
+    .reads_ahead = true,
     .conn_bytes = sizeof(struct resp_conn),
     .conn_opened = resp_conn_opened,
     .conn_closed = resp_conn_closed,

@@ -22,7 +22,8 @@ void server_conn_recount(struct server_conn *conn)
 {
     size_t held = conn->request_bytes + conn->codec_bytes;
     if (!conn->closed) {
-        held += conn->in.buf.cap + conn->out.cap + conn->leaving.cap + conn->wire.cap + conn->tls_bytes;
+        held += conn->in.buf.cap + conn->backlog.bytes.cap + conn->out.cap + conn->leaving.cap +
+                conn->wire.cap + conn->tls_bytes;
     }
     conn->server->held = conn->server->held - conn->held + held;
     conn->held = held;

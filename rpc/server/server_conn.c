@@ -39,6 +39,7 @@ static void server_conn_on_closed(uv_handle_t *handle)
     conn->closed = true;
     server_tls_deinit(conn);
     conn_input_deinit(&conn->in);
+    buf_deinit(&conn->backlog.bytes);
     buf_deinit(&conn->out);
     buf_deinit(&conn->leaving);
     server_conn_recount(conn);
@@ -66,7 +67,10 @@ void server_conn_set_reading(struct server_conn *conn, bool reading)
         return;
     }
     conn->reading = reading;
-    if (reading) {
+    server_backlog_stop(conn);
+    if (reading && conn->backlog.bytes.cap > 0) {
+        server_conn_schedule(conn);
+    } else if (reading) {
         uv_read_start((uv_stream_t *)&conn->tcp, server_conn_on_alloc, server_conn_on_read);
     } else {
         uv_read_stop((uv_stream_t *)&conn->tcp);
@@ -85,6 +89,7 @@ static void server_conn_end(struct server_conn *conn)
     list_remove(&conn->handshake_link);
     conn->frame_begun_ms = 0;
     conn->sent_ms = uv_now(conn->server->loop);
+    server_backlog_drop(conn);
     conn_input_clear(&conn->in);
     conn_input_trim(&conn->in, true);
     server_conn_recount(conn);
@@ -465,12 +470,30 @@ static bool server_conn_owes_answers(const struct server_conn *conn)
     return conn->requests_pending > 0 || conn->wire.len > 0 || conn->out.len > 0 || conn->writing;
 }
 
+/* Read from the backlog as from the socket, and turn to the socket when nothing is left. */
+static void server_conn_read_backlog(struct server_conn *conn)
+{
+    while (conn->state == CONN_SERVING && conn->reading && conn->backlog.bytes.cap > 0) {
+        uv_buf_t room;
+        if (conn->backlog.taken == conn->backlog.bytes.len) {
+            server_backlog_drop(conn);
+            server_conn_recount(conn);
+            uv_read_start((uv_stream_t *)&conn->tcp, server_conn_on_alloc, server_conn_on_read);
+            return;
+        }
+        server_conn_on_alloc((uv_handle_t *)&conn->tcp, 0, &room);
+        const size_t n = server_backlog_take(conn, room);
+        server_conn_on_read((uv_stream_t *)&conn->tcp, n > 0 ? (ssize_t)n : UV_ENOBUFS, &room);
+    }
+}
+
 void server_conn_turn(struct server_conn *conn)
 {
     server_output_write(conn);
     if (conn->state == CONN_SERVING && !conn->reading) {
         server_conn_process(conn);
     }
+    server_conn_read_backlog(conn);
     if (conn->state == CONN_ENDING && conn->last_words != NULL && !server_conn_owes_answers(conn)) {
         conn->server->codec->write_last_words(conn, conn->last_status, conn->last_words);
         conn->last_words = NULL;
@@ -614,6 +637,7 @@ void server_conn_sweep(struct server_conn *conn, uint64_t now_ms)
         return;
     }
     server_tls_sweep(conn, now_ms);
+    server_backlog_sweep(conn, now_ms);
     server_conn_sweep_frame(conn, now_ms);
     server_conn_sweep_waiting(conn, now_ms);
     server_conn_sweep_idle(conn, unsent, now_ms);

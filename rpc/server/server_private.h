@@ -68,6 +68,7 @@ struct server_codec {
     const char *log_prefix; /* of log events: "", "redis-" or "http-" */
     bool in_order;          /* answers leave in the order of their requests */
     bool abandons_requests; /* close the connection of a client that has gone, even with requests pending */
+    bool reads_ahead;       /* see server_backlog.c */
     size_t conn_bytes;      /* size of the port's connection struct */
 
     /* ---- A connection opens or closes. After the close, its requests may still be pending ---- */
@@ -215,6 +216,11 @@ struct server_conn {
     /* Start of the login timeout: the accept, or the last sweep that found the client authenticated. */
     uint64_t admitted_ms;
     struct conn_input in;
+    struct server_backlog {
+        struct buf bytes;
+        size_t taken;
+        bool filling; /* from the socket; only while the connection is not `reading` */
+    } backlog;
     struct buf out;     /* answers of this turn */
     struct buf leaving; /* output that libuv is still writing */
     enum conn_transport transport;
@@ -367,5 +373,14 @@ void server_conn_wait_for_room(struct server_conn *conn);
 void server_budget_turn(struct server *server);
 /* If client_bytes_max is exceeded, close stalled connections, the largest first, until the limit is kept. */
 void server_budget_sweep(struct server *server, uint64_t now_ms);
+
+/* ---- server_backlog.c ---- */
+
+/* Begin to fill the backlog if the client has read nothing for a while. */
+void server_backlog_sweep(struct server_conn *conn, uint64_t now_ms);
+void server_backlog_stop(struct server_conn *conn);
+void server_backlog_drop(struct server_conn *conn);
+/* Move the oldest bytes to @to, and return their number. */
+size_t server_backlog_take(struct server_conn *conn, uv_buf_t to);
 
 #endif

@@ -45,7 +45,8 @@ static void print_usage(void)
          "In the shell, put words with blanks in double quotes, where \\xNN is any byte.\n"
          "Exit codes: 0 done, 1 no such key, 2 wrong usage, 3 the outcome of a write is unknown, 4 failed,\n"
          "5 the condition does not hold, 6 done and replicated, but not in PostgreSQL by the deadline,\n"
-         "7 done and replicated, but PostgreSQL refuses the row, 8 verify found differences that remain.\n"
+         "7 done and replicated, but PostgreSQL refuses the row, 8 differences remain after verify,\n"
+         "or the source of import --prune was written meanwhile.\n"
          "With many commands from a pipe: the highest code of all.");
 }
 

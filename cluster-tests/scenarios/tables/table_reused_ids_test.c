@@ -52,6 +52,7 @@ static void promote(struct app *a, const char *standby, const char *statement)
     for (unsigned node = 1; node <= c->nodes; node++) {
         cluster_resume(c, node);
     }
+    cache(a, "HGET customer:50 address", "[!h]*"); /* anything but the lost customer's "home" */
     /* Wait for the loader. The key is mapped, since the key filter answers for others during an outage. */
     static unsigned never_read = 1000;
     cache_soon(a, TEXT("EXISTS tag:%u", never_read++), "0");
@@ -139,6 +140,8 @@ APP_TEST(an_overwritten_field_counts_as_lost_and_a_retry_ahead_of_the_sequence_i
     promote(a, "third", "SELECT");
     app_pause_flush(a, false);
     sql_soon(a, "SELECT lost FROM wb.freshness", "1");
+    cache(a, "WB.WAITFLUSH payments 0", "*LOST *");
+    cache(a, "WB.WAITFLUSH wishes:50 0", "*LOST *");
     write_for(a, 1);
     flushed(a, "payments");
     flushed(a, "wishes:1");
@@ -162,6 +165,76 @@ APP_TEST(fewer_rights_only_widen_the_doubt)
     sql(a, after, "-9223372036854775807");
     sql(a, TEXT("GRANT SELECT (id) ON customer TO reader; %s", after), "1");
     sql(a, TEXT("GRANT SELECT ON customer_id_seq TO reader; %s", after), "9");
+}
+
+static uint64_t flush_failures(struct app *a)
+{
+    struct wbcache_status *status = cluster_status(a->cluster);
+    const struct wbcache_group_status *leader = cluster_leader_of(status, 0, NULL);
+    uint64_t failures = leader != NULL ? leader->flush_failures : 0;
+    wbcache_status_free(status);
+    return failures;
+}
+
+APP_TEST(only_young_ids_wait_for_an_attempt_to_connect)
+{
+    enum { READS = 30 };
+    struct app *a = *state;
+    map_customers(a);
+    app_change(a, "CREATE TABLE login (name text PRIMARY KEY, customer bigint REFERENCES customer);"
+                  "CREATE TABLE rank (customer bigint PRIMARY KEY REFERENCES customer, points int NOT NULL);"
+                  "SELECT wb.map('login:<name>', 'login', value => 'customer'),"
+                  " wb.map('ranks', 'rank', members => 'customer', score => 'points')");
+    sql(a, SIGN_UP("young"), "");
+    sql_soon(a, LAST_MARK, "*\"after\": 61,*");
+    cluster_pg_restart(a->cluster, false); /* a loader that connects reads the young ids first */
+    cache_soon(a, "EXISTS tag:999", "0");
+    app_pause_flush(a, true);
+    write_for(a, 1);
+    write_for(a, 50);
+    cache(a, "SET login:x 50", "OK");
+    cache(a, "ZADD ranks 1 1", "1");
+    cache(a, "ZREM ranks 2", "0"); /* waits for the watch, which drops all copies after a restart */
+    cluster_pg_stop(a->cluster, true);
+    uint64_t before = flush_failures(a);
+    for (int i = 0; i < READS; i++) {
+        cache(a, "HGET customer:1 address", "home");
+        cache(a, "WB.ADD customer:50 credit 1", "OK");
+        cache(a, "ZINCRBY ranks 1 1", "[1-9]*");
+    }
+    assert_true(flush_failures(a) < before + READS / 2);
+    for (int i = 0; i < READS; i++) {
+        cache(a, "HGET customer:50 address", "home");
+        cache(a, "GET login:x", "50");
+        cache(a, "ZINCRBY ranks 1 50", "[1-9]*");
+    }
+    assert_true(flush_failures(a) >= before + 3 * (uint64_t)READS);
+    cluster_pg_start(a->cluster);
+    app_reconnect(a);
+    app_pause_flush(a, false);
+
+    say("ids settle in two steps of five minutes");
+    sql(a,
+        "SELECT m -> 'settled', wb.map_next_mark(m, '{\"after\": 12}') -> 'settled',"
+        " wb.map_next_mark(m || '{\"at\": 0}', '{\"after\": 12}') -> 'settled'"
+        " FROM wb.map_next_mark('{\"settled\": 1, \"next\": 5, \"at\": 0}', '{\"after\": 9}') AS m",
+        "5|5|9");
+}
+
+APP_TEST(a_crash_with_asynchronous_commits_doubts_even_ids_above_a_stray_row)
+{
+    struct app *a = *state;
+    sql(a, "CREATE ROLE hasty; ALTER ROLE hasty SET synchronous_commit = off", "");
+    map_customers(a);
+    sql(a, "INSERT INTO customer (id) OVERRIDING SYSTEM VALUE VALUES (70);" SIGN_UP("kept"), "");
+    sql_soon(a, LAST_MARK, "*\"before\": 70,*");
+    cluster_pg_stop(a->cluster, true);
+    cache(a, "WB.ADD customer:50 credit 7", "OK");
+    cache(a, "WB.ADD customer:80 credit 7", "OK");
+    cluster_pg_start(a->cluster);
+    app_reconnect(a);
+    sql_soon(a, "SELECT key, reason FROM wb.dropped", "customer:80|in doubt");
+    sql(a, "DROP ROLE hasty", "");
 }
 
 APP_TEST(a_restart_puts_nothing_in_doubt)

@@ -20,7 +20,7 @@ struct large_proposal {
 /* What the log says about the id of a large value. */
 struct large_life {
     struct large_id id;
-    bool has_anchor, had_head;
+    bool has_anchor, had_head, was_renamed, expires;
     bool swept; /* an inner key was deleted while no key had the head */
 };
 
@@ -59,8 +59,8 @@ static unsigned run_on_model(
 
 static void trace_large_transaction(struct sim_large *l, const struct large_transaction *t, const char *words)
 {
-    static const char *const acts[] = {"add", "remove", "trim", "insert", "store", "count", "read", "set",
-        "delete", "expire", "rename", "copy"};
+    static const char *const acts[] = {"add", "remove", "trim", "insert", "store", "count", "has", "read",
+        "set", "delete", "expire", "rename", "copy"};
     for (unsigned i = 0; i < t->n; i++) {
         const struct large_command *c = &t->commands[i];
         sim_trace(l->sim, "%s: %s, %u: %s %s, %u from %u, to %s, gives %" PRId64, large_key(c->key).data,
@@ -87,6 +87,7 @@ static void add_large_moment(struct sim_large *l, const struct large_proposal *p
             struct large_content *content = arena_alloc(&l->contents, sizeof *content);
             copy_content(content, &all[key], 0);
             l->moments[l->newest].all[key] = content;
+            sim_whole_note_write(l, t, key, p->index);
         }
     }
     if (p->client->number == p->number) {
@@ -189,6 +190,19 @@ static struct large_life *life_of(struct sim_large *l, struct large_id id)
     return &l->lives[l->n_lives++];
 }
 
+/* `serial` is 0 if the row of @key is no head. */
+static struct large_head stored_head(const struct sim_large *l, unsigned key)
+{
+    const struct fake_row *row = fake_db_find(&l->sim->db, large_key(key));
+    struct large_head head = {0};
+    if (row != NULL && value_type_is_large(row->type)) {
+        struct value *value = value_create(buf_bytes(&row->value));
+        CHECK(large_head_decode(row->type, value, &head));
+        value_unref(value);
+    }
+    return head;
+}
+
 /* The key among @heads that has @id, or LARGE_KEYS. */
 static unsigned find_owner(const struct large_head *heads, struct large_id id)
 {
@@ -217,12 +231,14 @@ static void note_head(struct sim_large *l, unsigned key, const struct state_entr
         counts->buckets_split += head->type != VALUE_LIST && head->end > old.end;
     } else if (life->had_head) {
         counts->heads_renamed++;
+        life->was_renamed = true;
     } else if (life->has_anchor) {
         counts->copies_staged++;
     } else {
         counts->made_large++;
     }
     life->had_head = true;
+    life->expires = life->expires || e->expires;
     if (life->swept && (l->lost >> key & 1) == 0) {
         sim_history_fail(&l->sim->history, "%s gets a head whose buckets were swept", large_key(key).data);
     }
@@ -238,10 +254,34 @@ static void check_inner_write(struct sim_large *l, const Wblog__Write *w, unsign
         life_of(l, id)->has_anchor = life_of(l, id)->has_anchor || is_anchor;
     } else if (owner == LARGE_KEYS) {
         life_of(l, id)->swept = true;
+        for (unsigned key = 0; key < LARGE_KEYS && !l->sim->travels && !life_of(l, id)->was_renamed; key++) {
+            const struct large_head stored = stored_head(l, key);
+            if (stored.serial != 0 && large_id_equal(stored.id, id) && (written >> key & 1) == 0 &&
+                !life_of(l, id)->expires) {
+                sim_history_fail(&l->sim->history,
+                    "%s: the sweep deletes parts whose head is in the database", large_key(key).data);
+            }
+        }
         l->sim->result->values_swept += is_anchor;
     } else if ((is_anchor || (written >> owner & 1) == 0) && (l->lost >> owner & 1) == 0) {
         sim_history_fail(
             &l->sim->history, "%s: the sweep deletes parts of a live value", large_key(owner).data);
+    }
+}
+
+static void note_flush_command(struct sim_large *l, const struct sim_replica *s, const Wblog__Entry *entry)
+{
+    const struct state *state = group_state(s->group);
+    if (entry->command_case == WBLOG__ENTRY__COMMAND_FLUSH_BEGIN) {
+        sim_whole_note_batch(l, s->index, state);
+    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND) {
+        l->sim->result->values_withheld += state->withheld > 0;
+    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_INCOMPLETE) {
+        l->sim->result->values_given_up += entry->incomplete->version != 0;
+        if (l->lost == 0 || (entry->incomplete->version == 0 && !l->whole.was_torn)) {
+            sim_history_fail(
+                &l->sim->history, "without a reason, a value is not whole: %s", entry->incomplete->detail);
+        }
     }
 }
 
@@ -251,6 +291,9 @@ void sim_large_applied(const struct sim_replica *s, const Wblog__Entry *entry)
     const struct state *state = group_state(s->group);
     const size_t n = entry->command_case == WBLOG__ENTRY__COMMAND_WRITES ? entry->writes->n_writes : 0;
     unsigned written = 0;
+    if (l != NULL) {
+        note_flush_command(l, s, entry);
+    }
     for (unsigned key = 0; l != NULL && key < LARGE_KEYS; key++) {
         if (state->lost > 0 && sim_group_of(l->sim, large_key(key)) == s->index) {
             l->lost |= 1U << key;
@@ -275,19 +318,6 @@ void sim_large_applied(const struct sim_replica *s, const Wblog__Entry *entry)
 
 /* ---- The database ---- */
 
-/* `serial` is 0 if the row of @key is no head. */
-static struct large_head stored_head(const struct sim_large *l, unsigned key)
-{
-    const struct fake_row *row = fake_db_find(&l->sim->db, large_key(key));
-    struct large_head head = {0};
-    if (row != NULL && value_type_is_large(row->type)) {
-        struct value *value = value_create(buf_bytes(&row->value));
-        CHECK(large_head_decode(row->type, value, &head));
-        value_unref(value);
-    }
-    return head;
-}
-
 /* Append the members of @row, which may be NULL. */
 static void append_row(struct large_content *content, const struct fake_row *row)
 {
@@ -303,21 +333,30 @@ static void append_row(struct large_content *content, const struct fake_row *row
     }
 }
 
-void sim_large_check_rows(struct sim_large *l, unsigned key)
+struct large_head sim_large_read_rows(const struct sim_large *l, unsigned key, struct large_content *out)
 {
     const struct fake_db *db = &l->sim->db;
     const struct fake_row *row = fake_db_find(db, large_key(key));
     const struct large_head head = stored_head(l, key);
-    struct large_content stored = {0}, expected;
     struct inner_key room;
+    *out = (struct large_content){0};
     if (row != NULL) {
-        stored.type = value_type_seen(row->type);
-        stored.expires_at_ms = row->expires_at_ms;
-        append_row(&stored, head.serial == 0 ? row : NULL);
+        out->type = value_type_seen(row->type);
+        out->expires_at_ms = row->expires_at_ms;
+        append_row(out, head.serial == 0 ? row : NULL);
     }
     for (uint32_t number = head.first; number < head.end; number++) {
-        append_row(&stored, fake_db_find(db, inner_key_make(INNER_BUCKET, head.id, number, &room)));
+        append_row(out, fake_db_find(db, inner_key_make(INNER_BUCKET, head.id, number, &room)));
     }
+    return head;
+}
+
+void sim_large_check_rows(struct sim_large *l, unsigned key)
+{
+    const struct fake_db *db = &l->sim->db;
+    struct large_content stored, expected;
+    const struct large_head head = sim_large_read_rows(l, key, &stored);
+    struct inner_key room;
     large_content_sort(&stored);
     const struct large_transaction *last = &l->clients[key].sent;
     copy_content(&expected, l->moments[l->newest].all[key], last->now_ms);
@@ -354,11 +393,12 @@ const struct fake_row *sim_large_find_orphan(const struct sim_large *l)
     }
     for (const struct fake_row *row = content->rows; row < content->rows + content->n_rows; row++) {
         const struct bytes key = buf_bytes(&row->key);
-        if (!key_is_inner(key) || (lost_groups >> sim_group_of(l->sim, key) & 1) != 0) {
+        if (!key_is_inner(key) ||
+            (l->whole.was_torn && (lost_groups >> sim_group_of(l->sim, key) & 1) != 0)) {
             continue;
         }
         const unsigned owner = find_owner(heads, inner_key_id(key));
-        const uint32_t number = inner_number_read(key.data + INNER_KEY_NUMBER_AT, INNER_NUMBER_DIGITS);
+        const uint32_t number = inner_key_number(key);
         if (owner == LARGE_KEYS || (key_is_inner_of(key, INNER_BUCKET) &&
                                        (number < heads[owner].first || number >= heads[owner].end))) {
             return row;

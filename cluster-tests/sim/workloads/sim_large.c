@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/group/group_private.h"
+#include "node/state/state_large.h"
 #include "proto/base/alloc.h"
 
 enum {
@@ -11,22 +12,24 @@ enum {
     ENDLESS_RETENTION_MS = 24 * 3600 * 1000,
     SOON_MS = 20000, /* keys that expire within this time must be deleted before the end */
     SWEEP_MAX_US = 30 * 1000 * 1000,
-    SMALL_ANCHOR_STEP = 8,
 };
 
 /* ---- Functions in the place of the product's: see sim_defects.c ---- */
 
-/* The product's anchors cover buckets in steps that suit the real line. With those no anchor would ever grow
- * here, and a run would spend its time on deletes of buckets that never were. */
-__typeof__(large_anchor_of) __wrap_large_anchor_of;
-struct large_anchor __wrap_large_anchor_of(const struct large_head *head, struct bytes owner)
+__typeof__(state_large_withhold) __real_state_large_withhold, __wrap_state_large_withhold;
+void __wrap_state_large_withhold(struct state *s)
 {
-    struct large_anchor anchor = {.first = head->first - head->first % SMALL_ANCHOR_STEP, .owner = owner};
-    anchor.end = anchor.first + SMALL_ANCHOR_STEP;
-    while (anchor.end < head->end && !sim_defect_is_on(SIM_ANCHOR_SHORT)) {
-        anchor.end += SMALL_ANCHOR_STEP;
+    if (!sim_defect_is_on(SIM_HEADS_REWOUND)) {
+        __real_state_large_withhold(s);
     }
-    return anchor;
+}
+
+__typeof__(state_large_order_queue) __real_state_large_order_queue, __wrap_state_large_order_queue;
+void __wrap_state_large_order_queue(struct state *s, uint32_t rows)
+{
+    if (!sim_defect_is_on(SIM_CUTS_UNORDERED)) {
+        __real_state_large_order_queue(s, rows);
+    }
 }
 
 /* In other runs a sweep would find nothing, but shift the draws on which the seeds of rare cases depend. */
@@ -82,7 +85,7 @@ static void disturb_large_values(struct sim_large *l)
 {
     struct sim *sim = l->sim;
     struct sim_clock *clock = &sim->clock;
-    if (!sim->fault_free && sim_chance(clock, 3)) {
+    if (!sim->fault_free && l->refuses && sim_chance(clock, 6)) {
         l->refused_until_us = clock->now_us + sim_random(clock, REFUSED_MAX_US);
         sim_trace(sim, "database: refuses some rows of large values");
     }
@@ -92,6 +95,9 @@ static void disturb_large_values(struct sim_large *l)
     }
     if (sim_chance(clock, l->evict_permille)) {
         group_evict_collections(s->group, sim_random(clock, 1 + s->group->context.collections.bytes));
+    }
+    if (l->cuts) {
+        s->group->context.flush.limits.cut = true;
     }
     if (sim_chance(clock, l->sweep_permille)) {
         s->group->sweep.due_ms = 1; /* few leaders last through the pause between two passes */
@@ -109,6 +115,11 @@ static void on_large_tick(struct sim_event *event)
     if (sim->faults_over) { /* the last reads must find the trees that the run has left */
         sim->group_memory_bytes = UINT64_MAX;
         sim->evict_permille = 0;
+        for (uint32_t g = 0; g < sim->n_groups && l->cuts; g++) {
+            if (sim_ready_leader(sim, g) != NULL) {
+                sim_ready_leader(sim, g)->group->context.flush.limits.cut = false;
+            }
+        }
     } else {
         disturb_large_values(l);
     }
@@ -134,9 +145,9 @@ static void configure_for_large_values(struct sim *sim)
     config->collection_page_rows = (uint32_t)sim_between(clock, 2, 20);
     config->dirty_bytes_max = 1000000;
     config->dirty_entries_max = sim_chance(clock, 300) ? 120 : config->dirty_entries_max;
-    config->flush.batch_rows *= MORE;
+    config->flush.batch_rows *= sim->large->cuts ? 2 : MORE;
     config->flush.batch_bytes = (config->flush.batch_bytes + 200) * MORE;
-    if (sim->travels && sim_chance(clock, 700)) {
+    if (sim->travels && sim_chance(clock, 500)) {
         config->retention_ms = ENDLESS_RETENTION_MS;
         config->retention_bytes = UINT32_MAX;
     } else if (sim_chance(clock, 700)) { /* buckets leave memory */
@@ -156,6 +167,8 @@ void sim_large_start(struct sim *sim)
     l->evict_permille = sim_chance(clock, 700) ? (unsigned)sim_random(clock, 300) : 0;
     l->sweep_permille = sim_chance(clock, 800) ? (unsigned)sim_random(clock, 300) : 0;
     l->log_full_permille = sim_chance(clock, 500) ? (unsigned)sim_random(clock, 60) : 0;
+    l->cuts = sim_chance(clock, 400);
+    l->refuses = sim_chance(clock, 400);
     l->moments = xmalloc(sizeof *l->moments);
     arena_init(&l->contents);
     for (unsigned i = 0; i < LARGE_KEYS; i++) {

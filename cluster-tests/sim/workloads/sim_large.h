@@ -39,6 +39,7 @@ enum large_act {
     LARGE_INSERT, /* lists only */
     LARGE_STORE,  /* sets and sorted sets: the union of one key, into another */
     LARGE_COUNT,
+    LARGE_HAS, /* hashes and sets: one member */
     LARGE_READ,
     /* for any value */
     LARGE_SET,
@@ -84,6 +85,25 @@ struct large_client {
     bool blind[LARGE_KEYS];
 };
 
+enum { WHOLE_BATCHES = 64 };
+
+/* The state of sim_check_whole.c. */
+struct whole_check {
+    uint64_t since[LARGE_KEYS]
+                  [LARGE_NAMES]; /* the log index from which on a member has existed; 0: it does not */
+    bool stored[LARGE_KEYS][LARGE_NAMES]; /* in the database, before the commit */
+    /* The group at the beginning of a batch. */
+    struct whole_batch {
+        uint32_t group;
+        uint64_t id, flushed_index;
+        unsigned unflushed; /* keys, as bits, of whose slots rows stay in the queue */
+        bool has_refusals, is_old, recovers;
+    } batches[WHOLE_BATCHES], *committing;
+    unsigned n_batches;
+    bool is_torn[LARGE_KEYS]; /* since the last commit; it may stay so until its queued rows follow */
+    bool was_torn;            /* a commit has left a value that is not whole, for an allowed reason */
+};
+
 struct sim_large {
     struct sim *sim;
     struct large_client clients[LARGE_CLIENTS];
@@ -92,6 +112,8 @@ struct sim_large {
     unsigned evict_permille, sweep_permille; /* in a tick */
     unsigned log_full_permille;              /* of an entry */
     uint64_t refused_until_us;               /* the database refuses some rows */
+    bool cuts, refuses; /* in this run: batches cut transactions; the database refuses rows */
+    struct whole_check whole;
 
     /* sim_check_large.c */
     struct large_moment {
@@ -152,9 +174,20 @@ void sim_large_applying(const struct sim_replica *s, uint64_t index, struct byte
 void sim_large_applied(const struct sim_replica *s, const Wblog__Entry *entry);
 /* Check the answer OK of @client. */
 void sim_large_check_answer(const struct large_client *client);
+/* Get the members that the database has for @key. The `serial` of the result is 0 if its row is no head. */
+struct large_head sim_large_read_rows(const struct sim_large *l, unsigned key, struct large_content *out);
 /* Compare the rows of @key with the model. */
 void sim_large_check_rows(struct sim_large *l, unsigned key);
-/* Find an inner row of the database that belongs to no head. Groups that have counted a loss are left out. */
+/* Find an inner row of the database that belongs to no head. A loss after a torn commit excuses its group. */
 const struct fake_row *sim_large_find_orphan(const struct sim_large *l);
+
+/* ---- sim_check_whole.c ---- */
+
+/* @t has used @key at @index, and has made the newest moment. */
+void sim_whole_note_write(
+    struct sim_large *l, const struct large_transaction *t, unsigned key, uint64_t index);
+void sim_whole_note_batch(struct sim_large *l, uint32_t group, const struct state *s);
+void sim_whole_before_commit(struct sim *sim, const struct fake_commit *commit);
+void sim_whole_after_commit(struct sim *sim);
 
 #endif

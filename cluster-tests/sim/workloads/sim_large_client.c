@@ -32,6 +32,7 @@ static const char *command_pattern(const struct large_command *c)
         [LARGE_INSERT] = {[VALUE_LIST] = "linsert k before p m"},
         [LARGE_STORE] = {[VALUE_SET] = "sunionstore o k", [VALUE_ZSET] = "zunionstore o 1 k"},
         [LARGE_COUNT] = {NULL, "hlen k", "scard k", "zcard k", "llen k"},
+        [LARGE_HAS] = {NULL, "hexists k m", "sismember k m"},
         [LARGE_READ] = {NULL, "hgetall k", "smembers k", "zrange k 0 -1 withscores", "lrange k 0 -1"},
         [LARGE_SET] = {"set k m"},
         [LARGE_DELETE] = {"del k"},
@@ -183,6 +184,9 @@ static void on_large_request_done(struct group_request *r)
     transaction_draft_destroy(client->draft);
     if (r->status == STATUS_OK) {
         sim_large_check_answer(client);
+    } else if (r->status == STATUS_TOO_BIG && r->progress.large_copies == LARGE_TRIES_MAX &&
+               (client->large->evict_permille > 0 || sim->group_memory_bytes != UINT64_MAX)) {
+        sim_trace(sim, "%s: its copies were evicted again and again", client->keys[0].data);
     } else if (r->status == STATUS_INTERNAL || r->status == STATUS_TOO_BIG || r->status == STATUS_INVALID ||
                r->status == STATUS_CONDITION_FAILED || client->is_last) {
         sim_history_fail(&sim->history, "%s: a request ends with %s: %s", client->keys[0].data,
@@ -210,7 +214,7 @@ static void send_large_request(struct large_client *client)
     for (const struct large_command *c = client->sent.commands; c < client->sent.commands + client->sent.n;
         c++) {
         read_keys |= c->act != LARGE_SET ? 1U << c->key | 1U << c->other : 0;
-        read_only = read_only && (c->act == LARGE_COUNT || c->act == LARGE_READ);
+        read_only = read_only && c->act >= LARGE_COUNT && c->act <= LARGE_READ;
     }
     struct group_request *r = &client->request;
     *r = (struct group_request){.op = GROUP_TRANSACTION,
@@ -254,8 +258,9 @@ static enum large_act draw_large_act(struct large_client *client, uint32_t membe
         [LARGE_TRIM] = 3,
         [LARGE_INSERT] = 8,
         [LARGE_STORE] = 3,
-        [LARGE_COUNT] = 8,
-        [LARGE_READ] = 20,
+        [LARGE_COUNT] = 4,
+        [LARGE_HAS] = 12,
+        [LARGE_READ] = 12,
         [LARGE_SET] = 1,
         [LARGE_DELETE] = 1,
         [LARGE_EXPIRE] = 2,

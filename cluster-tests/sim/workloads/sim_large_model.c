@@ -169,6 +169,8 @@ int64_t large_model_run(struct large_content *all, const struct large_command *c
         return model_store(c, command->type, other);
     case LARGE_COUNT:
         return c->n;
+    case LARGE_HAS:
+        return find_item(c, command->first) < c->n;
     case LARGE_READ:
         return large_content_digest(c);
     case LARGE_SET:

@@ -199,7 +199,7 @@ TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_the_last_ste
     assert_text(
         "SELECT array_agg(proname ORDER BY proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
         " AND has_function_privilege('public', oid, 'EXECUTE')",
-        "{entry_escape,entry_member_rows,entry_text_rows}");
+        "{entry_bucket,entry_escape,entry_is_part,entry_member_rows,entry_text_rows}");
 }
 
 TEST_WITH(a_role_that_may_flush_gets_the_tables_of_version_9, create_roles, drop_roles)
@@ -222,7 +222,7 @@ TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, crea
         "SELECT (regexp_replace(overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10)::text,"
         " 'a80301$', ''),"
         " ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
-        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname <> 'wbcache_guard' ORDER BY oid),"
+        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname !~ 'wbcache_(guard|parts)' ORDER BY oid),"
         " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m,"
         " wb.map_encode_all() AS all_maps, substr(all_maps, position('t:<id>' IN all_maps)) AS e";
     create_released_schema(SCHEMA_VERSION - 1);

@@ -157,7 +157,7 @@ $$;
 -- For the nodes' status. changes is the statistics' estimate of the rows in table change. held_by is the
 -- transaction, in any database, that has kept wb.change_keep from trimming for a whole round; else 0.
 CREATE OR REPLACE FUNCTION wb.status_counts(OUT dropped bigint, OUT in_doubt bigint, OUT changes bigint,
-    OUT held_by bigint)
+    OUT held_by bigint, OUT young_ids bytea, OUT sequence_warning text)
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET lock_timeout = '20ms' AS $$
 BEGIN
     dropped := (SELECT coalesce(sum(records), 0) FROM wb.dropped_tally);
@@ -165,5 +165,9 @@ BEGIN
     changes := pg_stat_get_live_tuples('wb.change'::regclass);
     held_by := (SELECT coalesce(max(trim_below::xid::text::bigint), 0) FROM wb.change_state
                  WHERE trim_below = pg_snapshot_xmin(pg_current_snapshot()));
+    young_ids := wb.map_encode_young_ids();
+    IF EXISTS (SELECT FROM wb.map_ids_ahead()) THEN
+        sequence_warning := (SELECT wb.map_sequence_warnings(m) FROM wb.mapping AS m LIMIT 1);
+    END IF;
 END
 $$;

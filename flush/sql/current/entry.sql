@@ -207,7 +207,7 @@ LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     IF OLD.key <> NEW.key OR EXISTS (
         SELECT FROM wb.entry AS anchor
-         WHERE anchor.key = convert_to('~part~:a' || (NEW.fields ->> 'id') || '00000000', 'UTF8')
+         WHERE anchor.key = overlay(wb.entry_bucket(NEW.fields, NULL) PLACING 'a'::bytea FROM 8)
            AND substr(anchor.value, 17) <> NEW.key) THEN
         RAISE EXCEPTION 'key % would lose the members of its value above 1 MiB', encode(NEW.key, 'escape')
             USING ERRCODE = 'feature_not_supported', HINT = 'Use the Redis command RENAME or COPY.';
@@ -215,3 +215,55 @@ BEGIN
     RETURN NULL;
 END
 $$;
+
+-- A part may go only together with its head, or after it. If a statement deletes the anchor, too, the call
+-- for the anchor decides.
+CREATE OR REPLACE FUNCTION wb.entry_guard_part() RETURNS trigger
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    id bytea := substr(OLD.key, 9, 20);
+    anchor bytea := '~part~:a'::bytea || id || '00000000'::bytea;
+    owner bytea := substr(CASE WHEN OLD.key = anchor THEN OLD.value
+                               ELSE (SELECT value FROM wb.entry WHERE key = anchor) END, 17);
+BEGIN
+    IF (OLD.key, OLD.value, OLD.fields, OLD.type, OLD.expires_at)
+       IS DISTINCT FROM (NEW.key, NEW.value, NEW.fields, NEW.type, NEW.expires_at) AND EXISTS (
+        SELECT FROM wb.entry
+         WHERE key = owner AND type LIKE 'large %' AND substr(wb.entry_bucket(fields, NULL), 9, 20) = id) THEN
+        RAISE EXCEPTION 'key % would lose members of its value above 1 MiB', encode(owner, 'escape')
+            USING ERRCODE = 'feature_not_supported', HINT = 'Add: AND key NOT LIKE ''~part~:%''.';
+    END IF;
+    RETURN NULL;
+END
+$$;
+
+-- The nodes find leftover buckets by their anchors, which a restore could lose before level 7. An anchor that
+-- names itself has no head.
+CREATE OR REPLACE FUNCTION wb.anchor_parts() RETURNS bigint
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+WITH RECURSIVE walk (key) AS (
+    SELECT '~part~:b/'::bytea
+    UNION ALL
+    SELECT (SELECT e.key FROM wb.entry AS e
+             WHERE e.key > greatest(walk.key, substr(walk.key, 1, 28) || 'g'::bytea) AND e.key < '~part~:c'
+             ORDER BY e.key LIMIT 1)
+      FROM walk WHERE key IS NOT NULL),
+lacking AS (
+    SELECT substr(key, 1, 28) AS prefix, anchor, substr(key, 29) AS first
+      FROM walk, LATERAL (SELECT '~part~:a'::bytea || substr(key, 9, 20) || '00000000'::bytea) AS a (anchor)
+     WHERE wb.entry_is_part(key)
+       AND NOT EXISTS (SELECT FROM wb.entry AS e WHERE e.key = anchor)),
+head AS MATERIALIZED (
+    SELECT key, substr(wb.entry_bucket(fields, NULL), 1, 28) AS prefix FROM wb.entry
+     WHERE type LIKE 'large %' AND EXISTS (SELECT FROM lacking)),
+added AS (
+    INSERT INTO wb.entry (key, value, version)
+    SELECT anchor, first || convert_to(lpad(to_hex(last + 1), 8, '0'), 'UTF8') || coalesce(head.key, anchor), 1
+      FROM lacking LEFT JOIN head USING (prefix), LATERAL (
+           SELECT ('x' || encode(substr(e.key, 29), 'escape'))::bit(32)::int FROM wb.entry AS e
+            WHERE e.key < prefix || 'g'::bytea AND wb.entry_is_part(e.key) ORDER BY e.key DESC LIMIT 1)
+           AS l (last)
+        ON CONFLICT DO NOTHING RETURNING key)
+SELECT count(*) FROM added
+$$;
+COMMENT ON FUNCTION wb.anchor_parts IS 'Let the nodes find the parts of large values that have no anchor.';

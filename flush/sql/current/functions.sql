@@ -3,8 +3,8 @@
 \ir fence.sql
 \ir dropped.sql
 \ir changes.sql
-\ir entry.sql
 \ir entry_text.sql
+\ir entry.sql
 \ir maps/common.sql
 \ir maps/patterns.sql
 \ir maps/arguments.sql

@@ -5,6 +5,7 @@
 \ir fact_types.sql
 \ir functions.sql
 \ir entry_triggers.sql
+\ir part_triggers.sql
 \ir rights_triggers.sql
 
 -- Functions raise readable_from when a feature is first used that older nodes would mishandle.

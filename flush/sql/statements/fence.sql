@@ -100,6 +100,7 @@ DECLARE
     generation bigint := (SELECT pg_catalog.to_jsonb(m) OPERATOR(pg_catalog.->>) 'maps' FROM wb.meta AS m);
     encoded pg_catalog.bytea;
     marks pg_catalog.bytea;
+    crash pg_catalog.text;
     result pg_catalog.refcursor := 'wb_maps';
 BEGIN
     IF generation OPERATOR(pg_catalog.>) 0 THEN
@@ -116,8 +117,10 @@ BEGIN
     END IF;
     IF (SELECT schema_version FROM wb.meta) OPERATOR(pg_catalog.>=) 9 THEN
         marks := wb.map_encode_marks();
+        crash := wb.map_last_lossy_crash();
     END IF;
-    OPEN result FOR SELECT encoded, marks, pg_catalog.concat(d.oid, ' ', (SELECT tableoid FROM wb.meta))
+    OPEN result FOR
+        SELECT encoded, marks, pg_catalog.concat_ws(' ', d.oid, (SELECT tableoid FROM wb.meta), crash)
         FROM pg_catalog.pg_database AS d WHERE datname OPERATOR(pg_catalog.=) pg_catalog.current_database();
 END
 $$;

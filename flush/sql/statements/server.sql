@@ -76,5 +76,5 @@ SELECT pg_catalog.translate(holder, '"', ''''), age FROM h
 SELECT has_function_privilege(to_regprocedure('wb.status_counts()')::oid, 'EXECUTE');
 
 -- SCHEMA_COUNTS
--- -> dropped int8, in_doubt int8, changes int8, held_by int8
-SELECT dropped, in_doubt, changes, held_by FROM wb.status_counts();
+-- -> dropped int8, in_doubt int8, changes int8, held_by int8, young_ids bytea, sequence_warning text
+SELECT dropped, in_doubt, changes, held_by, young_ids, sequence_warning FROM wb.status_counts();

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/group/collections/large_trees.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"
@@ -197,7 +198,8 @@ static bool listing_add(struct admin *ad, struct listing *l, const struct state_
     }
     struct admin_key *out = &a->results[a->n_results];
     describe_key(ad, e, l->stamp_ms, state_entry_key(e), out);
-    l->bytes += QUARANTINED_FRAMING_BYTES + e->key_len + strlen(q->message) + admin_key_sums_bytes(out);
+    out->key = large_trees_owner(ad->context, out->key);
+    l->bytes += QUARANTINED_FRAMING_BYTES + out->key.len + strlen(q->message) + admin_key_sums_bytes(out);
     if (a->values && e->has_value) {
         out->value = refused_value(e);
         l->bytes += out->value->len;
@@ -207,7 +209,7 @@ static bool listing_add(struct admin *ad, struct listing *l, const struct state_
         return false;
     }
     a->n_results++;
-    buf_append(&a->names, e->key, e->key_len);
+    buf_append(&a->names, out->key.data, out->key.len);
     return true;
 }
 
@@ -233,7 +235,7 @@ static void eval_quarantine_list(struct admin *ad, struct group_request *r)
     a->total = g->state.quarantined;
     a->results = xcalloc((size_t)l.count + 1, sizeof *a->results);
     for (uint32_t i = 0; i < a->n; i++) {
-        const struct state_quarantine *q = quarantine_of(g, a->keys[i]);
+        const struct state_quarantine *q = state_next_refusal(&g->state, a->keys[i], NULL);
         if (q != NULL && !listing_add(ad, &l, q)) {
             break;
         }
@@ -255,10 +257,10 @@ static void eval_quarantine_retry(struct admin *ad, struct group_request *r)
     struct group_context *g = ad->context;
     struct group_admin *a = r->admin;
     for (uint32_t i = 0; i < a->n; i++) {
-        struct state_quarantine *q = quarantine_of(g, a->keys[i]);
-        if (q != NULL) {
-            q->retry_now = true;
-            a->total++;
+        const struct state_quarantine *q = state_next_refusal(&g->state, a->keys[i], NULL);
+        a->total += q != NULL;
+        for (; q != NULL; q = state_next_refusal(&g->state, a->keys[i], q)) {
+            state_entry_quarantine(q->entry)->retry_now = !q->withheld;
         }
     }
     quarantine_retries_review(ad->retries);
@@ -308,8 +310,9 @@ static void admin_wait_for_entries(struct admin *ad, struct group_request *r)
 static bool drop_would_break_large_value(const struct group_context *g, const struct group_admin *a)
 {
     for (uint32_t i = a->next; i < a->n; i++) {
-        const struct state_quarantine *q = quarantine_of(g, a->keys[i]);
-        if (q != NULL && (key_is_inner(a->keys[i]) || (state_entry_is_head(q->entry) && !q->entry->mapped))) {
+        const struct state_quarantine *q = state_next_refusal(&g->state, a->keys[i], NULL);
+        if (q != NULL && (key_is_inner(state_entry_key(q->entry)) ||
+                             (state_entry_is_head(q->entry) && !q->entry->mapped))) {
             return true;
         }
     }

@@ -36,6 +36,7 @@ struct verify {
     uint32_t n, cap;
     uint32_t finished; /* items before this one are finished */
     uint32_t loading;  /* how many items from `finished` on are in the load under way */
+    bool assembles;    /* it has asked for trees, and waits for them as long as its deadline allows */
     /* The state of the group when the load under way was sent. */
     uint64_t last_batch;
     uint64_t applied_index;
@@ -87,7 +88,7 @@ static enum comparability comparability_of(const struct group_context *g, const 
 }
 
 struct collector {
-    const struct group_context *g;
+    struct group_context *g;
     struct group_admin *a;
     uint64_t value_bytes;
 };
@@ -116,6 +117,20 @@ static int item_order(const void *a, const void *b)
     return (x->key_at > y->key_at) - (x->key_at < y->key_at);
 }
 
+/* An assembly finds out whether the large value in @e is whole. */
+static void check_large_value(struct collector *c, const struct state_entry *e)
+{
+    struct collections *collections = &c->g->collections;
+    struct large_head head;
+    if (state_entry_is_head(e) && large_head_decode(e->type, state_entry_value(e), &head) &&
+        c->g->state.withheld == 0 && head.flat_bytes <= collections_tree_bytes_max(collections) &&
+        collections_find_large(collections, head.id) == NULL) {
+        collections_add_large(collections, &head, state_entry_key(e), NULL);
+        c->a->verify->assembles = true;
+        c->value_bytes += head.flat_bytes;
+    }
+}
+
 static void collect_entry(void *data, const struct state_entry *e)
 {
     struct collector *c = data;
@@ -135,6 +150,7 @@ static void collect_entry(void *data, const struct state_entry *e)
                                .table = verify_table_of(c->g, key)});
         buf_append(&v->keys, key.data, key.len);
         c->value_bytes += state_entry_value_len(e);
+        check_large_value(c, e);
     }
 }
 
@@ -240,6 +256,12 @@ void verifier_evaluate(struct verifier *vf, struct group_request *r)
         a->verify = xcalloc(1, sizeof *a->verify);
         buf_init(&a->verify->keys);
         collect_keys(g, a);
+    }
+    enum { LOADS_MS = 1000 };
+    if (a->verify->assembles && g->collections.bytes > g->collections.ready_bytes &&
+        g->now_ms + LOADS_MS < r->deadline_ms) {
+        request_move(r, REQUEST_WAIT_CASCADE, &vf->queue->cascades);
+        return;
     }
     load_next_keys(vf, r);
 }

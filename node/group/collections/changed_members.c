@@ -77,7 +77,7 @@ static void changed_members_insert(
         return;
     }
     if (rows->bytes > CHANGED_BYTES_MAX) {
-        collections_drop_all(rows->collections);
+        collections_drop_copies_of_rows(rows->collections);
         changed_members_clear(rows);
         return;
     }

@@ -20,6 +20,7 @@ void collections_init(struct collections *cs, struct loads *loads, uint64_t hash
     list_init(&cs->all);
     list_init(&cs->ready);
     list_init(&cs->wanted);
+    list_init(&cs->copies);
     list_init(&cs->changed);
     list_init(&cs->dropped);
 }
@@ -41,6 +42,9 @@ bool collections_free_dropped(struct collections *cs)
             break;
         }
         list_pop_front(&cs->dropped);
+        if (c->large != NULL) {
+            buf_deinit(&c->large->owner);
+        }
         free(c->large);
         free(c);
         if (is_tree) {
@@ -116,6 +120,13 @@ struct collection *collections_add(struct collections *cs, const struct map *map
     return c;
 }
 
+static void collection_set_owner(struct collection *c, struct bytes key)
+{
+    buf_clear(&c->large->owner);
+    buf_append(&c->large->owner, key.data, key.len);
+    CHECK(!c->large->owner.failed);
+}
+
 struct collection *collections_add_large(
     struct collections *cs, const struct large_head *head, struct bytes owner, struct value *copied)
 {
@@ -127,8 +138,11 @@ struct collection *collections_add_large(
     collection_assign(cs, c, tree);
     c->large = xmalloc(sizeof *c->large);
     *c->large = (struct collection_large){.head = *head, .is_copy = copied != NULL};
-    buf_append(&c->load->after, owner.data, owner.len);
-    CHECK(!c->load->after.failed);
+    collection_set_owner(c, owner);
+    list_init(&c->large->copy_link);
+    if (copied != NULL) {
+        list_push_back(&cs->copies, &c->large->copy_link);
+    }
     list_push_back(&cs->wanted, &c->link);
     return c;
 }
@@ -137,6 +151,29 @@ struct collection *collections_find_large(const struct collections *cs, struct l
 {
     struct inner_key room;
     return collections_find(cs, inner_key_make(INNER_TREE, id, 0, &room));
+}
+
+struct collection *collections_find_tree(const struct collections *cs, const struct large_head *head)
+{
+    struct collection *c = collections_find_large(cs, head->id);
+    return c != NULL && c->state == COLLECTION_READY && large_head_has_tree(head, c->value) ? c : NULL;
+}
+
+uint64_t collections_tree_bytes_max(const struct collections *cs)
+{
+    return 4 * cs->bytes_max > LIMIT_LARGE_VALUE_BYTES ? 4 * cs->bytes_max : LIMIT_LARGE_VALUE_BYTES;
+}
+
+void collections_on_head_applied(
+    struct collections *cs, struct bytes key, uint8_t type, const struct value *value)
+{
+    struct large_head head;
+    if (!list_empty(&cs->ready) && large_head_decode(type, value, &head)) {
+        struct collection *c = collections_find_large(cs, head.id);
+        if (c != NULL && c->state == COLLECTION_READY) {
+            collection_set_owner(c, key);
+        }
+    }
 }
 
 uint64_t collections_next_number(struct collections *cs, uint64_t stamp_ms)
@@ -172,7 +209,7 @@ void collection_end_load(
 {
     c->state = state;
     if (c->large != NULL) {
-        collection_note_size(cs, c, buf_bytes(&c->load->after));
+        collection_note_size(cs, c, collection_owner(c));
     }
     collection_free_load(cs, c);
     collection_touch(cs, c, now_ms);
@@ -194,6 +231,9 @@ void collection_drop(struct collections *cs, struct collection *c)
     if (c->load != NULL) {
         collection_free_load(cs, c);
     }
+    if (c->large != NULL) {
+        list_remove(&c->large->copy_link);
+    }
     collection_count_bytes(cs, c, 0);
     collection_forget_before(c);
     hash_table_remove(&cs->by_key, &c->in_table);
@@ -207,6 +247,16 @@ void collections_drop_all(struct collections *cs)
 {
     list_for_each (it, next, &cs->all) {
         collection_drop(cs, list_entry(it, struct collection, all));
+    }
+}
+
+void collections_drop_copies_of_rows(struct collections *cs)
+{
+    list_for_each (it, next, &cs->all) {
+        struct collection *c = list_entry(it, struct collection, all);
+        if (c->large == NULL || c->large->is_copy || c->state != COLLECTION_READY) {
+            collection_drop(cs, c);
+        }
     }
 }
 
@@ -314,6 +364,7 @@ void collections_on_written(
     CHECK(c->state == COLLECTION_READY);
     if (c->large != NULL) {
         c->large->is_copy = false;
+        list_remove(&c->large->copy_link);
         c->large->was_written = true;
     }
     if (list_empty(&c->changed)) {

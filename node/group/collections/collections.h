@@ -32,7 +32,7 @@ struct collection_load {
     struct write_set patch; /* the rows that were dirty when the load began, or have applied since */
     uint64_t steps_left;    /* of the walk that gathers the dirty rows */
     uint32_t patched;       /* how many of them are in the collection */
-    struct buf after;       /* where the next page begins; of a large value, the key of its head */
+    struct buf after;       /* where the next page begins */
     uint32_t pages, attempts;
     uint32_t rows_max;        /* of a page, since the values of one were too large; else 0 */
     struct collection **slot; /* in its query, and cleared if it is dropped; or NULL */
@@ -41,8 +41,10 @@ struct collection_load {
 struct collection_large {
     struct large_head head; /* at the time when the collection was added */
     bool is_copy;           /* its buckets are written from its tree, and it has no head yet */
+    struct list copy_link;  /* in collections.copies, while is_copy */
     bool was_written;       /* since the collection was added */
-    struct large_id copy;   /* of the newest copy of this value */
+    uint64_t request;       /* of a copy: the number of the request that has begun it */
+    struct buf owner;       /* the key that had its head last, or is to get it */
 };
 
 struct collection {
@@ -86,6 +88,7 @@ struct collections {
     struct list all;
     struct list ready;           /* the least recently used first */
     struct list wanted;          /* large values on which no step works yet */
+    struct list copies;          /* of collection_large.copy_link */
     struct list changed;         /* by the open log entry */
     struct list dropped;         /* their values are being freed */
     uint64_t bytes, ready_bytes; /* of all collections; of those that are not being loaded */
@@ -109,6 +112,17 @@ struct collection *collections_add(struct collections *cs, const struct map *map
 struct collection *collections_add_large(
     struct collections *cs, const struct large_head *head, struct bytes owner, struct value *copied);
 struct collection *collections_find_large(const struct collections *cs, struct large_id id);
+/* The collection that has the whole value of @head, or NULL. */
+struct collection *collections_find_tree(const struct collections *cs, const struct large_head *head);
+/* No tree is assembled for a larger value. It is more than commands can make, as memory_max may be lowered. */
+uint64_t collections_tree_bytes_max(const struct collections *cs);
+static inline struct bytes collection_owner(const struct collection *c)
+{
+    return buf_bytes(&c->large->owner);
+}
+/* A write of a head to @key has applied. */
+void collections_on_head_applied(
+    struct collections *cs, struct bytes key, uint8_t type, const struct value *value);
 /* A number for the id or the serial of a large value. It rises with each call, and with @stamp_ms. */
 uint64_t collections_next_number(struct collections *cs, uint64_t stamp_ms);
 /* End the load of @c in @state: COLLECTION_READY or COLLECTION_TOO_LARGE. */
@@ -118,6 +132,8 @@ void collection_touch(struct collections *cs, struct collection *c, uint64_t now
 /* Drop @c, or all collections. If requests wait for one, it is loaded again. */
 void collection_drop(struct collections *cs, struct collection *c);
 void collections_drop_all(struct collections *cs);
+/* The same, but keep the finished trees of large values: their heads tell whether they still count. */
+void collections_drop_copies_of_rows(struct collections *cs);
 /* The mappings are about to become @maps. Only ready collections whose mapping stays as it is are kept. */
 void collections_remap(struct collections *cs, const struct maps *maps);
 /* Drop the least recently used collection, if it was not used after @used_ms. Returns the freed bytes. */

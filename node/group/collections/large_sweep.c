@@ -7,7 +7,6 @@
 enum {
     PASS_PAUSE_MS = 5000,
     ANCHOR_PAUSE_MS = 10, /* so many large values cost the database little */
-    STEP_BUCKETS = 1024,
     COPY_KEPT_MS = 60000, /* for the next try of the command that has timed out */
 };
 
@@ -51,19 +50,6 @@ static bool head_is_gone(struct transaction *t, struct bytes owner, struct large
            (large_head_decode(now.type, now.value, &head) && !large_id_equal(head.id, id));
 }
 
-/* Must the present anchor wait, because PostgreSQL may still have its head in the row @owner? A hot key is
- * always dirty, so the second walk over the page relies on the flushed index. */
-static bool defer_if_unflushed(struct large_sweep *s, struct bytes owner)
-{
-    const struct state_entry *e = state_find(&s->context->state, owner);
-    if (!s->second_walk &&
-        (overlay_find(&s->context->overlay, owner) != NULL || (e != NULL && state_entry_dirty(e)))) {
-        s->deferred |= UINT64_C(1) << s->at;
-        return true;
-    }
-    return false;
-}
-
 static enum status evaluate_sweep_step(struct group_request *r, struct transaction *t)
 {
     struct large_sweep *s = list_entry(r, struct large_sweep, r);
@@ -73,37 +59,39 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
     struct large_anchor anchor;
     s->has_more = false;
     transaction_get(t, s->key, &stored);
-    if (stored.value == NULL || !large_anchor_decode(value_bytes(stored.value), &anchor) ||
-        copy_is_in_use(g, id) || !head_is_gone(t, anchor.owner, id)) {
+    if (g->state.withheld > 0 || g->state.rewound_stamp_ms != s->rewound_stamp_ms || stored.value == NULL ||
+        !large_anchor_decode(value_bytes(stored.value), &anchor) || copy_is_in_use(g, id) ||
+        !head_is_gone(t, anchor.owner, id)) {
         return STATUS_OK;
     }
     struct collection *c = collections_find_large(&g->collections, id);
     if (c != NULL) {
         collection_drop(&g->collections, c);
     }
-    if (defer_if_unflushed(s, anchor.owner)) {
+    if (!s->second_walk) {
+        s->dead |= UINT64_C(1) << s->at;
         return STATUS_OK;
     }
-    /* Leave most of the dirty budget to clients. */
-    uint64_t n =
-        g->config.dirty_entries_max / 4 < STEP_BUCKETS ? g->config.dirty_entries_max / 4 + 1 : STEP_BUCKETS;
-    for (; n > 0 && anchor.first < anchor.end; n--) {
-        large_write_inner(t, INNER_BUCKET, id, anchor.first++, VALUE_STRING, NULL);
+    for (uint32_t i = 0; i < s->n_buckets; i++) {
+        large_write_inner(t, INNER_BUCKET, id, s->buckets[i], VALUE_STRING, NULL);
     }
-    s->has_more = anchor.first < anchor.end;
-    large_write_inner(t, INNER_ANCHOR, id, 0, VALUE_STRING, s->has_more ? large_anchor_encode(anchor) : NULL);
+    s->has_more = s->n_buckets > 0;
+    if (!s->has_more) {
+        large_write_inner(t, INNER_ANCHOR, id, 0, VALUE_STRING, NULL);
+    }
     return STATUS_OK;
 }
 
 static void go_to_next_anchor(struct large_sweep *s)
 {
+    s->next_bucket = 0;
     if (!s->second_walk && ++s->at == s->n) {
         s->second_walk = true;
         s->awaited_index = s->context->state.applied_index;
     }
     if (s->second_walk) {
-        s->at = s->deferred != 0 ? (uint32_t)__builtin_ctzll(s->deferred) : s->n;
-        s->deferred &= s->deferred - 1;
+        s->at = s->dead != 0 ? (uint32_t)__builtin_ctzll(s->dead) : s->n;
+        s->dead &= s->dead - 1;
     }
 }
 
@@ -113,7 +101,7 @@ static void sweep_step_done(struct group_request *r)
     s->state = SWEEP_BETWEEN_STEPS;
     if (r->status != STATUS_OK || !s->has_more) { /* the next pass makes up for a failure */
         if (r->status != STATUS_OK) {
-            s->deferred &= ~(UINT64_C(1) << s->at);
+            s->dead &= ~(UINT64_C(1) << s->at);
         }
         go_to_next_anchor(s);
         s->due_ms = s->context->now_ms + ANCHOR_PAUSE_MS;
@@ -143,6 +131,16 @@ static struct bytes key_before_anchors(uint32_t slot, struct inner_key *room)
     return inner_key_make(INNER_ANCHOR, large_id_make(slot, 0, 0), 0, room);
 }
 
+static void list_parts(struct large_sweep *s, const struct load_range *range)
+{
+    struct group_context *g = s->context;
+    struct flush_identity id;
+    CHECK(group_claimed_identity(g, &id));
+    s->state = SWEEP_LISTING;
+    s->last_batch = g->state.last_batch;
+    g->env.loader->list(g->env.loader_data, SWEEP_TOKEN, &id, range);
+}
+
 /* Ask for the first page of anchors, or for the one behind s->page. */
 static void list_anchors(struct large_sweep *s)
 {
@@ -154,16 +152,59 @@ static void list_anchors(struct large_sweep *s)
         .last = key_before_anchors(slots.end, &last),
         .rows_max = SWEEP_PAGE_ANCHORS};
     if (s->state == SWEEP_RESTING) {
-        s->flushed_index = state_flushed_index(&g->state);
+        /* The quarantine may hold an anchor. */
+        s->flushed_index = g->state.quarantined == 0 ? state_flushed_index(&g->state) : 0;
         s->found = 0;
     } else {
         range.first = inner_key_make(
             INNER_ANCHOR, inner_key_id(bytes_of(s->page[s->n - 1].data, INNER_KEY_BYTES)), 1, &first);
     }
-    struct flush_identity id;
-    CHECK(group_claimed_identity(g, &id));
-    s->state = SWEEP_LISTING;
-    g->env.loader->list(g->env.loader_data, SWEEP_TOKEN, &id, &range);
+    s->second_walk = false;
+    s->rewound_stamp_ms = g->state.rewound_stamp_ms;
+    list_parts(s, &range);
+}
+
+/* Refused buckets are in no listing, but may reach the database later. False: there are none. */
+static bool take_refused_buckets(struct large_sweep *s, struct large_id id)
+{
+    s->n_buckets = 0;
+    list_for_each (it, next, &s->context->state.quarantine) {
+        const struct state_entry *e = list_entry(it, struct state_quarantine, link)->entry;
+        const struct bytes key = state_entry_key(e);
+        if (e->has_value && key_is_inner_of(key, INNER_BUCKET) && large_id_equal(inner_key_id(key), id) &&
+            s->n_buckets < SWEEP_STEP_BUCKETS) {
+            s->buckets[s->n_buckets++] = inner_key_number(key);
+        }
+    }
+    return s->n_buckets > 0;
+}
+
+static void list_buckets(struct large_sweep *s)
+{
+    const struct large_id id = inner_key_id(bytes_of(s->page[s->at].data, INNER_KEY_BYTES));
+    const uint64_t share = s->context->config.dirty_entries_max / 4 + 1; /* leave the rest to clients */
+    struct inner_key first, last;
+    const struct load_range range = {.first = inner_key_make(INNER_BUCKET, id, s->next_bucket, &first),
+        .last = inner_key_make(INNER_BUCKET, id, LARGE_BUCKETS_MAX, &last),
+        .rows_max = share < SWEEP_STEP_BUCKETS ? (uint32_t)share : SWEEP_STEP_BUCKETS};
+    if (take_refused_buckets(s, id)) {
+        submit_sweep_step(s);
+    } else {
+        list_parts(s, &range);
+    }
+}
+
+static void take_listed_buckets(struct large_sweep *s, const struct load_result *result)
+{
+    s->n_buckets = 0;
+    for (uint32_t i = 0; i < result->n && i < SWEEP_STEP_BUCKETS; i++) {
+        if (key_is_inner_of(result->rows[i].key, INNER_BUCKET)) {
+            s->buckets[s->n_buckets] = inner_key_number(result->rows[i].key);
+            s->next_bucket = s->buckets[s->n_buckets++] + 1;
+            group_filter_add(s->context, result->rows[i].key);
+        }
+    }
+    submit_sweep_step(s);
 }
 
 static void end_pass(struct large_sweep *s, bool complete)
@@ -178,15 +219,21 @@ static void end_pass(struct large_sweep *s, bool complete)
 void large_sweep_on_listed(struct large_sweep *s, const struct load_result *result)
 {
     CHECK(s->state == SWEEP_LISTING);
-    if (result == NULL || result->in_recovery || !result->fence_found) {
+    if (result == NULL || result->in_recovery || !result->fence_found || result->last_batch < s->last_batch ||
+        !group_serves(s->context)) {
         end_pass(s, false);
         return;
     }
-    s->n = s->at = 0;
-    s->second_walk = false;
+    if (s->second_walk) {
+        take_listed_buckets(s, result);
+        return;
+    }
+    s->n = s->at = s->next_bucket = 0;
+    s->dead = 0;
     for (uint32_t i = 0; i < result->n && i < SWEEP_PAGE_ANCHORS; i++) {
         if (key_is_inner_of(result->rows[i].key, INNER_ANCHOR)) {
             memcpy(s->page[s->n++].data, result->rows[i].key.data, INNER_KEY_BYTES);
+            group_filter_add(s->context, result->rows[i].key); /* wb.anchor_parts may have inserted it */
         }
     }
     s->found += s->n;
@@ -215,7 +262,9 @@ void large_sweep_turn(struct large_sweep *s)
         list_anchors(s);
     } else if (group_over_budget(g, g->config.dirty_bytes_max / 2, g->config.dirty_entries_max / 2)) {
         group_wake_at(g, g->now_ms + ANCHOR_PAUSE_MS);
-    } else if (!s->second_walk || state_flushed_index(&g->state) >= s->awaited_index) {
+    } else if (!s->second_walk) {
         submit_sweep_step(s);
+    } else if (state_flushed_index(&g->state) >= s->awaited_index) {
+        list_buckets(s);
     }
 }

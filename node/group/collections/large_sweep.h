@@ -1,16 +1,17 @@
 /* Deletes the buckets of large values (node/state/values/large_value.h) whose head is gone: it was deleted,
  * overwritten, has expired, or was never written.
  *
- * A pass lists the group's anchors in wb.entry. For each, a transaction of the leader's own reads the key
- * that the anchor names. If that key has no head of the anchor's id, it never will. Once that is flushed,
- * the transaction deletes some of the buckets, and leaves the range of the others in the anchor, so any later
- * leader can go on. Passes end when a group has no large value. Pure. */
+ * A pass lists the group's anchors in wb.entry, and walks twice over each page of them. In the first walk, a
+ * transaction of the leader's own reads the key that the anchor names. If that key has no head of the anchor's
+ * id, it never will. The second walk begins when this is flushed, so PostgreSQL has lost the head, too, and has
+ * all buckets. It lists and deletes the buckets in steps, and then the anchor. Passes end when a group has no
+ * large value. Pure. */
 #ifndef WB_NODE_LARGE_SWEEP_H
 #define WB_NODE_LARGE_SWEEP_H
 
 #include "node/group/requests/request_queue.h"
 
-enum { SWEEP_PAGE_ANCHORS = 64 };
+enum { SWEEP_PAGE_ANCHORS = 64, SWEEP_STEP_BUCKETS = 1024 };
 
 struct large_sweep {
     struct group_context *context;
@@ -20,16 +21,20 @@ struct large_sweep {
     /* Passes go on until one has found nothing although the flush had reached this log index at its start. */
     uint64_t needed_index;
     uint64_t flushed_index; /* at the start of the pass */
+    uint64_t last_batch;    /* the database must have it for the pending listing */
     uint32_t found;         /* anchors in this pass */
 
     struct inner_key page[SWEEP_PAGE_ANCHORS];
     uint32_t n, at;
-    uint64_t deferred; /* a bit for each anchor of the page whose key was dirty */
-    bool second_walk;  /* over the deferred anchors, once the flush has reached awaited_index */
+    uint64_t dead;    /* a bit for each anchor of the page that the second walk has yet to visit */
+    bool second_walk; /* it needs the flush to have reached awaited_index */
     uint64_t awaited_index;
+    uint64_t rewound_stamp_ms;            /* state.rewound_stamp_ms when the page was listed */
+    uint32_t buckets[SWEEP_STEP_BUCKETS]; /* the numbers that the next step deletes */
+    uint32_t n_buckets, next_bucket;
     struct group_request r;
     struct bytes key; /* page[at] */
-    bool has_more;    /* the last step has left buckets */
+    bool has_more;    /* the last step has deleted buckets, and left the anchor */
 };
 
 /* An anchor may have been written up to the log index @index. */

@@ -1,16 +1,20 @@
 /* Nothing writes the buckets while their tree is assembled, because a write needs the tree. A step checks
  * that the head is still the same, and the steps go from the last bucket to the first.
  *
- * A database that was restored beyond the retention may lack a split that the head has. The tree then has
- * other members than the head says, and the steps go on through the numbers of the buckets that were split.
- * Such a bucket is split again; but where one of its parts exists, that part is newer, and stays. */
+ * No tree becomes ready that is not whole (large_value.h). If the buckets do not fit the head:
+ *
+ * - A withheld value is given up: see large_repair.h.
+ * - Below level 7 a restore could lose a split, so the steps go on through the numbers of the buckets that
+ *   were split. Such a bucket is split again; but where one of its parts exists, that part is newer, and stays.
+ * - Then the loss is logged, and a last step makes the head count what is left. */
 #include "node/group/collections/large_trees.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "node/group/collections/large_repair.h"
 #include "node/group/requests/large_write.h"
-#include "node/state/values/value_list.h"
+#include "node/state/state_large.h"
 #include "proto/base/alloc.h"
 
 enum {
@@ -27,8 +31,11 @@ struct tree_step {
     struct collection *collection; /* NULL: dropped */
     struct large_head head;
     bool copies;
-    uint32_t first, end; /* the numbers of its buckets */
-    uint32_t last;       /* the number at which the steps end */
+    bool in_memory;          /* the database is away: the buckets in memory may still be all that there are */
+    bool mends;              /* the last step of a value that is not whole */
+    uint32_t members_before; /* in the tree, before this step */
+    uint32_t first, end;     /* the numbers of its buckets */
+    uint32_t last;           /* the number at which the steps end */
     struct value
         *repaired; /* a reference to the tree with the members of lost splits, until they are written */
     bool done;
@@ -69,25 +76,6 @@ static uint32_t bucket_of_field(const struct large_head *head, struct field fiel
     return large_bucket_of(head, member_name_hash(field.name));
 }
 
-/* Add to @tree the members of the @bucket with @number. */
-static void add_bucket(
-    const struct large_head *head, uint32_t number, const struct value *bucket, struct value *tree)
-{
-    if (head->type == VALUE_LIST) {
-        if (!large_bucket_has_members(head, number, tree)) { /* the function may run twice */
-            list_trees_fill_stretch(value_trees(tree), large_bucket_start(head, number), bucket);
-        }
-        return;
-    }
-    struct field field;
-    for (size_t at = FIELDS_HEADER_BYTES, end = at; fields_next(value_bytes(bucket), &end, &field);
-        at = end) {
-        if (bucket_of_field(head, field) == number) {
-            value_trees_add(value_trees(tree), head->type, field, bytes_of(bucket->data + at, end - at));
-        }
-    }
-}
-
 /* Repeat the lost split of the @bucket with @number, and add its members to step->repaired. */
 static void split_again(
     struct tree_step *step, struct transaction *t, uint32_t number, const struct value *bucket)
@@ -105,7 +93,7 @@ static void split_again(
     }
     for (size_t at = 0; fields_next(value_bytes(bucket), &at, &field);) {
         if (!large_bucket_has_members(head, bucket_of_field(head, field), before)) {
-            large_write_bucket(t, head, bucket_of_field(head, field), step->repaired);
+            large_write_bucket(t, head, bucket_of_field(head, field), step->repaired, true);
         }
     }
     large_write_inner(t, INNER_BUCKET, head->id, number, VALUE_STRING, NULL);
@@ -116,6 +104,9 @@ static void split_again(
 static const struct value *read_bucket(const struct tree_step *step, struct transaction *t, uint32_t i)
 {
     struct transaction_value bucket;
+    if (key_must_load(transaction_lookup(t, step->keys[1 + i]))) {
+        return NULL;
+    }
     transaction_get(t, step->keys[1 + i], &bucket);
     return bucket.type == step->head.type ? bucket.value : NULL;
 }
@@ -129,11 +120,22 @@ static enum status assemble_buckets(struct tree_step *step, struct transaction *
         !large_id_equal(head.id, step->head.id) || head.serial != step->head.serial) {
         return STATUS_CONDITION_FAILED;
     }
+    if (step->mends) {
+        head.members = value_count(step->collection->value);
+        head.flat_bytes = value_flat_bytes(step->collection->value);
+        if (head.members > 0) {
+            write_set_put(
+                &t->writes, step->keys[0], large_head_encode(&head), owner.type, owner.expires_at_ms);
+        } else {
+            transaction_delete(t, step->keys[0]);
+        }
+    }
+    t->has_one_key = t->lookup_cached = false;
     for (uint32_t number = step->end; number-- > step->first;) {
         const struct value *bucket = read_bucket(step, t, step->end - 1 - number);
         transaction_add_work(t, (uint64_t)value_count(bucket) * MEMBER_WORK_BYTES);
         if (bucket != NULL && number >= head.first) {
-            add_bucket(&head, number, bucket, step->collection->value);
+            large_bucket_add_to(&head, number, bucket, step->collection->value);
         } else if (bucket != NULL) {
             split_again(step, t, number, bucket);
         }
@@ -148,12 +150,11 @@ static enum status copy_buckets(struct tree_step *step, struct transaction *t)
 {
     const struct large_head *head = &step->head;
     if (step->end == head->end) {
-        large_write_inner(t, INNER_ANCHOR, head->id, 0, VALUE_STRING,
-            large_anchor_encode(large_anchor_of(head, step->keys[0])));
+        large_write_anchor(t, head, step->keys[0]);
     }
     for (uint32_t number = step->end; number-- > step->first;) {
         if (large_bucket_has_members(head, number, step->collection->value)) {
-            large_write_bucket(t, head, number, step->collection->value);
+            large_write_bucket(t, head, number, step->collection->value, true);
         }
         if (transaction_written_bytes(t) > LIMIT_VALUE_BYTES) {
             step->first = number;
@@ -180,7 +181,9 @@ static void tree_step_done(struct group_request *r)
 {
     struct tree_step *step = list_entry(r, struct tree_step, r);
     step->done = true;
-    snprintf(step->message, sizeof step->message, "%s", r->message != NULL ? r->message : "");
+    if (r->status != STATUS_OK) {
+        snprintf(step->message, sizeof step->message, "%s", r->message != NULL ? r->message : "");
+    }
     group_wake(r->progress.queue->context);
 }
 
@@ -216,7 +219,10 @@ static void submit_tree_step(struct large_trees *l, struct tree_step *step)
         step->keys[step->r.n++] =
             inner_key_make(INNER_BUCKET, step->head.id, step->end - 1 - i, &step->rooms[i]);
     }
-    if (!step->copies) {
+    step->members_before = value_count(step->collection->value);
+    if (step->in_memory) {
+        step->r.n = 1;
+    } else if (!step->copies) {
         read_ahead(g, step, STEPS_READ_AHEAD * most);
     }
     step->done = false;
@@ -234,11 +240,12 @@ static void begin_tree_steps(struct large_trees *l, struct collection *c)
     step->copies = c->large->is_copy;
     step->first = step->head.end;
     step->last = step->head.first;
-    step->keys[0] = bytes_of(step->owner, c->load->after.len);
-    if (c->load->after.len > 0) {
-        memcpy(step->owner, c->load->after.data, c->load->after.len);
+    step->keys[0] = bytes_of(step->owner, c->large->owner.len);
+    if (c->large->owner.len > 0) {
+        memcpy(step->owner, c->large->owner.data, c->large->owner.len);
     }
     step->r = (struct group_request){.op = GROUP_TRANSACTION,
+        .own = true,
         .conn_id = ++l->last_conn_id,
         .patience_ms = STEP_TIMEOUT_MS,
         .keys = step->keys,
@@ -251,25 +258,94 @@ static void begin_tree_steps(struct large_trees *l, struct collection *c)
     submit_tree_step(l, step);
 }
 
+/* The steps have ended, and the tree is not whole. Returns like next_tree_step. */
+static enum status handle_incomplete_tree(struct group_context *g, struct tree_step *step)
+{
+    if (step->in_memory) {
+        return STATUS_DATABASE_DOWN;
+    }
+    if (g->state.withheld > 0) {
+        return STATUS_CORRUPT;
+    }
+    if (step->head.is_old && step->head.type != VALUE_LIST && step->last > 1) {
+        step->last = 1;
+        return STATUS_AGAIN;
+    }
+    char detail[LIMIT_REFUSAL_BYTES];
+    snprintf(detail, sizeof detail, "PostgreSQL had %u members of this value, and should have had %u",
+        value_count(step->collection->value), step->head.members);
+    step->mends = g->state.level < LEVEL_WHOLE_VALUES ||
+                  large_repair_propose_loss(g, step->keys[0], 0, detail) == STATUS_OK;
+    return step->mends ? STATUS_AGAIN : STATUS_UNAVAILABLE;
+}
+
+/* Decide on what follows the finished @step. AGAIN: another step. OK: the tree is ready. */
+static enum status next_tree_step(struct group_context *g, struct tree_step *step)
+{
+    struct collection *c = step->collection;
+    if (step->r.status == STATUS_DATABASE_DOWN && !step->copies && !step->in_memory && !step->mends) {
+        step->in_memory = true;
+        step->first = step->end;
+        return STATUS_AGAIN;
+    }
+    if (step->r.status != STATUS_OK) {
+        return step->r.status;
+    }
+    collection_replace(&g->collections, c, value_ref(step->repaired != NULL ? step->repaired : c->value));
+    value_unref(step->repaired);
+    step->repaired = NULL;
+    if (step->first > step->last) {
+        const bool is_hopeless = step->in_memory && value_count(c->value) == step->members_before &&
+                                 step->head.members >= step->head.end - step->head.first;
+        return is_hopeless ? STATUS_DATABASE_DOWN : STATUS_AGAIN;
+    }
+    return step->mends || large_head_has_tree(&step->head, c->value) ? STATUS_OK
+                                                                     : handle_incomplete_tree(g, step);
+}
+
+static void touch_tree(struct group_context *g, struct large_id id)
+{
+    struct collection *c = collections_find_large(&g->collections, id);
+    if (c != NULL && c->state == COLLECTION_READY) {
+        collection_touch(&g->collections, c, g->now_ms);
+    }
+}
+
+/* The first request that waits for @c will need its other trees and copies, too. Keep them from eviction. */
+static void touch_trees_of_waiter(struct group_context *g, const struct collection *c)
+{
+    const struct load *load = loads_find(&g->loads, c->key);
+    if (load == NULL || list_empty(&load->waits)) {
+        return;
+    }
+    const struct group_request *r = list_entry(load->waits.next, struct load_wait, of_load)->request;
+    for (uint32_t i = 0; i < r->n && i < STEP_BUCKETS_MAX; i++) {
+        const struct state_entry *e = state_find(&g->state, request_key(r, i));
+        struct large_head head;
+        if (e != NULL && state_entry_is_head(e) && large_head_decode(e->type, state_entry_value(e), &head)) {
+            touch_tree(g, head.id);
+        }
+    }
+    list_for_each (it, next, &g->collections.copies) {
+        const struct collection_large *copy = list_entry(it, struct collection_large, copy_link);
+        if (copy->request == r->progress.number) {
+            touch_tree(g, copy->head.id);
+        }
+    }
+}
+
 static void end_tree_step(struct large_trees *l, struct tree_step *step)
 {
     struct collections *collections = &l->context->collections;
     struct collection *c = step->collection;
-    enum status status = step->r.status;
-    if (c != NULL && status == STATUS_OK) {
-        collection_replace(collections, c, value_ref(step->repaired != NULL ? step->repaired : c->value));
-        value_unref(step->repaired);
-        step->repaired = NULL;
-        if (step->first == step->head.first && step->head.type != VALUE_LIST &&
-            (value_count(c->value) != step->head.members ||
-                value_flat_bytes(c->value) != step->head.flat_bytes)) {
-            step->last = 1;
-        }
-        if (step->first > step->last) {
-            request_queue_renew_collecting(l->queue, c->key);
-            submit_tree_step(l, step);
-            return;
-        }
+    const enum status status = c != NULL ? next_tree_step(l->context, step) : STATUS_CONDITION_FAILED;
+    if (status == STATUS_AGAIN) {
+        request_queue_renew_collecting(l->queue, c->key);
+        touch_trees_of_waiter(l->context, c);
+        submit_tree_step(l, step);
+        return;
+    }
+    if (status == STATUS_OK) {
         collection_end_load(collections, c, COLLECTION_READY, l->context->now_ms);
         request_queue_end_collecting(l->queue, c->key, STATUS_OK, NULL);
     } else if (c != NULL) {
@@ -305,11 +381,30 @@ void large_trees_turn(struct large_trees *l)
     collect_new_loads(l);
     list_for_each (it, next, &l->steps) {
         struct tree_step *step = list_entry(it, struct tree_step, link);
-        if (step->done) {
+        if (step->done && !group_requests_are_held(l->context)) {
             end_tree_step(l, step);
+            request_queue_review_cascades(l->queue); /* for admin/verify.c */
         }
     }
     while (l->n_steps < STEPS_MAX && !list_empty(wanted)) {
         begin_tree_steps(l, list_entry(list_pop_front(wanted), struct collection, link));
     }
+}
+
+struct bytes large_trees_owner(struct group_context *g, struct bytes key)
+{
+    const struct bytes owner = state_large_owner(&g->state, key);
+    if (!key_is_part(owner)) {
+        return owner;
+    }
+    struct inner_key room;
+    struct key_lookup k;
+    const struct bytes anchor = inner_key_make(INNER_ANCHOR, inner_key_id(key), 0, &room);
+    key_lookup(g, anchor, VIEW_NEWEST, g->state.stamp_ms, &k);
+    if (key_must_load(&k) && !g->config.flush_only) {
+        loads_start(&g->loads, anchor);
+        group_wake_at(g, g->now_ms);
+    }
+    const struct collection *c = collections_find_large(&g->collections, inner_key_id(key));
+    return c != NULL ? collection_owner(c) : key;
 }

@@ -18,6 +18,8 @@ struct large_trees {
 void large_trees_init(struct large_trees *l, struct request_queue *queue);
 /* Call this after request_queue_deinit. */
 void large_trees_deinit(struct large_trees *l);
+/* Like state_large_owner, but the trees help, and a missing anchor is loaded for the next time. */
+struct bytes large_trees_owner(struct group_context *g, struct bytes key);
 /* Call this before loads are sent to the database. */
 void large_trees_turn(struct large_trees *l);
 

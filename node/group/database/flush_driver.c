@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/group/collections/large_repair.h"
 #include "node/group/database/heartbeat.h"
 #include "node/state/rows/state_order.h"
 #include "node/state/rows/state_doubt.h"
@@ -39,6 +40,9 @@ void flush_driver_on_leader_ready(struct flush_driver *d)
 /* The session is stopped only in the next turn, so that an event that has arrived already still counts. */
 void flush_driver_on_leader_ended(struct flush_driver *d)
 {
+    if (d->batch.encoding != NULL) {
+        sent_batch_deinit(&d->batch);
+    }
     quarantine_retries_end(&d->retries);
     d->context->age = (struct flush_age){0};
     d->coalescing = (struct coalescing){0};
@@ -85,7 +89,7 @@ static enum status propose_maps(struct group_context *g)
 /* Propose a REWIND or ID_MARKS. */
 static enum status propose_new_database(struct group_context *g, const struct flush_command *command)
 {
-    struct log_mark *hold = maps_count(g->state.maps) > 0 ? &g->hold : NULL;
+    struct log_mark *hold = group_rewind_holds_requests(g) ? &g->hold : NULL;
     if (hold != NULL && overlay_has_open_entry(&g->overlay)) {
         return STATUS_AGAIN; /* its writes may build on rows that are gone, which the rewind must insert */
     }
@@ -103,9 +107,15 @@ static enum status propose_new_database(struct group_context *g, const struct fl
     rewind.has_progress = command->with_progress;
     rewind.progress = pb_borrow(progress_encode(&g->flush.progress, room));
     rewind.id_marks = state_guards_ids(&g->state) && encoded.len > 0 && !command->with_progress ? &ids : NULL;
+    struct arena arena;
+    arena_init(&arena);
+    if (rewinds && !g->state.unproven) {
+        large_repair_add_heads(g, &arena, &rewind);
+    }
     enum status status = group_propose(g,
         rewinds ? LOG_COMMAND(REWIND, rewind, &rewind) : LOG_COMMAND(ID_MARKS, id_marks, &ids), LOG_ESSENTIAL,
         hold);
+    arena_deinit(&arena);
     buf_deinit(&encoded);
     return status;
 }
@@ -281,6 +291,14 @@ static void measure_coalescing(struct flush_driver *d)
         .writes_per_100_rows = known ? (g->writes_accepted - c->writes) * 100 / (rows - c->rows) : 0};
 }
 
+static void encode_batch(struct flush_driver *d)
+{
+    const uint32_t rows = sent_batch_step(&d->batch, d->context);
+    if (rows > 0) {
+        flush_due_on_sent(&d->due, rows);
+    }
+}
+
 void flush_driver_turn(struct flush_driver *d, uint64_t awaited_index)
 {
     struct group_context *g = d->context;
@@ -288,6 +306,7 @@ void flush_driver_turn(struct flush_driver *d, uint64_t awaited_index)
     if (!g->leader_ready) {
         return;
     }
+    encode_batch(d);
     heartbeat_handle_answer(g);
     const struct flush_demand demand = flush_due_demand(g, 0);
     flush_age_adapt(&g->age, &g->config.flush, &demand, g->now_ms);
@@ -320,10 +339,8 @@ void flush_driver_turn(struct flush_driver *d, uint64_t awaited_index)
 
 void flush_driver_on_begun(struct flush_driver *d, struct state_batch *batch)
 {
-    uint32_t rows = sent_batch_begin(&d->batch, d->context, batch);
-    if (rows > 0 && !batch->retry) {
-        flush_due_on_sent(&d->due, rows);
-    }
+    sent_batch_begin(&d->batch, d->context, batch);
+    encode_batch(d);
 }
 
 void flush_driver_on_flushed(struct flush_driver *d, uint32_t rows)

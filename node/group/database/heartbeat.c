@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/group/collections/large_trees.h"
 #include "node/state/state_progress.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -21,7 +22,7 @@ struct flush_heartbeat heartbeat_make(struct group_context *g)
         .fresh_as_of_us = flush_session_fresh(&g->flush, flushed_index),
         .quarantined = s->quarantined - state_retried(s),
         .lost = s->lost,
-        .recovering = flushed_index < s->recover_index,
+        .recovering = flushed_index < s->recover_index || s->withheld > 0,
     };
 }
 
@@ -56,24 +57,28 @@ static void copy_additions(const struct state_entry *e, struct flush_quarantined
     buf_deinit(&hash);
 }
 
-/* Copy the quarantine into @arena, except the keys that are in a batch. */
-static struct flush_quarantine copy_quarantine(const struct group_context *g, struct arena *arena)
+/* Copy the quarantine into @arena, except the keys that are in a batch. A large value gets one row. */
+static struct flush_quarantine copy_quarantine(struct group_context *g, struct arena *arena)
 {
     const struct state *s = &g->state;
     uint64_t room = s->quarantined < FLUSH_QUARANTINE_ROWS_MAX ? s->quarantined : FLUSH_QUARANTINE_ROWS_MAX;
     struct flush_quarantined *rows = arena_alloc(arena, (room + 1) * sizeof *rows);
     uint32_t n = 0;
+    struct write_set named;
+    write_set_init(&named, g->config.hash_seed);
     list_for_each (it, next, &s->quarantine) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
         const struct state_entry *e = q->entry;
         if (n == room) {
             break;
         }
-        if (state_entry_batch(e) != NULL) {
+        const struct bytes key = large_trees_owner(g, state_entry_key(e));
+        if (state_entry_batch(e) != NULL || write_set_find(&named, key) != NULL) {
             continue;
         }
+        write_set_put(&named, key, NULL, VALUE_STRING, 0);
         rows[n] = (struct flush_quarantined){
-            .key = state_entry_key(e),
+            .key = key,
             .value = !e->has_value ? bytes_of(NULL, 0) : value_bytes(state_entry_value(e)),
             .type = e->type,
             .deleted = !e->has_value,
@@ -86,6 +91,7 @@ static struct flush_quarantine copy_quarantine(const struct group_context *g, st
         };
         copy_additions(e, &rows[n++], arena);
     }
+    write_set_deinit(&named);
     return (struct flush_quarantine){.rows = rows, .n = n};
 }
 

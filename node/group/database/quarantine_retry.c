@@ -357,7 +357,7 @@ static bool retry_is_given_up(const struct quarantine_retries *rs, const struct 
 static void retry_schedule(struct quarantine_retries *rs, struct retry *r)
 {
     struct retry_plan *plan = rs->plan;
-    if (r->q == NULL || state_entry_batch(r->q->entry) != NULL) {
+    if (r->q == NULL || r->q->withheld || state_entry_batch(r->q->entry) != NULL) {
         retry_move(r, NULL);
         return;
     }
@@ -548,7 +548,8 @@ void quarantine_retries_review(struct quarantine_retries *rs)
 void quarantine_retries_force(struct quarantine_retries *rs)
 {
     list_for_each (it, next, &rs->context->state.quarantine) {
-        list_entry(it, struct state_quarantine, link)->retry_now = true;
+        struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        q->retry_now = !q->withheld;
     }
     quarantine_retries_review(rs);
     group_wake(rs->context);

@@ -261,17 +261,14 @@ static void store_loaded_rows(
 }
 
 /* Do the rows of @batch come from the database that the state describes, if its last batch was @last_batch?
- * Otherwise mapped rows may be gone, and the leader cannot tell which additions they contain. */
+ * Otherwise the rows may be gone, and the leader cannot tell which additions they contain. */
 static bool load_batch_fits_state(
     const struct group_context *g, const struct load_batch *batch, uint64_t last_batch)
 {
-    if (batch->map == NULL) {
-        return true;
-    }
     if (batch->rewinds != g->state.rewinds) {
         return false;
     }
-    return !g->leader_ready || batch->map->sum_bits == 0 || last_batch <= g->state.last_batch ||
+    return !g->leader_ready || batch->map == NULL || batch->map->sum_bits == 0 || last_batch <= g->state.last_batch ||
            state_batch_find(&g->state, last_batch) != NULL;
 }
 

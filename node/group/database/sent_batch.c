@@ -9,9 +9,16 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
+enum { STEP_LINES = 4 }; /* a step encodes 4 MiB, in some 20 ms */
+
 void sent_batch_deinit(struct sent_batch *b)
 {
     if (b->rows != NULL) {
+        for (uint32_t i = 0; i < b->n_values; i++) {
+            value_unref(b->values[i]);
+        }
+        flush_batch_deinit(&b->encoded);
+        free(b->encoding);
         free(b->rows);
         arena_deinit(&b->arena);
     }
@@ -86,51 +93,76 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
     return false;
 }
 
-/* Returns the number of rows sent. A mapped row without changed columns is left out. */
-static uint32_t send_rows(const struct sent_batch *b, struct group_context *g, uint64_t id)
+static void begin_encoding(struct sent_batch *b)
 {
-    struct flush_row *rows = xmalloc((b->n + 1) * sizeof *rows);
-    struct flush_table_row *table_rows =
-        xmalloc(((g->state.maps != NULL ? b->n : 0) + 1) * sizeof *table_rows);
-    uint32_t n = 0, n_table_rows = 0;
-    struct buf key = {0};
-    struct flush_batch sent;
-    flush_batch_init(&sent);
+    uint32_t n = 0;
+    b->encoding = xmalloc((b->n + 1) * sizeof *b->encoding);
+    flush_batch_init(&b->encoded);
     for (uint32_t place = 0; place < b->n; place++) {
         if (key_is_inner_of(b->rows[place].row.key, INNER_DROPPED)) {
-            flush_batch_add_dropped(&sent, &b->rows[place].row);
+            flush_batch_add_dropped(&b->encoded, &b->rows[place].row);
         } else if (b->rows[place].map == NULL) {
-            rows[n++] = b->rows[place].row;
-        } else if (b->rows[place].changed_columns != 0) {
-            table_rows[n_table_rows] = b->rows[place];
-            table_rows[n_table_rows].awaits_parent = row_awaits_parent(g, &b->rows[place], &key);
-            table_rows[n_table_rows++].place = place;
+            b->encoding[n++] = b->rows[place].row;
+        }
+    }
+    flush_batch_begin(&b->encoded, b->encoding, n);
+}
+
+/* Returns the number of rows sent. A mapped row without changed columns is left out. */
+static uint32_t send_rows(struct sent_batch *b, struct group_context *g)
+{
+    const uint32_t places = g->state.maps != NULL ? b->n : 0;
+    struct flush_table_row *table_rows = xmalloc((places + 1) * sizeof *table_rows);
+    struct flush_batch *sent = &b->encoded;
+    struct buf key = {0};
+    for (uint32_t place = 0; place < places; place++) {
+        if (b->rows[place].map != NULL && b->rows[place].changed_columns != 0) {
+            struct flush_table_row *row = &table_rows[sent->n_table_rows++];
+            *row = b->rows[place];
+            row->awaits_parent = row_awaits_parent(g, row, &key);
+            row->place = place;
         }
     }
     buf_deinit(&key);
-    flush_batch_build(&sent, id, b->predecessor, rows, n);
-    free(rows);
-    sent.table_rows = table_rows;
-    sent.n_table_rows = n_table_rows;
-    sent.heartbeat = heartbeat_make_for_batch(g, id);
-    flush_session_send(&g->flush, &sent);
+    free(b->encoding);
+    b->encoding = NULL;
+    const uint32_t n = sent->upserts + sent->deletes + sent->n_table_rows;
+    sent->id = b->id;
+    sent->predecessor = b->predecessor;
+    sent->table_rows = table_rows;
+    sent->heartbeat = heartbeat_make_for_batch(g, b->id);
+    flush_session_send(&g->flush, sent);
     free(table_rows);
-    flush_batch_deinit(&sent);
-    return n + n_table_rows;
+    flush_batch_deinit(sent);
+    return n;
 }
 
-uint32_t sent_batch_begin(struct sent_batch *b, struct group_context *g, struct state_batch *batch)
+static size_t step_bytes(const struct group_context *g)
+{
+    return STEP_LINES * (size_t)g->collections.line_bytes;
+}
+
+static void announce_batch(const struct group_context *g)
+{
+    if (g->env.announce_work != NULL) {
+        g->env.announce_work(g->env.data);
+    }
+}
+
+void sent_batch_begin(struct sent_batch *b, struct group_context *g, struct state_batch *batch)
 {
     sent_batch_deinit(b);
-    if (!flush_session_begun(&g->flush, batch == NULL ? 0 : batch->id, batch != NULL, &b->predecessor)) {
-        return 0;
+    if (batch == NULL || g->flush.state != FLUSH_ACTIVE) {
+        (void)flush_session_begun(&g->flush, 0, false, &b->predecessor);
+        return;
     }
-    CHECK(batch != NULL);
-    bool keep = flush_session_may_send_again(&g->flush);
+    const bool keep = batch->bytes >= step_bytes(g) || g->flush.pacing.isolate;
     bool may_insert = g->flush.schema_version >= level_schema_version(LEVEL_CREATED_KEYS);
     b->rows = xmalloc((batch->rows + 1) * sizeof *b->rows);
-    b->sent_ms = g->now_ms;
+    b->id = batch->id;
+    b->retry = batch->retry;
     arena_init(&b->arena);
+    b->values = keep ? arena_alloc(&b->arena, batch->rows * sizeof(struct value *)) : NULL;
     list_for_each (it, next, &batch->places) {
         const struct state_entry *e = state_batch_entry(it);
         state_entry_fetch_ahead(e);
@@ -141,15 +173,31 @@ uint32_t sent_batch_begin(struct sent_batch *b, struct group_context *g, struct 
         row->is_new = may_insert && e->pin->created && e->pin->had_no_row;
         if (keep) {
             row->key = copy_bytes(&b->arena, row->key);
-            row->value = copy_bytes(&b->arena, row->value);
+            b->values[b->n_values++] = e->has_value ? value_ref(state_entry_value(e)) : NULL;
         }
     }
     g->age.rows += b->n;
-    uint32_t sent = send_rows(b, g, batch->id);
+    begin_encoding(b);
+}
+
+uint32_t sent_batch_step(struct sent_batch *b, struct group_context *g)
+{
+    if (b->encoding == NULL) {
+        return 0;
+    }
+    if (!flush_batch_step(&b->encoded, b->values != NULL ? step_bytes(g) : SIZE_MAX)) {
+        announce_batch(g); /* libpq copies the whole batch at the end */
+        group_wake_at(g, g->now_ms);
+        return 0;
+    }
+    b->sent_ms = g->now_ms;
+    const bool sends = flush_session_begun(&g->flush, b->id, true, &b->predecessor), retry = b->retry;
+    const bool keep = sends && flush_session_may_send_again(&g->flush);
+    const uint32_t sent = sends ? send_rows(b, g) : 0;
     if (!keep) {
         sent_batch_deinit(b);
     }
-    return sent;
+    return retry ? 0 : sent;
 }
 
 void sent_batch_repeat(struct sent_batch *b, struct group_context *g, const struct state_batch *batch)
@@ -165,5 +213,10 @@ void sent_batch_repeat(struct sent_batch *b, struct group_context *g, const stru
     }
     CHECK(kept == batch->rows);
     b->n = kept;
-    send_rows(b, g, batch->id);
+    if (batch->bytes >= step_bytes(g)) {
+        announce_batch(g);
+    }
+    begin_encoding(b);
+    flush_batch_step(&b->encoded, SIZE_MAX);
+    send_rows(b, g);
 }

@@ -44,6 +44,35 @@ bool budget_wait_begin(struct budget_wait *w, struct group_request *r)
     return true;
 }
 
+bool budget_wait_large(struct budget_wait *w, struct group_request *r, uint64_t bytes)
+{
+    const struct group_context *g = w->order->context;
+    if (w->large_bytes == 0 || w->large_bytes + bytes <= g->config.dirty_bytes_max / 4 ||
+        g->now_ms + r->patience_ms / 2 >= r->deadline_ms || !budget_wait_begin(w, r)) {
+        return false;
+    }
+    w->has_yielders = true;
+    return true;
+}
+
+void budget_wait_note_large(struct budget_wait *w, uint64_t bytes)
+{
+    w->large_bytes += bytes;
+    w->large_seq = w->order->context->overlay.open->seq;
+    w->large_index = 0;
+}
+
+static void forget_flushed_large_writes(struct budget_wait *w)
+{
+    struct group_context *g = w->order->context;
+    if (w->large_index == 0 && overlay_newest_upto(&g->overlay, w->large_seq) == NULL) {
+        w->large_index = g->state.applied_index;
+    }
+    if (w->large_index != 0 && state_passed_index(&g->state) >= w->large_index) {
+        w->large_bytes = 0;
+    }
+}
+
 void budget_wait_turn(struct budget_wait *w)
 {
     const struct group_context *g = w->order->context;
@@ -53,6 +82,9 @@ void budget_wait_turn(struct budget_wait *w)
         w->last_batch = g->state.last_batch;
         w->term = g->term;
         w->moved_ms = g->now_ms;
+    }
+    if (w->large_bytes > 0) {
+        forget_flushed_large_writes(w);
     }
     const bool yielding_ends = w->has_yielders && preferred_waiter(w) == NULL;
     if (list_empty(waiting) ||

@@ -15,6 +15,7 @@ void evaluator_init(struct evaluator *e, struct open_entry *entry)
     *e = (struct evaluator){.context = entry->context, .order = entry->order, .entry = entry};
     e->budget_wait.order = entry->order;
     e->watch_wait.order = entry->order;
+    e->young_id_wait.order = entry->order;
     buf_init(&e->outcome_buf);
 }
 
@@ -285,7 +286,11 @@ static bool stop_if_over_budget(struct evaluator *e, struct transaction *t)
             more_bytes += STATE_ADDITION_BYTES;
         }
     }
-    if (more_bytes + more_entries == 0) {
+    /* Withheld rows may have taken the whole budget, and leave only through large_repair.h. */
+    const struct state *s = &t->context->state;
+    if (more_bytes + more_entries == 0 ||
+        (s->withheld > 0 && t->request->own &&
+            (t->request->patience_ms == 0 || state_unflushed_entries(s) == 0))) {
         return false;
     }
     if (!group_over_budget(t->context, more_bytes, more_entries)) {
@@ -530,7 +535,10 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
         request_answer(r, status, t->seen);
         return EVALUATED;
     }
-    if (cascade_wait_if_needed(e->order, t) || stop_if_over_budget(e, t)) {
+    const bool is_large =
+        need.bytes > LIMIT_SMALL_TRANSACTION_BYTES && (t->writes.n != 1 || !t->writes.all[0].partial);
+    if (cascade_wait_if_needed(e->order, t) || stop_if_over_budget(e, t) ||
+        (is_large && budget_wait_large(&e->budget_wait, r, need.bytes))) {
         return EVALUATED;
     }
     if (!make_room_in_log(e, t, need)) {
@@ -538,6 +546,9 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     }
     for (uint32_t i = 0; i < t->writes.n; i++) {
         log_write(e, t, &t->writes.all[i]);
+    }
+    if (is_large) {
+        budget_wait_note_large(&e->budget_wait, need.bytes);
     }
     e->context->writes_accepted += t->writes.n;
     update_copies(e, t);
@@ -651,7 +662,8 @@ static bool postpone_if_incomplete(struct evaluator *e, struct transaction *t, e
         CHECK(t->seen != NULL && t->seen == e->context->overlay.open);
         request_order_postpone(e->order, t->request, REQUEST_WAIT_OVERLAY, &t->seen->readers);
     } else {
-        return !transaction_is_refused(t) && watch_wait_if_needed(&e->watch_wait, t->request);
+        return !transaction_is_refused(t) && (young_id_wait_if_needed(&e->young_id_wait, t) ||
+                                                 watch_wait_if_needed(&e->watch_wait, t->request));
     }
     return true;
 }

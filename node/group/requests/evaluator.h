@@ -16,6 +16,7 @@
 #include "node/group/requests/budget_wait.h"
 #include "node/group/requests/open_entry.h"
 #include "node/group/requests/watch_wait.h"
+#include "node/group/requests/young_id_wait.h"
 
 struct evaluator {
     struct group_context *context;
@@ -23,6 +24,7 @@ struct evaluator {
     struct open_entry *entry;
     struct budget_wait budget_wait;
     struct watch_wait watch_wait;
+    struct young_id_wait young_id_wait;
     struct buf outcome_buf;
     uint64_t hits; /* reads that were answered without a load */
 };

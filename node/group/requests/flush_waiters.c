@@ -113,7 +113,7 @@ static void answer_flush_waiter(const struct state *s, struct group_request *r)
 {
     struct request_progress *p = &r->progress;
     bool nothing_new = p->in_quarantine && p->quarantine_changes == s->quarantine_changes;
-    if (nothing_new || request_waits_for_aside(s, r)) {
+    if (nothing_new || s->withheld > 0 || request_waits_for_aside(s, r)) {
         return;
     }
     bool retried = false;

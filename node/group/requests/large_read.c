@@ -16,6 +16,16 @@ void large_await_tree(struct transaction *t, struct large_id id)
 {
     t->request->progress.awaits_tree = t->lacks_keys = true;
     t->request->progress.awaited_tree = id;
+    t->request->progress.awaited_first = t->request->progress.awaited_end = 0;
+}
+
+bool large_await_repair(struct transaction *t)
+{
+    if (t->context->state.withheld == 0 || t->request->own) {
+        return false;
+    }
+    large_await_tree(t, (struct large_id){0});
+    return true;
 }
 
 /* Begin to assemble the tree for @wanted. The head is in one of the request's keys, though not always in the
@@ -52,35 +62,33 @@ struct collection *large_find_tree(struct transaction *t, const struct large_hea
         t->request->progress.awaits_tree = t->lacks_keys = true; /* only the leader has trees */
         return NULL;
     }
-    struct collection *c = collections_find_large(collections, head->id);
-    if (c != NULL && c->state == COLLECTION_READY && c->value != NULL &&
-        value_trees(c->value)->serial == head->serial) {
+    struct collection *c = collections_find_tree(collections, head);
+    if (c != NULL) {
         collection_touch(collections, c, t->context->now_ms);
-        return c;
-    }
-    uint64_t bytes_max =
-        collections->bytes_max > LIMIT_LARGE_VALUE_BYTES ? collections->bytes_max : LIMIT_LARGE_VALUE_BYTES;
-    if (head->flat_bytes > bytes_max) {
-        transaction_refuse_size(t, "the value has too many bytes to be read", head->flat_bytes, bytes_max,
-            collections_limit_cause);
-    } else {
+    } else if (head->flat_bytes > collections_tree_bytes_max(collections)) {
+        transaction_refuse_size(t, "the value has too many bytes for this command", head->flat_bytes,
+            collections_tree_bytes_max(collections), ", half of limits.memory_max: scan or export it");
+    } else if (!large_await_repair(t)) {
         assemble_tree(t, head);
     }
-    return NULL;
+    return c;
 }
 
-/* Each command on a flat value walks or copies it. So a transaction that has done much work gets a tree for
- * @key, once the value's @flat form has cost about as much as the conversion does. */
-static void view_as_tree(struct transaction *t, struct bytes key, struct transaction_value *flat)
+static struct transaction_write *find_view(struct transaction *t, struct bytes key, uint8_t type)
 {
     if (t->views == NULL) {
         t->views = xmalloc(sizeof *t->views);
         write_set_init(t->views, t->context->config.hash_seed);
     }
     struct transaction_write *view = write_set_find(t->views, key);
-    if (view == NULL) {
-        view = write_set_put(t->views, write_set_copy_key(t->views, key), NULL, flat->type, 0);
-    }
+    return view != NULL ? view : write_set_put(t->views, write_set_copy_key(t->views, key), NULL, type, 0);
+}
+
+/* Each command on a flat value walks or copies it. So a transaction that has done much work gets a tree for
+ * @key, once the value's @flat form has cost about as much as the conversion does. */
+static void view_as_tree(struct transaction *t, struct bytes key, struct transaction_value *flat)
+{
+    struct transaction_write *view = find_view(t, key, flat->type);
     const uint64_t conversion = (uint64_t)value_count(flat->value) * LARGE_CONVERSION_WORK_BYTES;
     if (view->value != NULL && !flat->own) {
         t->work -= flat->value->len; /* transaction_get has counted a walk */
@@ -100,18 +108,142 @@ static void view_as_tree(struct transaction *t, struct bytes key, struct transac
     }
 }
 
-void transaction_get_members(struct transaction *t, struct bytes key, struct transaction_value *out)
+/* Turn what transaction_get has given into the result of transaction_get_members. */
+static void resolve_members(struct transaction *t, struct bytes key, struct transaction_value *out)
 {
     enum { MUCH_WORK_BYTES = 48 << 20 };
-    transaction_get(t, key, out);
     if (value_type_is_large(out->type)) {
         struct large_head head;
         const struct collection *c =
             large_read_head(t, out->type, out->value, &head) ? large_find_tree(t, &head) : NULL;
         out->type = value_type_seen(out->type);
-        out->value = c != NULL && value_count(c->value) > 0 ? c->value : NULL;
+        out->value = c != NULL ? c->value : NULL;
     } else if (t->work > MUCH_WORK_BYTES && out->type != VALUE_STRING && value_is_large(out->value) &&
                transaction_map(t, key) == NULL) {
         view_as_tree(t, key, out);
     }
+}
+
+void transaction_get_members(struct transaction *t, struct bytes key, struct transaction_value *out)
+{
+    transaction_get(t, key, out);
+    resolve_members(t, key, out);
+}
+
+/* ---- Without the tree ---- */
+
+/* Is @found a *@head that can be taken at its word? An old one must pass the check of an assembly first. */
+static bool read_trusted_head(
+    const struct transaction *t, const struct transaction_value *found, struct large_head *head)
+{
+    return value_type_is_large(found->type) && large_head_decode(found->type, found->value, head) &&
+           (!head->is_old || head->flat_bytes > collections_tree_bytes_max(&t->context->collections));
+}
+
+uint32_t transaction_count_members(struct transaction *t, struct bytes key, uint8_t *type)
+{
+    struct transaction_value found;
+    struct large_head head;
+    transaction_get(t, key, &found);
+    *type = value_type_seen(found.type);
+    if (read_trusted_head(t, &found, &head)) {
+        return head.members;
+    }
+    resolve_members(t, key, &found);
+    return found.value != NULL && found.type == VALUE_STRING ? 1 : value_count(found.value);
+}
+
+/* Should @t read single buckets of @found? Not in a draft, whose head may be outdated. */
+static bool prefers_buckets(
+    const struct transaction *t, const struct transaction_value *found, struct large_head *head)
+{
+    const struct group_context *g = t->context;
+    return read_trusted_head(t, found, head) && head->type != VALUE_LIST && !t->request->stale &&
+           t->reads == NULL && t->request->progress.large_waits < LARGE_TRIES_MAX / 2 &&
+           g->state.withheld == 0 && collections_find_tree(&g->collections, head) == NULL;
+}
+
+/* Give @out a tree without members, which lives until the next such read of the value. */
+static void begin_partial_tree(
+    struct transaction *t, const struct large_head *head, struct transaction_value *out)
+{
+    struct inner_key room;
+    struct transaction_write *view = find_view(t, inner_key_make(INNER_TREE, head->id, 0, &room), head->type);
+    out->type = head->type;
+    out->value = value_create_empty_tree(head->type);
+    write_set_replace(t->views, view, out->value, head->type);
+}
+
+/* Add the buckets from @first to @end to @tree, or let @t wait for them. */
+static void read_buckets(
+    struct transaction *t, const struct large_head *head, uint32_t first, uint32_t end, struct value *tree)
+{
+    struct group_context *g = t->context;
+    for (uint32_t number = first; number < end; number++) {
+        struct inner_key room;
+        const struct bytes key = inner_key_make(INNER_BUCKET, head->id, number, &room);
+        struct key_lookup k;
+        key_lookup(g, key, VIEW_NEWEST, t->stamp_ms, &k);
+        transaction_add_work(t, LARGE_CONVERSION_WORK_BYTES + 4 * value_flat_bytes(k.now.value));
+        if (key_must_load(&k) && group_flush_error(g) != NULL &&
+            head->flat_bytes <= collections_tree_bytes_max(&g->collections)) {
+            assemble_tree(t, head); /* during an outage, only that can tell whether the bucket is empty */
+            return;
+        }
+        if (key_must_load(&k)) {
+            loads_start(&g->loads, key);
+            large_await_tree(t, head->id);
+            t->request->progress.awaited_first = first;
+            t->request->progress.awaited_end = end;
+        } else if (k.now.value != NULL && k.now.type == head->type) {
+            large_bucket_add_to(head, number, k.now.value, tree);
+            if (k.pending == NULL && !t->request->progress.loaded) {
+                state_touch(k.entry);
+            }
+        }
+    }
+}
+
+void transaction_get_named(struct transaction *t, struct bytes key, const struct bytes *names, size_t n,
+    struct transaction_value *out)
+{
+    enum { NAMES_MAX = 1024 };
+    struct large_head head;
+    transaction_get(t, key, out);
+    if (n > NAMES_MAX || !prefers_buckets(t, out, &head)) {
+        resolve_members(t, key, out);
+        return;
+    }
+    begin_partial_tree(t, &head, out);
+    for (size_t i = 0; i < n; i++) {
+        const uint32_t number = large_bucket_of(&head, member_name_hash(names[i]));
+        if (!large_bucket_has_members(&head, number, out->value)) {
+            read_buckets(t, &head, number, number + 1, out->value);
+        }
+    }
+}
+
+uint32_t transaction_get_page(
+    struct transaction *t, struct bytes key, uint64_t from, uint32_t members, struct transaction_value *out)
+{
+    enum { PAGE_BUCKETS_MAX = 1024 };
+    struct large_head head;
+    transaction_get(t, key, out);
+    if (!prefers_buckets(t, out, &head)) {
+        resolve_members(t, key, out);
+        return 0;
+    }
+    begin_partial_tree(t, &head, out);
+    if (from > UINT32_MAX) {
+        return 0;
+    }
+    const uint64_t n = 1 + (uint64_t)members * head.first / (head.members + UINT64_C(1));
+    const uint32_t first = large_bucket_of(&head, (double)from);
+    uint32_t end = first + 1;
+    while (end - first < n && end - first < PAGE_BUCKETS_MAX && end < head.end &&
+           large_bucket_end(&head, end - 1) <= UINT32_MAX) {
+        end++;
+    }
+    read_buckets(t, &head, first, end, out->value);
+    return (uint32_t)(uint64_t)large_bucket_end(&head, end - 1); /* the last bucket ends at 2^32 */
 }

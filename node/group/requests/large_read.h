@@ -1,5 +1,5 @@
-/* How a transaction gets from the head of a large value to its tree. transaction_get_members is here, too.
- * Pure. */
+/* How a transaction gets from the head of a large value to its tree, or to some buckets. transaction_get_members
+ * and its like are here, too. Pure. */
 #ifndef WB_NODE_LARGE_READ_H
 #define WB_NODE_LARGE_READ_H
 
@@ -12,6 +12,8 @@ bool large_read_head(struct transaction *t, uint8_t type, const struct value *va
 /* The collection with the tree for the id and the serial of @head. NULL: @t is refused, or it lacks keys; its
  * request then waits until the tree is assembled, and runs again. */
 struct collection *large_find_tree(struct transaction *t, const struct large_head *head);
+/* Must @t wait because buckets are withheld (collections/large_repair.h)? Then it lacks keys. */
+bool large_await_repair(struct transaction *t);
 /* Let the request of @t wait until the collection of @id is ready, and then run again. */
 void large_await_tree(struct transaction *t, struct large_id id);
 

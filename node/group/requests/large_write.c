@@ -1,7 +1,10 @@
 /* The buckets of an id belong to one head. A key keeps the id of the head that it had. It takes over the id
  * of another key of its slot that the transaction overwrites, so a RENAME writes no bucket. Any other tree
- * gets a new id, and all its buckets are written: in this transaction if they are few, else beforehand, as a
- * *copy* that has no head yet (collections/large_trees.h). */
+ * gets a new id, and all its buckets are written.
+ *
+ * If those are many, or a transaction changes too many for one log entry, the tree is written beforehand, as a
+ * *copy* that has no head yet (collections/large_trees.h). The transaction then runs again, and writes only
+ * the buckets in which its new result differs from the copy. */
 #include "node/group/requests/large_write.h"
 
 #include <stdlib.h>
@@ -18,8 +21,11 @@ enum {
     /* Of one value in one transaction. Later writes make up for the rest. */
     SPLITS_MAX = 2048,
     NEW_BUCKETS_MAX = LIMIT_TRANSACTION_KEYS / 2,
+    /* Of a value that derives from a stored one, and of one whose computation would have to be repeated. */
     LINES_WITHOUT_COPY = 2,
-    BUCKET_WORK_BYTES = 2048, /* see transaction_work */
+    NEW_LINES_WITHOUT_COPY = 8,
+    LINE_BYTES_PER_CHANGE = 32, /* so 32,768 buckets may change without a copy */
+    BUCKET_WORK_BYTES = 2048,   /* see transaction_work */
 };
 
 /* ---- The limits ---- */
@@ -78,8 +84,8 @@ struct value *large_shape(
 
 /* ---- Inner keys ---- */
 
-void large_write_inner(struct transaction *t, enum inner_kind kind, struct large_id id, uint32_t number,
-    uint8_t type, struct value *value)
+struct transaction_write *large_write_inner(struct transaction *t, enum inner_kind kind, struct large_id id,
+    uint32_t number, uint8_t type, struct value *value)
 {
     struct inner_key room;
     struct bytes key = write_set_copy_key(&t->writes, inner_key_make(kind, id, number, &room));
@@ -89,17 +95,34 @@ void large_write_inner(struct transaction *t, enum inner_kind kind, struct large
     }
     t->has_one_key = t->lookup_cached = false;
     transaction_add_work(t, BUCKET_WORK_BYTES + value_flat_bytes(value));
-    write_set_put(&t->writes, key, value, value != NULL ? type : VALUE_STRING, 0);
+    return write_set_put(&t->writes, key, value, value != NULL ? type : VALUE_STRING, 0);
 }
 
-void large_write_bucket(
-    struct transaction *t, const struct large_head *head, uint32_t number, const struct value *tree)
+/* A cut batch takes such a row before its head: see state_large.h. */
+static void mark_new_part(const struct transaction *t, struct transaction_write *w)
+{
+    if (w->value != NULL && t->context->state.level >= LEVEL_WHOLE_VALUES) {
+        w->changed_columns = CHANGED_NEW;
+    }
+}
+
+void large_write_anchor(struct transaction *t, const struct large_head *head, struct bytes owner)
+{
+    mark_new_part(t, large_write_inner(t, INNER_ANCHOR, head->id, 0, VALUE_STRING,
+                         large_anchor_encode(large_anchor_of(head, owner))));
+}
+
+void large_write_bucket(struct transaction *t, const struct large_head *head, uint32_t number,
+    const struct value *tree, bool is_new)
 {
     struct inner_key room;
     if (!transaction_is_refused(t) && transaction_check_written_bytes(t) &&
         write_set_find(&t->writes, inner_key_make(INNER_BUCKET, head->id, number, &room)) == NULL) {
-        large_write_inner(
+        struct transaction_write *w = large_write_inner(
             t, INNER_BUCKET, head->id, number, head->type, large_bucket_create(head, number, tree));
+        if (is_new) {
+            mark_new_part(t, w);
+        }
     }
 }
 
@@ -113,6 +136,7 @@ struct large_write {
     struct value *tree;     /* a reference; NULL: the members stay as they are */
     struct large_head base; /* what is stored; `serial` is 0 if nothing is */
     const struct value *base_tree;
+    bool on_copy;  /* `base` is a copy, which no head has named yet */
     bool anchored; /* the anchor is known to be that of `base` in `key` */
 };
 
@@ -133,6 +157,7 @@ static void describe_tree(struct large_write *w)
 {
     uint64_t number = collections_next_number(&w->t->context->collections, w->t->stamp_ms);
     w->head.serial = number > w->base.serial ? number : w->base.serial + 1;
+    w->head.is_old = w->t->context->state.level < LEVEL_WHOLE_VALUES;
     w->head.members = value_count(w->tree);
     w->head.flat_bytes = value_flat_bytes(w->tree);
     struct value *shared = w->tree;
@@ -166,7 +191,7 @@ static void write_new_buckets(struct large_write *w, uint32_t first, uint32_t en
 {
     for (uint32_t number = first; number < end; number++) {
         if (large_bucket_has_members(&w->head, number, w->tree)) {
-            large_write_bucket(w->t, &w->head, number, w->tree);
+            large_write_bucket(w->t, &w->head, number, w->tree, true);
         }
     }
 }
@@ -174,13 +199,16 @@ static void write_new_buckets(struct large_write *w, uint32_t first, uint32_t en
 static void write_all_buckets(struct large_write *w)
 {
     begin_new_value(w, NEW_BUCKETS_MAX);
+    large_write_anchor(w->t, &w->head, w->key); /* first, so that no batch leaves buckets without it */
     write_new_buckets(w, w->head.first, w->head.end);
 }
 
 static void write_bucket_of_key(void *data, double key)
 {
     struct large_write *w = data;
-    large_write_bucket(w->t, &w->head, large_bucket_of(&w->head, key), w->tree);
+    const uint32_t number = large_bucket_of(&w->head, key);
+    large_write_bucket(
+        w->t, &w->head, number, w->tree, w->on_copy || number < w->base.first || number >= w->base.end);
 }
 
 /* Replace the buckets that w->base has, and w->head has not, by their parts. */
@@ -196,6 +224,7 @@ static void write_splits(struct large_write *w)
 
 static void write_changed_buckets(struct large_write *w)
 {
+    CHECK(large_head_has_tree(&w->base, w->base_tree) && "a write builds on a whole value");
     w->head = w->base;
     if (w->head.type != VALUE_LIST) {
         choose_buckets(w, w->base.first, w->base.first + SPLITS_MAX);
@@ -210,20 +239,71 @@ static void write_changed_buckets(struct large_write *w)
     }
 }
 
-/* Build on a finished copy of the value from which w->tree derives. False: the transaction must wait. */
+struct change_count {
+    const struct large_head *head;
+    uint32_t last, n;
+};
+
+static void count_bucket_of_key(void *data, double key)
+{
+    struct change_count *count = data;
+    const uint32_t number = large_bucket_of(count->head, key);
+    count->n += number != count->last;
+    count->last = number;
+}
+
+/* Does w->tree differ in few enough buckets from the @stored tree of @head? */
+static bool changes_are_few(
+    const struct large_write *w, const struct large_head *head, const struct value *stored)
+{
+    const uint32_t most = w->t->context->collections.line_bytes / LINE_BYTES_PER_CHANGE;
+    struct change_count count = {.head = head};
+    if (head->end - head->first > most) {
+        tree_compare(
+            &value_trees(stored)->by_hash, &value_trees(w->tree)->by_hash, count_bucket_of_key, &count);
+    }
+    return count.n <= most;
+}
+
+/* The copy for w->key that this request has begun. Else one that may serve as well, as after a timeout. */
+static struct collection *find_copy(const struct large_write *w)
+{
+    struct collection *found = NULL;
+    const struct collections *collections = &w->t->context->collections;
+    list_for_each (it, next, &collections->copies) {
+        struct collection *c =
+            collections_find_large(collections, list_entry(it, struct collection_large, copy_link)->head.id);
+        if (c->large->head.type != w->head.type || !bytes_equal(collection_owner(c), w->key)) {
+            continue;
+        }
+        if (c->large->request == w->t->request->progress.number) {
+            return c;
+        }
+        if (found == NULL &&
+            (c->state != COLLECTION_READY || changes_are_few(w, &c->large->head, c->value))) {
+            found = c;
+        }
+    }
+    return found;
+}
+
+/* Build on a finished copy of w->tree. False: the transaction must wait, or is refused. */
 static bool build_on_copy(struct large_write *w)
 {
     struct transaction *t = w->t;
-    struct collections *collections = &t->context->collections;
-    struct collection *source = large_find_tree(t, &w->head);
-    if (source == NULL) {
+    struct request_progress *progress = &t->request->progress;
+    transaction_add_work(t, value_flat_bytes(w->tree));
+    struct collection *copy = find_copy(w);
+    if (copy == NULL && progress->large_copies >= LARGE_TRIES_MAX) {
+        transaction_refuse_size(t, "the command or transaction has copied too many large values",
+            LARGE_TRIES_MAX + 1, LARGE_TRIES_MAX, ": they must fit into limits.memory_max together");
         return false;
     }
-    struct collection *copy = collections_find_large(collections, source->large->copy);
-    if (copy == NULL || !copy->large->is_copy || large_id_slot(copy->large->head.id) != slot_of(w->key)) {
+    if (copy == NULL) {
         begin_new_value(w, LARGE_BUCKETS_MAX);
-        copy = collections_add_large(collections, &w->head, w->key, value_ref(w->tree));
-        source->large->copy = w->head.id;
+        copy = collections_add_large(&t->context->collections, &w->head, w->key, value_ref(w->tree));
+        copy->large->request = progress->number;
+        progress->large_copies++;
     }
     if (copy->state != COLLECTION_READY) {
         large_await_tree(t, copy->large->head.id);
@@ -231,36 +311,33 @@ static bool build_on_copy(struct large_write *w)
     }
     w->base = copy->large->head;
     w->base_tree = copy->value;
+    w->anchored = false;
+    w->on_copy = true;
     return true;
 }
 
 /* Write the buckets of w->tree. False: the transaction must wait, or is refused. */
-static bool write_buckets(struct large_write *w, bool *copied)
+static bool write_buckets(struct large_write *w)
 {
     struct transaction *t = w->t;
-    uint64_t bytes_max = (uint64_t)LINES_WITHOUT_COPY * t->context->collections.line_bytes;
+    const uint64_t lines = w->head.serial != 0 ? LINES_WITHOUT_COPY : NEW_LINES_WITHOUT_COPY;
     if (w->base.serial != 0) {
         const struct collection *stored = large_find_tree(t, &w->base);
         if (stored == NULL) {
             return false;
         }
         w->base_tree = stored->value;
-        /* A database restore may have lost the anchor, or its change by a RENAME. */
+        /* Below level 7, a restore may have lost the anchor, or its change by a RENAME. */
         w->anchored = w->anchored && stored->large->was_written;
-    } else if (w->head.serial != 0 && value_flat_bytes(w->tree) > bytes_max && !*copied) {
-        *copied = true; /* a value has one copy at a time, so a second would replace the first for ever */
-        if (!build_on_copy(w)) {
-            return false;
-        }
-    } else if (value_flat_bytes(w->tree) > transaction_bytes_max(t)) {
-        transaction_refuse_size(t, "the command or transaction writes too many bytes",
-            value_flat_bytes(w->tree), transaction_bytes_max(t), "");
-        return false;
     }
-    if (w->base.serial != 0) {
+    if (w->base.serial != 0 && changes_are_few(w, &w->base, w->base_tree)) {
+        write_changed_buckets(w);
+    } else if (value_flat_bytes(w->tree) <= lines * t->context->collections.line_bytes) {
+        write_all_buckets(w);
+    } else if (build_on_copy(w)) {
         write_changed_buckets(w);
     } else {
-        write_all_buckets(w);
+        return false;
     }
     return true;
 }
@@ -270,7 +347,7 @@ static void write_anchor_if_changed(struct large_write *w)
     const struct large_anchor anchor = large_anchor_of(&w->head, w->key),
                               old = large_anchor_of(&w->base, w->key);
     if (!w->anchored || w->base.serial == 0 || anchor.first != old.first || anchor.end != old.end) {
-        large_write_inner(w->t, INNER_ANCHOR, w->head.id, 0, VALUE_STRING, large_anchor_encode(anchor));
+        large_write_anchor(w->t, &w->head, w->key);
     }
 }
 
@@ -282,19 +359,18 @@ static void replace_written_value(struct transaction *t, struct bytes key, uint8
     write->partial = false;
 }
 
-static void store_large_value(struct large_write *w, bool *copied)
+static void store_large_value(struct large_write *w)
 {
     struct transaction *t = w->t;
     if (w->tree == NULL && w->base.serial == 0) {
         const struct collection *source = large_find_tree(t, &w->head);
-        if (source == NULL || value_count(source->value) == 0) {
-            replace_written_value(t, w->key, VALUE_STRING, NULL);
+        if (source == NULL) {
             return;
         }
         w->tree = value_ref(source->value);
     }
     if (w->tree != NULL) {
-        if (!write_buckets(w, copied)) {
+        if (!write_buckets(w)) {
             return;
         }
         struct inner_key room;
@@ -377,7 +453,7 @@ void large_writes_finish(struct transaction *t)
             writes[n++] = next;
         }
     }
-    for (uint32_t i = 0; i < n_writes && n > 0; i++) {
+    for (uint32_t i = 0; i < n_writes && n > 0 && t->context->state.withheld == 0; i++) {
         const struct transaction_write *write = &t->writes.all[i];
         const struct transaction_value *old = &transaction_lookup(t, write->key)->now;
         struct large_head stored;
@@ -385,10 +461,9 @@ void large_writes_finish(struct transaction *t)
             pass_on_id(writes, n, write->key, &stored);
         }
     }
-    bool copied = false;
     for (uint32_t i = 0; i < n; i++) {
-        if (!transaction_is_refused(t) && !t->lacks_keys) {
-            store_large_value(&writes[i], &copied);
+        if (!transaction_is_refused(t) && !t->lacks_keys && !large_await_repair(t)) {
+            store_large_value(&writes[i]);
         }
         value_unref(writes[i].tree);
     }

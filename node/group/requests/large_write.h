@@ -14,11 +14,12 @@ struct value *large_shape(
 void large_writes_finish(struct transaction *t);
 
 /* Add a write of the bucket @number, with its members in @tree, unless @t has one. Like all writes of inner
- * keys it is blind, and need not be of one of the request's keys. */
-void large_write_bucket(
-    struct transaction *t, const struct large_head *head, uint32_t number, const struct value *tree);
+ * keys it is blind, and need not be of one of the request's keys. @is_new: no earlier head has named it. */
+void large_write_bucket(struct transaction *t, const struct large_head *head, uint32_t number,
+    const struct value *tree, bool is_new);
+void large_write_anchor(struct transaction *t, const struct large_head *head, struct bytes owner);
 /* Add a write of an inner key. Takes over the reference to @value; NULL deletes. */
-void large_write_inner(struct transaction *t, enum inner_kind kind, struct large_id id, uint32_t number,
-    uint8_t type, struct value *value);
+struct transaction_write *large_write_inner(struct transaction *t, enum inner_kind kind, struct large_id id,
+    uint32_t number, uint8_t type, struct value *value);
 
 #endif

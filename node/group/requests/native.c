@@ -71,11 +71,35 @@ static void read_value(
     }
 }
 
+/* A number, not 0, that changes when the large value @now is replaced. */
+static uint32_t value_identity(const struct transaction_value *now)
+{
+    struct large_head head = {0};
+    (void)large_head_decode(now->type, now->value, &head);
+    return (uint32_t)bytes_hash(bytes_of(head.id.data, sizeof head.id.data), 0) | 1;
+}
+
+/* Returns like transaction_get_page. */
+static uint32_t get_wanted_members(
+    struct transaction *t, struct bytes key, const struct group_read *read, struct transaction_value *out)
+{
+    if (read->page) {
+        return transaction_get_page(t, key, read->cursor, PAGE_MEMBERS, out);
+    }
+    if (read->has_field) {
+        transaction_get_named(t, key, &read->field, 1, out);
+    } else {
+        transaction_get_members(t, key, out);
+    }
+    return 0;
+}
+
 static enum status read_key(struct group_request *r, uint32_t i, struct transaction *t)
 {
     const struct group_read *read = &r->read;
     struct operation_result *result = &r->results[i];
     struct transaction_value now;
+    uint32_t page_end = 0, identity = 0;
     transaction_get(t, r->keys[i], &now);
     if (now.value != NULL && !read->inspect) {
         if (!read_takes_type(read, value_type_seen(now.type))) {
@@ -91,7 +115,8 @@ static enum status read_key(struct group_request *r, uint32_t i, struct transact
             return STATUS_TOO_BIG;
         }
         if (value_type_is_large(now.type)) {
-            transaction_get_members(t, r->keys[i], &now);
+            identity = value_identity(&now);
+            page_end = get_wanted_members(t, r->keys[i], read, &now);
         }
     }
     if (now.value == NULL) {
@@ -99,6 +124,7 @@ static enum status read_key(struct group_request *r, uint32_t i, struct transact
     }
     *result = (struct operation_result){.found = true,
         .type = value_type_seen(now.type),
+        .number = page_end,
         .version = now.version,
         .expires_at_ms = now.expires_at_ms};
     if (read->inspect) {
@@ -106,6 +132,8 @@ static enum status read_key(struct group_request *r, uint32_t i, struct transact
         result->has_length = true;
         result->length = bytes < UINT32_MAX ? (uint32_t)bytes : UINT32_MAX;
     } else {
+        result->has_length = read->page;
+        result->length = read->page ? identity : 0;
         read_value(read, &now, result);
     }
     if (!now.version_known) {

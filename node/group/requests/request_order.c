@@ -1,6 +1,6 @@
 #include "node/group/requests/request_order.h"
 
-#include "node/group/requests/key_spelling.h"
+#include "proto/maps/key_spelling.h"
 #include "node/state/rows/state_remake.h"
 
 /* The most keys that may be loading at once. A load goes on after its requests have timed out, so a slow
@@ -197,6 +197,14 @@ static bool addition_wants_key(const struct group_context *g, const struct group
            !r->progress.loaded && !group_table_is_away(g, map);
 }
 
+bool request_reads_key(const struct group_request *r, uint32_t i)
+{
+    if (r->op == GROUP_UPDATE) {
+        return operation_needs_current(&r->update.operations[i]);
+    }
+    return r->op == GROUP_READ || r->transaction.blind == NULL || !r->transaction.blind[i];
+}
+
 /* Must the @i'th key of @r be known to evaluate @r? A blind write, such as a plain SET, needs no load. */
 static bool request_needs_key(
     const struct group_context *g, const struct group_request *r, uint32_t i, const struct map *map)
@@ -212,10 +220,7 @@ static bool request_needs_key(
         g->state.level >= LEVEL_CASCADE_WAITS) {
         return true; /* if the row has expired, its cascade must come before the write: see cascade_wait.h */
     }
-    if (r->op == GROUP_UPDATE) {
-        return operation_needs_current(&r->update.operations[i]);
-    }
-    return r->op == GROUP_READ || r->transaction.blind == NULL || !r->transaction.blind[i];
+    return request_reads_key(r, i);
 }
 
 /* Should a blind write try to load its row of @map first? Yes, once, if an SQL sequence generates the table's
@@ -342,6 +347,30 @@ static void hold_later_requests(struct request_order *o, struct group_request *r
     }
 }
 
+/* Let @r wait for the tree or the buckets that its function has lacked. False: they are there. */
+static bool wait_for_large_value(struct group_context *g, struct group_request *r)
+{
+    struct request_progress *p = &r->progress;
+    const struct collection *tree = collections_find_large(&g->collections, p->awaited_tree);
+    bool waits = p->awaited_first == p->awaited_end && tree != NULL && tree->state != COLLECTION_READY;
+    p->awaits_tree = false;
+    if (waits) {
+        loads_wait(&g->loads, tree->key, r);
+    }
+    p->large_waits += p->large_waits < LARGE_TRIES_MAX;
+    for (; p->awaited_first < p->awaited_end; p->awaited_first++) {
+        struct inner_key room;
+        const struct bytes key = inner_key_make(INNER_BUCKET, p->awaited_tree, p->awaited_first, &room);
+        struct key_lookup k;
+        key_lookup(g, key, VIEW_NEWEST, g->state.stamp_ms, &k);
+        if (key_must_load(&k)) {
+            loads_wait(&g->loads, key, r);
+            waits = true;
+        }
+    }
+    return waits;
+}
+
 /* Like request_order_wait_for_keys, but without regard to blockers. */
 static bool wait_for_loads(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
@@ -374,14 +403,10 @@ static bool wait_for_loads(
         strongest = need > strongest ? need : strongest;
         has_member = has_member || collection.data != NULL;
     }
-    if (r->progress.awaits_tree) {
-        const struct collection *tree = collections_find_large(&g->collections, r->progress.awaited_tree);
-        r->progress.awaits_tree = false;
-        if (tree != NULL && tree->state != COLLECTION_READY) {
-            loads_wait(&g->loads, tree->key, r);
-            strongest = LOAD_REQUIRED;
-            has_member = true;
-        }
+    const bool has_other_way = r->progress.awaited_first < r->progress.awaited_end; /* the tree */
+    if (r->progress.awaits_tree && wait_for_large_value(g, r)) {
+        strongest = has_other_way && strongest != LOAD_REQUIRED ? LOAD_OPTIONAL : LOAD_REQUIRED;
+        has_member = true;
     }
     if (strongest == LOAD_NOT_NEEDED) {
         return false;
@@ -434,6 +459,10 @@ bool request_order_wait_for_keys(
             return true;
         }
         return wait_for_loads(o, r, stamp_ms, only);
+    }
+    if (r->progress.awaits_tree && o->context->state.withheld > 0 && !r->own) {
+        request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades); /* see large_repair.h */
+        return true;
     }
     if (wait_for_loads(o, r, stamp_ms, only)) {
         return true;

@@ -39,6 +39,8 @@ void request_order_init(struct request_order *o, struct request_queue *queue);
  * which saves a second one; else NULL. */
 bool request_order_wait_for_keys(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only);
+/* False if @r writes its @i'th key blindly. */
+bool request_reads_key(const struct group_request *r, uint32_t i);
 /* Can @r use its @i'th key, whose lookup is @k, without a load and without the delete of an expired value? */
 bool request_order_key_is_ready(
     const struct group_context *g, const struct group_request *r, uint32_t i, const struct key_lookup *k);

@@ -305,7 +305,8 @@ void request_queue_end_collecting(
 
 static bool request_renew(struct group_request *r, uint64_t now_ms)
 {
-    if (!deadline_wants_renewal(r->deadline_ms, r->patience_ms, now_ms)) {
+    if (!deadline_wants_renewal(r->deadline_ms, r->patience_ms, now_ms) ||
+        r->progress.large_waits == LARGE_TRIES_MAX) {
         return false;
     }
     r->deadline_ms = now_ms + r->patience_ms;

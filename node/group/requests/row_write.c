@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "node/group/requests/column_text.h"
-#include "node/group/requests/key_spelling.h"
+#include "proto/maps/key_spelling.h"
 #include "proto/base/decimal.h"
 #include "proto/fields.h"
 

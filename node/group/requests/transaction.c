@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/group/requests/added_keys.h"
-#include "node/group/requests/key_spelling.h"
+#include "proto/maps/key_spelling.h"
 #include "node/group/requests/large_write.h"
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"

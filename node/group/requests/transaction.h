@@ -40,6 +40,16 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
 /* The same, for a function that looks at the members: it gets a tree with the ordinary type in place of a
  * head. If the tree must be assembled first, the key seems not to exist, and transaction_lacks_keys holds. */
 void transaction_get_members(struct transaction *t, struct bytes key, struct transaction_value *out);
+/* The next three need no tree. The value that they give may lack all other members, and must not be written.
+ * Get the @n members @names. */
+void transaction_get_named(struct transaction *t, struct bytes key, const struct bytes *names, size_t n,
+    struct transaction_value *out);
+/* Get some @members whose member_name_hash is at least @from. Returns the hash from which on the value lacks
+ * members, or 0. */
+uint32_t transaction_get_page(
+    struct transaction *t, struct bytes key, uint64_t from, uint32_t members, struct transaction_value *out);
+/* Count the members, and set *@type unless there are none. A string counts as one. */
+uint32_t transaction_count_members(struct transaction *t, struct bytes key, uint8_t *type);
 /* For a key whose version is not known: return the ordinal (position) that its newest write has, or will
  * have, in the open log entry. This *pins* the write: it is not coalesced with later ones, because a client
  * will get its version. A function that pins one of its own writes must pin all of them: coalescing the

@@ -38,9 +38,9 @@ uint32_t transaction_writes_made(const struct transaction *t)
 
 void transaction_add_work(struct transaction *t, uint64_t bytes)
 {
-    enum { LONG_WORK_BYTES = 4 * LIMIT_VALUE_BYTES };
+    enum { LONG_WORK_BYTES = 4 * LIMIT_VALUE_BYTES }; /* a power of two; each multiple is announced */
     t->work += bytes;
-    if (t->work >= LONG_WORK_BYTES && t->work - bytes < LONG_WORK_BYTES) {
+    if ((t->work ^ (t->work - bytes)) >= LONG_WORK_BYTES) {
         transaction_announce_work(t);
     }
 }

@@ -187,6 +187,8 @@ extern const char redis_error_float[];
 extern const char redis_error_crossslot[];
 /* "ERR key is too long", with the limit */
 extern const char redis_error_long_key[];
+/* For a string that Redis refuses, too */
+extern const char redis_error_string_limit[];
 /* "ERR too many keys", with the limit */
 extern const char redis_error_many_keys[];
 /* Return @error, which names a limit, followed by the @size that exceeds it. */
@@ -200,6 +202,10 @@ extern const char redis_error_no_cluster[];
 /* Does @reply begin with an error that refuses a command for a size? Such errors have several codes, so they
  * are told by their beginnings: a new one must begin with TOOBIG, or get a row in errors.c. */
 bool redis_error_is_too_big(struct bytes reply);
+/* Does the @reply of a command refuse its whole transaction or script? A limit does so that Redis lacks: the
+ * other commands rely on this one. The exception is a SET that has deleted its key instead. */
+bool redis_command_refuses_all(const struct redis_command *command, const struct bytes *args, uint32_t n,
+    struct bytes reply, bool deletes_refused);
 /* The text of the error with which @reply begins, without the "-" and the line end. */
 struct bytes redis_error_text(struct bytes reply);
 /* Write the first word of the error for @status: its name without underscores, such as "TOOBIG". */

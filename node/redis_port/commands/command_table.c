@@ -181,7 +181,17 @@ bool redis_command_run(struct redis_call *call)
         redis_command_overwrites(call->command, call->args, call->n)) {
         redis_unset_keys(call);
     }
-    return true;
+    /* The last reply may exceed the limit, as by its framing, but all must fit into a frame of the relay. */
+    call->reply_bytes = reply->len;
+    return reply->len <= 2 * REDIS_REPLY_BYTES_MAX - LIMIT_VALUE_BYTES;
+}
+
+bool redis_command_refuses_all(const struct redis_command *command, const struct bytes *args, uint32_t n,
+    struct bytes reply, bool deletes_refused)
+{
+    return redis_error_is_too_big(reply) &&
+           !bytes_equal(redis_error_text(reply), bytes_from_text(redis_error_string_limit)) &&
+           !(deletes_refused && redis_command_overwrites(command, args, n));
 }
 
 struct bytes redis_command_refused_key(

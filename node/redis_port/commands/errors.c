@@ -114,6 +114,7 @@ bool redis_parse_timeout(struct resp_writer *w, struct bytes text, int64_t *time
     return true;
 }
 
+const char redis_error_string_limit[] = "ERR string exceeds maximum allowed size (proto-max-bulk-len)";
 const char redis_error_many_keys[] = "ERR too many keys: at most 65536 are possible in one command";
 const char redis_error_some_keys[] =
     "UNKNOWN the command was executed for only some of the keys; for others: ";
@@ -137,7 +138,8 @@ bool redis_error_is_too_big(struct bytes reply)
 {
     static const char *const beginnings[] = {"TOOBIG ", "ERR string exceeds ", "ERR key is too long",
         "ERR too many keys", "ERR the reply would be ", "ERR the transaction is too big",
-        "ERR the script is too long", "ERR pattern is too long", "ERR command '" /* NAME' is too long */};
+        "ERR the script is too long", "ERR pattern is too long", "ERR the pattern takes ",
+        "ERR command '" /* NAME' is too long */};
     if (reply.len == 0 || reply.data[0] != '-') {
         return false;
     }

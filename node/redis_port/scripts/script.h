@@ -20,6 +20,7 @@ enum script_end {
     SCRIPT_INTERRUPTED,
     SCRIPT_NO_MEMORY,
     SCRIPT_TOO_BIG, /* the reply, or the data that the commands read or write, is too large */
+    SCRIPT_REFUSED, /* see redis_command_refuses_all; the reply is the error of that command */
     SCRIPT_TOO_MANY_KEYS,
     SCRIPT_NEEDS_GROUP, /* the script has used a key, but was run without a transaction */
 };

@@ -64,6 +64,9 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     struct state_entry *e = state_find(s, key);
     if (e != NULL && !e->mapped && changed_columns == CHANGED_NEW) {
         e->pin->created = true;
+        if (key_is_inner(key)) {
+            e->pin->had_no_row = false; /* the write was blind */
+        }
         return;
     }
     CHECK(e != NULL && state_entry_row(e) != NULL &&

@@ -66,7 +66,7 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     if ((bool)m->has_group_count != born || (bool)m->has_version_base != born ||
         f->last_batch > f->newest_batch || f->newest_batch > m->applied_index ||
         (bool)f->has_retention_ms != (bool)f->has_retention_bytes || f->recover_index > m->applied_index ||
-        f->lost_stamp_ms > m->stamp_ms) {
+        f->lost_stamp_ms > m->stamp_ms || f->incomplete_key.len > LIMIT_KEY_BYTES) {
         return false;
     }
     if (born &&
@@ -102,9 +102,14 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     for (size_t i = 0; i < f->n_fork_newest; i++) {
         timeline_fork(&s->timeline, f->fork_newest[i], f->fork_resumed[i]);
     }
+    s->reordered_index = f->reordered_index;
     s->lost = f->lost;
     s->lost_stamp_ms = f->lost_stamp_ms;
     s->lost_causes = f->lost_causes;
+    s->incomplete.key_len = (uint32_t)f->incomplete_key.len;
+    if (f->incomplete_key.len > 0) {
+        memcpy(s->incomplete.key, f->incomplete_key.data, f->incomplete_key.len);
+    }
     s->discarded.orphans = f->discarded_orphans;
     s->discarded.duplicates = f->discarded_duplicates;
     s->retention_set = f->has_retention_ms;

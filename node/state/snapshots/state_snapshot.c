@@ -310,10 +310,14 @@ void snapshot_put_scalars(const struct state *s, struct buf *out)
     f.newest_batch = s->newest_batch;
     f.recover_index = s->recover_index;
     f.rewinds = s->rewinds;
+    f.has_reordered_index = s->reordered_index != 0;
+    f.reordered_index = s->reordered_index;
     f.lost = s->lost;
     f.lost_stamp_ms = s->lost_stamp_ms;
     f.has_lost_causes = s->lost_causes != 0;
     f.lost_causes = s->lost_causes;
+    f.has_incomplete_key = (s->lost_causes & LOSS_INCOMPLETE) != 0;
+    f.incomplete_key = pb_borrow(bytes_of(s->incomplete.key, s->incomplete.key_len));
     f.has_discarded_orphans = s->discarded.orphans != 0;
     f.discarded_orphans = s->discarded.orphans;
     f.has_discarded_duplicates = s->discarded.duplicates != 0;

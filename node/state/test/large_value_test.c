@@ -251,7 +251,7 @@ TEST(a_head_is_read_as_it_was_written_and_a_damaged_one_is_refused)
     assert_int_equal(large_id_slot(read.id), 0x3fab);
     assert_false(large_head_decode(VALUE_LARGE_SET, encoded, &read)); /* its end is not twice its first */
     static const char *const damages[][2] = {
-        {"id", "3fff"}, {"serial", "0"}, {"end", "7"}, {"end", "268435457"}};
+        {"~id", "3fff"}, {"~serial", "0"}, {"~end", "7"}, {"~end", "268435457"}};
     for (size_t i = 0; i < sizeof damages / sizeof damages[0]; i++) {
         uint32_t added;
         const struct field field = {bytes_from_text(damages[i][0]), bytes_from_text(damages[i][1])};

@@ -330,6 +330,14 @@ static void make_quarantine_drop(struct maker *m, Wblog__Entry *entry)
     drop->version = choose_version(m, pb_bytes(drop->key));
 }
 
+static void make_incomplete(struct maker *m, Wblog__Entry *entry)
+{
+    static char detail[] = "x";
+    entry->incomplete->key = pb_borrow(choose_key(m));
+    entry->incomplete->version = choose_version(m, pb_bytes(entry->incomplete->key));
+    entry->incomplete->detail = detail;
+}
+
 static void make_discard(struct maker *m, Wblog__Entry *entry)
 {
     entry->discard->n_keys = 1;
@@ -621,6 +629,8 @@ static const struct {
     {WBLOG__ENTRY__COMMAND_SERVERS, make_servers},
     {WBLOG__ENTRY__COMMAND_DISCARD, make_discard},
     {WBLOG__ENTRY__COMMAND_ID_MARKS, make_id_marks},
+    {WBLOG__ENTRY__COMMAND_INCOMPLETE, make_incomplete},
+    {WBLOG__ENTRY__COMMAND_RELEASE, make_nothing},
 };
 
 size_t fuzz_command_count(void)

@@ -210,7 +210,12 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_RELOAD:
         return reload_is_valid(entry->reload, s) && s->level >= LEVEL_TABLES;
     case WBLOG__ENTRY__COMMAND_REWIND:
-        return entry->rewind->id_marks == NULL;
+        return entry->rewind->id_marks == NULL && entry->rewind->n_heads == 0;
+    case WBLOG__ENTRY__COMMAND_INCOMPLETE:
+        return s->level >= LEVEL_WHOLE_VALUES && entry->incomplete->key.len <= LIMIT_KEY_BYTES &&
+               state_owns_key(s, pb_bytes(entry->incomplete->key));
+    case WBLOG__ENTRY__COMMAND_RELEASE:
+        return s->level >= LEVEL_WHOLE_VALUES;
     case WBLOG__ENTRY__COMMAND_ID_MARKS:
         return s->level >= LEVEL_ID_DOUBTS && s->batch_count == 0 &&
                id_marks_decode(pb_bytes(entry->id_marks->marks), &(struct id_marks){0});

@@ -1,5 +1,6 @@
-/* A head is encoded as a hash of texts, so that SQL can read it. An anchor is `first` and `end`, written like
- * the number in an inner key, and then the owner. */
+/* A head is encoded as a hash of texts, so that SQL can read it. From level 7 on the names begin with a tilde,
+ * which keeps them out of queries about users' fields. An anchor is `first` and `end`, written like the number in
+ * an inner key, and then the owner. */
 #include "node/state/values/large_value.h"
 
 #include <inttypes.h>
@@ -16,16 +17,21 @@ enum {
 
 /* ---- Heads ---- */
 
+static const char *head_name(const struct large_head *head, const char *name)
+{
+    return head->is_old ? name + 1 : name;
+}
+
 static bool head_read_number(struct bytes fields, const char *name, uint64_t max, uint64_t *out)
 {
     struct bytes text;
     return fields_find(fields, bytes_from_text(name), &text) && integer_parse_digits(text, max, out);
 }
 
-static bool head_read_id(struct bytes fields, struct large_id *out)
+static bool head_read_id(struct bytes fields, const char *name, struct large_id *out)
 {
     struct bytes text;
-    if (!fields_find(fields, bytes_from_text("id"), &text) || text.len != sizeof out->data) {
+    if (!fields_find(fields, bytes_from_text(name), &text) || text.len != sizeof out->data) {
         return false;
     }
     memcpy(out->data, text.data, text.len);
@@ -38,17 +44,26 @@ bool large_head_decode(uint8_t type, const struct value *value, struct large_hea
     const struct bytes fields = value_bytes(value);
     uint64_t first, end, members;
     out->type = value_type_seen(type);
-    if (!head_read_id(fields, &out->id) || !head_read_number(fields, "serial", INT64_MAX, &out->serial) ||
-        !head_read_number(fields, "first", LARGE_BUCKETS_MAX, &first) ||
-        !head_read_number(fields, "end", LARGE_BUCKETS_MAX, &end) ||
-        !head_read_number(fields, "members", UINT32_MAX, &members) ||
-        !head_read_number(fields, "bytes", INT64_MAX, &out->flat_bytes)) {
+    out->is_old = !head_read_id(fields, "~id", &out->id);
+    if ((out->is_old && !head_read_id(fields, "id", &out->id)) ||
+        !head_read_number(fields, head_name(out, "~serial"), INT64_MAX, &out->serial) ||
+        !head_read_number(fields, head_name(out, "~first"), LARGE_BUCKETS_MAX, &first) ||
+        !head_read_number(fields, head_name(out, "~end"), LARGE_BUCKETS_MAX, &end) ||
+        !head_read_number(fields, head_name(out, "~members"), UINT32_MAX, &members) ||
+        !head_read_number(fields, head_name(out, "~bytes"), INT64_MAX, &out->flat_bytes)) {
         return false;
     }
     out->first = (uint32_t)first;
     out->end = (uint32_t)end;
     out->members = (uint32_t)members;
     return out->serial != 0 && first < end && (type == VALUE_LARGE_LIST || end == 2 * first);
+}
+
+bool large_head_has_tree(const struct large_head *head, const struct value *tree)
+{
+    return tree != NULL && value_trees(tree)->serial == head->serial &&
+           large_id_equal(value_trees(tree)->id, head->id) && value_count(tree) == head->members &&
+           value_flat_bytes(tree) == head->flat_bytes;
 }
 
 uint64_t large_flat_bytes(uint8_t type, const struct value *value)
@@ -72,12 +87,12 @@ struct value *large_head_encode(const struct large_head *head)
     enum { HEAD_FIELDS = 6 };
     struct buf out = {0};
     fields_begin(&out);
-    fields_add(&out, bytes_from_text("id"), bytes_of(head->id.data, sizeof head->id.data));
-    head_add_number(&out, "serial", head->serial);
-    head_add_number(&out, "first", head->first);
-    head_add_number(&out, "end", head->end);
-    head_add_number(&out, "members", head->members);
-    head_add_number(&out, "bytes", head->flat_bytes);
+    fields_add(&out, bytes_from_text(head_name(head, "~id")), bytes_of(head->id.data, sizeof head->id.data));
+    head_add_number(&out, head_name(head, "~serial"), head->serial);
+    head_add_number(&out, head_name(head, "~first"), head->first);
+    head_add_number(&out, head_name(head, "~end"), head->end);
+    head_add_number(&out, head_name(head, "~members"), head->members);
+    head_add_number(&out, head_name(head, "~bytes"), head->flat_bytes);
     fields_end(&out, HEAD_FIELDS);
     CHECK(!out.failed);
     struct value *value = value_create(buf_bytes(&out));
@@ -128,7 +143,7 @@ double large_bucket_start(const struct large_head *head, uint32_t number)
     return number * bucket_width(head, number) - 0x1p32;
 }
 
-static double large_bucket_end(const struct large_head *head, uint32_t number)
+double large_bucket_end(const struct large_head *head, uint32_t number)
 {
     return large_bucket_start(head, number) + bucket_width(head, number);
 }
@@ -138,6 +153,24 @@ bool large_bucket_has_members(const struct large_head *head, uint32_t number, co
     const struct tree *by_hash = &value_trees(tree)->by_hash;
     return tree_rank(by_hash, (struct tree_bound){.key = large_bucket_start(head, number)}) !=
            tree_rank(by_hash, (struct tree_bound){.key = large_bucket_end(head, number)});
+}
+
+void large_bucket_add_to(
+    const struct large_head *head, uint32_t number, const struct value *bucket, struct value *tree)
+{
+    if (head->type == VALUE_LIST) {
+        if (!large_bucket_has_members(head, number, tree)) {
+            list_trees_fill_stretch(value_trees(tree), large_bucket_start(head, number), bucket);
+        }
+        return;
+    }
+    struct field field;
+    for (size_t at = FIELDS_HEADER_BYTES, end = at; fields_next(value_bytes(bucket), &end, &field);
+        at = end) {
+        if (large_bucket_of(head, member_name_hash(field.name)) == number) {
+            value_trees_add(value_trees(tree), head->type, field, bytes_of(bucket->data + at, end - at));
+        }
+    }
 }
 
 struct value *large_bucket_create(const struct large_head *head, uint32_t number, const struct value *tree)

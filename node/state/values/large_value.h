@@ -11,9 +11,11 @@
  * all hashes, and the halves of the number k have the numbers 2k and 2k + 1. A value with n buckets has the
  * numbers from n up to 2n, and grows by splitting the first.
  *
- * A split deletes the old bucket instead of rewriting it, and buckets are never merged. So if a database
- * restore loses a split, no retained write overwrites the members that the backup has: see
- * collections/large_trees.c in node/group. Pure. */
+ * A split deletes the old bucket instead of rewriting it, and buckets are never merged.
+ *
+ * The invariant: a value is *whole*. One head has its id, and the buckets that this head names have exactly
+ * its count of members and bytes. In the database, a cut batch may leave the count behind for a moment, but
+ * takes away no member that still exists (state_large.h). Pure. */
 #ifndef WB_NODE_LARGE_VALUE_H
 #define WB_NODE_LARGE_VALUE_H
 
@@ -29,12 +31,15 @@ struct large_head {
     uint32_t first, end; /* the numbers of its buckets */
     uint32_t members;
     uint64_t flat_bytes;
+    bool is_old; /* it has the form of level 6, where a value could be left incomplete */
 };
 
 /* Decode @value, whose @type is that of a head. False: the cache cannot have written it. */
 bool large_head_decode(uint8_t type, const struct value *value, struct large_head *out);
 /* The caller gets a reference. */
 struct value *large_head_encode(const struct large_head *head);
+/* Is @tree (may be NULL) the whole value of @head? */
+bool large_head_has_tree(const struct large_head *head, const struct value *tree);
 /* The length in the flat form of the value that @value (may be NULL) of any @type is, or is the head of. */
 uint64_t large_flat_bytes(uint8_t type, const struct value *value);
 /* Set the `first` and `end` of @head to the stretches of the tree @list. False: they have drifted out of the
@@ -43,8 +48,12 @@ bool large_head_span_list(struct large_head *head, const struct value *list);
 
 /* The number of the bucket that has the tree's key @key. */
 uint32_t large_bucket_of(const struct large_head *head, double key);
-/* The lowest key of the bucket @number. */
+/* The lowest key of the bucket @number, and that of the next bucket. */
 double large_bucket_start(const struct large_head *head, uint32_t number);
+double large_bucket_end(const struct large_head *head, uint32_t number);
+/* Add the members of the @bucket with @number to @tree. A second call changes nothing. */
+void large_bucket_add_to(
+    const struct large_head *head, uint32_t number, const struct value *bucket, struct value *tree);
 /* Does @tree have a member in the bucket @number? */
 bool large_bucket_has_members(const struct large_head *head, uint32_t number, const struct value *tree);
 /* Create the bucket @number from the members of @tree. NULL: it has none. */

@@ -15,6 +15,9 @@ void value_hash_find_all(struct value *hash, const struct bytes *names, uint32_t
 typedef void field_visit_fn(void *data, struct field field);
 uint64_t value_hash_scan(
     const struct value *hash, uint64_t cursor, uint32_t steps, field_visit_fn *visit, void *data);
+/* Convert between a cursor and the member_name_hash at which it starts, which is 2^32 behind all fields. */
+uint64_t value_hash_scan_start(uint64_t cursor);
+uint64_t value_hash_scan_cursor(uint32_t start);
 
 /* Like fields_set and fields_remove. Both return a reference to the result, which has the form of @hash and
  * may exceed LIMIT_VALUE_BYTES, or NULL if no field is left. @hash keeps its content. */

@@ -141,15 +141,23 @@ static uint64_t tree_hash_scan(
     return 0;
 }
 
+uint64_t value_hash_scan_start(uint64_t cursor)
+{
+    if (cursor < SCAN_RANGES) {
+        return cursor << RANGE_SHIFT;
+    }
+    return cursor >= TREE_CURSOR && cursor < 2 * TREE_CURSOR ? cursor - TREE_CURSOR : TREE_CURSOR;
+}
+
+uint64_t value_hash_scan_cursor(uint32_t start)
+{
+    return start != 0 ? TREE_CURSOR + start : 0;
+}
+
 uint64_t value_hash_scan(
     const struct value *hash, uint64_t cursor, uint32_t steps, field_visit_fn *visit, void *data)
 {
-    uint64_t lowest = TREE_CURSOR; /* behind all hashes */
-    if (cursor < SCAN_RANGES) {
-        lowest = cursor << RANGE_SHIFT;
-    } else if (cursor >= TREE_CURSOR && cursor < 2 * TREE_CURSOR) {
-        lowest = cursor - TREE_CURSOR;
-    }
+    const uint64_t lowest = value_hash_scan_start(cursor);
     if (hash == NULL) {
         return 0;
     }

@@ -11,6 +11,7 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
+#include "tools/wbclient/admin/advice.h"
 #include "tools/wbclient/admin/status_view.h"
 #include "tools/wbclient/transfer/record.h"
 
@@ -328,9 +329,32 @@ static void print_skipped(const struct verification *v, const struct wbcache_ver
     }
 }
 
+/* A value that has lost members equals its rows. So it is named for as long as the status does. */
+static bool report_incomplete_values(const struct verification *v)
+{
+    struct wbcache_status *status;
+    struct buf text = {0};
+    if (wbcache_status(v->s->cache, &status) == WBCACHE_OK) {
+        struct problems problems;
+        advice_find(status, &problems);
+        for (size_t i = 0; i < problems.n; i++) {
+            if (problems.items[i].kind == PROBLEM_VALUE_INCOMPLETE) {
+                advice_write(&problems.items[i], "\n  ", &text);
+                fprintf(v->s->json ? stderr : stdout, "%s\n", (const char *)text.data);
+            }
+        }
+        problems_deinit(&problems);
+    }
+    wbcache_status_free(status);
+    const bool any = text.len > 0;
+    buf_deinit(&text);
+    return any;
+}
+
 static int print_verify_summary(struct verification *v, const struct wbcache_verify *sums)
 {
-    bool equal = v->differences == v->repaired;
+    const bool incomplete = report_incomplete_values(v);
+    const bool equal = v->differences == v->repaired && !incomplete;
     if (v->s->json) {
         session_print_json(
             json_pack("{s:b, s:I, s:I, s:I, s:I, s:I}", "ok", equal, "looked", (json_int_t)sums->looked,
@@ -341,7 +365,7 @@ static int print_verify_summary(struct verification *v, const struct wbcache_ver
         printf("%s keys compared of %s in memory (%s are still to be written): ",
             human_count(sums->compared).s, human_count(sums->looked).s, human_count(sums->dirty).s);
         if (v->differences == 0) {
-            puts("all equal");
+            puts(incomplete ? "no other difference" : "all equal");
         } else {
             printf("%s difference%s", human_count(v->differences).s, v->differences == 1 ? "" : "s");
             if (v->words.repair != REPAIR_NONE) {

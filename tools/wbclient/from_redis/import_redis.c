@@ -382,6 +382,9 @@ int import_redis(struct session *s, const struct bytes *args, size_t n)
     if (result == EXIT_DONE) {
         session_catch_endings(s);
         redis_run(im);
+        if (im->source_written && im->copy.prune && !w->dry_run) {
+            w->worst = output_worse(w->worst, EXIT_DIFFERENT);
+        }
         redis_print_notes(im);
         redis_print_report(im);
         result = w->stopped_at != 0 || w->refused > 0 ? EXIT_FAILED : w->worst;

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "proto/base/alloc.h"
+#include "proto/key_database.h"
 #include "proto/limits.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
@@ -94,23 +95,26 @@ static int export_fields(struct walk *w, struct bytes key, const struct wbcache_
     return result == EXIT_DONE ? export_last_part(w, r->expires_at_ms) : result;
 }
 
-/* Export @key page by page, and set *@result. Returns false if the key has to be read anew, because it has
- * lost its value or changed its type. */
+/* Export @key page by page, and set *@result. Returns false if the key has to be read anew, because its
+ * value was deleted or replaced. */
 static bool export_pages(struct walk *w, struct bytes key, int *result)
 {
     struct key_call call = {.op = {.kind = WBCACHE_OP_PAGE, .key = key.data, .key_len = key.len}};
     const struct wbcache_result *r = &w->page.calls[0].result;
     uint64_t expires_at_ms = 0;
+    size_t identity = 0;
     bool lost = false;
     *result = EXIT_DONE;
     do {
         batch_add(&w->page, &call);
         batch_run_patiently(&w->page, w->s);
         if (call.op.delta == 0) {
+            identity = r->length;
             record_parts_begin(&w->parts, key, record_fields_type(r->type));
         }
         lost = r->code == WBCACHE_NOT_FOUND || r->code == WBCACHE_WRONG_TYPE ||
-               (r->code == WBCACHE_OK && record_fields_type(r->type) != w->parts.type);
+               (r->code == WBCACHE_OK &&
+                   (record_fields_type(r->type) != w->parts.type || r->length != identity));
         if (!lost && r->code != WBCACHE_OK) {
             *result = session_report(w->s, r->code, w->page.calls[0].message);
         } else if (!lost) {
@@ -125,6 +129,7 @@ static bool export_pages(struct walk *w, struct bytes key, int *result)
         *result = export_last_part(w, expires_at_ms);
     } else if (*result == EXIT_DONE && w->parts.taken > 0) {
         *result = export_last_part(w, LONG_AGO_MS); /* an import then deletes the earlier parts */
+        w->keys--;
     }
     return !lost || *result != EXIT_DONE;
 }
@@ -370,6 +375,29 @@ static void export_print_counts(const struct walk *w, bool finished)
     }
 }
 
+/* Keys of database 0 alone get no SELECT, so that they go to the database which redis-cli was given. */
+static int export_choose_database(struct walk *w)
+{
+    struct wbcache_scan scan = {.prefix = "~db", .prefix_len = strlen("~db")};
+    const struct bytes others = bytes_of(scan.prefix, scan.prefix_len);
+    bool has_others = bytes_begin_with(w->prefix, others);
+    while (!has_others && !scan.done && bytes_begin_with(others, w->prefix)) {
+        int code = batch_scan_all(w->s->cache, &scan);
+        if (code != WBCACHE_OK) {
+            return output_failure(w->s, code);
+        }
+        for (size_t i = 0; i < scan.n; i++) {
+            has_others = has_others || key_database(bytes_of(scan.keys[i].key, scan.keys[i].key_len)) != 0;
+        }
+    }
+    w->selected = has_others ? 0 : 1;
+    if (has_others) {
+        session_say(w->s, "note: not all keys are in database 0, so each keeps its database, whichever one "
+                          "redis-cli is given");
+    }
+    return EXIT_DONE;
+}
+
 static int export_to_file(struct walk *w)
 {
     session_catch_endings(w->s);
@@ -381,6 +409,9 @@ static int export_to_file(struct walk *w)
         record_write_csv_header(w->file.out);
     }
     int result = session_connect(w->s);
+    if (result == EXIT_DONE && w->format == RECORD_REDIS) {
+        result = export_choose_database(w);
+    }
     if (result == EXIT_DONE) {
         result = walk_all_steps(w);
     }

@@ -11,6 +11,7 @@
 
 #include "proto/base/alloc.h"
 #include "tools/wbclient/admin/status_view.h"
+#include "tools/wbclient/admin/status_view.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/from_redis/import_redis.h"
@@ -29,6 +30,7 @@ struct import {
     struct table_row row;
     struct import_writer writer;
     uint32_t next_part; /* of the value that has been begun; 0: there is none */
+    bool lacks_cluster;
     /* Facts for import_print_notes: */
     bool saw_rows, replaced_unasked;
     const char *read_only; /* the first field that was left out because it is mapped read-only */
@@ -193,10 +195,28 @@ static void import_members(struct import *im, uint64_t line, const struct record
     }
 }
 
+/* A dry run of keys does not need the cluster, so it asks only once. */
+static bool import_reaches_cluster(struct import *im)
+{
+    struct wbcache_status *status = NULL;
+    if (im->lacks_cluster) {
+        return false;
+    }
+    im->lacks_cluster = session_connect(im->s) != EXIT_DONE ||
+                        wbcache_status(im->s->cache, &status) != WBCACHE_OK ||
+                        status_ready_groups(status) == 0;
+    wbcache_status_free(status);
+    if (im->lacks_cluster) {
+        session_say(im->s, "note: without a cluster, the default limits apply, and no mapping is checked");
+    }
+    return !im->lacks_cluster;
+}
+
 static void import_record(struct import *im, uint64_t line, struct record record)
 {
     struct import_writer *w = &im->writer;
-    if (!w->knows_cluster && (!w->dry_run || (record.is_row && session_cluster(im->s) != NULL))) {
+    if (!w->knows_cluster &&
+        (!w->dry_run || (session_cluster(im->s) != NULL && (record.is_row || import_reaches_cluster(im))))) {
         import_writer_learn_cluster(w, line);
         im->row.maps = w->maps;
     }

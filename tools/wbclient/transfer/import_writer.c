@@ -9,7 +9,10 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/fields.h"
+#include "proto/fields_json.h"
+#include "proto/inner_key.h"
 #include "proto/level.h"
+#include "proto/maps/key_spelling.h"
 #include "tools/wbclient/admin/status_view.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/maps.h"
@@ -315,6 +318,12 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
         .missed = row->missed,
         .must_be_flushed = w->s->flushed || (record->is_row && row->map != NULL)};
     struct key_call call = {.line = line, .op = {.key = record->key.data, .key_len = record->key.len}};
+    char why[LIMIT_REFUSAL_BYTES + 1] = "keys of this form hold the parts of large values";
+    if (w->dry_run && (key_is_inner(record->key) || key_is_misleading(w->maps, row->map, record->key, why))) {
+        w->refused++;
+        writer_name(w, &call, WBCACHE_INVALID, why);
+        return;
+    }
     if (w->dry_run) {
         writer_count_imported(w, &write, &call);
         return;
@@ -493,8 +502,11 @@ void import_writer_add_member(struct import_writer *w, struct bytes name, struct
     if (!import_writer_takes_members(w)) {
         return;
     }
+    const uint64_t before = parts->bytes;
     record_parts_add(parts, member);
-    if (value_counted_bytes(w) > w->bytes_max[parts->type]) {
+    if (parts->bytes - before + FIELDS_HEADER_BYTES > LIMIT_LARGE_VALUE_BYTES) {
+        value_refuse(w, WBCACHE_TOO_BIG, "a field or a member has more than 16 MiB");
+    } else if (value_counted_bytes(w) > w->bytes_max[parts->type]) {
         char why[200];
         snprintf(why, sizeof why, "the %s passes its limit of %s at member %s: see docs/reference/limits.md",
             value_type_name(parts->type), human_bytes(w->bytes_max[parts->type]).s,
@@ -519,12 +531,26 @@ static void value_complete(struct import_writer *w, const struct record *last)
     w->value.is_written = false;
 }
 
+static void value_note_unreadable(struct import_writer *w)
+{
+    const struct record_parts *parts = &w->value.parts;
+    if (parts->type != VALUE_LIST &&
+        (parts->members > LIMIT_READ_MEMBERS || parts->bytes > LIMIT_READ_BYTES)) {
+        struct buf key = {0};
+        fields_json_append_text(buf_bytes(&parts->key), false, &key);
+        session_say(w->s, "note: %.*s is too large to be read whole, with %s members and %s: scan it",
+            (int)key.len, (const char *)key.data, human_count(parts->members).s, human_bytes(parts->bytes).s);
+        buf_deinit(&key);
+    }
+}
+
 void import_writer_end_value(struct import_writer *w, uint64_t expires_at_ms, uint64_t ttl_ms)
 {
     if (import_writer_takes_members(w) && w->value.parts.members == 0) {
         w->expired++; /* the key has left its source */
     } else if (import_writer_takes_members(w)) {
         struct record last = record_parts_take(&w->value.parts, true);
+        value_note_unreadable(w);
         last.expires_at_ms = expires_at_ms;
         last.ttl_ms = ttl_ms;
         if (last.part == 0 || w->dry_run || record_has_expired(&last)) {

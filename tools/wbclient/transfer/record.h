@@ -51,8 +51,7 @@ void record_hash_add(struct buf *hash, struct bytes name, struct bytes text);
 void record_write_json(FILE *out, const struct record *record);
 void record_write_csv_header(FILE *out);
 void record_write_csv(FILE *out, const struct record *record);
-/* *@selected is 1 + the database that the commands so far have selected. Begin with 0: the URL that redis-cli
- * gets may name any database. */
+/* *@selected is 1 + the database that the commands so far have selected, or 0 to select any. */
 void record_write_redis(FILE *out, const struct record *record, unsigned *selected);
 /* The text of the field `type`: "set", "set part 1", or for the last part "set part 3 of 3". It is empty for
  * a string and for a whole hash. */

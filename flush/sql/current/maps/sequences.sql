@@ -80,6 +80,24 @@ BEGIN
 END
 $$;
 
+-- Add the history of the mark p_last to p_unused. `first` is the sequence's value at its first mark, and
+-- `settled` one that is at least five minutes old. `next` was its value at the time `at`.
+CREATE OR REPLACE FUNCTION wb.map_next_mark(p_last jsonb, p_unused jsonb) RETURNS jsonb
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    after jsonb := p_unused -> 'after';
+    now bigint := extract(epoch FROM now());
+BEGIN
+    IF p_last -> 'next' IS NULL OR after < p_last -> 'settled' THEN
+        RETURN p_unused || jsonb_build_object('first', after, 'settled', after, 'next', after, 'at', now);
+    ELSIF after = p_last -> 'settled' OR now < (p_last -> 'at')::bigint + 300 THEN
+        RETURN p_last || p_unused;
+    END IF;
+    RETURN p_last || p_unused
+        || jsonb_build_object('settled', least(p_last -> 'next', after), 'next', after, 'at', now);
+END
+$$;
+
 -- Store the unused ids of all mappings. The session remembers their sequences: a flush connects again
 -- whenever a mapping or its table changes. A table that is locked keeps its last mark.
 CREATE OR REPLACE FUNCTION wb.map_mark_sequences(p_incarnation bigint, p_site bigint) RETURNS void
@@ -107,8 +125,8 @@ BEGIN
     FOR s IN SELECT * FROM jsonb_to_recordset(sequences)
                  AS (id text, sequence oid, home oid, attname name, may_probe boolean) LOOP
         BEGIN
-            marks := marks || jsonb_build_object(s.id,
-                wb.map_unused_ids(s.sequence, s.home, s.attname, s.may_probe));
+            marks := marks || jsonb_build_object(s.id, wb.map_next_mark(marks -> s.id,
+                to_jsonb(wb.map_unused_ids(s.sequence, s.home, s.attname, s.may_probe))));
         EXCEPTION WHEN lock_not_available THEN
             NULL;
         WHEN syntax_error_or_access_rule_violation OR data_exception OR internal_error THEN
@@ -125,13 +143,40 @@ BEGIN
 END
 $$;
 
--- Table sequence_mark in the form of proto/id_marks.h.
+-- An id_range of proto/id_marks.h. A sequence that is in use can pass a row that lies ahead of it.
+CREATE OR REPLACE FUNCTION wb.map_encode_range(p_sequence text, p_mark jsonb, p_from text) RETURNS bytea
+LANGUAGE sql IMMUTABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT int8send(p_sequence::bigint) || int8send((p_mark -> p_from)::bigint)
+    || int8send(greatest((p_mark -> 'before')::bigint, CASE WHEN p_mark -> 'after' > p_mark -> 'first'
+           THEN least((p_mark -> 'after')::bigint, 9e18::bigint) + 1000000 END))
+$$;
+
+-- Table sequence_mark as the rows of an id_survey.
 CREATE OR REPLACE FUNCTION wb.map_encode_marks() RETURNS bytea
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT string_agg(int8send(incarnation) || int8send(site) || int8send(key::bigint)
-           || int8send((value -> 'after')::bigint) || int8send((value -> 'before')::bigint), ''
+SELECT string_agg(int8send(incarnation) || int8send(site) || wb.map_encode_range(key, value, 'after'), ''
            ORDER BY ordinal DESC)
   FROM wb.sequence_mark, jsonb_each(unused)
+$$;
+
+-- The ids that a lagging standby may lack, as id_marks.
+CREATE OR REPLACE FUNCTION wb.map_encode_young_ids() RETURNS bytea
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT int8send(incarnation) || int8send(site)
+    || (SELECT string_agg(wb.map_encode_range(key, value, 'settled'), '') FROM jsonb_each(unused))
+  FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1
+$$;
+
+-- If commits are asynchronous by a setting, a crash loses rows as a failover does. Then this text changes
+-- with each crash, which resets the statistics. A setting of the nodes' own role may hide that of the server.
+CREATE OR REPLACE FUNCTION wb.map_last_lossy_crash() RETURNS text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT extract(epoch FROM stats_reset)::text FROM pg_stat_archiver
+ WHERE (SELECT reset_val = 'off' FROM pg_settings WHERE name = 'synchronous_commit') OR EXISTS (
+        SELECT FROM pg_db_role_setting, unnest(setconfig) AS setting
+         WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
+           AND (setting ~* '^synchronous_commit=(off|false|no|0)$'
+                OR setting ~* '^synchronous_commit=' AND pg_get_userbyid(setrole) = session_user))
 $$;
 
 -- For heartbeats. A lock on these tables must not stop the flush.
@@ -145,19 +190,26 @@ END
 $$;
 COMMENT ON FUNCTION wb.flush_upkeep IS 'For nodes: mark the sequences, and trim table dropped.';
 
--- After a failover, a client's retry can insert a lost id ahead of its sequence.
+-- After a failover, a client's write can insert a lost id ahead of its sequence.
+CREATE OR REPLACE FUNCTION wb.map_ids_ahead() RETURNS TABLE (sequence_id bigint, ahead bigint)
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT key::bigint, (value -> 'before')::bigint
+  FROM jsonb_each((SELECT unused FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1))
+ WHERE (value -> 'after')::numeric > 0
+   AND (value -> 'before')::numeric - (value -> 'after')::numeric < 1000000
+   AND (SELECT count(DISTINCT site) > 1 FROM wb.sequence_mark)
+$$;
+
 CREATE OR REPLACE FUNCTION wb.map_sequence_warnings(m wb.mapping) RETURNS SETOF text
-LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 BEGIN
     IF m.creates AND has_table_privilege('wb.sequence_mark', 'SELECT') THEN
         RETURN QUERY
         SELECT format('%s has the id %s, which its sequence is yet to give out, so an INSERT will fail: '
-                   'SELECT setval(%L, max(%I)) FROM %1$s', q.home, ids ->> 'before', q.sequence, q.attname)
-          FROM generate_subscripts(m.key_types, 1) AS i, wb.map_sequence(m, i) AS q, LATERAL (
-               SELECT unused -> q.id::text FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1) AS mark (ids)
-         WHERE q.home = wb.map_table_oid(m) AND (ids -> 'after')::numeric > 0
-           AND (ids -> 'before')::numeric - (ids -> 'after')::numeric < 1000000
-           AND (SELECT count(DISTINCT site) > 1 FROM wb.sequence_mark);
+                   'SELECT setval(%L, max(%I)) FROM %1$s WHERE %4$I < %5$s', q.home, ahead, q.sequence,
+                   q.attname, ahead::numeric + 1000000)
+          FROM generate_subscripts(m.key_types, 1) AS i, wb.map_sequence(m, i) AS q, wb.map_ids_ahead()
+         WHERE q.home = wb.map_table_oid(m) AND sequence_id = q.id;
     END IF;
 END
 $$;

@@ -79,11 +79,12 @@ SELECT format('ids written by the cache do not advance %s: inserts by others can
   FROM unnest(t.columns) AS c
  WHERE m.creates AND NOT m.appends AND c.role = 'key' AND (c.identity OR c.sql_default ^@ 'nextval(')
 UNION ALL
-SELECT DISTINCT format('after a failover, all unflushed writes with an id of %s would be in doubt: '
-           'GRANT SELECT ON SEQUENCE %s TO %s', q.home, q.sequence, nodes)
+SELECT DISTINCT format('after a failover, ' || CASE WHEN wb.map_may_probe(q.home, q.attname, nodes)
+           THEN 'writes could reach the wrong row of %s if any id lies ahead of its sequence'
+           ELSE 'all unflushed writes with an id of %s would be in doubt' END
+           || ': GRANT SELECT ON SEQUENCE %s TO %s', q.home, q.sequence, nodes)
   FROM generate_subscripts(m.columns, 1) AS i, wb.map_sequence(m, i) AS q, wb.map_home()
  WHERE NOT has_sequence_privilege(nodes, q.sequence, 'SELECT, USAGE')
-   AND NOT wb.map_may_probe(q.home, q.attname, nodes)
 UNION ALL
 SELECT format('each duplicate in %s costs failed statements, as ON CONFLICT cannot tell it from other '
            'conflicts: that needs a plain unique index whose columns role %s may SELECT',

@@ -6,7 +6,7 @@
 
 #include "flush/pg/test/test_database.h"
 #include "node/group/requests/column_text.h"
-#include "node/group/requests/key_spelling.h"
+#include "proto/maps/key_spelling.h"
 #include "proto/maps/sums.h"
 #include "proto/test/maps_test_draft.h"
 #include "proto/test/seed.h"

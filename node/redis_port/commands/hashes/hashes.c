@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "node/redis_port/commands/sets/container.h"
 #include "proto/base/alloc.h"
 #include "proto/limits.h"
 
@@ -141,9 +142,9 @@ void redis_hdel(struct redis_call *c)
 
 void redis_hget(struct redis_call *c)
 {
-    struct hash hash;
+    struct container hash;
     struct bytes value;
-    if (!hash_read(c, &hash)) {
+    if (!container_read_named(c, VALUE_HASH, &hash)) {
         return;
     }
     if (value_hash_find(hash.value, c->args[2], &value)) {
@@ -155,8 +156,8 @@ void redis_hget(struct redis_call *c)
 
 void redis_hmget(struct redis_call *c)
 {
-    struct hash hash;
-    if (!hash_read(c, &hash)) {
+    struct container hash;
+    if (!container_read_named(c, VALUE_HASH, &hash)) {
         return;
     }
     uint32_t n = c->n - 2;
@@ -184,28 +185,25 @@ void redis_hmget(struct redis_call *c)
 
 void redis_hexists(struct redis_call *c)
 {
-    struct hash hash;
+    struct container hash;
     struct bytes value;
-    if (hash_read(c, &hash)) {
+    if (container_read_named(c, VALUE_HASH, &hash)) {
         resp_integer(c->out, value_hash_find(hash.value, c->args[2], &value) ? 1 : 0);
     }
 }
 
 void redis_hstrlen(struct redis_call *c)
 {
-    struct hash hash;
+    struct container hash;
     struct bytes value;
-    if (hash_read(c, &hash)) {
+    if (container_read_named(c, VALUE_HASH, &hash)) {
         resp_integer(c->out, value_hash_find(hash.value, c->args[2], &value) ? (int64_t)value.len : 0);
     }
 }
 
 void redis_hlen(struct redis_call *c)
 {
-    struct hash hash;
-    if (hash_read(c, &hash)) {
-        resp_integer(c->out, value_count(hash.value));
-    }
+    container_reply_count(c, VALUE_HASH);
 }
 
 static void reply_fields(struct redis_call *c, bool names, bool values)
@@ -216,14 +214,24 @@ static void reply_fields(struct redis_call *c, bool names, bool values)
     }
     const size_t begin = c->out->out->len;
     const uint32_t count = value_count(hash.value);
+    uint64_t bytes = 0;
+    if (value_is_tree(hash.value) && !container_afford(c, count, 0, "use HSCAN")) {
+        return;
+    }
     if (names && values) {
         resp_map(c->out, count);
     } else {
         resp_array(c->out, count);
     }
     struct value_cursor cursor;
-    for (value_seek(hash.value, 0, &cursor); cursor.index < count && !hash_reply_overflows(c, begin);) {
+    for (value_seek(hash.value, 0, &cursor); cursor.index < count;) {
         const struct field field = value_next(&cursor);
+        bytes += (names ? field.name.len : 0) + (values ? field.value.len : 0);
+        if (bytes > HASH_REPLY_BYTES_MAX) {
+            c->out->out->len = begin;
+            hash_reply_too_long(c);
+            break;
+        }
         if (names) {
             resp_bulk(c->out, field.name);
         }
@@ -232,7 +240,7 @@ static void reply_fields(struct redis_call *c, bool names, bool values)
         }
     }
     if (value_is_tree(hash.value)) {
-        transaction_add_work(c->t, (uint64_t)cursor.index * HASH_FIELD_WORK_BYTES);
+        transaction_add_work(c->t, bytes);
     }
 }
 

@@ -22,7 +22,7 @@ enum { HASH_FIELD_WORK_BYTES = 64 }; /* of returning a field of a tree: see tran
 
 /* The approximate limit for the reply of one command, which may ask for the same large field many times.
  * Above the limit, reply with hash_reply_too_long. */
-enum { HASH_REPLY_BYTES_MAX = 16 * 1024 * 1024 };
+enum { HASH_REPLY_BYTES_MAX = LIMIT_READ_BYTES };
 void hash_reply_too_long(struct redis_call *c);
 /* If the reply from the offset @begin on is above that limit, replace it by the error, and return true. */
 bool hash_reply_overflows(struct redis_call *c, size_t begin);

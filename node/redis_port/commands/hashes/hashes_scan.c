@@ -20,17 +20,17 @@ static void scan_field(void *data, struct field field)
 void redis_hscan(struct redis_call *c)
 {
     struct member_scan scan;
-    struct hash hash;
-    if (!member_scan_begin(c, &scan) || !hash_read(c, &hash) ||
-        (hash.value != NULL && !member_scan_parse(c, &scan))) {
+    if (!member_scan_begin(c, &scan) ||
+        !member_scan_read(c, VALUE_HASH, value_hash_scan_start(scan.cursor), &scan)) {
         return;
     }
     uint32_t steps = scan.count < UINT32_MAX ? (uint32_t)scan.count : UINT32_MAX;
-    if (value_is_tree(hash.value)) {
+    if (value_is_tree(scan.value)) {
         steps = steps < LIMIT_SCAN_LOOKS ? steps : LIMIT_SCAN_LOOKS;
         transaction_add_work(c->t, (uint64_t)steps * HASH_FIELD_WORK_BYTES);
     }
-    member_scan_end(c, &scan, value_hash_scan(hash.value, scan.cursor, steps, scan_field, &scan));
+    const uint64_t next = value_hash_scan(scan.value, scan.cursor, steps, scan_field, &scan);
+    member_scan_end(c, &scan, next != 0 ? next : value_hash_scan_cursor(scan.page_end));
 }
 
 /* ---- HRANDFIELD ---- */

@@ -4,10 +4,7 @@
 
 void redis_llen(struct redis_call *c)
 {
-    struct container list;
-    if (container_read(c, c->args[1], VALUE_LIST, &list)) {
-        resp_integer(c->out, value_count(list.value));
-    }
+    container_reply_count(c, VALUE_LIST);
 }
 
 /* Find the item at @index. Returns false if there is none. */

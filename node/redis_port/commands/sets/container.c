@@ -7,29 +7,59 @@
 /* The work for one member: see transaction_work. */
 enum { MEMBER_WORK_BYTES = 64, CHANGE_WORK_BYTES = 256 };
 
+static bool refuse_above(
+    struct redis_call *c, const char *verbs, uint64_t n, uint64_t most, const char *unit, const char *advice)
+{
+    if (n > most) {
+        resp_error_of(c->out, "TOOBIG one command can %s at most %llu %s, not %llu: %s", verbs,
+            (unsigned long long)most, unit, (unsigned long long)n, advice);
+    }
+    return n > most;
+}
+
 bool container_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice)
 {
-    bool many = members > COLLECTION_MEMBERS_MAX;
-    if (many || bytes > COLLECTION_BYTES_MAX) {
-        resp_error_of(c->out,
-            "TOOBIG one command can read at most %d members or scores, and %d bytes, not %llu %s: %s",
-            (int)COLLECTION_MEMBERS_MAX, (int)COLLECTION_BYTES_MAX,
-            (unsigned long long)(many ? members : bytes), many ? "members or scores" : "bytes", advice);
+    if (refuse_above(c, "read", members, LIMIT_READ_MEMBERS, "members", advice) ||
+        refuse_above(c, "read", bytes, LIMIT_READ_BYTES, "bytes", advice)) {
         return false;
     }
     transaction_add_work(c->t, members * MEMBER_WORK_BYTES + bytes);
     return true;
 }
 
+bool container_afford_lookups(struct redis_call *c, uint64_t members, const char *advice)
+{
+    if (!container_afford(c, members, 0, advice)) {
+        return false;
+    }
+    transaction_add_work(c->t, members * MEMBER_WORK_BYTES);
+    return true;
+}
+
 bool container_afford_changes(struct redis_call *c, uint64_t members, const char *advice)
 {
-    if (members > COLLECTION_CHANGES_MAX) {
-        resp_error_of(c->out,
-            "TOOBIG one command can look up, combine or change at most %d members, not %llu: %s",
-            (int)COLLECTION_CHANGES_MAX, (unsigned long long)members, advice);
+    if (refuse_above(c, "name, store or remove", members, LIMIT_CHANGED_MEMBERS, "members", advice)) {
         return false;
     }
     transaction_add_work(c->t, members * CHANGE_WORK_BYTES);
+    return true;
+}
+
+bool container_may_store(struct redis_call *c, uint64_t members)
+{
+    return members <= LIMIT_CHANGED_MEMBERS ||
+           container_afford_changes(c, members, "store a smaller result, or use SQL");
+}
+
+static bool container_take(struct redis_call *c, struct bytes key, uint8_t type,
+    const struct transaction_value *found, struct container *out)
+{
+    if (found->value != NULL && found->type != type) {
+        resp_error(c->out, redis_error_wrongtype);
+        return false;
+    }
+    *out = (struct container){
+        .key = key, .type = type, .value = found->value, .expires_at_ms = found->expires_at_ms};
     return true;
 }
 
@@ -37,13 +67,25 @@ bool container_read(struct redis_call *c, struct bytes key, uint8_t type, struct
 {
     struct transaction_value found;
     transaction_get_members(c->t, key, &found);
-    if (found.value != NULL && found.type != type) {
+    return container_take(c, key, type, &found, out);
+}
+
+bool container_read_named(struct redis_call *c, uint8_t type, struct container *out)
+{
+    struct transaction_value found;
+    transaction_get_named(c->t, c->args[1], c->args + 2, c->n - 2, &found);
+    return container_take(c, c->args[1], type, &found, out);
+}
+
+void container_reply_count(struct redis_call *c, uint8_t type)
+{
+    uint8_t found;
+    const uint32_t n = transaction_count_members(c->t, c->args[1], &found);
+    if (n > 0 && found != type) {
         resp_error(c->out, redis_error_wrongtype);
-        return false;
+    } else {
+        resp_integer(c->out, n);
     }
-    *out = (struct container){
-        .key = key, .type = type, .value = found.value, .expires_at_ms = found.expires_at_ms};
-    return true;
 }
 
 void container_write(struct redis_call *c, const struct container *before, struct value *value)

@@ -4,20 +4,16 @@
 
 #include "node/redis_port/commands/command.h"
 
-/* The most members that one command may read from its keys, or return, and the most bytes that their names
- * may have. A score in a reply counts as a member. Beyond these, the command would hold up other clients for
- * more than 20 ms. */
-enum { COLLECTION_MEMBERS_MAX = 200000, COLLECTION_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
-/* The most members that one command may look up, sort or change: each takes several times longer than to be
- * returned. */
-enum { COLLECTION_CHANGES_MAX = LIMIT_TRANSACTION_KEYS };
-
 /* Call this before reading or returning @members members in all. @bytes is the size of their names, or 0
  * while that is not known; then call it again when it is, with @members 0. Counts the work. Returns false
  * after replying with an error if a limit is exceeded. The error ends with @advice, such as "use SSCAN". */
 bool container_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice);
-/* The same, with COLLECTION_CHANGES_MAX, before looking up, sorting or changing @members members. */
+/* The same, with more work, before combining @members members. */
+bool container_afford_lookups(struct redis_call *c, uint64_t members, const char *advice);
+/* The same, with LIMIT_CHANGED_MEMBERS, for members that are named, drawn, stored or removed. */
 bool container_afford_changes(struct redis_call *c, uint64_t members, const char *advice);
+/* Like container_afford_changes, for a result whose work is counted already. */
+bool container_may_store(struct redis_call *c, uint64_t members);
 
 /* A key as a command has read it. */
 struct container {
@@ -29,6 +25,10 @@ struct container {
 
 /* Read @key. Returns false after replying with WRONGTYPE if it exists with another type than @type. */
 bool container_read(struct redis_call *c, struct bytes key, uint8_t type, struct container *out);
+/* The same for the command's key, if only the members that follow it matter: see transaction_get_named. */
+bool container_read_named(struct redis_call *c, uint8_t type, struct container *out);
+/* Reply with the number of members in the command's key, or with WRONGTYPE. */
+void container_reply_count(struct redis_call *c, uint8_t type);
 /* Write @value, a changed form of what @before has, and take over its reference; NULL deletes the key. The
  * expiry stays. A value that is too large refuses the whole transaction, whatever the command replies. */
 void container_write(struct redis_call *c, const struct container *before, struct value *value);

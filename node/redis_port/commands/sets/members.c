@@ -25,7 +25,7 @@ bool member_scan_begin(struct redis_call *c, struct member_scan *scan)
     return true;
 }
 
-bool member_scan_parse(struct redis_call *c, struct member_scan *scan)
+static bool member_scan_parse(struct redis_call *c, struct member_scan *scan)
 {
     for (uint32_t i = 3; i < c->n; i++) {
         bool has_value = i + 1 < c->n;
@@ -53,6 +53,26 @@ bool member_scan_parse(struct redis_call *c, struct member_scan *scan)
             scan->pattern.len);
         return false;
     }
+    return true;
+}
+
+bool member_scan_read(struct redis_call *c, uint8_t type, uint64_t from, struct member_scan *scan)
+{
+    uint8_t found_type;
+    struct transaction_value page;
+    if (transaction_count_members(c->t, c->args[1], &found_type) == 0) {
+        return true; /* as in Redis, the options are then ignored */
+    }
+    if (found_type != type) {
+        resp_error(c->out, redis_error_wrongtype);
+        return false;
+    }
+    if (!member_scan_parse(c, scan)) {
+        return false;
+    }
+    const uint32_t members = scan->count < LIMIT_SCAN_LOOKS ? (uint32_t)scan->count : LIMIT_SCAN_LOOKS;
+    scan->page_end = transaction_get_page(c->t, c->args[1], from, members, &page);
+    scan->value = page.value;
     return true;
 }
 

@@ -7,6 +7,8 @@
 
 /* One step of HSCAN, SSCAN or ZSCAN. */
 struct member_scan {
+    struct value *value; /* with page_end, the result of transaction_get_page */
+    uint32_t page_end;
     uint64_t cursor;
     int64_t count;
     struct bytes pattern;
@@ -19,9 +21,9 @@ struct member_scan {
 
 /* Initialise @scan with the command's cursor. Returns false after replying with an error. */
 bool member_scan_begin(struct redis_call *c, struct member_scan *scan);
-/* Parse the options behind the cursor, which Redis ignores if the key does not exist. Returns false after
+/* Read the key, which must have @type, from the hash @from on, and parse the options. Returns false after
  * replying with an error. */
-bool member_scan_parse(struct redis_call *c, struct member_scan *scan);
+bool member_scan_read(struct redis_call *c, uint8_t type, uint64_t from, struct member_scan *scan);
 bool member_scan_matches(struct member_scan *scan, struct bytes name);
 /* Add an element to the reply. */
 void member_scan_add(struct member_scan *scan, struct bytes text);

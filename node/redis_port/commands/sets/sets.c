@@ -32,13 +32,12 @@ void sets_reply(struct redis_call *c, const struct set_member *members, uint32_t
     }
 }
 
-/* Read the command's set, and look up the arguments behind the key. Returns their scores, which the caller
+/* Look up the arguments behind the key in @set. Returns their scores, which the caller
  * frees, or NULL after replying with an error. */
-static double *find_named_members(struct redis_call *c, struct container *set)
+static double *find_named_members(struct redis_call *c, const struct container *set)
 {
     uint32_t n = c->n - 2;
-    if (!container_read(c, c->args[1], VALUE_SET, set) ||
-        !container_afford_changes(c, n, "name fewer at a time")) {
+    if (!container_afford_changes(c, n, "name fewer at a time")) {
         return NULL;
     }
     double *scores = xmalloc(n * sizeof *scores);
@@ -52,7 +51,7 @@ static double *find_named_members(struct redis_call *c, struct container *set)
 static void add_or_remove_members(struct redis_call *c, double score)
 {
     struct container set;
-    double *before = find_named_members(c, &set);
+    double *before = container_read(c, c->args[1], VALUE_SET, &set) ? find_named_members(c, &set) : NULL;
     if (before == NULL) {
         return;
     }
@@ -122,16 +121,13 @@ void redis_smove(struct redis_call *c)
 
 void redis_scard(struct redis_call *c)
 {
-    struct container set;
-    if (container_read(c, c->args[1], VALUE_SET, &set)) {
-        resp_integer(c->out, set_count(set.value));
-    }
+    container_reply_count(c, VALUE_SET);
 }
 
 void redis_sismember(struct redis_call *c)
 {
     struct container set;
-    if (container_read(c, c->args[1], VALUE_SET, &set)) {
+    if (container_read_named(c, VALUE_SET, &set)) {
         resp_integer(c->out, isnan(set_find(set.value, c->args[2])) ? 0 : 1);
     }
 }
@@ -139,7 +135,7 @@ void redis_sismember(struct redis_call *c)
 void redis_smismember(struct redis_call *c)
 {
     struct container set;
-    double *scores = find_named_members(c, &set);
+    double *scores = container_read_named(c, VALUE_SET, &set) ? find_named_members(c, &set) : NULL;
     if (scores == NULL) {
         return;
     }

@@ -10,14 +10,7 @@
 
 static const char combine_advice[] = "combine fewer or smaller sets, or use SQL";
 
-/* The most members that one command may unite, or look up as candidates, so that it takes less than 20 ms. */
-enum { COMBINED_MAX = 40000 };
-/* Compared with a lookup in a flat set, one in a tree has more cache misses, and a step of a walk has
- * fewer. */
-enum { TREE_LOOKUP_COST = 4, WALKED_FOR_A_LOOKUP = 8 };
-
 struct combination {
-    uint64_t handled;    /* members so far, for COMBINED_MAX */
     struct value **sets; /* borrowed; NULL for a key that does not exist */
     uint32_t n_sets;
     struct set_member *members; /* the result; the names are borrowed from the sets, or from `united` */
@@ -28,21 +21,6 @@ struct combination {
 /* Computes the result. Returns false after replying with an error. */
 typedef bool combine_function(struct redis_call *c, struct combination *all);
 
-/* Like container_afford, with COMBINED_MAX for the whole command. */
-static bool afford_combination(
-    struct redis_call *c, struct combination *all, uint64_t members, uint64_t bytes)
-{
-    enum { HASHING_WORK_BYTES = 192 };
-    all->handled += members;
-    if (all->handled > COMBINED_MAX) {
-        resp_error_of(c->out, "TOOBIG one command can combine at most %d members of sets, not %llu: %s",
-            (int)COMBINED_MAX, (unsigned long long)all->handled, combine_advice);
-        return false;
-    }
-    transaction_add_work(c->t, members * HASHING_WORK_BYTES);
-    return container_afford(c, members, bytes, combine_advice);
-}
-
 /* Put the union of the @n @sets into all->united. Returns false after replying with an error. */
 static bool unite_sets(struct redis_call *c, struct combination *all, struct value **sets, uint32_t n)
 {
@@ -50,7 +28,7 @@ static bool unite_sets(struct redis_call *c, struct combination *all, struct val
     for (uint32_t i = 0; i < n; i++) {
         total += set_count(sets[i]);
     }
-    if (!afford_combination(c, all, total, 0)) {
+    if (!container_afford_lookups(c, total, combine_advice)) {
         return false;
     }
     struct set_member *members = xmalloc((total + 1) * sizeof *members);
@@ -93,17 +71,12 @@ static void filter_candidates(struct combination *all, struct value *set, bool k
 static bool filter_first_set(struct redis_call *c, struct combination *all, uint32_t end, bool keep_members)
 {
     const uint64_t n = set_count(all->sets[0]);
-    uint64_t lookups = 0, walked_bytes = 0;
+    uint64_t walked_bytes = 0;
     for (uint32_t i = 1; n > 0 && i < end; i++) {
-        if (value_is_tree(all->sets[i])) {
-            lookups += n * TREE_LOOKUP_COST;
-        } else {
-            uint64_t walk = set_count(all->sets[i]) / WALKED_FOR_A_LOOKUP;
-            lookups += n > walk ? n : walk;
-            walked_bytes += all->sets[i]->len;
-        }
+        walked_bytes += value_is_tree(all->sets[i]) ? 0 : all->sets[i]->len;
     }
-    if (!afford_combination(c, all, lookups > n ? lookups : n, walked_bytes)) {
+    if (!container_afford_lookups(c, end > 1 ? n * (end - 1) : n, combine_advice) ||
+        !container_afford(c, 0, walked_bytes, combine_advice)) {
         return false;
     }
     all->members = sets_all(all->sets[0]);
@@ -203,7 +176,7 @@ static void reply_combination(struct redis_call *c, combine_function *combine)
 static void store_combination(struct redis_call *c, combine_function *combine)
 {
     struct combination all;
-    if (combine_keys(c, combine, c->args + 2, c->n - 2, &all)) {
+    if (combine_keys(c, combine, c->args + 2, c->n - 2, &all) && container_may_store(c, all.n)) {
         struct value *result = NULL;
         if (all.n > 0) {
             result = combine == combine_union ? value_ref(all.united)

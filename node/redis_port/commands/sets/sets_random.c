@@ -6,7 +6,6 @@
 #include "node/redis_port/commands/sets/sets.h"
 #include "proto/base/alloc.h"
 
-enum { TREE_DRAWS_MAX = 10000 }; /* each has cache misses */
 static const char draw_advice[] = "ask for fewer at a time";
 
 /* Is it cheaper to list all members of @set than to look up @n ranks? */
@@ -16,19 +15,13 @@ static bool listing_is_cheaper(const struct value *set, uint64_t n)
     if (!value_is_tree(set)) {
         return n > 1;
     }
-    return set_count(set) <= COLLECTION_MEMBERS_MAX && set_count(set) / LOOKUP_MEMBERS < n;
+    return set_count(set) <= LIMIT_READ_MEMBERS && set_count(set) / LOOKUP_MEMBERS < n;
 }
 
 /* Draw @n members of @set, which is not NULL. If they are @distinct, @n is at most its count. Returns an
  * array that the caller frees, or NULL after replying with an error. */
 static struct set_member *draw_members(struct redis_call *c, struct value *set, uint64_t n, bool distinct)
 {
-    if (value_is_tree(set) && n > TREE_DRAWS_MAX) {
-        resp_error_of(c->out,
-            "TOOBIG one command can draw at most %d members of a large or mapped key, not %llu: %s",
-            (int)TREE_DRAWS_MAX, (unsigned long long)n, draw_advice);
-        return NULL;
-    }
     const bool listed = listing_is_cheaper(set, n);
     if (!container_afford_changes(c, n, draw_advice) ||
         (listed && !container_afford(c, set_count(set), 0, draw_advice))) {

@@ -28,15 +28,13 @@ static void scan_set(struct redis_call *c, uint8_t type)
 {
     enum { MEMBER_WORK_BYTES = 64 };
     struct set_visit visit = {.with_scores = type == VALUE_ZSET};
-    struct container set;
-    if (!member_scan_begin(c, &visit.scan) || !container_read(c, c->args[1], type, &set) ||
-        (set.value != NULL && !member_scan_parse(c, &visit.scan))) {
+    if (!member_scan_begin(c, &visit.scan) || !member_scan_read(c, type, visit.scan.cursor, &visit.scan)) {
         return;
     }
     uint32_t steps = visit.scan.count < SCAN_COUNT_MAX ? (uint32_t)visit.scan.count : SCAN_COUNT_MAX;
-    uint64_t next = set_scan(set.value, visit.scan.cursor, steps, visit_scanned_member, &visit);
+    uint64_t next = set_scan(visit.scan.value, visit.scan.cursor, steps, visit_scanned_member, &visit);
     transaction_add_work(c->t, (uint64_t)visit.visited * MEMBER_WORK_BYTES + visit.scan.found.len);
-    member_scan_end(c, &visit.scan, next);
+    member_scan_end(c, &visit.scan, next != 0 ? next : visit.scan.page_end);
 }
 
 void redis_sscan(struct redis_call *c)

@@ -294,16 +294,13 @@ void redis_zrem(struct redis_call *c)
 
 void redis_zcard(struct redis_call *c)
 {
-    struct container set;
-    if (container_read(c, c->args[1], VALUE_ZSET, &set)) {
-        resp_integer(c->out, set_count(set.value));
-    }
+    container_reply_count(c, VALUE_ZSET);
 }
 
 void redis_zscore(struct redis_call *c)
 {
     struct container set;
-    if (container_read(c, c->args[1], VALUE_ZSET, &set)) {
+    if (container_read_named(c, VALUE_ZSET, &set)) {
         container_reply_score(c->out, set_find(set.value, c->args[2]));
     }
 }
@@ -312,7 +309,7 @@ void redis_zmscore(struct redis_call *c)
 {
     uint32_t n = c->n - 2;
     struct container set;
-    if (!container_read(c, c->args[1], VALUE_ZSET, &set) || !container_afford_changes(c, n, fewer_members)) {
+    if (!container_read_named(c, VALUE_ZSET, &set) || !container_afford_changes(c, n, fewer_members)) {
         return;
     }
     double *scores = xmalloc(n * sizeof *scores);

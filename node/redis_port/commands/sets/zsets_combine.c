@@ -156,8 +156,8 @@ static bool list_combine_inputs(struct redis_call *c, struct combination *k, uin
             bytes += set->len; /* a search may read all of a flat value */
         }
     }
-    uint32_t uses = 1 + k->n_inputs - n_listed;
-    if (!container_afford_changes(c, listed * uses, combine_advice)) {
+    uint32_t uses = k->n_inputs > n_listed ? k->n_inputs - n_listed : 1;
+    if (!container_afford_lookups(c, listed * uses, combine_advice)) {
         return false;
     }
     k->members = xmalloc((listed + 1) * sizeof *k->members);
@@ -236,7 +236,9 @@ static int compare_combined_members(const void *left, const void *right)
 static void output_combination(struct redis_call *c, struct combination *k)
 {
     if (k->output == COMBINE_TO_KEY) {
-        zset_store(c, k->members, k->n);
+        if (container_may_store(c, k->n)) {
+            zset_store(c, k->members, k->n);
+        }
     } else if (k->output == COMBINE_TO_COUNT) {
         resp_integer(c->out, k->limit > 0 && k->limit < k->n ? k->limit : k->n);
     } else {

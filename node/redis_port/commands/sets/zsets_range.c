@@ -199,7 +199,7 @@ static void find_names_among_scores(struct redis_call *c, const struct range_que
     if (q->count >= 0 && q->count < end - first) {
         end = first + (uint32_t)q->count;
     }
-    if (end - first <= COLLECTION_MEMBERS_MAX) { /* a longer range can only be counted */
+    if (end - first <= LIMIT_READ_MEMBERS) { /* a longer range can only be counted */
         end = walk_names(&s, first, end, far, true);
     }
     out->first = q->reverse ? s.count - end : first;
@@ -244,12 +244,11 @@ static bool find_range(
 }
 
 /* Return the members of @range in its direction, or NULL after replying with an error that ends with @advice.
- * @with_scores: the reply will have their scores. The caller frees the result. */
-static struct set_member *read_range(
-    struct redis_call *c, const struct range *range, bool with_scores, const char *advice)
+ * The caller frees the result. */
+static struct set_member *read_range(struct redis_call *c, const struct range *range, const char *advice)
 {
     uint32_t n = range->n;
-    if (!container_afford(c, with_scores ? 2 * (uint64_t)n : n, 0, advice)) {
+    if (!container_afford(c, n, 0, advice)) {
         return NULL;
     }
     struct set_member *members = xmalloc((n + (size_t)1) * sizeof *members);
@@ -344,8 +343,7 @@ static void reply_range(struct redis_call *c, enum range_kind kind, bool reverse
     if (!find_range_with_options(c, 1, &q, &range)) {
         return;
     }
-    struct set_member *members =
-        read_range(c, &range, q.with_scores, "ask for a smaller range, or use LIMIT, ZSCAN or SQL");
+    struct set_member *members = read_range(c, &range, "ask for a smaller range, or use LIMIT, ZSCAN or SQL");
     if (members != NULL) {
         container_reply_members(c, members, range.n, q.with_scores);
     }
@@ -387,10 +385,10 @@ void redis_zrangestore(struct redis_call *c)
     static const char advice[] = "store a smaller range, or use LIMIT or SQL";
     struct range_query q = {.kind = RANGE_BY_RANK};
     struct range range;
-    if (!find_range_with_options(c, 2, &q, &range) || !container_afford_changes(c, range.n, advice)) {
+    if (!find_range_with_options(c, 2, &q, &range) || !container_may_store(c, range.n)) {
         return;
     }
-    struct set_member *members = read_range(c, &range, false, advice);
+    struct set_member *members = read_range(c, &range, advice);
     if (members != NULL) {
         zset_store(c, members, range.n);
     }
@@ -401,25 +399,6 @@ void redis_zrangestore(struct redis_call *c)
 
 typedef void range_reply_function(
     struct redis_call *c, const struct range *range, const struct set_member *removed);
-
-/* Return a copy of a flat value without @range, or NULL if no member is left. No name is looked up. */
-static struct value *flat_without_range(const struct range *range)
-{
-    struct bytes old = value_bytes(range->set.value);
-    size_t from = FIELDS_HEADER_BYTES, to = FIELDS_HEADER_BYTES;
-    struct field field;
-    for (uint32_t i = 0; i < range->first + range->n && fields_next(old, &to, &field); i++) {
-        if (i < range->first) {
-            from = to;
-        }
-    }
-    uint32_t left = fields_count(old) - range->n;
-    uint8_t header[FIELDS_HEADER_BYTES];
-    store_le32(header, left);
-    const struct splice splices[] = {{.removed = sizeof header, .inserted = bytes_of(header, sizeof header)},
-        {.at = from, .removed = to - from}};
-    return left > 0 ? value_create_spliced(old, splices, 2) : NULL;
-}
 
 static void remove_named_members(
     struct redis_call *c, const struct range *range, const struct set_member *members)
@@ -435,22 +414,15 @@ static void remove_named_members(
 static void remove_range(struct redis_call *c, const struct range *range, range_reply_function *reply)
 {
     static const char advice[] = "remove the members in steps, or use SQL";
-    /* A flat value can always be trimmed. Only a mapping needs the names of the removed members. */
-    bool at_once = range->n > COLLECTION_CHANGES_MAX && !value_is_tree(range->set.value) &&
-                   transaction_map(c->t, range->set.key) == NULL;
-    if (!at_once && !container_afford_changes(c, range->n, advice)) {
+    if (!container_afford_changes(c, range->n, advice)) {
         return;
     }
-    struct set_member *members = read_range(c, range, false, advice);
+    struct set_member *members = read_range(c, range, advice);
     if (members == NULL) {
         return;
     }
     struct value *names_owner = range->n > 0 ? value_ref(range->set.value) : NULL;
-    if (at_once) {
-        container_write(c, &range->set, flat_without_range(range));
-    } else {
-        remove_named_members(c, range, members);
-    }
+    remove_named_members(c, range, members);
     reply(c, range, members);
     value_unref(names_owner);
     free(members);

@@ -20,7 +20,7 @@ bool redis_string_fits_key(struct redis_call *c, struct bytes key, uint64_t byte
         return true;
     }
     if (bytes > 512 * 1024 * 1024) { /* Redis refuses this size too, in exactly these words */
-        resp_error(c->out, "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+        resp_error(c->out, redis_error_string_limit);
         return false;
     }
     resp_error_of(c->out,

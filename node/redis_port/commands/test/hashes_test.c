@@ -189,19 +189,19 @@ TEST_WITH(a_small_command_cannot_have_a_reply_of_any_size, begin, end)
     struct bytes args[] = {bytes_from_text("HSET"), bytes_from_text("h"), bytes_from_text("a"),
         bytes_of(big, LIMIT_VALUE_BYTES / 2)};
     fake_run_args(t, 2, args, 4);
-    struct bytes many[64] = {bytes_from_text("HMGET"), bytes_from_text("h")};
-    for (uint32_t i = 2; i < 64; i++) {
+    struct bytes many[67] = {bytes_from_text("HMGET"), bytes_from_text("h")};
+    for (uint32_t i = 2; i < 67; i++) {
         many[i] = bytes_from_text("a");
     }
     const char *refusal =
-        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time, "
+        "-ERR the reply would be longer than 33554432 bytes: ask for fewer fields at a time, "
         "or use HSCAN\r\n";
-    assert_memory_equal(fake_run_args(t, 2, many, 64).data, refusal, strlen(refusal));
-    assert_memory_equal(fake_run_args(t, 2, many, 34).data, "*32\r\n", 5);
+    assert_memory_equal(fake_run_args(t, 2, many, 67).data, refusal, strlen(refusal));
+    assert_memory_equal(fake_run_args(t, 2, many, 66).data, "*64\r\n", 5);
     assert_says(t, "HRANDFIELD h -1000 WITHVALUES",
-        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time, or use HSCAN");
+        "-ERR the reply would be longer than 33554432 bytes: ask for fewer fields at a time, or use HSCAN");
     assert_says(t, "HRANDFIELD h -9223372036854775807",
-        "-ERR the reply would be longer than 16777216 bytes: ask for fewer fields at a time, or use HSCAN");
+        "-ERR the reply would be longer than 33554432 bytes: ask for fewer fields at a time, or use HSCAN");
     free(big);
 }
 

@@ -80,8 +80,7 @@ TEST_WITH(the_longest_flat_list_can_be_read_and_popped_at_once, begin, end)
     struct transaction *t = *state;
     push_many(t, EMPTY_ITEMS_MAX, 0);
     assert_begins(t, "*524286\r\n$0\r\n", "LRANGE", "l", "0", "-1");
-    assert_begins(t, "*200000\r\n", "LPOS", "l", "", "COUNT", "200000");
-    assert_begins(t, "-TOOBIG", "LPOS", "l", "", "COUNT", "200001");
+    assert_begins(t, "*524286\r\n", "LPOS", "l", "", "COUNT", "0");
     assert_says(t, "LPOS l \"\" RANK -524286", ":0");
     assert_begins(t, "*524286\r\n$0\r\n", "RPOP", "l", "600000");
     assert_says(t, "EXISTS l", ":0");

@@ -152,15 +152,16 @@ TEST(sets_are_combined_up_to_the_stated_limit)
 {
     struct transaction t;
     fake_transaction_init(&t, 1000);
-    put_numbers(&t, "a", VALUE_SET, 0, 40000, false);
-    assert_says(&t, "SADD b 7", ":1");
-    assert_says(&t, "SUNIONSTORE c a", ":40000");
-    assert_says(&t, "SINTERCARD 2 a c", ":40000");
-    assert_says(&t, "SDIFFSTORE d a b", ":39999");
+    put_numbers(&t, "a", VALUE_SET, 0, LIMIT_CHANGED_MEMBERS, false);
+    assert_says(&t, "SADD b 7 x", ":2");
+    assert_says(&t, "SUNIONSTORE c a a a a", ":250000");
+    assert_says(&t, "SINTERCARD 5 a c c c c", ":250000");
+    assert_says(&t, "SDIFFSTORE d a b", ":249999");
     assert_says(&t, "SINTER a c d b", "*0");
-    assert_too_big(fake_run(&t, 2, "SUNION", "a", "b", NULL));
-    assert_too_big(fake_run(&t, 2, "SINTER", "a", "c", "d", NULL));
-    assert_too_big(fake_run(&t, 2, "SDIFF", "a", "b", "b", NULL));
+    assert_too_big(fake_run(&t, 2, "SUNIONSTORE", "c", "a", "b", NULL));
+    assert_too_big(fake_run(&t, 2, "SUNION", "a", "a", "a", "a", "b", NULL));
+    assert_too_big(fake_run(&t, 2, "SINTER", "a", "c", "c", "c", "c", "d", NULL));
+    assert_too_big(fake_run(&t, 2, "SDIFF", "a", "c", "c", "c", "c", "b", NULL));
     fake_transaction_deinit(&t);
 }
 
@@ -168,7 +169,7 @@ TEST(a_huge_tree_serves_small_commands_and_refuses_large_ones)
 {
     struct transaction t;
     fake_transaction_init(&t, 1000);
-    put_numbers(&t, "huge", VALUE_SET, 0, COLLECTION_MEMBERS_MAX + 1, true);
+    put_numbers(&t, "huge", VALUE_SET, 0, LIMIT_READ_MEMBERS + 1, true);
     assert_says(&t, "SADD small 7 x", ":2");
     t.work = 0;
     assert_says(&t, "SINTER huge small", "*1 $1 7");
@@ -180,14 +181,13 @@ TEST(a_huge_tree_serves_small_commands_and_refuses_large_ones)
     assert_int_equal(fake_run(&t, 2, "SPOP", "huge", NULL)[0], '$');
     assert_true(t.work < 20000);
     assert_says(&t, "OBJECT ENCODING huge", "$9 hashtable");
-    assert_true(
-        strtol(fake_run(&t, 2, "MEMORY", "USAGE", "huge", NULL) + 1, NULL, 10) > COLLECTION_MEMBERS_MAX);
+    assert_true(strtol(fake_run(&t, 2, "MEMORY", "USAGE", "huge", NULL) + 1, NULL, 10) > LIMIT_READ_MEMBERS);
 
     assert_too_big(fake_run(&t, 2, "SMEMBERS", "huge", NULL));
     assert_too_big(fake_run(&t, 2, "SUNION", "small", "huge", NULL));
     assert_too_big(fake_run(&t, 2, "SINTERCARD", "2", "huge", "huge", NULL));
     assert_too_big(fake_run(&t, 2, "SDIFFSTORE", "small", "huge", "small", NULL));
-    assert_too_big(fake_run(&t, 2, "SPOP", "huge", "10001", NULL));
+    assert_too_big(fake_run(&t, 2, "SPOP", "huge", "250001", NULL));
     assert_too_big(fake_run(&t, 2, "SRANDMEMBER", "small", "-9223372036854775807", NULL));
     fake_transaction_deinit(&t);
 }

@@ -63,6 +63,27 @@ void transaction_get_members(struct transaction *t, struct bytes key, struct tra
     transaction_get(t, key, out);
 }
 
+void transaction_get_named(struct transaction *t, struct bytes key, const struct bytes *names, size_t n,
+    struct transaction_value *out)
+{
+    transaction_get(t, key, out);
+}
+
+uint32_t transaction_get_page(
+    struct transaction *t, struct bytes key, uint64_t from, uint32_t members, struct transaction_value *out)
+{
+    transaction_get(t, key, out);
+    return 0;
+}
+
+uint32_t transaction_count_members(struct transaction *t, struct bytes key, uint8_t *type)
+{
+    struct transaction_value found;
+    transaction_get(t, key, &found);
+    *type = found.type;
+    return found.value != NULL && found.type == VALUE_STRING ? 1 : value_count(found.value);
+}
+
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change)
 {

@@ -183,36 +183,33 @@ static void assert_reply_begins(struct transaction *t, const char *line, const c
 }
 
 #define TOO_MANY_READ    "-TOOBIG one command can read at most"
-#define TOO_MANY_CHANGED "-TOOBIG one command can look up, combine or change at most"
+#define TOO_MANY_CHANGED "-TOOBIG one command can name, store or remove at most"
 
 TEST_WITH(a_large_tree_is_served_in_parts_and_refused_as_a_whole, begin, end)
 {
     struct transaction *t = *state;
-    put_tree(t, "z", 200001, 6);
+    put_tree(t, "z", 250001, 6);
     assert_says(t, "ZADD few 1 000007 2 none", ":2");
     t->work = 0;
     assert_says(t, "ZINCRBY z 150000.5 000007", "$8 150007.5");
-    assert_says(t, "ZREVRANK z 000007", ":49993");
+    assert_says(t, "ZREVRANK z 000007", ":99993");
     assert_says(t, "ZCOUNT z (10 150008", ":149999");
-    assert_says(t, "ZRANGE z +inf -inf BYSCORE REV LIMIT 49993 2", "*2 $6 000007 $6 150007");
+    assert_says(t, "ZRANGE z +inf -inf BYSCORE REV LIMIT 99993 2", "*2 $6 000007 $6 150007");
     assert_says(t, "ZINTER 2 z few WITHSCORES", "*2 $6 000007 $8 150008.5");
     assert_says(t, "ZDIFF 2 few z", "*1 $4 none");
     assert_true(t->work < 10000);
 
-    assert_reply_begins(t, "ZRANGE z 0 -1", TOO_MANY_READ);
-    assert_reply_begins(t, "ZRANGE z 0 100000 WITHSCORES", TOO_MANY_READ);
-    assert_reply_begins(t, "ZRANGESTORE d z 0 65536", TOO_MANY_CHANGED);
-    assert_reply_begins(t, "ZPOPMAX z 65537", TOO_MANY_CHANGED);
-    assert_reply_begins(t, "ZUNION 2 few z", TOO_MANY_CHANGED);
-    assert_reply_begins(t, "ZINTERCARD 2 z z", TOO_MANY_CHANGED);
-    assert_reply_begins(t, "ZDIFF 2 z few", TOO_MANY_CHANGED);
+    assert_reply_begins(t, "ZRANGESTORE d z 0 -1", TOO_MANY_CHANGED);
+    assert_reply_begins(t, "ZPOPMAX z 250001", TOO_MANY_CHANGED);
+    assert_reply_begins(t, "ZUNION 4 z z z z", TOO_MANY_READ);
+    assert_reply_begins(t, "ZINTERCARD 5 z z z z z", TOO_MANY_READ);
+    assert_reply_begins(t, "ZDIFF 5 z few few few few", TOO_MANY_READ);
     assert_true(t->work < 10000); /* each was refused before its work */
 
-    assert_reply_begins(t, "ZRANGE z 1 -1", "*200000\r\n$6\r\n000001\r\n");
+    assert_reply_begins(t, "ZREVRANGE z 0 -1 WITHSCORES", "*500002\r\n$6\r\n250000\r\n");
     assert_true(t->work > 200000);
-    assert_reply_begins(t, "ZREVRANGE z 0 99999 WITHSCORES", "*200000\r\n$6\r\n200000\r\n");
-    assert_says(t, "ZRANGESTORE d z 0 65535", ":65536");
-    assert_says(t, "ZUNIONSTORE d 1 d", ":65536");
+    assert_says(t, "ZRANGESTORE d z 1 -1", ":250000");
+    assert_says(t, "ZUNIONSTORE d 1 d", ":250000");
     assert_reply_begins(t, "ZUNIONSTORE d 2 d few", TOO_MANY_CHANGED);
     assert_says(t, "ZPOPMIN z", "*2 $6 000000 $1 0");
     assert_says(t, "ZREMRANGEBYSCORE z 5 (1005", ":999");
@@ -223,8 +220,8 @@ TEST_WITH(a_large_tree_is_served_in_parts_and_refused_as_a_whole, begin, end)
 TEST_WITH(long_names_meet_the_limits_of_bytes, begin, end)
 {
     struct transaction *t = *state;
-    put_tree(t, "z", 4097, 1024);
-    assert_reply_begins(t, "ZRANGE z 1 -1", "*4096\r\n");
+    put_tree(t, "z", 32769, 1024);
+    assert_reply_begins(t, "ZRANGE z 1 -1", "*32768\r\n");
     assert_reply_begins(t, "ZRANGE z 0 -1", TOO_MANY_READ);
     assert_reply_begins(t, "ZUNION 1 z", TOO_MANY_READ);
     assert_says(t, "ZRANGESTORE d z 0 1100", ":1101");
@@ -256,14 +253,9 @@ TEST_WITH(a_range_of_names_is_found_among_scores_in_the_same_order, begin, end)
 
 TEST_WITH(the_largest_flat_value_can_be_read_and_trimmed, begin, end)
 {
-    enum { SHORTEST_MEMBER_BYTES = 2 + 2 + SCORE_BYTES }; /* only 257 names are shorter than 2 bytes */
-    assert_true(2 * (LIMIT_VALUE_BYTES / SHORTEST_MEMBER_BYTES + 257) <= COLLECTION_MEMBERS_MAX);
     struct transaction *t = *state;
     put_zset(t, "z", numbered_zset(69904, 5));
     assert_reply_begins(t, "ZRANGE z 0 -1 WITHSCORES", "*139808\r\n");
-    t->map = &(struct map){0};
-    assert_reply_begins(t, "ZPOPMAX z 100000", TOO_MANY_CHANGED);
-    t->map = NULL;
     assert_says(t, "ZREMRANGEBYRANK z 2 66001", ":66000");
     assert_says(t, "ZRANGE z 1 2 WITHSCORES", "*4 $5 00001 $1 1 $5 66002 $5 66002");
     assert_says(t, "ZREVRANK z 00000", ":3903");
@@ -274,12 +266,12 @@ TEST_WITH(the_largest_flat_value_can_be_read_and_trimmed, begin, end)
 TEST_WITH(a_command_names_a_limited_number_of_members, begin, end)
 {
     static const char *const commands[] = {"ZADD", "ZREM", "ZMSCORE"};
-    struct bytes *args = xmalloc((4 + 2 * COLLECTION_CHANGES_MAX) * sizeof *args);
-    for (uint32_t i = 1; i < 4 + 2 * COLLECTION_CHANGES_MAX; i++) {
+    struct bytes *args = xmalloc((4 + 2 * LIMIT_CHANGED_MEMBERS) * sizeof *args);
+    for (uint32_t i = 1; i < 4 + 2 * LIMIT_CHANGED_MEMBERS; i++) {
         args[i] = bytes_from_text("1");
     }
     for (uint32_t i = 0; i < 3; i++) {
-        uint32_t step = i == 0 ? 2 : 1, n = 2 + step * COLLECTION_CHANGES_MAX;
+        uint32_t step = i == 0 ? 2 : 1, n = 2 + step * LIMIT_CHANGED_MEMBERS;
         args[0] = bytes_from_text(commands[i]);
         assert_int_not_equal(fake_run_args(*state, 2, args, n).data[0], '-');
         assert_true(

@@ -1,4 +1,4 @@
-#include "node/group/requests/key_spelling.h"
+#include "proto/maps/key_spelling.h"
 
 #include <stdio.h>
 

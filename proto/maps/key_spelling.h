@@ -3,8 +3,8 @@
  *   - mapped keys that can be split into their columns in more than one way.
  * This check runs when a leader evaluates a request, never when an entry applies. So a release may change its
  * rules without a new feature level. Pure. */
-#ifndef WB_NODE_KEY_SPELLING_H
-#define WB_NODE_KEY_SPELLING_H
+#ifndef WB_PROTO_KEY_SPELLING_H
+#define WB_PROTO_KEY_SPELLING_H
 
 #include "proto/limits.h"
 #include "proto/maps/maps.h"

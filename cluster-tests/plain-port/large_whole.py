@@ -1,0 +1,228 @@
+"""Large values stay whole: beside SQL, through restores, and without their trees. The retention is 1 s."""
+
+import json
+import subprocess
+
+from failover import leader_killed
+from large import (INNER, KINDS, LENGTH, MIB, await_sweep, content, content_in_sql,
+                   database_restored_afterwards, fill, name, sql, sql_error, start_database)
+from plain import is_error, refused, same, until
+
+
+def group_status(site):
+    return json.loads(site.wbclient("--json", "status", check=False))["groups"][0]
+
+
+def pass_the_retention(site):
+    site.wbclient("flush")
+    until("nothing is retained", lambda: group_status(site)["retained"] == 0)
+
+
+def forget_trees(site):
+    with leader_killed(site):
+        pass
+    return site.follower()
+
+
+def forget_buckets(site):
+    pass_the_retention(site)
+    keys = [key for key, in sql(site, "SELECT convert_from(key, 'UTF8') FROM wb.entry WHERE " + INNER)]
+    for at in range(0, len(keys), 8000):
+        site.wbclient("forget", *keys[at:at + 8000])
+
+
+def acknowledge_loss(site, client, *keys):
+    site.wbclient("flush", "acknowledge-loss")
+    sql(site, "DELETE FROM wb.dropped")
+    await_sweep(site, client, *keys)
+
+
+def a_restore_writes_trees_again_and_no_two_keys_share_buckets(site):
+    ours = site.follower()
+    fill([ours], "set", "grown", 0, 3000)
+    fill([ours], "list", "idle", 0, 5500)
+    fill([ours], "hash", "{a}old", 0, 5500)
+    old = content(ours, "{a}old")
+    with database_restored_afterwards(site):
+        fill([ours], "set", "grown", 3000, 12000)
+        fill([ours], "list", "idle", 5500, 6000)
+        ours.call("RENAME", "{a}old", "{a}new")
+        pass_the_retention(site)
+        same(ours.pipeline("SADD grown late", "HSET {a}new late 1"), [1, 1])
+        want = {key: content(ours, key) for key in ("grown", "idle", "{a}new")}
+    site.wbclient("flush")
+    for key, value in {**want, "{a}old": old}.items():
+        same(content_in_sql(site, key), value, key)
+    same(sql(site, "SELECT count(DISTINCT fields -> '~id') FROM wb.entry"), [(b"4",)])
+    site.wbclient("forget", "{a}old")
+    acknowledge_loss(site, ours, "{a}old", *want)
+
+
+def without_a_tree_the_value_of_the_backup_stays(site):
+    ours = site.follower()
+    fill([ours], "set", "grown", 0, 3000)
+    fill([ours], "set", "intact", 0, 5500)
+    backup = content(ours, "grown")
+    with database_restored_afterwards(site, flushed=False):
+        fill([ours], "set", "grown", 3000, 6000)
+        pass_the_retention(site)
+        site.wbclient("flush", "pause")
+        same(ours.pipeline("SADD grown late", "SADD intact late"), [1, 1])
+        ours = forget_trees(site)
+    site.wbclient("flush", "resume")
+    site.wbclient("flush")
+    same(content(ours, "grown"), backup)
+    same(len(content_in_sql(site, "intact")[1]), 5501)
+    same(sql(site, "SELECT key, reason FROM wb.dropped WHERE fields ? 'late'"), [(b"grown", b"incomplete")])
+    assert "[grown]" in site.wbclient("status", check=False)
+    acknowledge_loss(site, ours, "grown", "intact")
+
+
+def sql_cannot_take_buckets_in_silence(site):
+    ours = site.follower()
+    for key in "seen", "gone":
+        fill([ours], "set", key, 0, 5500)
+    ours.call("HSET", "order", "id", 7)
+    site.wbclient("flush")
+    same(sql(site, "SELECT key FROM wb.entry_text WHERE (fields ->> 'id')::int = 7"), [(b"order",)])
+    for statement in ("DELETE FROM wb.entry WHERE key LIKE '%42'", "DELETE FROM wb.entry WHERE key LIKE '~%'",
+                      "UPDATE wb.entry SET fields = fields || '{\"x\": \"\"}' WHERE type = 'set'"):
+        assert "would lose members" in sql_error(site, statement)
+    sql(site, "BEGIN; DELETE FROM wb.entry; ROLLBACK")
+    forget_buckets(site)
+    sql(site, "SET wbcache.flushing = on;"
+              "DELETE FROM wb.entry WHERE key LIKE '%42' OR key LIKE '~part~:a%' OR key = 'gone'")
+    site.wbclient("forget", "gone")
+    same(sql(site, "SELECT wb.anchor_parts(); SELECT wb.anchor_parts()"), [(b"2",), (b"0",)])
+    ours = forget_trees(site)
+    ours.call("EXISTS", "seen")
+    until("verify names it", lambda: "[seen]" in site.wbclient("verify", check=False))
+    assert "all equal" not in site.wbclient("verify", check=False)
+    assert 'value-incomplete group=0 key="seen"' in site.path(site.leader(), "log").read_text()
+    left = len(content_in_sql(site, "seen")[1])
+    same((len(ours.call("SMEMBERS", "seen")), ours.call("SCARD", "seen"), group_status(site)["lost"]),
+         (left, left, 1))
+    assert left < 5500
+    acknowledge_loss(site, ours, "seen", "order")
+
+
+def sql_shows_only_the_buckets_that_the_head_names(site):
+    ours = site.follower()
+    fill([ours], "list", "list", 0, 5500)
+    site.wbclient("flush")
+    sql(site, "INSERT INTO wb.entry (key, version, type, fields)"
+              " SELECT wb.entry_bucket(fields, 'end'), 1, 'list', '[\"x\"]' FROM wb.entry WHERE key = 'list'")
+    same(content_in_sql(site, "list"), content(ours, "list"))
+    await_sweep(site, ours, "list")
+
+
+def counts_members_and_pages_need_no_tree(site):
+    ours = site.follower()
+    for kind in KINDS:
+        fill([ours], kind, kind, 0, 5500)
+    want = {kind: content(ours, kind) for kind in KINDS}
+    forget_buckets(site)
+    ours = forget_trees(site)
+    before = group_status(site)["entries"]
+    same([ours.call(LENGTH[kind], kind) for kind in KINDS], [5500] * 4)
+    same(ours.pipeline(["HMGET", "hash", name(7), "none", name(7)], ["SISMEMBER", "set", name(7, 200)],
+                       ["ZSCORE", "zset", name(1, 200)]),
+         [[want["hash"][1][name(7)], None, want["hash"][1][name(7)]], 1, b"7919"])
+    assert ours.call("SSCAN", "set", 0, "COUNT", 20)[1]
+    refused(ours.ask("HGET set a"), "WRONGTYPE")
+    assert group_status(site)["entries"] < before + 100
+    same({kind: content(ours, kind) for kind in KINDS}, want)
+    ours.call("DEL", *KINDS)
+
+
+def a_new_leader_serves_the_buckets_that_it_has_during_an_outage(site):
+    ours = site.follower()
+    fill([ours], "hash", "hash", 0, 5500)
+    site.tool("pg-stop")
+    with leader_killed(site):
+        same(ours.pipeline(["HMGET", "hash", *range(50)], "HSET hash new 1"), [[None] * 50, 1])
+    start_database(site)
+    await_sweep(site, ours, "hash")
+
+
+def a_delete_costs_a_row_for_each_bucket_that_exists(site):
+    ours = site.follower()
+    for field in range(10):
+        ours.call("HSET", "documents", field, b"x" * 300000)
+    site.wbclient("flush")
+    before = group_status(site)["rows_flushed"]
+    await_sweep(site, ours, "documents")
+    assert group_status(site)["rows_flushed"] <= before + 12
+
+
+def two_copies_of_one_value_end(site):
+    clients = site.clients()
+    fill(clients[:1], "set", "source", 0, 11000)
+    for n, client in enumerate(clients):
+        client.send("COPY source copy%d" % n)
+    same([client.receive() for client in clients], [1] * 3)
+    same(content(clients[0], "copy2"), content(clients[0], "source"))
+    clients[0].call("DEL", "source", "copy0", "copy1", "copy2")
+
+
+def an_export_does_not_mix_a_value_with_its_successor(site):
+    """The export stops while nobody reads its pipe."""
+    ours = site.follower()
+    fill([ours], "set", "{e}x", 0, 15000)
+    fill([ours], "set", "{e}next", 15000, 21000)
+    want = content(ours, "{e}next")
+    client = [site.build + "/wbclient", "--cluster", site.nodes, "--deadline", "60000"]
+    with subprocess.Popen([*client, "export", "--prefix", "{e}x"], stdout=subprocess.PIPE) as export:
+        exported = export.stdout.read(1)
+        ours.call("RENAME", "{e}next", "{e}x")
+        exported += export.stdout.read()
+    ours.call("DEL", "{e}x")
+    subprocess.run([*client, "import"], input=exported, check=True, capture_output=True)
+    same((export.returncode, content(ours, "{e}x")), (0, want))
+    ours.call("DEL", "{e}x")
+
+
+def a_removal_may_change_more_buckets_than_one_log_entry_takes(site):
+    ours = site.follower()
+    fill([ours], "zset", "recent", 0, 100000)
+    first = ours.call("ZRANGE", "recent", 85000, 85001)
+    same(ours.pipeline("MULTI", "ZREMRANGEBYRANK recent 0 84999", "INCR once", "EXEC")[-1], [85000, 1])
+    same(ours.call("ZRANGE", "recent", 0, 1), first)
+    site.wbclient("flush")
+    same(len(content_in_sql(site, "recent")[1]), 15000)
+    ours.call("DEL", "recent", "once")
+
+
+def each_limit_refuses_the_whole_transaction_or_script(site):
+    ours = site.follower()
+    for kind in "set", "zset":
+        fill([ours], kind, kind, 0, 1000, 0)
+    ours.pipeline(["HSET", "hash", "a" * 100000, "", "f", b"x" * (MIB // 2)], "SET kept 1", "PFADD sketch a",
+                  ["SET", "string", b"x" * MIB], ["SADD", "long", b"x" * (MIB // 2)])
+    script = "redis.pcall(unpack(ARGV)) return redis.call('del', KEYS[1])"
+    for command in (["SUNION", *["set"] * 1001], ["SUNIONSTORE", "a", *["long"] * 65],
+                    ["SINTER", *["set"] * 1002], ["ZUNIONSTORE", "a", 1001, *["zset"] * 1001],
+                    ["SRANDMEMBER", "set", -250001], ["ZRANDMEMBER", "zset", -250001],
+                    ["HMGET", "hash", *["f"] * 65], ["HRANDFIELD", "hash", -1000, "WITHVALUES"],
+                    ["SSCAN", "set", 0, "MATCH", "x" * 4097],
+                    ["HSCAN", "hash", 0, "MATCH", "*" + "a" * 4000 + "b*"],
+                    ["SETRANGE", "a", 16 * MIB, "x"], ["SETBIT", "a", 128 * MIB, 1],
+                    ["BITOP", "OR", "a", *["string"] * 33], ["MGET", *["string"] * 33], ["GET", "k" * 1025],
+                    ["BITFIELD", "a", *["GET", "u1", 0] * 10001], ["SADD", "a", *range(250001)]):
+        assert is_error(ours.pipeline("MULTI", command, "DEL kept", "EXEC")[-1]), command[:3]
+        assert len(command) > 7000 or is_error(ours.ask(["EVAL", script, 1, "kept", *command])), command[:3]
+        same(ours.pipeline("GET kept", "EXISTS a"), [b"1", 0], command[:3])
+    same(ours.pipeline("MULTI", "SETRANGE a 600000000 x", "DEL kept", "EXEC")[-1][1], 1)  # as in Redis
+
+
+def a_client_may_send_a_long_pipeline_before_it_reads(site):
+    """The suite has limits.client_bytes of 96 MiB."""
+    key, value, node = b"k" * 1000, b"v" * 2000, site.followers()[0]
+    ours = site.client(node)
+    ours.call("SET", key, value)
+    same(ours.pipeline(*[["GET", key]] * 30000, "PING")[-2:], [value, "PONG"])
+    try:
+        while True:
+            ours.send(*[["GET", key]] * 1000)
+    except ConnectionError:
+        assert "use shorter pipelines" in site.path(node, "log").read_text()
