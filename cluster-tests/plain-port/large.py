@@ -395,19 +395,28 @@ def start_database(site):
     until("the leader reads the database", lambda: not is_error(client.ask("KEYS none*")))
 
 
-@contextmanager
-def database_restored_afterwards(site, flushed=True):
+def back_up_database(site):
     data = Path(re.search(r"\bpg_dir=(\S+)", Path(site.folder, "cluster.conf").read_text())[1], "data")
     site.wbclient("flush")
     site.tool("pg-stop")
     subprocess.run(["cp", "-a", data, data.with_name("backup")], check=True)
     start_database(site)
-    yield
-    if flushed:
-        site.wbclient("flush")
+    return data
+
+
+def restore_database(site, data):
     site.tool("pg-stop")
     shutil.rmtree(data)
     data.with_name("backup").rename(data)
+
+
+@contextmanager
+def database_restored_afterwards(site, flushed=True):
+    data = back_up_database(site)
+    yield
+    if flushed:
+        site.wbclient("flush")
+    restore_database(site, data)
     log = site.path(site.leader(), "log")
     rewinds = log.read_text().count(" database-back-in-time ")
     site.tool("pg-start")
@@ -427,6 +436,11 @@ def a_restored_database_gets_the_buckets_again(site):
     ours.call("DEL", *KINDS)
 
 
+def rescue(site):
+    return subprocess.call([site.build + "/wbnode", "--config", site.path(1, "conf"), "--rescue",
+                            *(site.setting(node, "data_dir") for node in site.members)])
+
+
 def a_split_and_a_rescue_keep_large_values(site):
     """This test is the last on its cluster."""
     ours = site.follower()
@@ -442,9 +456,7 @@ def a_split_and_a_rescue_keep_large_values(site):
             same(content(ours, key), content(real, key), key)
         for node in site.members:
             site.kill(node)
-        subprocess.run([site.build + "/wbnode", "--config", site.path(1, "conf"), "--rescue",
-                        *(site.setting(node, "data_dir") for node in site.members)], check=True,
-                       stdout=subprocess.DEVNULL)
+        same(rescue(site), 0)
         for key in keys:
             same(content_in_sql(site, key), content(real, key), key)
 

@@ -4,8 +4,9 @@ import json
 import subprocess
 
 from failover import leader_killed
-from large import (INNER, KINDS, LENGTH, MIB, await_sweep, content, content_in_sql,
-                   database_restored_afterwards, fill, name, sql, sql_error, start_database)
+from large import (INNER, KINDS, LENGTH, MIB, await_sweep, back_up_database, content, content_in_sql,
+                   database_restored_afterwards, fill, name, rescue, restore_database, sql, sql_error,
+                   start_database)
 from plain import is_error, refused, same, until
 
 
@@ -58,24 +59,35 @@ def a_restore_writes_trees_again_and_no_two_keys_share_buckets(site):
     acknowledge_loss(site, ours, "{a}old", *want)
 
 
-def without_a_tree_the_value_of_the_backup_stays(site):
+def without_a_tree_the_members_of_the_backup_stay(site):
     ours = site.follower()
     fill([ours], "set", "grown", 0, 3000)
     fill([ours], "set", "intact", 0, 5500)
-    backup = content(ours, "grown")
+    for kind in KINDS:
+        fill([ours], kind, kind, 0, 5500)
+    ours.pipeline("HSET hash n 1", "SADD set a", "ZADD zset 1 a", "RPUSH list a b", "EXPIRE hash 9000")
+    backup = {key: content(ours, key) for key in ("grown", *KINDS)}
     with database_restored_afterwards(site, flushed=False):
         fill([ours], "set", "grown", 3000, 6000)
+        # These keep the count and the size.
+        ours.pipeline("HSET hash n 2", "SREM set a", "SADD set b", "ZADD zset 2 a", "LSET list -2 b",
+                      "LSET list -1 a")
         pass_the_retention(site)
         site.wbclient("flush", "pause")
-        same(ours.pipeline("SADD grown late", "SADD intact late"), [1, 1])
+        ours.pipeline("SADD grown late", "SADD intact late", "PERSIST hash", "RENAME set {set}2",
+                      "ZADD zset 1 later", "LPUSH list later")
         ours = forget_trees(site)
     site.wbclient("flush", "resume")
     site.wbclient("flush")
-    same(content(ours, "grown"), backup)
+    backup["{set}2"] = backup.pop("set")
+    for key, value in backup.items():
+        same((content(ours, key), content_in_sql(site, key)), (value, value), key)
+    same(ours.pipeline("TTL hash", "EXISTS set"), [-1, 0])
     same(len(content_in_sql(site, "intact")[1]), 5501)
     same(sql(site, "SELECT key, reason FROM wb.dropped WHERE fields ? 'late'"), [(b"grown", b"incomplete")])
-    assert "[grown]" in site.wbclient("status", check=False)
-    acknowledge_loss(site, ours, "grown", "intact")
+    same({key.decode() for key, in sql(site, "SELECT key FROM wb.dropped")}, set(backup))
+    assert "has lost members" in site.wbclient("status", check=False)
+    acknowledge_loss(site, ours, "intact", *backup)
 
 
 def sql_cannot_take_buckets_in_silence(site):
@@ -104,6 +116,21 @@ def sql_cannot_take_buckets_in_silence(site):
          (left, left, 1))
     assert left < 5500
     acknowledge_loss(site, ours, "seen", "order")
+
+
+def a_refused_part_is_told_when_its_head_has_left_memory(site):
+    ours = site.follower()
+    fill([ours], "set", "picky", 0, 5500)
+    sql(site, "ALTER TABLE wb.entry ADD CONSTRAINT picky CHECK (NOT fields ? 'bad')")
+    ours.call("SADD", "picky", "bad")
+    refused(ours.ask("WB.WAITFLUSH picky 0"), "QUARANTINED")
+    until("nothing is retained", lambda: group_status(site)["retained"] == 0)
+    site.wbclient("forget", "picky")
+    assert site.wbclient("key-status", "picky", check=False).startswith("quarantined")
+    sql(site, "ALTER TABLE wb.entry DROP CONSTRAINT picky")
+    ours.call("SREM", "picky", "bad")
+    until("nothing is refused", lambda: group_status(site)["quarantined"] == 0)
+    ours.call("DEL", "picky")
 
 
 def sql_shows_only_the_buckets_that_the_head_names(site):
@@ -226,3 +253,42 @@ def a_client_may_send_a_long_pipeline_before_it_reads(site):
             ours.send(*[["GET", key]] * 1000)
     except ConnectionError:
         assert "use shorter pipelines" in site.path(node, "log").read_text()
+
+
+def huge_fields_can_be_written_and_read_with_less_memory(site):
+    """The bucket of the first field is due for a split when the second arrives."""
+    ours, fields = site.follower(), dict.fromkeys((b"f12", b"second", b"third"), b"x" * 11 * MIB)
+    for field in fields.items():
+        same(ours.ask(["HSET", "huge", *field]), 1)
+    until("a warning", lambda: "bytes that one command can read" in site.wbclient("status", check=False))
+    pass_the_retention(site)
+    for node in site.members:
+        site.tool("stop", str(node))
+        site.start(node, "--set", "limits.memory_max=64MiB", "--set", "limits.client_bytes=96MiB")
+        site.await_ready(node)
+    ours = site.follower()
+    refused(ours.ask("HKEYS huge"), "TOOBIG", "memory_max")
+    same(ours.pipeline("HLEN huge", "HSTRLEN huge third"), [3, 11 * MIB])
+    assert content(ours, "huge") == ("hash", fields)
+    ours.call("DEL", "huge")
+
+
+def a_rescue_writes_withheld_values(site):
+    """This test is the last on its cluster."""
+    ours = site.follower()
+    for key in "{r}intact", "{r}behind":
+        fill([ours], "set", key, 0, 5500)
+    _, members = content(ours, "{r}intact")
+    data = back_up_database(site)
+    ours.call("SADD", "{r}behind", "lost")
+    pass_the_retention(site)
+    site.wbclient("flush", "pause")
+    ours.pipeline("SADD {r}intact late", "RENAME {r}intact {r}a", "RENAME {r}behind {r}b")
+    for node in site.members:
+        site.kill(node)
+    restore_database(site, data)
+    site.tool("pg-start")
+    same(rescue(site), 4)
+    same(content_in_sql(site, "{r}a"), ("set", {**members, b"late": b""}))
+    same(content_in_sql(site, "{r}b"), ("set", members))
+    same(sql(site, "SELECT key, reason FROM wb.dropped"), [(b"{r}b", b"incomplete")])

@@ -96,8 +96,9 @@ SUITES = {
         large.a_split_and_a_rescue_keep_large_values]),
     "large_whole": (1, ["flush.retention_s=1", "sole_writer=false", "limits.client_bytes=96MiB"], [
         large_whole.a_restore_writes_trees_again_and_no_two_keys_share_buckets,
-        large_whole.without_a_tree_the_value_of_the_backup_stays,
+        large_whole.without_a_tree_the_members_of_the_backup_stay,
         large_whole.sql_cannot_take_buckets_in_silence,
+        large_whole.a_refused_part_is_told_when_its_head_has_left_memory,
         large_whole.sql_shows_only_the_buckets_that_the_head_names,
         large_whole.counts_members_and_pages_need_no_tree,
         large_whole.a_new_leader_serves_the_buckets_that_it_has_during_an_outage,
@@ -106,7 +107,9 @@ SUITES = {
         large_whole.an_export_does_not_mix_a_value_with_its_successor,
         large_whole.a_removal_may_change_more_buckets_than_one_log_entry_takes,
         large_whole.each_limit_refuses_the_whole_transaction_or_script,
-        large_whole.a_client_may_send_a_long_pipeline_before_it_reads]),
+        large_whole.a_client_may_send_a_long_pipeline_before_it_reads,
+        large_whole.huge_fields_can_be_written_and_read_with_less_memory,
+        large_whole.a_rescue_writes_withheld_values]),
     "large_writes": (1, ["raft.election_timeout_ms=%d" % (500 if TIMED else 2000),
                          "limits.memory_max=512MiB", "raft.snapshot_trailing=64",
                          "sole_writer=false"], [  # a test inserts into wb.entry

@@ -1,7 +1,8 @@
 wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.c admin/upgrade.c
   admin/split.c requests/foreign.c admin/verify.c
   collections/collections.c collections/collection_loads.c collections/corrections.c
-  collections/large_repair.c collections/large_sweep.c collections/large_trees.c
+  collections/large_repair.c collections/large_salvage.c
+  collections/large_sweep.c collections/large_trees.c
   requests/large_read.c requests/large_write.c
   collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
   requests/budget_wait.c requests/watch_wait.c requests/young_id_wait.c

@@ -58,6 +58,7 @@ void group_destroy(struct group *group)
 {
     CHECK(!group->context.leader_ready);
     request_queue_deinit(&group->queue);
+    large_repair_deinit(&group->repair);
     large_trees_deinit(&group->trees);
     evaluator_deinit(&group->evaluator);
     flush_driver_deinit(&group->flush);
@@ -228,10 +229,12 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
 
     budget_wait_turn(&group->evaluator.budget_wait);
     ready_queue_run(&queue->ready, g, evaluate_request, group);
-    if (!g->config.flush_only && !group_requests_are_held(g)) {
-        expiry_turn(&group->expiry);
-        reloads_start(&group->reloads);
-        large_sweep_turn(&group->sweep);
+    if (!group_requests_are_held(g)) {
+        if (!g->config.flush_only) {
+            expiry_turn(&group->expiry);
+            reloads_start(&group->reloads);
+            large_sweep_turn(&group->sweep);
+        }
         large_repair_turn(&group->repair);
     }
     open_entry_propose_when_due(&group->entry);
@@ -460,6 +463,12 @@ void group_set_flusher(struct group *group, void *flusher_data)
 {
     CHECK(!group->context.leader_ready);
     group->context.flush.flusher_data = flusher_data;
+}
+
+void group_set_loader(struct group *group, void *loader_data)
+{
+    CHECK(!group->context.leader_ready);
+    group->context.env.loader_data = loader_data;
 }
 
 const struct flusher_events *group_flusher_events(void)

@@ -73,7 +73,7 @@ struct group_config {
     uint32_t group_count; /* at the cluster's birth */
     uint64_t node_id;
     bool adopt;        /* the node runs with the bare flag --adopt: see flush_session_claim.c */
-    bool flush_only;   /* for a rescue: the leader expires and loads nothing */
+    bool flush_only;   /* for a rescue: no clients, no expiry, and loads only for large_repair.h */
     bool quorum_reads; /* every read waits for a barrier: the lease is not trusted */
     struct flush_settings flush;
     unsigned table_batch_rows; /* rows of mapped tables in one batch; 0: by the time of the last batch */
@@ -205,6 +205,8 @@ void group_on_barrier(struct group *group, uint64_t token);
 /* Set the flusher's data pointer, if the flusher is created after the group. Call this before the leader is
  * ready. */
 void group_set_flusher(struct group *group, void *flusher_data);
+/* Likewise for the loader. */
+void group_set_loader(struct group *group, void *loader_data);
 /* Events for the flusher and for the loader, and the data pointers to pass with them. */
 const struct flusher_events *group_flusher_events(void);
 void *group_flusher_events_data(struct group *group);

@@ -353,7 +353,8 @@ static void note_released(void *group, struct bytes key)
 
 static void apply_incomplete(struct group *group, const Wblog__Incomplete *loss)
 {
-    state_apply_incomplete(&group->context.state, pb_bytes(loss->key), loss->version, loss->detail);
+    state_apply_incomplete(
+        &group->context.state, pb_bytes(loss->key), loss->version, loss->detail, note_released, group);
     note_dropped(group, pb_bytes(loss->key), loss->version != 0);
 }
 

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "flush/pg/load/pg_loader.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 
@@ -20,6 +21,7 @@ struct rescue_flush {
     struct group_host *host;
     struct flush_slots slots;
     struct pg_flusher *flushers[LIMIT_GROUPS]; /* NULL: the group has nothing to flush */
+    struct pg_loader *loaders[LIMIT_GROUPS];   /* likewise; they connect only for withheld large values */
     bool settled[LIMIT_GROUPS];                /* the group has compared its log with the fence */
     uint64_t refused;                          /* keys in quarantine when they were last retried */
     uint64_t progress, progress_ms;            /* a number that changes with any progress, and when it did */
@@ -65,7 +67,7 @@ static void add_group_totals(struct rescue_flush *f, uint32_t i, uint64_t now_ms
     if (!f->settled[i]) {
         t->unsettled++;
     }
-    t->unflushed += info.dirty_entries + info.batches_in_flight;
+    t->unflushed += info.dirty_entries + info.batches_in_flight + state->withheld;
     t->set_aside += state->waiting_entries;
     t->written += info.rows_flushed;
     t->quarantined += info.quarantined;
@@ -176,6 +178,12 @@ static bool rescue_lead_groups(
 {
     config.slots = &f->slots;
     config.servers = &f->host->siblings.servers;
+    const struct pg_loader_config loader = {.dsn = config.dsn,
+        .schema = config.schema,
+        .site = config.site,
+        .node_id = config.node_id,
+        .limits = config.limits,
+        .servers = config.servers};
     for (uint32_t i = 0; i < f->n; i++) {
         struct group *g = f->logs[i]->group;
         if (!rescue_flush_is_needed(f->logs[i], survey)) {
@@ -186,6 +194,8 @@ static bool rescue_lead_groups(
             pg_flusher_create(&f->loop, &config, group_flusher_events(), group_flusher_events_data(g));
         CHECK(f->flushers[i] != NULL); /* only a bad schema name fails, and the survey has accepted it */
         group_set_flusher(g, f->flushers[i]);
+        f->loaders[i] = pg_loader_create(&f->loop, &loader, &group_loader_events, g);
+        group_set_loader(g, f->loaders[i]);
         if (!rescue_log_open_journal(f->logs[i], &survey->groups[i])) {
             return report_journal_error(f, f->logs[i]);
         }
@@ -194,7 +204,7 @@ static bool rescue_lead_groups(
     return true;
 }
 
-static void rescue_on_flusher_closed(void *data)
+static void rescue_on_closed(void *data)
 {
     /* The loop ends when all handles are closed. */
 }
@@ -207,7 +217,8 @@ static void rescue_close_flushers(struct rescue_flush *f)
     group_host_turn(f->host, clock_boot_ms(), 0); /* stops the flush sessions */
     for (uint32_t i = 0; i < f->n; i++) {
         if (f->flushers[i] != NULL) {
-            pg_flusher_close(f->flushers[i], rescue_on_flusher_closed, NULL);
+            pg_flusher_close(f->flushers[i], rescue_on_closed, NULL);
+            pg_loader_close(f->loaders[i], rescue_on_closed, NULL);
         }
     }
     uv_close((uv_handle_t *)&f->timer, NULL);

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "flush/pg/flush/pg_flusher.h"
+#include "flush/pg/load/pg_loader.h"
 #include "node/rescue/rescue_file.h"
 #include "node/state/state_split.h"
 #include "proto/base/alloc.h"
@@ -208,6 +209,7 @@ struct rescue_log *rescue_log_create_empty(const struct group_config *config)
         .lease_valid = rescue_lease_valid,
         .random = rescue_random,
         .leader_report = rescue_leader_report,
+        .loader = &pg_loader_ops,
         .flusher = &pg_flusher_ops};
     log->index = config->group;
     log->group = group_create(config, &env);

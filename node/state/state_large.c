@@ -176,31 +176,46 @@ const struct state_entry *state_large_withheld_head(const struct state *s)
     return NULL;
 }
 
-/* Record the members that the withheld buckets of @id have, as writes of the key of @w. */
-static void record_withheld_buckets(struct state *s, struct dropped_write w, struct large_id id)
+/* Forget the withheld parts of @id, and record their members as writes of the key of @w. */
+static void give_up_parts(
+    struct state *s, struct dropped_write w, struct large_id id, state_forgotten_fn *forgotten, void *data)
 {
     w.detail = NULL;
     list_for_each (link, tmp, &s->quarantine) {
-        const struct state_entry *e = list_entry(link, struct state_quarantine, link)->entry;
-        if (e->has_value && key_is_inner_of(state_entry_key(e), INNER_BUCKET) &&
-            large_id_equal(inner_key_id(state_entry_key(e)), id)) {
+        struct state_entry *e = list_entry(link, struct state_quarantine, link)->entry;
+        const struct bytes key = state_entry_key(e);
+        if (!state_entry_withheld(e) || !key_is_part(key) || !large_id_equal(inner_key_id(key), id)) {
+            continue;
+        }
+        if (e->has_value && key_is_inner_of(key, INNER_BUCKET)) {
             w.type = e->type;
             w.value = state_entry_value(e);
             state_add_record(s, &w, e->version);
         }
+        forgotten(data, key);
+        state_forget_dirty(s, e);
     }
 }
 
-void state_apply_incomplete(struct state *s, struct bytes key, uint64_t version, const char *detail)
+bool state_large_parts_given_up(const struct state_entry *e)
+{
+    return state_entry_withheld(e) && state_entry_quarantine(e)->attempts > 1;
+}
+
+void state_apply_incomplete(struct state *s, struct bytes key, uint64_t version, const char *detail,
+    state_forgotten_fn *forgotten, void *data)
 {
     struct dropped_write w = {.reason = DROP_INCOMPLETE, .detail = detail, .key = key};
     struct state_entry *e = state_find(s, key);
     struct large_head head;
     if (state_entry_withheld(e) && e->version == version) {
-        if (state_entry_is_head(e) && large_head_decode(e->type, state_entry_value(e), &head)) {
-            record_withheld_buckets(s, w, head.id);
+        if (state_entry_quarantine(e)->attempts++ > 1) {
+            state_forget_dirty(s, e);
+            return;
         }
-        state_forget_dirty(s, e);
+        if (state_entry_is_head(e) && large_head_decode(e->type, state_entry_value(e), &head)) {
+            give_up_parts(s, w, head.id, forgotten, data);
+        }
     }
     state_add_record(s, &w, s->applied_index);
     state_count_lost(s, 1, LOSS_INCOMPLETE);
@@ -212,7 +227,7 @@ void state_apply_incomplete(struct state *s, struct bytes key, uint64_t version,
     s->incomplete.index = s->applied_index;
 }
 
-void state_apply_release(struct state *s, void (*forgotten)(void *data, struct bytes key), void *data)
+void state_apply_release(struct state *s, state_forgotten_fn *forgotten, void *data)
 {
     if (state_large_withheld_head(s) != NULL) {
         return;

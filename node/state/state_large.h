@@ -5,7 +5,7 @@
  *
  * **A rewind beyond the retention** may have lost any bucket. So all dirty heads and parts are *withheld*: they
  * wait in quarantine, and are never flushed. The leader writes each value again under a new id if it can get
- * all members (node/group/collections/large_repair.h). Otherwise the value of the backup stays. */
+ * all members (node/group/collections/large_repair.h). Otherwise the members of the backup stay. */
 #ifndef WB_NODE_STATE_LARGE_H
 #define WB_NODE_STATE_LARGE_H
 
@@ -33,11 +33,17 @@ bool state_large_undo(const struct state *s, struct state_entry *e);
 /* No batch may be in flight, and no key that is set aside may wait. */
 void state_large_withhold(struct state *s);
 
+/* Is called with the key of each dirty part that is forgotten. */
+typedef void state_forgotten_fn(void *data, struct bytes key);
+
 /* The value @key lacks members: count and record that. If its head is withheld with @version, also give up
- * its writes. */
-void state_apply_incomplete(struct state *s, struct bytes key, uint64_t version, const char *detail);
-/* Forget the withheld parts, unless a head is still withheld. @forgotten is called with the key of each. */
-void state_apply_release(struct state *s, void (*forgotten)(void *data, struct bytes key), void *data);
+ * its parts. A second such call only gives up the head. */
+void state_apply_incomplete(struct state *s, struct bytes key, uint64_t version, const char *detail,
+    state_forgotten_fn *forgotten, void *data);
+/* Is @e a withheld head whose parts were given up? */
+bool state_large_parts_given_up(const struct state_entry *e);
+/* Forget the withheld parts, unless a head is still withheld. */
+void state_apply_release(struct state *s, state_forgotten_fn *forgotten, void *data);
 /* A head that is withheld, or NULL. */
 const struct state_entry *state_large_withheld_head(const struct state *s);
 

@@ -803,7 +803,8 @@ static void rule_incomplete_values(const struct survey *s, struct problems *out)
         if (p == NULL) {
             p = problem_add(out, PROBLEM_VALUE_INCOMPLETE, s, 0);
             buf_printf(&p->title, "a value above 1 MiB has lost members");
-            buf_printf(&p->text, "Its other members are served. The last such key of each group:");
+            buf_printf(
+                &p->text, "The members that PostgreSQL had are served. The last such key of each group:");
             buf_printf(&p->todo, "Write again what the keys with the reason `incomplete` in wb.dropped lack. "
                                  "Then run `wbclient flush acknowledge-loss`.");
         } else {

@@ -99,8 +99,12 @@ static void describe_key(
     struct admin *ad, const struct state_entry *e, uint64_t stamp_ms, struct bytes key, struct admin_key *out)
 {
     *out = (struct admin_key){.key = key};
-    if (e == NULL || e->maybe_changed) {
-        return; /* an invalidated copy counts as not in memory */
+    const struct state_quarantine *q = state_next_refusal(&ad->context->state, key, NULL);
+    if (e == NULL || e->maybe_changed) { /* an invalidated copy counts as not in memory */
+        e = q != NULL ? q->entry : NULL; /* a refused part stands for its large value */
+    }
+    if (e == NULL) {
+        return;
     }
     bool expired = state_entry_expired(e, stamp_ms);
     out->in_memory = true;
@@ -113,7 +117,6 @@ static void describe_key(
     out->flushed_in = state_entry_flushed(e) == NULL ? 0 : state_entry_flushed(e)->id;
     out->evictable = state_entry_evictable(e);
     describe_dirty(e, stamp_ms, out);
-    const struct state_quarantine *q = state_next_refusal(&ad->context->state, key, NULL);
     if (q != NULL && q->entry != e) {
         describe_dirty(q->entry, stamp_ms, out);
     }

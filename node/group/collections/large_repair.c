@@ -45,11 +45,28 @@ enum status large_repair_propose_loss(
     return group_propose(g, LOG_COMMAND(INCOMPLETE, incomplete, &loss), LOG_ESSENTIAL, &g->hold);
 }
 
+void large_repair_deinit(struct large_repair *p)
+{
+    large_salvage_destroy(p->salvage);
+    p->salvage = NULL;
+}
+
+/* Was the last request submitted for the withheld @head, as it and the database are now? */
+static bool repair_is_for(const struct large_repair *p, const struct state_entry *head)
+{
+    return head->version == p->version && p->rewinds == p->queue->context->state.rewinds &&
+           (p->salvage != NULL) == state_large_parts_given_up(head);
+}
+
 static enum status evaluate_repair(struct group_request *r, struct transaction *t)
 {
+    const struct large_repair *p = list_entry(r, struct large_repair, r);
     const struct key_lookup *k = transaction_lookup(t, r->keys[0]);
-    if (k->pending != NULL || !state_entry_withheld(k->entry)) {
+    if (k->pending != NULL || !state_entry_withheld(k->entry) || !repair_is_for(p, k->entry)) {
         return STATUS_CONDITION_FAILED;
+    }
+    if (p->salvage != NULL) {
+        return large_salvage_evaluate(p->salvage, t, state_entry_expires_at_ms(k->entry));
     }
     /* With an expiry in the past, this is a delete. */
     transaction_put(t, r->keys[0], k->entry->type, value_ref(state_entry_value(k->entry)),
@@ -70,7 +87,12 @@ static void repair_done(struct group_request *r)
 static void submit_repair(struct large_repair *p, const struct state_entry *head)
 {
     p->key = bytes_of(memcpy(p->room, head->key, head->key_len), head->key_len);
+    if (!repair_is_for(p, head)) {
+        large_salvage_destroy(p->salvage);
+        p->salvage = state_large_parts_given_up(head) ? large_salvage_create(p->key, head) : NULL;
+    }
     p->version = head->version;
+    p->rewinds = p->queue->context->state.rewinds;
     p->r = (struct group_request){.op = GROUP_TRANSACTION,
         .own = true,
         .conn_id = GROUP_OWN_CONN_ID - 1,
@@ -78,6 +100,9 @@ static void submit_repair(struct large_repair *p, const struct state_entry *head
         .keys = &p->key,
         .transaction = {.evaluate = evaluate_repair},
         .done = repair_done};
+    if (p->salvage != NULL) {
+        large_salvage_set_keys(p->salvage, &p->r);
+    }
     p->state = REPAIR_WRITING;
     p->written_index = 0;
     request_queue_submit(p->queue, &p->r);
@@ -99,12 +124,15 @@ static void release_when_flushed(struct large_repair *p)
 void large_repair_turn(struct large_repair *p)
 {
     static char detail[] =
-        "a restore beyond the retention has lost members, so the value of the backup stays";
+        "a restore beyond the retention has lost writes, so this value has only members of the backup";
     struct group_context *g = p->queue->context;
     if (p->state == REPAIR_WRITING) {
         return;
     }
     if (g->state.withheld == 0 || !group_serves(g)) {
+        if (p->salvage != NULL) {
+            large_repair_deinit(p);
+        }
         p->state = REPAIR_IDLE;
         p->written_index = 0;
         return;
@@ -114,7 +142,7 @@ void large_repair_turn(struct large_repair *p)
         p->due_ms = g->now_ms + RETRY_MS;
         if (head == NULL) {
             release_when_flushed(p);
-        } else if (p->state != REPAIR_GIVING_UP || head->version != p->version) {
+        } else if (p->state != REPAIR_GIVING_UP || !repair_is_for(p, head)) {
             submit_repair(p, head);
         } else if (overlay_find(&g->overlay, p->key) == NULL) {
             (void)large_repair_propose_loss(g, p->key, p->version, detail);

@@ -34,6 +34,7 @@ struct tree_step {
     bool in_memory;          /* the database is away: the buckets in memory may still be all that there are */
     bool mends;              /* the last step of a value that is not whole */
     uint32_t members_before; /* in the tree, before this step */
+    uint32_t checksum;       /* of the buckets of the finished steps */
     uint32_t first, end;     /* the numbers of its buckets */
     uint32_t last;           /* the number at which the steps end */
     struct value
@@ -123,6 +124,7 @@ static enum status assemble_buckets(struct tree_step *step, struct transaction *
     if (step->mends) {
         head.members = value_count(step->collection->value);
         head.flat_bytes = value_flat_bytes(step->collection->value);
+        head.checksum = step->checksum;
         if (head.members > 0) {
             write_set_put(
                 &t->writes, step->keys[0], large_head_encode(&head), owner.type, owner.expires_at_ms);
@@ -150,7 +152,9 @@ static enum status copy_buckets(struct tree_step *step, struct transaction *t)
 {
     const struct large_head *head = &step->head;
     if (step->end == head->end) {
-        large_write_anchor(t, head, step->keys[0]);
+        struct inner_key room;
+        large_write_anchor(
+            t, head, head->is_old ? step->keys[0] : inner_key_make(INNER_ANCHOR, head->id, 0, &room));
     }
     for (uint32_t number = step->end; number-- > step->first;) {
         if (large_bucket_has_members(head, number, step->collection->value)) {
@@ -271,9 +275,11 @@ static enum status handle_incomplete_tree(struct group_context *g, struct tree_s
         step->last = 1;
         return STATUS_AGAIN;
     }
-    char detail[LIMIT_REFUSAL_BYTES];
-    snprintf(detail, sizeof detail, "PostgreSQL had %u members of this value, and should have had %u",
-        value_count(step->collection->value), step->head.members);
+    char detail[LIMIT_REFUSAL_BYTES] = "PostgreSQL had members of this value in another state than written";
+    if (value_count(step->collection->value) != step->head.members) {
+        snprintf(detail, sizeof detail, "PostgreSQL had %u members of this value, and should have had %u",
+            value_count(step->collection->value), step->head.members);
+    }
     step->mends = g->state.level < LEVEL_WHOLE_VALUES ||
                   large_repair_propose_loss(g, step->keys[0], 0, detail) == STATUS_OK;
     return step->mends ? STATUS_AGAIN : STATUS_UNAVAILABLE;
@@ -294,13 +300,18 @@ static enum status next_tree_step(struct group_context *g, struct tree_step *ste
     collection_replace(&g->collections, c, value_ref(step->repaired != NULL ? step->repaired : c->value));
     value_unref(step->repaired);
     step->repaired = NULL;
+    const bool has_checksum = !step->copies && !step->head.is_old;
+    if (has_checksum) {
+        step->checksum += large_buckets_checksum(&step->head, step->first, step->end, c->value);
+    }
     if (step->first > step->last) {
         const bool is_hopeless = step->in_memory && value_count(c->value) == step->members_before &&
                                  step->head.members >= step->head.end - step->head.first;
         return is_hopeless ? STATUS_DATABASE_DOWN : STATUS_AGAIN;
     }
-    return step->mends || large_head_has_tree(&step->head, c->value) ? STATUS_OK
-                                                                     : handle_incomplete_tree(g, step);
+    const bool is_whole = large_head_has_tree(&step->head, c->value) &&
+                          (!has_checksum || step->checksum == step->head.checksum);
+    return step->mends || is_whole ? STATUS_OK : handle_incomplete_tree(g, step);
 }
 
 static void touch_tree(struct group_context *g, struct large_id id)

@@ -268,8 +268,8 @@ static bool load_batch_fits_state(
     if (batch->rewinds != g->state.rewinds) {
         return false;
     }
-    return !g->leader_ready || batch->map == NULL || batch->map->sum_bits == 0 || last_batch <= g->state.last_batch ||
-           state_batch_find(&g->state, last_batch) != NULL;
+    return !g->leader_ready || batch->map == NULL || batch->map->sum_bits == 0 ||
+           last_batch <= g->state.last_batch || state_batch_find(&g->state, last_batch) != NULL;
 }
 
 /* ---- Events of the loader ---- */

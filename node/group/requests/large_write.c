@@ -136,8 +136,9 @@ struct large_write {
     struct value *tree;     /* a reference; NULL: the members stay as they are */
     struct large_head base; /* what is stored; `serial` is 0 if nothing is */
     const struct value *base_tree;
-    bool on_copy;  /* `base` is a copy, which no head has named yet */
-    bool anchored; /* the anchor is known to be that of `base` in `key` */
+    uint32_t last_changed; /* 1 + the number of the bucket that write_bucket_of_key has had last */
+    bool on_copy;          /* `base` is a copy, which no head has named yet */
+    bool anchored;         /* the anchor is known to be that of `base` in `key` */
 };
 
 /* Give w->head, which is no list's, as many buckets as w->tree should have, but from @least to @most. */
@@ -184,6 +185,7 @@ static void begin_new_value(struct large_write *w, uint32_t buckets_max)
         CHECK(large_head_span_list(&w->head, w->tree));
     }
     describe_tree(w);
+    w->head.checksum = large_buckets_checksum(&w->head, w->head.first, w->head.end, w->tree);
 }
 
 /* Write those of the buckets from @first to @end that have members in w->tree. */
@@ -207,6 +209,12 @@ static void write_bucket_of_key(void *data, double key)
 {
     struct large_write *w = data;
     const uint32_t number = large_bucket_of(&w->head, key);
+    if (w->last_changed == number + 1) {
+        return;
+    }
+    w->last_changed = number + 1;
+    w->head.checksum += large_buckets_checksum(&w->head, number, number + 1, w->tree) -
+                        large_buckets_checksum(&w->head, number, number + 1, w->base_tree);
     large_write_bucket(
         w->t, &w->head, number, w->tree, w->on_copy || number < w->base.first || number >= w->base.end);
 }
@@ -222,12 +230,71 @@ static void write_splits(struct large_write *w)
     write_new_buckets(w, w->base.end > w->head.first ? w->base.end : w->head.first, w->head.end);
 }
 
+struct change_count {
+    const struct large_head *head;
+    const struct value *tree;
+    uint32_t last, n;
+    uint64_t bytes;
+};
+
+static void count_bucket_of_key(void *data, double key)
+{
+    struct change_count *count = data;
+    const uint32_t number = large_bucket_of(count->head, key);
+    if (number != count->last) {
+        count->n++;
+        count->bytes += large_bucket_bytes(count->head, number, count->tree);
+    }
+    count->last = number;
+}
+
+/* The buckets of @head in which w->tree differs from its @stored tree. */
+static struct change_count count_changes(
+    const struct large_write *w, const struct large_head *head, const struct value *stored)
+{
+    struct change_count count = {.head = head, .tree = w->tree};
+    tree_compare(&value_trees(stored)->by_hash, &value_trees(w->tree)->by_hash, count_bucket_of_key, &count);
+    return count;
+}
+
+/* Do those buckets fit into one log entry? */
+static bool changes_are_few(
+    const struct large_write *w, const struct large_head *head, const struct value *stored)
+{
+    const uint32_t most = w->t->context->collections.line_bytes / LINE_BYTES_PER_CHANGE;
+    if (head->end - head->first <= most && value_flat_bytes(w->tree) <= LIMIT_LARGE_VALUE_BYTES) {
+        return true;
+    }
+    const struct change_count count = count_changes(w, head, stored);
+    return count.n <= most && count.bytes <= LIMIT_LARGE_VALUE_BYTES;
+}
+
+/* A split rewrites members that have not changed. Leave those to later writes that the entry has no room for. */
+static void choose_splits(struct large_write *w)
+{
+    choose_buckets(w, w->base.first, w->base.first + SPLITS_MAX);
+    if (w->head.first == w->base.first) {
+        return;
+    }
+    uint64_t bytes = transaction_written_bytes(w->t) + count_changes(w, &w->base, w->base_tree).bytes;
+    for (uint32_t number = w->base.first; number < w->head.first && number < w->base.end; number++) {
+        bytes += large_bucket_bytes(&w->base, number, w->tree);
+        if (bytes > LIMIT_LARGE_VALUE_BYTES) {
+            choose_buckets(w, number, number);
+        }
+    }
+}
+
 static void write_changed_buckets(struct large_write *w)
 {
     CHECK(large_head_has_tree(&w->base, w->base_tree) && "a write builds on a whole value");
     w->head = w->base;
+    if (w->base.is_old && w->t->context->state.level >= LEVEL_WHOLE_VALUES) {
+        transaction_add_work(w->t, w->base.flat_bytes);
+        w->head.checksum = large_buckets_checksum(&w->base, w->base.first, w->base.end, w->base_tree);
+    }
     if (w->head.type != VALUE_LIST) {
-        choose_buckets(w, w->base.first, w->base.first + SPLITS_MAX);
+        choose_splits(w);
     } else if (!large_head_span_list(&w->head, w->tree)) {
         write_all_buckets(w);
         return;
@@ -237,32 +304,6 @@ static void write_changed_buckets(struct large_write *w)
     if (w->head.type != VALUE_LIST) {
         write_splits(w);
     }
-}
-
-struct change_count {
-    const struct large_head *head;
-    uint32_t last, n;
-};
-
-static void count_bucket_of_key(void *data, double key)
-{
-    struct change_count *count = data;
-    const uint32_t number = large_bucket_of(count->head, key);
-    count->n += number != count->last;
-    count->last = number;
-}
-
-/* Does w->tree differ in few enough buckets from the @stored tree of @head? */
-static bool changes_are_few(
-    const struct large_write *w, const struct large_head *head, const struct value *stored)
-{
-    const uint32_t most = w->t->context->collections.line_bytes / LINE_BYTES_PER_CHANGE;
-    struct change_count count = {.head = head};
-    if (head->end - head->first > most) {
-        tree_compare(
-            &value_trees(stored)->by_hash, &value_trees(w->tree)->by_hash, count_bucket_of_key, &count);
-    }
-    return count.n <= most;
 }
 
 /* The copy for w->key that this request has begun. Else one that may serve as well, as after a timeout. */

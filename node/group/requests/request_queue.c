@@ -195,7 +195,7 @@ static void request_fail_not_flushed(struct group_request *r)
 bool request_wait_for_lease(struct group_request *r)
 {
     struct request_queue *q = r->progress.queue;
-    if (r->progress.lease_proved || group_lease_proves_reads(q->context)) {
+    if (r->progress.lease_proved || group_lease_proves_reads(q->context) || q->context->config.flush_only) {
         return false;
     }
     request_move(r, REQUEST_WAIT_LEASE, &q->barrier.next);

@@ -34,7 +34,7 @@ static void bulk_done(struct group_request *r)
     b->done = true;
 }
 
-static void submit_bulk(struct fixture *f, struct bulk *b, uint32_t n, size_t bytes)
+static void submit_bulk(struct fixture *f, struct bulk *b, uint32_t n, size_t bytes, uint32_t patience_ms)
 {
     static uint8_t names[KEYS_MAX][KEY_BYTES];
     static struct bytes keys[KEYS_MAX];
@@ -46,6 +46,8 @@ static void submit_bulk(struct fixture *f, struct bulk *b, uint32_t n, size_t by
     }
     *b = (struct bulk){.bytes = bytes,
         .r = {.op = GROUP_TRANSACTION,
+            .patience_ms = patience_ms,
+            .deadline_ms = patience_ms != 0 ? f->group->context.now_ms + patience_ms : 0,
             .n = n,
             .keys = keys,
             .transaction = {.blind = blind, .evaluate = write_all_keys},
@@ -58,7 +60,7 @@ static void submit_bulk(struct fixture *f, struct bulk *b, uint32_t n, size_t by
 static void assert_bulk(struct fixture *f, uint32_t n, size_t bytes, const char *refusal)
 {
     struct bulk b;
-    submit_bulk(f, &b, n, bytes);
+    submit_bulk(f, &b, n, bytes, 0);
     assert_int_equal(b.done, refusal != NULL);
     fixture_commit(f, UINT32_MAX);
     assert_true(b.done);
@@ -125,14 +127,46 @@ GROUP_TEST(large_entries_are_far_apart_and_only_one_is_in_flight)
     struct bulk first, second;
     prepare_group(f, LEVEL_LARGE_WRITES);
     uint64_t before = f->last_index;
-    submit_bulk(f, &first, 1, 16 * MIB);
-    submit_bulk(f, &second, 3, 5 * MIB);
+    submit_bulk(f, &first, 1, 16 * MIB, 0);
+    submit_bulk(f, &second, 3, 5 * MIB, 0);
     struct ask small;
     ask_set(f, &small, "k", "v", 2);
     fixture_turn(f);
     assert_int_equal(f->last_index, before + 16);
     fixture_commit(f, UINT32_MAX);
     assert_true(first.done && second.done && small.done);
+}
+
+GROUP_TEST(large_writes_wait_for_the_flush_beyond_a_quarter_of_the_budget)
+{
+    struct bulk writes[3];
+    prepare_group(f, LEVEL_LARGE_WRITES);
+    f->group->context.config.dirty_bytes_max = 20 * MIB;
+    for (unsigned i = 0; i < 3; i++) {
+        submit_bulk(f, &writes[i], 1, 2 * MIB, 60000);
+        fixture_commit(f, UINT32_MAX);
+        assert_int_equal(writes[i].done, i < 2);
+    }
+    for (const struct state *s = group_state(f->group); !writes[2].done; fixture_commit(f, UINT32_MAX)) {
+        fixture_pass(f, 100);
+        fixture_commit(f, UINT32_MAX);
+        assert_true(s->newest_batch > s->last_batch);
+        db_committed(f, s->newest_batch);
+    }
+    assert_int_equal(writes[2].r.status, STATUS_OK);
+}
+
+GROUP_TEST(a_load_from_before_a_rewind_is_repeated)
+{
+    struct ask get;
+    ask_get(f, &get, "head", 1);
+    fixture_turn(f);
+    f->group->context.state.rewinds++;
+    loader_answer(f, "head", "lost", 0);
+    fixture_pass(f, 100);
+    assert_false(get.done);
+    loader_answer(f, "head", "restored", 0);
+    assert_got(&get, "restored");
 }
 
 static unsigned announcements;

@@ -3,6 +3,7 @@
  * an inner key, and then the owner. */
 #include "node/state/values/large_value.h"
 
+#include <endian.h>
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -42,10 +43,11 @@ bool large_head_decode(uint8_t type, const struct value *value, struct large_hea
 {
     CHECK(value_type_is_large(type));
     const struct bytes fields = value_bytes(value);
-    uint64_t first, end, members;
+    uint64_t first, end, members, checksum = 0;
     out->type = value_type_seen(type);
     out->is_old = !head_read_id(fields, "~id", &out->id);
     if ((out->is_old && !head_read_id(fields, "id", &out->id)) ||
+        (!out->is_old && !head_read_number(fields, "~checksum", UINT32_MAX, &checksum)) ||
         !head_read_number(fields, head_name(out, "~serial"), INT64_MAX, &out->serial) ||
         !head_read_number(fields, head_name(out, "~first"), LARGE_BUCKETS_MAX, &first) ||
         !head_read_number(fields, head_name(out, "~end"), LARGE_BUCKETS_MAX, &end) ||
@@ -56,6 +58,7 @@ bool large_head_decode(uint8_t type, const struct value *value, struct large_hea
     out->first = (uint32_t)first;
     out->end = (uint32_t)end;
     out->members = (uint32_t)members;
+    out->checksum = (uint32_t)checksum;
     return out->serial != 0 && first < end && (type == VALUE_LARGE_LIST || end == 2 * first);
 }
 
@@ -84,7 +87,7 @@ static void head_add_number(struct buf *out, const char *name, uint64_t number)
 
 struct value *large_head_encode(const struct large_head *head)
 {
-    enum { HEAD_FIELDS = 6 };
+    enum { OLD_HEAD_FIELDS = 6 };
     struct buf out = {0};
     fields_begin(&out);
     fields_add(&out, bytes_from_text(head_name(head, "~id")), bytes_of(head->id.data, sizeof head->id.data));
@@ -93,7 +96,10 @@ struct value *large_head_encode(const struct large_head *head)
     head_add_number(&out, head_name(head, "~end"), head->end);
     head_add_number(&out, head_name(head, "~members"), head->members);
     head_add_number(&out, head_name(head, "~bytes"), head->flat_bytes);
-    fields_end(&out, HEAD_FIELDS);
+    if (!head->is_old) {
+        head_add_number(&out, "~checksum", head->checksum);
+    }
+    fields_end(&out, OLD_HEAD_FIELDS + !head->is_old);
     CHECK(!out.failed);
     struct value *value = value_create(buf_bytes(&out));
     buf_deinit(&out);
@@ -171,6 +177,48 @@ void large_bucket_add_to(
             value_trees_add(value_trees(tree), head->type, field, bytes_of(bucket->data + at, end - at));
         }
     }
+}
+
+/* Put @cursor before the members of the bucket @number, and return the key at which they end. */
+static double seek_bucket(
+    const struct large_head *head, uint32_t number, const struct value *tree, struct tree_cursor *cursor)
+{
+    const struct tree *by_hash = &value_trees(tree)->by_hash;
+    tree_seek(
+        by_hash, tree_rank(by_hash, (struct tree_bound){.key = large_bucket_start(head, number)}), cursor);
+    return large_bucket_end(head, number);
+}
+
+/* A member is hashed with its score, or with its place in a list. So a split leaves the sum as it is. */
+uint32_t large_buckets_checksum(
+    const struct large_head *head, uint32_t first, uint32_t end, const struct value *tree)
+{
+    uint32_t sum = 0;
+    for (uint32_t number = first; number < end; number++) {
+        struct tree_cursor cursor;
+        const double end_key = seek_bucket(head, number, tree, &cursor);
+        uint64_t seed = (uint64_t)number << 32;
+        for (struct tree_item item; tree_next(&cursor, &item) && item.key < end_key; seed++) {
+            if (head->type != VALUE_LIST) {
+                const double score = item.extra != 0 ? item.extra : 0; /* not -0 */
+                memcpy(&seed, &score, sizeof seed);
+            }
+            const uint64_t both[] = {htole64(bytes_hash(item.name, 0)), htole64(seed)};
+            sum += (uint32_t)bytes_hash(bytes_of(both, sizeof both), 0);
+        }
+    }
+    return sum;
+}
+
+uint64_t large_bucket_bytes(const struct large_head *head, uint32_t number, const struct value *tree)
+{
+    uint64_t bytes = 0;
+    struct tree_cursor cursor;
+    const double end_key = seek_bucket(head, number, tree, &cursor);
+    for (struct tree_item item; tree_next(&cursor, &item) && item.key < end_key;) {
+        bytes += item.name.len;
+    }
+    return bytes;
 }
 
 struct value *large_bucket_create(const struct large_head *head, uint32_t number, const struct value *tree)

@@ -14,8 +14,8 @@
  * A split deletes the old bucket instead of rewriting it, and buckets are never merged.
  *
  * The invariant: a value is *whole*. One head has its id, and the buckets that this head names have exactly
- * its count of members and bytes. In the database, a cut batch may leave the count behind for a moment, but
- * takes away no member that still exists (state_large.h). Pure. */
+ * its count of members, its bytes and its checksum. In the database, a cut batch may leave these behind for a
+ * moment, but takes away no member that still exists (state_large.h). Pure. */
 #ifndef WB_NODE_LARGE_VALUE_H
 #define WB_NODE_LARGE_VALUE_H
 
@@ -31,7 +31,8 @@ struct large_head {
     uint32_t first, end; /* the numbers of its buckets */
     uint32_t members;
     uint64_t flat_bytes;
-    bool is_old; /* it has the form of level 6, where a value could be left incomplete */
+    uint32_t checksum; /* see large_buckets_checksum; not stored if `is_old` */
+    bool is_old;       /* it has the form of level 6, where a value could be left incomplete */
 };
 
 /* Decode @value, whose @type is that of a head. False: the cache cannot have written it. */
@@ -56,10 +57,17 @@ void large_bucket_add_to(
     const struct large_head *head, uint32_t number, const struct value *bucket, struct value *tree);
 /* Does @tree have a member in the bucket @number? */
 bool large_bucket_has_members(const struct large_head *head, uint32_t number, const struct value *tree);
+/* The sum of a hash of each member that @tree has in the buckets from @first to @end. Heads store it, so the
+ * function must never change. */
+uint32_t large_buckets_checksum(
+    const struct large_head *head, uint32_t first, uint32_t end, const struct value *tree);
+/* About the length of what large_bucket_create would return. */
+uint64_t large_bucket_bytes(const struct large_head *head, uint32_t number, const struct value *tree);
 /* Create the bucket @number from the members of @tree. NULL: it has none. */
 struct value *large_bucket_create(const struct large_head *head, uint32_t number, const struct value *tree);
 
-/* The buckets from `first` to `end` may exist, and the key `owner` may have their head. */
+/* The buckets from `first` to `end` may exist, and the key `owner` may have their head. The anchor of a copy
+ * that has no head yet names itself. */
 struct large_anchor {
     uint32_t first, end;
     struct bytes owner;
