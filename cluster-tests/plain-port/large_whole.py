@@ -4,9 +4,9 @@ import json
 import subprocess
 
 from failover import leader_killed
-from large import (INNER, KINDS, LENGTH, MIB, await_sweep, back_up_database, content, content_in_sql,
-                   database_restored_afterwards, fill, name, rescue, restore_database, sql, sql_error,
-                   start_database)
+from large import (INNER, KINDS, LENGTH, MIB, await_sweep, await_sweep_of_another, back_up_database, content,
+                   content_in_sql, database_restored_afterwards, fill, name, rescue, restore_database, sql,
+                   sql_error, start_database)
 from plain import is_error, refused, same, until
 
 
@@ -43,20 +43,23 @@ def a_restore_writes_trees_again_and_no_two_keys_share_buckets(site):
     fill([ours], "set", "grown", 0, 3000)
     fill([ours], "list", "idle", 0, 5500)
     fill([ours], "hash", "{a}old", 0, 5500)
+    fill([ours], "hash", "covered", 0, 5500)
     old = content(ours, "{a}old")
     with database_restored_afterwards(site):
         fill([ours], "set", "grown", 3000, 12000)
         fill([ours], "list", "idle", 5500, 6000)
         ours.call("RENAME", "{a}old", "{a}new")
+        ours.call("SET", "covered", "this clean copy outlasts the restore")
         pass_the_retention(site)
         same(ours.pipeline("SADD grown late", "HSET {a}new late 1"), [1, 1])
         want = {key: content(ours, key) for key in ("grown", "idle", "{a}new")}
     site.wbclient("flush")
-    for key, value in {**want, "{a}old": old}.items():
+    await_sweep_of_another(site, ours)
+    for key, value in {**want, "{a}old": old, "covered": old}.items():
         same(content_in_sql(site, key), value, key)
-    same(sql(site, "SELECT count(DISTINCT fields -> '~id') FROM wb.entry"), [(b"4",)])
+    same(sql(site, "SELECT count(DISTINCT fields -> '~id') FROM wb.entry"), [(b"5",)])
     site.wbclient("forget", "{a}old")
-    acknowledge_loss(site, ours, "{a}old", *want)
+    acknowledge_loss(site, ours, "{a}old", "covered", *want)
 
 
 def without_a_tree_the_members_of_the_backup_stay(site):

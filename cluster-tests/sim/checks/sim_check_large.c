@@ -274,6 +274,10 @@ static void note_flush_command(struct sim_large *l, const struct sim_replica *s,
     const struct state *state = group_state(s->group);
     if (entry->command_case == WBLOG__ENTRY__COMMAND_FLUSH_BEGIN) {
         sim_whole_note_batch(l, s->index, state);
+    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_SET_ASIDE) {
+        for (struct whole_batch *b = l->whole.batches; b < l->whole.batches + WHOLE_BATCHES; b++) {
+            b->has_refusals = b->has_refusals || (b->group == s->index && b->id > state->last_batch);
+        }
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND) {
         l->sim->result->values_withheld += state->withheld > 0;
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_INCOMPLETE) {

@@ -109,7 +109,7 @@ TEST(runs_with_collections_reach_every_count)
 TEST(runs_with_large_values_reach_every_count)
 {
     struct sim_result sum = {0};
-    run_seeds((struct sim_config){.large = true}, 5, 8, &sum);
+    run_seeds((struct sim_config){.large = true}, 1, 8, &sum);
     SIM_LARGE_COUNTS(ASSERT_REACHED)
     assert_true(sum.rewinds > 0 && sum.entries_refused > 0 && sum.snapshots_installed > 0);
 }

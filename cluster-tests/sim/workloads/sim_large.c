@@ -97,7 +97,7 @@ static void disturb_large_values(struct sim_large *l)
         group_evict_collections(s->group, sim_random(clock, 1 + s->group->context.collections.bytes));
     }
     if (l->cuts) {
-        s->group->context.flush.limits.cut = true;
+        s->group->context.flush.limits.cut = !sim->fault_free; /* cut batches are too small to keep up */
     }
     if (sim_chance(clock, l->sweep_permille)) {
         s->group->sweep.due_ms = 1; /* few leaders last through the pause between two passes */

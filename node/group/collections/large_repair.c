@@ -101,7 +101,7 @@ static void submit_repair(struct large_repair *p, const struct state_entry *head
         .transaction = {.evaluate = evaluate_repair},
         .done = repair_done};
     if (p->salvage != NULL) {
-        large_salvage_set_keys(p->salvage, &p->r);
+        large_salvage_prepare(p->salvage, p->queue->context, &p->r);
     }
     p->state = REPAIR_WRITING;
     p->written_index = 0;

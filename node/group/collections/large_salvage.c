@@ -10,11 +10,10 @@ enum { STEP_BUCKETS = 512 };
 struct large_salvage {
     struct large_head head;
     struct value *tree;
-    uint32_t next,
-        end;          /* the numbers of the buckets that are not read yet; `end` is 0 before the anchor is */
-    uint32_t n_parts; /* of this step */
-    struct bytes keys[1 + STEP_BUCKETS];
-    struct inner_key rooms[STEP_BUCKETS];
+    bool has_anchor;
+    uint32_t first, end;  /* the numbers of the buckets that are not read yet */
+    struct bytes keys[2]; /* the head's, and that of the part for which this step waits */
+    struct inner_key room;
 };
 
 struct large_salvage *large_salvage_create(struct bytes key, const struct state_entry *head)
@@ -24,7 +23,7 @@ struct large_salvage *large_salvage_create(struct bytes key, const struct state_
     if (large_head_decode(head->type, state_entry_value(head), &s->head)) {
         s->tree = value_create_empty_tree(s->head.type);
     } else {
-        s->next = s->end = 1;
+        s->has_anchor = true;
     }
     return s;
 }
@@ -37,16 +36,18 @@ void large_salvage_destroy(struct large_salvage *s)
     }
 }
 
-void large_salvage_set_keys(struct large_salvage *s, struct group_request *r)
+static uint32_t first_bucket_of_step(const struct large_salvage *s)
 {
-    const uint32_t left = s->end != 0 ? s->end - s->next : 1;
-    s->n_parts = left < STEP_BUCKETS ? left : STEP_BUCKETS;
-    for (uint32_t i = 0; i < s->n_parts; i++) {
-        s->keys[1 + i] =
-            inner_key_make(s->end != 0 ? INNER_BUCKET : INNER_ANCHOR, s->head.id, s->next + i, &s->rooms[i]);
-    }
+    return s->end - s->first > STEP_BUCKETS ? s->end - STEP_BUCKETS : s->first;
+}
+
+void large_salvage_prepare(struct large_salvage *s, struct group_context *g, struct group_request *r)
+{
+    s->keys[1] = s->has_anchor ? inner_key_make(INNER_BUCKET, s->head.id, s->end - 1, &s->room)
+                               : inner_key_make(INNER_ANCHOR, s->head.id, 0, &s->room);
+    large_load_buckets(g, s->head.id, first_bucket_of_step(s), s->end);
     r->keys = s->keys;
-    r->n = 1 + s->n_parts;
+    r->n = s->has_anchor && s->first == s->end ? 1 : 2;
 }
 
 static enum status salvage_anchor(struct large_salvage *s, struct transaction *t)
@@ -58,36 +59,35 @@ static enum status salvage_anchor(struct large_salvage *s, struct transaction *t
         key_is_part(anchor.owner)) {
         return STATUS_CORRUPT;
     }
-    s->next = anchor.first > 0 || s->head.type == VALUE_LIST ? anchor.first : 1;
+    s->has_anchor = true;
+    s->first = anchor.first > 0 || s->head.type == VALUE_LIST ? anchor.first : 1;
     s->end = anchor.end;
     return STATUS_OK;
 }
 
-static void salvage_bucket(struct large_salvage *s, struct transaction *t, struct bytes key)
+static void salvage_buckets(struct large_salvage *s, struct transaction *t)
 {
-    const uint32_t number = inner_key_number(key);
-    const struct large_head has_bucket = {.type = s->head.type, .first = number, .end = 2 * number};
-    struct transaction_value bucket;
-    transaction_get(t, key, &bucket);
-    if (bucket.value != NULL && bucket.type == s->head.type) {
-        transaction_add_work(t, (uint64_t)value_count(bucket.value) * LARGE_CONVERSION_WORK_BYTES);
-        large_bucket_add_to(&has_bucket, number, bucket.value, s->tree);
+    const uint32_t first = first_bucket_of_step(s);
+    for (const struct value *bucket; s->end > first && large_read_bucket(t, &s->head, s->end - 1, &bucket);) {
+        s->end--;
+        if (bucket != NULL) {
+            const struct large_head has_bucket = {.type = s->head.type, .first = s->end, .end = 2 * s->end};
+            large_bucket_add_to(&has_bucket, s->end, bucket, s->tree);
+        }
     }
-    s->next = number + 1;
 }
 
 enum status large_salvage_evaluate(struct large_salvage *s, struct transaction *t, uint64_t expires_at_ms)
 {
-    if (s->n_parts == 0 && value_count(s->tree) == 0) {
-        return STATUS_CORRUPT;
-    }
-    if (s->n_parts == 0) {
-        transaction_put(t, s->keys[0], s->head.type, value_ref(s->tree), expires_at_ms);
-    } else if (key_is_inner_of(s->keys[1], INNER_ANCHOR)) {
+    if (!s->has_anchor) {
         return salvage_anchor(s, t);
     }
-    for (uint32_t i = 0; i < s->n_parts; i++) {
-        salvage_bucket(s, t, s->keys[1 + i]);
+    if (s->first < s->end) {
+        salvage_buckets(s, t);
+    } else if (value_count(s->tree) > 0) {
+        transaction_put(t, s->keys[0], s->head.type, value_ref(s->tree), expires_at_ms);
+    } else {
+        return STATUS_CORRUPT;
     }
     return STATUS_OK;
 }

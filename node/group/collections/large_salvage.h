@@ -14,7 +14,7 @@ struct large_salvage *large_salvage_create(struct bytes key, const struct state_
 /* @s may be NULL. */
 void large_salvage_destroy(struct large_salvage *s);
 /* Give @r the keys of the next step. The first is the head's. */
-void large_salvage_set_keys(struct large_salvage *s, struct group_request *r);
+void large_salvage_prepare(struct large_salvage *s, struct group_context *g, struct group_request *r);
 /* May be repeated within a step. CORRUPT: the database has no such value. */
 enum status large_salvage_evaluate(struct large_salvage *s, struct transaction *t, uint64_t expires_at_ms);
 

@@ -35,6 +35,13 @@ static bool head_may_return(const struct state *s, struct bytes owner)
     return e != NULL && (state_entry_quarantine(e) != NULL || (e->mapped && state_entry_is_head(e)));
 }
 
+static bool may_be_head_of(uint8_t type, const struct value *value, struct large_id id)
+{
+    struct large_head head;
+    return value_type_is_large(type) &&
+           (!large_head_decode(type, value, &head) || large_id_equal(head.id, id));
+}
+
 /* Is it certain that the key @owner has no head of @id? */
 static bool head_is_gone(struct transaction *t, struct bytes owner, struct large_id id)
 {
@@ -44,10 +51,8 @@ static bool head_is_gone(struct transaction *t, struct bytes owner, struct large
         return false;
     }
     struct transaction_value now;
-    struct large_head head;
     transaction_get(t, owner, &now);
-    return !value_type_is_large(now.type) ||
-           (large_head_decode(now.type, now.value, &head) && !large_id_equal(head.id, id));
+    return !may_be_head_of(now.type, now.value, id);
 }
 
 static enum status evaluate_sweep_step(struct group_request *r, struct transaction *t)
@@ -72,6 +77,12 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
         s->dead |= UINT64_C(1) << s->at;
         return STATUS_OK;
     }
+    if (s->owner_state != OWNER_HAS_NO_HEAD) {
+        s->owner = bytes_of(memcpy(s->room, anchor.owner.data, anchor.owner.len), anchor.owner.len);
+        s->owner_state = OWNER_KNOWN;
+        s->has_more = true;
+        return STATUS_OK;
+    }
     for (uint32_t i = 0; i < s->n_buckets; i++) {
         large_write_inner(t, INNER_BUCKET, id, s->buckets[i], VALUE_STRING, NULL);
     }
@@ -85,6 +96,7 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
 static void go_to_next_anchor(struct large_sweep *s)
 {
     s->next_bucket = 0;
+    s->owner_state = OWNER_UNKNOWN;
     if (!s->second_walk && ++s->at == s->n) {
         s->second_walk = true;
         s->awaited_index = s->context->state.applied_index;
@@ -207,6 +219,34 @@ static void take_listed_buckets(struct large_sweep *s, const struct load_result 
     submit_sweep_step(s);
 }
 
+static void take_row_of_owner(struct large_sweep *s, const struct load_row *row)
+{
+    s->state = SWEEP_BETWEEN_STEPS;
+    s->owner_state = OWNER_HAS_NO_HEAD;
+    if (row == NULL || !value_type_is_large(row->type) ||
+        (row->expires_at_ms != 0 && row->expires_at_ms <= s->context->state.stamp_ms)) {
+        return;
+    }
+    struct value *value = value_create(row->value);
+    if (may_be_head_of(row->type, value, inner_key_id(s->key))) {
+        go_to_next_anchor(s);
+    }
+    value_unref(value);
+}
+
+static void continue_second_walk(struct large_sweep *s)
+{
+    if (s->owner_state == OWNER_UNKNOWN) {
+        submit_sweep_step(s);
+    } else if (s->owner_state == OWNER_KNOWN) {
+        s->state = SWEEP_LISTING;
+        s->last_batch = s->context->state.last_batch;
+        database_load_keys(s->context, SWEEP_TOKEN, NULL, &s->owner, 1);
+    } else {
+        list_buckets(s);
+    }
+}
+
 static void end_pass(struct large_sweep *s, bool complete)
 {
     if (complete && s->found == 0 && s->flushed_index >= s->needed_index) {
@@ -222,6 +262,10 @@ void large_sweep_on_listed(struct large_sweep *s, const struct load_result *resu
     if (result == NULL || result->in_recovery || !result->fence_found || result->last_batch < s->last_batch ||
         !group_serves(s->context)) {
         end_pass(s, false);
+        return;
+    }
+    if (s->second_walk && s->owner_state == OWNER_KNOWN) {
+        take_row_of_owner(s, result->n > 0 ? result->rows : NULL);
         return;
     }
     if (s->second_walk) {
@@ -265,6 +309,6 @@ void large_sweep_turn(struct large_sweep *s)
     } else if (!s->second_walk) {
         submit_sweep_step(s);
     } else if (state_flushed_index(&g->state) >= s->awaited_index) {
-        list_buckets(s);
+        continue_second_walk(s);
     }
 }

@@ -3,9 +3,9 @@
  *
  * A pass lists the group's anchors in wb.entry, and walks twice over each page of them. In the first walk, a
  * transaction of the leader's own reads the key that the anchor names. If that key has no head of the anchor's
- * id, it never will. The second walk begins when this is flushed, so PostgreSQL has lost the head, too, and has
- * all buckets. It lists and deletes the buckets in steps, and then the anchor. Passes end when a group has no
- * large value. Pure. */
+ * id, it never will. The second walk begins when this is flushed, so PostgreSQL has all buckets. It first reads
+ * the key's row, because a restore can bring a head back beneath a clean copy. Then it lists and deletes the
+ * buckets in steps, and then the anchor. Passes end when a group has no large value. Pure. */
 #ifndef WB_NODE_LARGE_SWEEP_H
 #define WB_NODE_LARGE_SWEEP_H
 
@@ -34,13 +34,16 @@ struct large_sweep {
     uint32_t n_buckets, next_bucket;
     struct group_request r;
     struct bytes key; /* page[at] */
-    bool has_more;    /* the last step has deleted buckets, and left the anchor */
+    bool has_more;    /* the last step has left work for this anchor */
+    enum { OWNER_UNKNOWN, OWNER_KNOWN, OWNER_HAS_NO_HEAD } owner_state; /* in the second walk */
+    struct bytes owner;                                                 /* in `room` */
+    uint8_t room[LIMIT_KEY_BYTES];
 };
 
 /* An anchor may have been written up to the log index @index. */
 void large_sweep_need(struct large_sweep *s, uint64_t index);
 void large_sweep_turn(struct large_sweep *s);
-/* The answer to a listing with SWEEP_TOKEN; NULL: it has failed. */
+/* The answer to a listing or a load with SWEEP_TOKEN; NULL: it has failed. */
 void large_sweep_on_listed(struct large_sweep *s, const struct load_result *result);
 
 #endif

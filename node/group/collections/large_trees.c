@@ -1,5 +1,6 @@
 /* Nothing writes the buckets while their tree is assembled, because a write needs the tree. A step checks
- * that the head is still the same, and the steps go from the last bucket to the first.
+ * that the head is still the same, and the steps go from the last bucket to the first. A step waits for only
+ * one bucket, and ends at the next that is not in memory: a full memory may never hold them all at once.
  *
  * No tree becomes ready that is not whole (large_value.h). If the buckets do not fit the head:
  *
@@ -13,6 +14,7 @@
 #include <stdlib.h>
 
 #include "node/group/collections/large_repair.h"
+#include "node/group/requests/large_read.h"
 #include "node/group/requests/large_write.h"
 #include "node/state/state_large.h"
 #include "proto/base/alloc.h"
@@ -22,7 +24,6 @@ enum {
     STEP_BUCKETS_MAX = 512,
     STEPS_READ_AHEAD = 2,
     STEP_TIMEOUT_MS = 30000,
-    MEMBER_WORK_BYTES = 512, /* see transaction_work */
 };
 
 struct tree_step {
@@ -41,8 +42,8 @@ struct tree_step {
         *repaired; /* a reference to the tree with the members of lost splits, until they are written */
     bool done;
     char message[LIMIT_REFUSAL_BYTES + 1];
-    struct bytes keys[1 + STEP_BUCKETS_MAX]; /* the owner, and then the buckets */
-    struct inner_key rooms[STEP_BUCKETS_MAX];
+    struct bytes keys[2]; /* the owner, and the bucket with which the step begins */
+    struct inner_key room;
     uint8_t owner[LIMIT_KEY_BYTES];
 };
 
@@ -101,17 +102,6 @@ static void split_again(
     value_unref(before);
 }
 
-/* The @i'th bucket of @step from the end, or NULL. */
-static const struct value *read_bucket(const struct tree_step *step, struct transaction *t, uint32_t i)
-{
-    struct transaction_value bucket;
-    if (key_must_load(transaction_lookup(t, step->keys[1 + i]))) {
-        return NULL;
-    }
-    transaction_get(t, step->keys[1 + i], &bucket);
-    return bucket.type == step->head.type ? bucket.value : NULL;
-}
-
 static enum status assemble_buckets(struct tree_step *step, struct transaction *t)
 {
     struct transaction_value owner;
@@ -132,10 +122,12 @@ static enum status assemble_buckets(struct tree_step *step, struct transaction *
             transaction_delete(t, step->keys[0]);
         }
     }
-    t->has_one_key = t->lookup_cached = false;
     for (uint32_t number = step->end; number-- > step->first;) {
-        const struct value *bucket = read_bucket(step, t, step->end - 1 - number);
-        transaction_add_work(t, (uint64_t)value_count(bucket) * MEMBER_WORK_BYTES);
+        const struct value *bucket;
+        if (!large_read_bucket(t, &head, number, &bucket) && !step->in_memory) {
+            step->first = number + 1;
+            break;
+        }
         if (bucket != NULL && number >= head.first) {
             large_bucket_add_to(&head, number, bucket, step->collection->value);
         } else if (bucket != NULL) {
@@ -196,20 +188,6 @@ static void tree_step_renewed(struct group_request *r)
 {
 }
 
-/* Begin the loads of the @n buckets before those of @step. */
-static void read_ahead(struct group_context *g, const struct tree_step *step, uint32_t n)
-{
-    for (uint32_t number = step->first; number > step->last && n > 0; n--) {
-        struct inner_key room;
-        struct key_lookup k;
-        struct bytes key = inner_key_make(INNER_BUCKET, step->head.id, --number, &room);
-        key_lookup(g, key, VIEW_NEWEST, group_stamp(g), &k);
-        if (key_must_load(&k)) {
-            loads_start(&g->loads, key);
-        }
-    }
-}
-
 /* Submit @step for the buckets before those that it has had. */
 static void submit_tree_step(struct large_trees *l, struct tree_step *step)
 {
@@ -219,15 +197,12 @@ static void submit_tree_step(struct large_trees *l, struct tree_step *step)
     step->end = step->first;
     step->first = step->end - step->last > most ? step->end - most : step->last;
     step->r.n = 1;
-    for (uint32_t i = 0; !step->copies && i < step->end - step->first; i++) {
-        step->keys[step->r.n++] =
-            inner_key_make(INNER_BUCKET, step->head.id, step->end - 1 - i, &step->rooms[i]);
-    }
     step->members_before = value_count(step->collection->value);
-    if (step->in_memory) {
-        step->r.n = 1;
-    } else if (!step->copies) {
-        read_ahead(g, step, STEPS_READ_AHEAD * most);
+    if (!step->copies && !step->in_memory && step->first < step->end) {
+        const uint32_t ahead = STEPS_READ_AHEAD * most;
+        step->keys[step->r.n++] = inner_key_make(INNER_BUCKET, step->head.id, step->end - 1, &step->room);
+        large_load_buckets(
+            g, step->head.id, step->first - step->last > ahead ? step->first - ahead : step->last, step->end);
     }
     step->done = false;
     step->r.deadline_ms = g->now_ms + STEP_TIMEOUT_MS;
@@ -360,9 +335,8 @@ static void end_tree_step(struct large_trees *l, struct tree_step *step)
         collection_end_load(collections, c, COLLECTION_READY, l->context->now_ms);
         request_queue_end_collecting(l->queue, c->key, STATUS_OK, NULL);
     } else if (c != NULL) {
-        /* The waiting requests have not run. After these three they find out for themselves what is new. */
-        bool run_again =
-            status == STATUS_CONDITION_FAILED || status == STATUS_NOT_LEADER || status == STATUS_UNKNOWN;
+        /* The waiting requests have not run. After these two they find out for themselves what is new. */
+        bool run_again = status == STATUS_CONDITION_FAILED || status == STATUS_UNKNOWN;
         request_queue_end_collecting(l->queue, c->key, run_again ? STATUS_OK : status,
             step->message[0] != '\0' ? step->message : NULL);
         collection_drop(collections, c);

@@ -132,6 +132,32 @@ void transaction_get_members(struct transaction *t, struct bytes key, struct tra
 
 /* ---- Without the tree ---- */
 
+void large_load_buckets(struct group_context *g, struct large_id id, uint32_t first, uint32_t end)
+{
+    for (uint32_t number = end; number-- > first;) {
+        struct inner_key room;
+        struct key_lookup k;
+        const struct bytes key = inner_key_make(INNER_BUCKET, id, number, &room);
+        key_lookup(g, key, VIEW_NEWEST, group_stamp(g), &k);
+        if (key_must_load(&k)) {
+            loads_start(&g->loads, key);
+        }
+    }
+}
+
+bool large_read_bucket(
+    struct transaction *t, const struct large_head *head, uint32_t number, const struct value **out)
+{
+    struct inner_key room;
+    struct key_lookup k;
+    key_lookup(
+        t->context, inner_key_make(INNER_BUCKET, head->id, number, &room), VIEW_NEWEST, t->stamp_ms, &k);
+    *out = !key_must_load(&k) && k.now.type == head->type ? k.now.value : NULL;
+    transaction_add_work(
+        t, value_flat_bytes(*out) + (uint64_t)value_count(*out) * 2 * LARGE_CONVERSION_WORK_BYTES);
+    return !key_must_load(&k);
+}
+
 /* Is @found a *@head that can be taken at its word? An old one must pass the check of an assembly first. */
 static bool read_trusted_head(
     const struct transaction *t, const struct transaction_value *found, struct large_head *head)

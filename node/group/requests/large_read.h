@@ -17,4 +17,10 @@ bool large_await_repair(struct transaction *t);
 /* Let the request of @t wait until the collection of @id is ready, and then run again. */
 void large_await_tree(struct transaction *t, struct large_id id);
 
+/* Begin the loads of the buckets from @first to @end, the last one first. */
+void large_load_buckets(struct group_context *g, struct large_id id, uint32_t first, uint32_t end);
+/* Get the bucket @number, or NULL if it is empty. False: it is not in memory. */
+bool large_read_bucket(
+    struct transaction *t, const struct large_head *head, uint32_t number, const struct value **out);
+
 #endif
