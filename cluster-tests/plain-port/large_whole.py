@@ -82,6 +82,8 @@ def without_a_tree_the_members_of_the_backup_stay(site):
         ours = forget_trees(site)
     site.wbclient("flush", "resume")
     site.wbclient("flush")
+    for key in "hash", "zset", "list":
+        refused(ours.ask(["WB.WAITFLUSH", key, 0]), "LOST")
     backup["{set}2"] = backup.pop("set")
     for key, value in backup.items():
         same((content(ours, key), content_in_sql(site, key)), (value, value), key)

@@ -4,6 +4,7 @@
 #include "node/redis_port/relay/envelope.h"
 #include "node/redis_port/keyed.h"
 #include "node/state/rows/state_collections.h"
+#include "node/state/state_large.h"
 #include "proto/base/clock.h"
 
 enum { WAIT_MS_MAX = 60 * 60 * 1000 };
@@ -230,7 +231,7 @@ static bool key_may_be_lost(const struct state *s, struct bytes key)
         return state_collection_steps(s, key) == 0;
     }
     const struct state_entry *e = state_find(s, key);
-    return e == NULL || state_entry_evictable(e);
+    return e == NULL || state_entry_evictable(e) || state_large_may_be_salvaged(s, e);
 }
 
 static bool end_waitflush(struct redis_pending *p, struct resp_writer *w)

@@ -205,6 +205,7 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
     if (state_entry_quarantine(e) != NULL) {
         s->quarantine_changes++; /* the value in quarantine has changed */
         if (state_entry_quarantine(e)->withheld) {
+            s->incomplete.repaired_index = s->applied_index;
             state_quarantine_leave(s, e);
         }
     }

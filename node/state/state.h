@@ -189,8 +189,9 @@ struct state {
     struct {
         uint8_t key[LIMIT_KEY_BYTES];
         uint32_t key_len;
-        uint64_t index; /* local: of its log entry */
-    } incomplete;       /* with LOSS_INCOMPLETE: the last value that lacked members */
+        uint64_t index;          /* local: of its log entry */
+        uint64_t repaired_index; /* of the last write to a withheld key */
+    } incomplete;                /* with LOSS_INCOMPLETE: the last value that lacked members */
     struct {
         uint64_t orphans, duplicates;
     } discarded;           /* from level 6 on: the rows that the `discards` of mappings have given up */

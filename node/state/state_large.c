@@ -240,3 +240,10 @@ void state_apply_release(struct state *s, state_forgotten_fn *forgotten, void *d
         }
     }
 }
+
+bool state_large_may_be_salvaged(const struct state *s, const struct state_entry *e)
+{
+    return (s->lost_causes & LOSS_INCOMPLETE) != 0 && e->type != VALUE_STRING &&
+           large_flat_bytes(e->type, state_entry_value(e)) > LIMIT_VALUE_BYTES / 2 &&
+           state_entry_written(s, e) <= s->incomplete.repaired_index;
+}

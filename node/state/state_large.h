@@ -44,6 +44,8 @@ void state_apply_incomplete(struct state *s, struct bytes key, uint64_t version,
 bool state_large_parts_given_up(const struct state_entry *e);
 /* Forget the withheld parts, unless a head is still withheld. */
 void state_apply_release(struct state *s, state_forgotten_fn *forgotten, void *data);
+/* While a loss of members is reported: may the repair have given @e the members of a backup? */
+bool state_large_may_be_salvaged(const struct state *s, const struct state_entry *e);
 /* A head that is withheld, or NULL. */
 const struct state_entry *state_large_withheld_head(const struct state *s);
 

@@ -397,8 +397,14 @@ const struct fake_row *sim_large_find_orphan(const struct sim_large *l)
     }
     for (const struct fake_row *row = content->rows; row < content->rows + content->n_rows; row++) {
         const struct bytes key = buf_bytes(&row->key);
-        if (!key_is_inner(key) ||
-            (l->whole.was_torn && (lost_groups >> sim_group_of(l->sim, key) & 1) != 0)) {
+        if (!key_is_inner(key)) {
+            continue;
+        }
+        struct inner_key room;
+        const bool has_anchor =
+            fake_db_find(&l->sim->db, inner_key_make(INNER_ANCHOR, inner_key_id(key), 0, &room)) != NULL;
+        if ((l->whole.was_torn || (l->whole.had_refusals && !has_anchor)) &&
+            (lost_groups >> sim_group_of(l->sim, key) & 1) != 0) {
             continue;
         }
         const unsigned owner = find_owner(heads, inner_key_id(key));

@@ -67,6 +67,7 @@ void sim_whole_before_commit(struct sim *sim, const struct fake_commit *commit)
         struct whole_batch *b = &l->whole.batches[i];
         if (b->id == commit->batch && b->group == commit->group) {
             b->has_refusals = b->has_refusals || commit->n_refused > 0;
+            l->whole.had_refusals = l->whole.had_refusals || b->has_refusals;
             l->whole.committing = b;
         }
     }

@@ -102,6 +102,7 @@ struct whole_check {
     unsigned n_batches;
     bool is_torn[LARGE_KEYS]; /* since the last commit; it may stay so until its queued rows follow */
     bool was_torn;            /* a commit has left a value that is not whole, for an allowed reason */
+    bool had_refusals;        /* so a backup may have buckets without their anchor: see wb.anchor_parts */
 };
 
 struct sim_large {

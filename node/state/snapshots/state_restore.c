@@ -106,6 +106,7 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     s->lost = f->lost;
     s->lost_stamp_ms = f->lost_stamp_ms;
     s->lost_causes = f->lost_causes;
+    s->incomplete.repaired_index = f->repaired_index;
     s->incomplete.key_len = (uint32_t)f->incomplete_key.len;
     if (f->incomplete_key.len > 0) {
         memcpy(s->incomplete.key, f->incomplete_key.data, f->incomplete_key.len);

@@ -316,6 +316,8 @@ void snapshot_put_scalars(const struct state *s, struct buf *out)
     f.lost_stamp_ms = s->lost_stamp_ms;
     f.has_lost_causes = s->lost_causes != 0;
     f.lost_causes = s->lost_causes;
+    f.has_repaired_index = s->incomplete.repaired_index != 0;
+    f.repaired_index = s->incomplete.repaired_index;
     f.has_incomplete_key = (s->lost_causes & LOSS_INCOMPLETE) != 0;
     f.incomplete_key = pb_borrow(bytes_of(s->incomplete.key, s->incomplete.key_len));
     f.has_discarded_orphans = s->discarded.orphans != 0;
