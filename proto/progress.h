@@ -22,8 +22,8 @@ struct progress {
     uint64_t batch; /* 0: there is no record */
     uint64_t term;  /* in which the batch began */
     uint64_t rows;  /* that it has written */
-    /* A hash of what reorders the queue: rewinds, mappings, splits and cut batches. Places of two states can be compared
-     * only if this is equal. */
+    /* A hash of what reorders the queue: rewinds, mappings, splits and cut batches. Places of two states can
+     * be compared only if this is equal. */
     uint64_t basis;
     /* The batches of this term from this index on were committed with all the rows that they began with. */
     uint64_t steady_from;

@@ -491,7 +491,8 @@ static void rows_count_doubtful(struct state *s)
     }
 }
 
-/* A database with an undone batch may have what an earlier rewind has lost, and lack what was built on that. */
+/* A database with an undone batch may have what an earlier rewind has lost, and lack what was built on
+ * that. */
 uint64_t state_rewind_loses_from(const struct state *s, uint64_t last_batch)
 {
     uint64_t from = s->applied_index;

@@ -3,9 +3,9 @@
  * **A cut batch** has only a part of a transaction. The rows of a value then go in this order: new buckets,
  * the head, deletes. The old head does not name the new buckets, and the new head not the deleted ones.
  *
- * **A rewind beyond the retention** may have lost any bucket. So all dirty heads and parts are *withheld*: they
- * wait in quarantine, and are never flushed. The leader writes each value again under a new id if it can get
- * all members (node/group/collections/large_repair.h). Otherwise the members of the backup stay. */
+ * **A rewind beyond the retention** may have lost any bucket. So all dirty heads and parts are *withheld*:
+ * they wait in quarantine, and are never flushed. The leader writes each value again under a new id if it can
+ * get all members (node/group/collections/large_repair.h). Otherwise the members of the backup stay. */
 #ifndef WB_NODE_STATE_LARGE_H
 #define WB_NODE_STATE_LARGE_H
 

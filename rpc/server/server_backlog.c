@@ -1,6 +1,6 @@
-/* Many clients send a whole pipeline before they read. If the server stopped reading at its limits, both would
- * wait for ever. So while the answers of a connection are stuck, its input is read into a *backlog*, which
- * later stands in for the socket. */
+/* Many clients send a whole pipeline before they read. If the server stopped reading at its limits, both
+ * would wait for ever. So while the answers of a connection are stuck, its input is read into a *backlog*,
+ * which later stands in for the socket. */
 #include <string.h>
 
 #include "proto/base/check.h"
@@ -46,7 +46,8 @@ static void backlog_on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
     server_backlog_stop(conn);
     if (n == UV_ENOBUFS && uv_now(conn->server->loop) - conn->sent_ms >= GIVE_UP_MS) {
         server_conn_refuse(conn, STATUS_OVERLOADED,
-            "the client sends more than limits.client_bytes allows, and reads no reply: use shorter pipelines");
+            "the client sends more than limits.client_bytes allows, and reads no reply: "
+            "use shorter pipelines");
         server_conn_close(conn);
     } else if (n != UV_ENOBUFS && n != UV_EOF) {
         server_conn_close(conn);

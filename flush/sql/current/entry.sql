@@ -258,7 +258,8 @@ head AS MATERIALIZED (
      WHERE type LIKE 'large %' AND EXISTS (SELECT FROM lacking)),
 added AS (
     INSERT INTO wb.entry (key, value, version)
-    SELECT anchor, first || convert_to(lpad(to_hex(last + 1), 8, '0'), 'UTF8') || coalesce(head.key, anchor), 1
+    SELECT anchor,
+           first || convert_to(lpad(to_hex(last + 1), 8, '0'), 'UTF8') || coalesce(head.key, anchor), 1
       FROM lacking LEFT JOIN head USING (prefix), LATERAL (
            SELECT ('x' || encode(substr(e.key, 29), 'escape'))::bit(32)::int FROM wb.entry AS e
             WHERE e.key < prefix || 'g'::bytea AND wb.entry_is_part(e.key) ORDER BY e.key DESC LIMIT 1)

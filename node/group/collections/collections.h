@@ -114,7 +114,8 @@ struct collection *collections_add_large(
 struct collection *collections_find_large(const struct collections *cs, struct large_id id);
 /* The collection that has the whole value of @head, or NULL. */
 struct collection *collections_find_tree(const struct collections *cs, const struct large_head *head);
-/* No tree is assembled for a larger value. It is more than commands can make, as memory_max may be lowered. */
+/* No tree is assembled for a larger value. It is more than commands can make, as memory_max may be
+ * lowered. */
 uint64_t collections_tree_bytes_max(const struct collections *cs);
 static inline struct bytes collection_owner(const struct collection *c)
 {

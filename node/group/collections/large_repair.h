@@ -2,8 +2,9 @@
  *
  * For one head after the other, a transaction of the leader's own writes the value to its key. A withheld
  * head does not pass its id on, so all buckets are written anew: from the tree in memory, or else from the
- * withheld buckets and those of the database. If these are not whole, the withheld buckets are given up, and the
- * value is salvaged (large_salvage.h). If that fails too, the head is given up, and its key keeps its row.
+ * withheld buckets and those of the database. If these are not whole, the withheld buckets are given up, and
+ * the value is salvaged (large_salvage.h). If that fails too, the head is given up, and its key keeps its
+ * row.
  *
  * When the new values are flushed, the withheld parts are forgotten. Until then, clients wait if they need
  * buckets. */

@@ -1,7 +1,8 @@
 /* Writes a withheld large value with the members that the restored database has for its id (large_repair.h).
  * The row of its key would not do: it lacks a later RENAME, and a later change of the expiry.
  *
- * Each step is one request. The first reads the anchor, the next ones the buckets, and the last writes. Pure. */
+ * Each step is one request. The first reads the anchor, the next ones the buckets, and the last writes.
+ * Pure. */
 #ifndef WB_NODE_LARGE_SALVAGE_H
 #define WB_NODE_LARGE_SALVAGE_H
 

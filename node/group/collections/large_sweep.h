@@ -2,10 +2,10 @@
  * overwritten, has expired, or was never written.
  *
  * A pass lists the group's anchors in wb.entry, and walks twice over each page of them. In the first walk, a
- * transaction of the leader's own reads the key that the anchor names. If that key has no head of the anchor's
- * id, it never will. The second walk begins when this is flushed, so PostgreSQL has all buckets. It first reads
- * the key's row, because a restore can bring a head back beneath a clean copy. Then it lists and deletes the
- * buckets in steps, and then the anchor. Passes end when a group has no large value. Pure. */
+ * transaction of the leader's own reads the key that the anchor names. If that key has no head of the
+ * anchor's id, it never will. The second walk begins when this is flushed, so PostgreSQL has all buckets. It
+ * first reads the key's row, because a restore can bring a head back beneath a clean copy. Then it lists and
+ * deletes the buckets in steps, and then the anchor. Passes end when a group has no large value. Pure. */
 #ifndef WB_NODE_LARGE_SWEEP_H
 #define WB_NODE_LARGE_SWEEP_H
 

@@ -6,7 +6,7 @@
  *
  * - A withheld value is given up: see large_repair.h.
  * - Below level 7 a restore could lose a split, so the steps go on through the numbers of the buckets that
- *   were split. Such a bucket is split again; but where one of its parts exists, that part is newer, and stays.
+ *   were split. Such a bucket is split again; but a part of it that exists is newer, and stays.
  * - Then the loss is logged, and a last step makes the head count what is left. */
 #include "node/group/collections/large_trees.h"
 

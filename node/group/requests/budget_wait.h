@@ -23,7 +23,8 @@ bool budget_wait_yield(struct budget_wait *w, struct group_request *r);
 void budget_wait_turn(struct budget_wait *w);
 
 /* A write above LIMIT_SMALL_TRANSACTION_BYTES has several copies on its way. So while the flush works, such
- * writes get only a quarter of the budget. True: @r, which has @bytes, waits, for at most half of its time. */
+ * writes get only a quarter of the budget. True: @r, which has @bytes, waits, for at most half of its
+ * time. */
 bool budget_wait_large(struct budget_wait *w, struct group_request *r, uint64_t bytes);
 /* Such a write is in the open entry. */
 void budget_wait_note_large(struct budget_wait *w, uint64_t bytes);

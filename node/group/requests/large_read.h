@@ -1,5 +1,5 @@
-/* How a transaction gets from the head of a large value to its tree, or to some buckets. transaction_get_members
- * and its like are here, too. Pure. */
+/* How a transaction gets from the head of a large value to its tree, or to some buckets.
+ * transaction_get_members and its like are here, too. Pure. */
 #ifndef WB_NODE_LARGE_READ_H
 #define WB_NODE_LARGE_READ_H
 

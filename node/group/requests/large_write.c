@@ -2,8 +2,8 @@
  * of another key of its slot that the transaction overwrites, so a RENAME writes no bucket. Any other tree
  * gets a new id, and all its buckets are written.
  *
- * If those are many, or a transaction changes too many for one log entry, the tree is written beforehand, as a
- * *copy* that has no head yet (collections/large_trees.h). The transaction then runs again, and writes only
+ * If those are many, or a transaction changes too many for one log entry, the tree is written beforehand, as
+ * a *copy* that has no head yet (collections/large_trees.h). The transaction then runs again, and writes only
  * the buckets in which its new result differs from the copy. */
 #include "node/group/requests/large_write.h"
 
@@ -269,7 +269,8 @@ static bool changes_are_few(
     return count.n <= most && count.bytes <= LIMIT_LARGE_VALUE_BYTES;
 }
 
-/* A split rewrites members that have not changed. Leave those to later writes that the entry has no room for. */
+/* A split rewrites members that have not changed. Leave those to later writes that the entry has no room
+ * for. */
 static void choose_splits(struct large_write *w)
 {
     choose_buckets(w, w->base.first, w->base.first + SPLITS_MAX);

@@ -1,6 +1,6 @@
-/* A head is encoded as a hash of texts, so that SQL can read it. From level 7 on the names begin with a tilde,
- * which keeps them out of queries about users' fields. An anchor is `first` and `end`, written like the number in
- * an inner key, and then the owner. */
+/* A head is encoded as a hash of texts, so that SQL can read it. From level 7 on the names begin with a
+ * tilde, which keeps them out of queries about users' fields. An anchor is `first` and `end`, written like
+ * the number in an inner key, and then the owner. */
 #include "node/state/values/large_value.h"
 
 #include <endian.h>

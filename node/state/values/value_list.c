@@ -195,7 +195,7 @@ struct value *list_keep(const struct value_cursor *place, uint32_t n)
     if (n == 0) {
         return NULL;
     }
-    if (value_is_tree(place->value)) {
+    if (place->value->is_tree) {
         return list_tree_keep(place, n);
     }
     uint8_t header[FIELDS_HEADER_BYTES];
