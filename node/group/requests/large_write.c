@@ -277,7 +277,7 @@ static void choose_splits(struct large_write *w)
     if (w->head.first == w->base.first) {
         return;
     }
-    uint64_t bytes = transaction_written_bytes(w->t) + count_changes(w, &w->base, w->base_tree).bytes;
+    uint64_t bytes = w->t->writes.value_bytes + count_changes(w, &w->base, w->base_tree).bytes;
     for (uint32_t number = w->base.first; number < w->head.first && number < w->base.end; number++) {
         bytes += large_bucket_bytes(&w->base, number, w->tree);
         if (bytes > LIMIT_LARGE_VALUE_BYTES) {
