@@ -351,6 +351,8 @@ static void request_time_out(struct group_request *r)
             r, STATUS_UNKNOWN, "no quorum acknowledged the write in time; it may still be executed");
     } else if (state == REQUEST_WAIT_FLUSH) {
         request_fail_not_flushed(r);
+    } else if (state == REQUEST_WAIT_LOAD && r->progress.large_waits > 0) {
+        request_abort(r, STATUS_TIMEOUT, "a large value was not loaded or copied in time: try again");
     } else if (state == REQUEST_WAIT_LOAD || (r->op == GROUP_ADMIN && r->admin->token != 0)) {
         request_abort(r, STATUS_TIMEOUT, "the database did not answer in time");
     } else if (state == REQUEST_WAIT_CASCADE) {
