@@ -278,6 +278,16 @@ def huge_fields_can_be_written_and_read_with_less_memory(site):
     ours.call("DEL", "huge")
 
 
+def an_import_that_does_not_fit_leaves_the_key_alone(site):
+    """The previous test has lowered the limit of a value to 8 MiB. A sorted set takes twice its size."""
+    ours = site.follower()
+    ours.call("SET", "ranking", "before")
+    record = {"key": "ranking", "type": "zset", "fields": {"%01000d" % i: i for i in range(6000)}}
+    client = [site.build + "/wbclient", "--cluster", site.nodes, "--deadline", "60000", "import"]
+    done = subprocess.run(client, input=json.dumps(record), capture_output=True, text=True)
+    same((done.returncode, "TOO_BIG" in done.stderr, ours.call("GETDEL", "ranking")), (4, True, b"before"))
+
+
 def a_rescue_writes_withheld_values(site):
     """This test is the last on its cluster."""
     ours = site.follower()

@@ -109,6 +109,7 @@ SUITES = {
         large_whole.each_limit_refuses_the_whole_transaction_or_script,
         large_whole.a_client_may_send_a_long_pipeline_before_it_reads,
         large_whole.huge_fields_can_be_written_and_read_with_less_memory,
+        large_whole.an_import_that_does_not_fit_leaves_the_key_alone,
         large_whole.a_rescue_writes_withheld_values]),
     "large_writes": (1, ["raft.election_timeout_ms=%d" % (500 if TIMED else 2000),
                          "limits.memory_max=512MiB", "raft.snapshot_trailing=64",

@@ -150,7 +150,7 @@ void batch_run(struct batch *b, struct wbcache *cache)
     }
 }
 
-static bool batch_may_repeat(const struct key_call *call)
+bool batch_may_repeat(const struct key_call *call)
 {
     int code = call->result.code;
     return code == WBCACHE_OVERLOADED || code == WBCACHE_TIMEOUT || code == WBCACHE_UNKNOWN ||

@@ -54,6 +54,8 @@ void batch_run(struct batch *b, struct wbcache *cache);
 /* Like batch_run, but with retries, so the calls must be safe to execute twice. Calls that were refused as
  * OVERLOADED or got no answer are retried while the cluster is overloaded or other calls make progress. */
 void batch_run_patiently(struct batch *b, struct session *s);
+/* Is the result of @call one that batch_run_patiently retries? Then an earlier try may have been executed. */
+bool batch_may_repeat(const struct key_call *call);
 /* wbcache_scan_all, with a few retries. */
 int batch_scan_all(struct wbcache *cache, struct wbcache_scan *scan);
 /* Remove the calls, and free all memory. */

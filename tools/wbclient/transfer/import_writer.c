@@ -49,6 +49,7 @@ void import_writer_deinit(struct import_writer *w)
 {
     maps_unref(w->maps);
     record_parts_deinit(&w->value.parts);
+    buf_deinit(&w->value.held);
 }
 
 /* The limits are for a dry run and for early refusals, so take the widest: the leaders have the last word. */
@@ -421,14 +422,26 @@ bool import_writer_takes_members(const struct import_writer *w)
     return w->value.is_open && w->stopped_at == 0;
 }
 
+static void value_delete_written_parts(struct import_writer *w)
+{
+    struct key_call call = value_call(w, WBCACHE_OP_DEL);
+    wbcache_set_interrupted(w->s->cache, false);
+    const int code = wbcache_do(w->s->cache, &call.op, NULL);
+    wbcache_set_interrupted(w->s->cache, w->s->signal != 0);
+    struct buf key = {0};
+    words_quote(&key, buf_bytes(&w->value.parts.key));
+    session_say(w->s, "%.*s %s: import it again", (int)key.len, (const char *)key.data,
+        code == WBCACHE_OK ? "was being replaced, and is now deleted"
+                           : "may be half replaced, and then expires within ten minutes");
+    buf_deinit(&key);
+}
+
 void import_writer_drop_value(struct import_writer *w)
 {
     if (w->value.is_written) {
-        struct key_call call = value_call(w, WBCACHE_OP_DEL);
-        wbcache_set_interrupted(w->s->cache, false);
-        (void)wbcache_do(w->s->cache, &call.op, NULL); /* if this fails, the expiry remains */
-        wbcache_set_interrupted(w->s->cache, w->s->signal != 0);
+        value_delete_written_parts(w);
     }
+    buf_clear(&w->value.held);
     w->value.is_open = w->value.is_written = false;
 }
 
@@ -447,6 +460,7 @@ static void value_run_call(struct import_writer *w, bool is_complete)
     batch_run_patiently(&w->sets, w->s);
     int code = call->result.code;
     bool done = call_is_done(call);
+    w->value.is_written = w->value.is_written || done || batch_may_repeat(call);
     if (code == WBCACHE_CONDITION_FAILED || (done && !call->result.found)) {
         value_refuse(w, WBCACHE_INVALID,
             "the key was written or has expired between two parts of its value: repeat the import");
@@ -460,35 +474,51 @@ static void value_run_call(struct import_writer *w, bool is_complete)
     batch_clear(&w->sets);
 }
 
-static void value_write_part(struct import_writer *w, const struct record *part)
+static void value_write_part(struct import_writer *w, struct bytes members)
 {
-    import_writer_run(w); /* an earlier record of this key must not come later */
-    if (w->dry_run || w->stopped_at != 0) {
+    const uint8_t type = w->value.parts.type;
+    if (!import_writer_takes_members(w)) {
         return;
     }
-    struct key_call call = value_call(w, key_call_replace_kind(part->type));
-    if (part->part > 1) {
-        call.op.kind = key_call_add_kind(part->type);
+    struct key_call call = value_call(w, key_call_replace_kind(type));
+    if (w->value.is_written) {
+        call.op.kind = key_call_add_kind(type);
         /* A call may be repeated after UNKNOWN. That does no harm, except to a list. */
-        call.op.condition = part->type == VALUE_LIST ? WBCACHE_IF_VERSION : WBCACHE_IF_PRESENT;
+        call.op.condition = type == VALUE_LIST ? WBCACHE_IF_VERSION : WBCACHE_IF_PRESENT;
         call.op.if_version = w->value.version;
     }
     call.op.expire_after_ms = PARTIAL_TTL_MS;
-    w->value.is_written = true;
-    batch_add_fields(&w->sets, call, part->value);
+    batch_add_fields(&w->sets, call, members);
     value_run_call(w, false);
 }
 
-/* What the value so far counts against its limit. But for a list, that is its memory in the leader. Only a
- * dry run estimates that, from the trees of node/state/values: otherwise the leader refuses exactly. */
-static uint64_t value_counted_bytes(const struct import_writer *w)
+static void value_hold_part(struct import_writer *w, struct bytes members)
+{
+    if (!w->dry_run) {
+        buf_append_be32(&w->value.held, (uint32_t)members.len);
+        buf_append(&w->value.held, members.data, members.len);
+        CHECK(!w->value.held.failed);
+    }
+}
+
+/* What the value so far counts against its limit. But for a list, that is its memory in the leader, estimated
+ * from the trees of node/state/values. */
+static uint64_t value_estimated_bytes(const struct record_parts *parts)
 {
     enum { TREE_BYTES_PER_MEMBER = 9 };
-    const struct record_parts *parts = &w->value.parts;
-    if (!w->dry_run || parts->type == VALUE_LIST || parts->bytes <= LIMIT_VALUE_BYTES) {
+    if (parts->type == VALUE_LIST || parts->bytes <= LIMIT_VALUE_BYTES) {
         return parts->bytes;
     }
     return parts->bytes * (parts->type == VALUE_ZSET ? 2 : 1) + parts->members * TREE_BYTES_PER_MEMBER;
+}
+
+/* The leader knows exactly whether the value fits, but refuses only when the key is half replaced. */
+static bool value_endangers_its_key(struct import_writer *w)
+{
+    const struct record_parts *parts = &w->value.parts;
+    bool exists;
+    return value_estimated_bytes(parts) > w->bytes_max[parts->type] &&
+           (wbcache_exists(w->s->cache, parts->key.data, parts->key.len, &exists) != WBCACHE_OK || exists);
 }
 
 void import_writer_add_member(struct import_writer *w, struct bytes name, struct bytes value)
@@ -496,8 +526,7 @@ void import_writer_add_member(struct import_writer *w, struct bytes name, struct
     struct record_parts *parts = &w->value.parts;
     struct field member = {name, value};
     if (import_writer_takes_members(w) && record_parts_is_full(parts, member)) {
-        struct record part = record_parts_take(parts, false);
-        value_write_part(w, &part);
+        value_hold_part(w, record_parts_take(parts, false).value);
     }
     if (!import_writer_takes_members(w)) {
         return;
@@ -506,7 +535,7 @@ void import_writer_add_member(struct import_writer *w, struct bytes name, struct
     record_parts_add(parts, member);
     if (parts->bytes - before + FIELDS_HEADER_BYTES > LIMIT_LARGE_VALUE_BYTES) {
         value_refuse(w, WBCACHE_TOO_BIG, "a field or a member has more than 16 MiB");
-    } else if (value_counted_bytes(w) > w->bytes_max[parts->type]) {
+    } else if ((w->dry_run ? value_estimated_bytes(parts) : parts->bytes) > w->bytes_max[parts->type]) {
         char why[200];
         snprintf(why, sizeof why, "the %s passes its limit of %s at member %s: see docs/reference/limits.md",
             value_type_name(parts->type), human_bytes(w->bytes_max[parts->type]).s,
@@ -515,10 +544,21 @@ void import_writer_add_member(struct import_writer *w, struct bytes name, struct
     }
 }
 
-/* Write the @last part, and then give the key its own expiry. */
+/* Write the held parts and the @last, and then give the key its own expiry. */
 static void value_complete(struct import_writer *w, const struct record *last)
 {
-    value_write_part(w, last);
+    const struct buf *held = &w->value.held;
+    import_writer_run(w); /* an earlier record of this key must not come later */
+    if (value_endangers_its_key(w)) {
+        value_refuse(w, WBCACHE_TOO_BIG,
+            "the value would probably pass an eighth of limits.memory_max; to try it, delete the key first");
+    }
+    for (size_t at = 0; at < held->len;) {
+        const struct bytes part = bytes_of(held->data + at + sizeof(uint32_t), load_be32(held->data + at));
+        at += sizeof(uint32_t) + part.len;
+        value_write_part(w, part);
+    }
+    value_write_part(w, last->value);
     if (!import_writer_takes_members(w)) {
         return;
     }

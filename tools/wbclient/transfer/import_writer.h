@@ -45,6 +45,7 @@ struct import_writer {
         bool is_written; /* the cluster may have a part of it */
         uint64_t line, version;
         struct record_parts parts;
+        struct buf held; /* the parts before the last, each behind its length */
     } value;
 };
 
@@ -67,14 +68,15 @@ void import_writer_add_whole(struct import_writer *w, const struct record *recor
 /* Add the deletion of @key. */
 void import_writer_delete(struct import_writer *w, struct bytes key);
 
-/* Replace the unmapped @key by a value of any size, member by member. A large value is written in parts. It
- * expires soon unless its last part comes, so that not even a killed import leaves half a value for long. */
+/* Replace the unmapped @key by a value of any size, member by member. Nothing is written before the end, so a
+ * bad value leaves the key alone. A large value is then written in parts. It expires soon unless its last
+ * part comes, so that not even a killed import leaves half a value for long. */
 void import_writer_begin_value(struct import_writer *w, uint64_t line, struct bytes key, uint8_t type);
 /* False once the value has been refused, or the import has stopped. The next two calls then do nothing. */
 bool import_writer_takes_members(const struct import_writer *w);
 void import_writer_add_member(struct import_writer *w, struct bytes name, struct bytes value);
 void import_writer_end_value(struct import_writer *w, uint64_t expires_at_ms, uint64_t ttl_ms);
-/* Give up the value, if one was begun, and delete the parts that were written. */
+/* Give up the value, if one was begun. */
 void import_writer_drop_value(struct import_writer *w);
 
 /* Write all records that have been added, and count their results. */
