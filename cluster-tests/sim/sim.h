@@ -216,8 +216,6 @@ struct sim_config {
     X(heads_renamed, "heads that went to another key with their buckets")                                    \
     X(copies_staged, "copies that were written before their head")                                           \
     X(values_torn, "values that a commit left incomplete, where that is allowed")                            \
-    X(values_withheld, "rewinds that withheld large values")                                                 \
-    X(values_given_up, "withheld values that were given up")                                                 \
     X(values_swept, "large values that the sweep deleted")
 
 /* The same for member changes. */
@@ -285,7 +283,7 @@ struct sim_config {
     X(filter_answers, "keys that the filter knew to be absent")                                              \
     X(filtered_rows, "rows looked up in a filter")
 
-/* Cases in which the product once had a bug, and that few runs reach. sim_cases.c counts them, and
+/* Cases in which the product once had a bug, and that few runs reach. sim_cases.c counts most, and
  * test/seeds.txt has a seed for each. */
 #define SIM_RARE_COUNTS(X)                                                                                   \
     X(blind_sets_rewound, "rewinds that undid an expiry under a blind SET")                                  \
@@ -296,6 +294,8 @@ struct sim_config {
     X(reloads_outlived_writes, "outdated Reloads in flight when the log refused a write of their row")       \
     X(ready_at_stop, "stale reads whose script was ready to go on when their node stopped")                  \
     X(keys_beside_sweep, "changed keys in a batch while a sweep of one table waited for that batch")         \
+    X(values_withheld, "rewinds that withheld large values")                                                 \
+    X(values_given_up, "withheld values that were given up")                                                 \
     X(ages_raised, "entries applied on a leader whose flush age had risen")                                  \
     X(resignations, "leaders that resigned to be elected by emptied nodes")                                  \
     X(elected_by_emptied, "leaders that needed the vote of an emptied node that still lagged elsewhere")
