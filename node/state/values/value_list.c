@@ -23,6 +23,7 @@ void value_seek(const struct value *value, uint32_t index, struct value_cursor *
 /* The offset in a flat list that is @n items behind @place. */
 static size_t flat_list_offset(const struct value_cursor *place, uint32_t n)
 {
+    CHECK(n == 0 || place->value != NULL);
     if (n > 0 && place->index + n == value_count(place->value)) {
         return place->value->len;
     }
