@@ -19,13 +19,14 @@ struct id_range {
     int64_t after, before;
 };
 
-enum { ID_RANGES_MAX = 256 };
+enum { ID_RANGES_MAX = 256, ID_EARLIER_MAX = 15 };
 
 /* What a group remembers: where it has last flushed, and the ranges of its last doubt. */
 struct id_marks {
     uint64_t incarnation, site; /* 0: no mapping has had a sequence */
-    uint32_t n;
+    uint32_t n, n_earlier;
     struct id_range ranges[ID_RANGES_MAX];
+    uint64_t earlier[ID_EARLIER_MAX]; /* the incarnation whose mark gave the ranges, and those since */
 };
 
 /* A database as a leader has found it. Each of the `rows` is five big-endian numbers of 8 bytes: incarnation,

@@ -15,6 +15,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     id_marks_encode(&marks, &encoded);
     CHECK(id_marks_decode(buf_bytes(&encoded), &decoded) && decoded.n == marks.n);
     CHECK(memcmp(decoded.ranges, marks.ranges, marks.n * sizeof *marks.ranges) == 0);
+    CHECK(decoded.n_earlier == marks.n_earlier);
     buf_deinit(&encoded);
     return 0;
 }
