@@ -8,6 +8,7 @@
 #include "cluster-tests/sim/workloads/sim_counters.h"
 #include "cluster-tests/sim/workloads/sim_filter.h"
 #include "cluster-tests/sim/workloads/sim_large.h"
+#include "cluster-tests/sim/workloads/sim_signups.h"
 #include "cluster-tests/sim/workloads/sim_recover.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
@@ -240,6 +241,7 @@ static void on_first_apply(const struct sim_replica *s, uint64_t index, struct b
     sim_counters_applied(s, index, entry);
     sim_collections_applied(s, entry);
     sim_large_applied(s, entry);
+    sim_signups_applied(s);
     s->node->sim->writes_logged +=
         entry->command_case == WBLOG__ENTRY__COMMAND_WRITES ? entry->writes->n_writes : 0;
     sim_members_applied(s);

@@ -194,6 +194,15 @@ void sim_signups_deinit(struct sim *sim)
     }
 }
 
+void sim_signups_applied(const struct sim_replica *replica)
+{
+    const struct state *state = group_state(replica->group);
+    if (maps_have_sequence(state->maps) && state->id_marks.incarnation == 0) {
+        sim_history_fail(&replica->node->sim->history,
+            "group %u maps ids of a sequence, but would not notice a failover", replica->index);
+    }
+}
+
 bool sim_signups_are_settled(struct sim *sim)
 {
     for (unsigned i = 0; sim->signups != NULL && i < SIGNUP_CLIENTS; i++) {

@@ -12,6 +12,8 @@
 /* Call it before the nodes start: it changes the configuration. */
 void sim_signups_start(struct sim *sim);
 void sim_signups_deinit(struct sim *sim);
+/* Call it when @replica is the first to have applied a log entry. */
+void sim_signups_applied(const struct sim_replica *replica);
 /* At the end of the run: are all requests answered, and are the quarantines empty? */
 bool sim_signups_are_settled(struct sim *sim);
 void sim_signups_compare(struct sim *sim);

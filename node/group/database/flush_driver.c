@@ -106,7 +106,9 @@ static enum status propose_new_database(struct group_context *g, const struct fl
     rewind.last_batch = command->batch;
     rewind.has_progress = command->with_progress;
     rewind.progress = pb_borrow(progress_encode(&g->flush.progress, room));
-    rewind.id_marks = state_guards_ids(&g->state) && encoded.len > 0 && !command->with_progress ? &ids : NULL;
+    rewind.id_marks = state_guards_ids(&g->state, g->flush.maps) && encoded.len > 0 && !command->with_progress
+                          ? &ids
+                          : NULL;
     struct arena arena;
     arena_init(&arena);
     if (rewinds && !g->state.unproven) {
@@ -248,7 +250,7 @@ static void make_flush_view(struct flush_driver *d, uint64_t awaited_index, stru
         .quarantine_changes = s->quarantine_changes,
         .servers = g->siblings != NULL ? &g->siblings->servers : NULL,
         .logged_servers = &s->servers,
-        .id_marks = state_guards_ids(s) ? &s->id_marks : NULL,
+        .id_marks = state_guards_ids(s, g->flush.maps) ? &s->id_marks : NULL,
         .commands_pending = d->commands_in_flight};
     if (s->born) {
         memcpy(view->identity.cluster_id, s->cluster_id, CLUSTER_ID_BYTES);

@@ -7,9 +7,10 @@
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 
-bool state_guards_ids(const struct state *s)
+bool state_guards_ids(const struct state *s, const struct maps *next)
 {
-    return s->level >= LEVEL_ID_DOUBTS && (s->id_marks.incarnation != 0 || maps_have_sequence(s->maps));
+    return s->level >= LEVEL_ID_DOUBTS &&
+           (s->id_marks.incarnation != 0 || maps_have_sequence(s->maps) || maps_have_sequence(next));
 }
 
 /* A reference may be spelled as only PostgreSQL reads it, such as "007". */

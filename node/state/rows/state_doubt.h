@@ -6,8 +6,9 @@
 
 #include "node/state/state.h"
 
-/* Must state.id_marks follow the database? */
-bool state_guards_ids(const struct state *s);
+/* Must state.id_marks follow the database? They begin before the log has the database's mappings, @next (may
+ * be NULL), so that no row is written without them. */
+bool state_guards_ids(const struct state *s, const struct maps *next);
 
 /* Give up the dirty rows whose key, or a reference that they write, is in a range of state.id_marks. No batch
  * may be in flight. @given_up is called with the key of each. */
