@@ -12,7 +12,6 @@ struct copy {
     struct import_writer *writer;
     struct bytes match; /* a pattern of Redis' SCAN */
     int into;           /* the database that gets all keys, or SOURCE_ALL_DATABASES: each keeps its own */
-    bool prune;         /* also delete the cluster's copy of a key whose value does not fit any more */
     /* results */
     uint64_t seen; /* keys that the scans have returned */
 };

@@ -103,7 +103,7 @@ static enum key_end reading_refuse_value(struct reading *r, struct bytes name, i
     struct bytes stored = reading_stored_name(r, name);
     import_writer_drop_value(r->w);
     import_writer_refuse_key(r->w, stored, code, why);
-    if (r->copy->prune) {
+    if (r->w->prune) {
         import_writer_delete(r->w, stored);
     }
     return KEY_DONE;

@@ -125,7 +125,7 @@ static int redis_parse_words(struct redis_import *im, const struct bytes *args, 
         } else if (args_is(args[i], "--dry-run")) {
             im->writer.dry_run = true;
         } else if (args_is(args[i], "--prune")) {
-            im->copy.prune = true;
+            im->writer.prune = true;
         } else if (im->url == NULL && (word_has_from(args[i]) || source_url_has_scheme(args[i]))) {
             im->url = word_has_from(args[i]) ? strchr(word, '=') + 1 : word;
         } else if (args_is(args[i], "--pattern")) {
@@ -155,7 +155,7 @@ static const char *redis_check_options(struct redis_import *im)
         copy->into = (int)into;
     }
     const char *match = (const char *)copy->match.data;
-    if (copy->prune && strcmp(match + strcspn(match, "*?[\\"), "*") != 0) {
+    if (im->writer.prune && strcmp(match + strcspn(match, "*?[\\"), "*") != 0) {
         return "with --prune, --match takes only a prefix and a star, such as 'cart:*'";
     }
     const struct tls_files *files = &im->tls_files;
@@ -222,7 +222,7 @@ static int redis_prepare(struct redis_import *im)
             return session_usage(im->s, "%s", why);
         }
     }
-    bool needs_cluster = !im->writer.dry_run || im->copy.prune || session_cluster(im->s) != NULL;
+    bool needs_cluster = !im->writer.dry_run || im->writer.prune || session_cluster(im->s) != NULL;
     return needs_cluster ? session_connect(im->s) : EXIT_DONE;
 }
 
@@ -250,7 +250,7 @@ static bool redis_run_steps(struct redis_import *im)
     if (im->s->cache != NULL) {
         import_writer_learn_cluster(w, 0);
     }
-    if (w->stopped_at != 0 || !source_survey(&im->source) || (im->copy.prune && !redis_may_prune(im)) ||
+    if (w->stopped_at != 0 || !source_survey(&im->source) || (im->writer.prune && !redis_may_prune(im)) ||
         !copy_keys(&im->copy)) {
         return false;
     }
@@ -258,12 +258,12 @@ static bool redis_run_steps(struct redis_import *im)
     if (w->stopped_at != 0 || !source_confirm(&im->source, &im->source_written)) {
         return false;
     }
-    if (im->copy.prune && im->copy.seen == 0) {
+    if (im->writer.prune && im->copy.seen == 0) {
         import_writer_stop(w, 0, WBCACHE_INVALID,
             "the source has no such key, so --prune would delete all: check the URL and --match");
         return false;
     }
-    return !im->copy.prune || copy_prune(&im->copy);
+    return !im->writer.prune || copy_prune(&im->copy);
 }
 
 static void redis_run(struct redis_import *im)
@@ -360,7 +360,7 @@ static void redis_print_report(const struct redis_import *im)
         json_decref(lacking);
     }
     import_writer_print_counts(w);
-    if (im->copy.prune) {
+    if (im->writer.prune) {
         printf("%s %sdeleted\n", human_count(w->deleted).s, w->dry_run ? "would be " : "");
     }
     if (w->stopped_at != 0) {
@@ -382,7 +382,7 @@ int import_redis(struct session *s, const struct bytes *args, size_t n)
     if (result == EXIT_DONE) {
         session_catch_endings(s);
         redis_run(im);
-        if (im->source_written && im->copy.prune && !w->dry_run) {
+        if (im->source_written && im->writer.prune && !w->dry_run) {
             w->worst = output_worse(w->worst, EXIT_DIFFERENT);
         }
         redis_print_notes(im);

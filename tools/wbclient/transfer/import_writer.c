@@ -450,6 +450,9 @@ static void value_refuse(struct import_writer *w, int code, const char *message)
     struct key_call call = value_call(w, WBCACHE_OP_SET);
     w->refused++;
     writer_name(w, &call, code, message);
+    if (w->prune && !w->value.is_written) {
+        import_writer_delete(w, buf_bytes(&w->value.parts.key));
+    }
     import_writer_drop_value(w);
 }
 
@@ -512,8 +515,9 @@ static uint64_t value_estimated_bytes(const struct record_parts *parts)
     return parts->bytes * (parts->type == VALUE_ZSET ? 2 : 1) + parts->members * TREE_BYTES_PER_MEMBER;
 }
 
-/* The leader knows exactly whether the value fits, but refuses only when the key is half replaced. */
-static bool value_endangers_its_key(struct import_writer *w)
+/* Only the leader knows exactly whether the value fits. But it refuses a late part, when the key's earlier
+ * value is gone. So for a key that exists, the estimate decides. */
+static bool value_may_be_too_big_to_replace(struct import_writer *w)
 {
     const struct record_parts *parts = &w->value.parts;
     bool exists;
@@ -549,7 +553,7 @@ static void value_complete(struct import_writer *w, const struct record *last)
 {
     const struct buf *held = &w->value.held;
     import_writer_run(w); /* an earlier record of this key must not come later */
-    if (value_endangers_its_key(w)) {
+    if (!w->prune && value_may_be_too_big_to_replace(w)) {
         value_refuse(w, WBCACHE_TOO_BIG,
             "the value would probably pass an eighth of limits.memory_max; to try it, delete the key first");
     }

@@ -19,6 +19,7 @@ struct import_write {
 struct import_writer {
     struct session *s;
     bool dry_run;
+    bool prune; /* --prune, which also deletes the cluster's copy of a value that does not fit any more */
     /* from import_writer_learn_cluster */
     bool knows_cluster;
     struct maps *maps;
