@@ -69,7 +69,7 @@ enum id_doubt id_marks_follow(struct id_marks *marks, const struct id_survey *fo
     }
     bool descends = last.incarnation == 0;
     uint64_t surviving = find_surviving_mark(&last, found, &descends);
-    /* The incarnation that was left at the last doubt may have gone on giving out ids. */
+    /* An old primary, or a later backup of it, has given out the same ids as its successor. */
     const bool was_left = last.n_earlier > 0 && surviving == last.earlier[0];
     marks->n = marks->n_earlier = 0;
     marks_add_earlier(marks, surviving);

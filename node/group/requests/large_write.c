@@ -269,8 +269,7 @@ static bool changes_are_few(
     return count.n <= most && count.bytes <= LIMIT_LARGE_VALUE_BYTES;
 }
 
-/* A split rewrites members that have not changed. Leave those to later writes that the entry has no room
- * for. */
+/* A split rewrites members that have not changed. If the log entry has no room, a later write splits. */
 static void choose_splits(struct large_write *w)
 {
     choose_buckets(w, w->base.first, w->base.first + SPLITS_MAX);

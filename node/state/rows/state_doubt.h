@@ -6,8 +6,8 @@
 
 #include "node/state/state.h"
 
-/* Must state.id_marks follow the database? They begin before the log has the database's mappings, @next (may
- * be NULL), so that no row is written without them. */
+/* Must state.id_marks follow the database? @next (may be NULL) are the mappings that will be logged next. The
+ * marks are logged first, so that no row is written without marks. */
 bool state_guards_ids(const struct state *s, const struct maps *next);
 
 /* Give up the dirty rows whose key, or a reference that they write, is in a range of state.id_marks. No batch
