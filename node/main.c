@@ -16,6 +16,7 @@
 #include "node/process/hash_password.h"
 #include "node/process/join.h"
 #include "node/process/listen.h"
+#include "node/process/log_queue.h"
 #include "node/process/node.h"
 #include "node/process/out_of_memory.h"
 #include "node/process/own_name.h"
@@ -453,6 +454,8 @@ static int run_node(struct config *config, struct node_flags flags)
         fprintf(stderr, "wbnode: %s: %s\n", config->path, errmsg);
         return EXIT_USAGE;
     }
+    signal(SIGPIPE, SIG_IGN);
+    log_queue_start(config->node_id);
     struct logger logger = {.out = stderr, .level = config->log_level, .node_id = config->node_id};
     struct daemon d = {.logger = &logger};
     if (config->warning != NULL) {
@@ -465,7 +468,6 @@ static int run_node(struct config *config, struct node_flags flags)
             "cgroup; if the nodes differ in that, set limits.memory_max on all for the smallest\"",
             (unsigned long long)config->limits.memory_max, (unsigned long long)config->memory_bytes);
     }
-    signal(SIGPIPE, SIG_IGN);
     /* More threads than libuv's default, so that one slow fsync does not block libraft's other disk work. */
     setenv("UV_THREADPOOL_SIZE", "16", 0);
     uv_loop_init(&d.loop);

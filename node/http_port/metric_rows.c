@@ -18,6 +18,7 @@ const struct metric_row metric_rows[] = {
     {NODE(cluster_id), "cluster_info", "The id of the cluster, once it is known."},
     {NODE(folder_id), "folder_info", "The random number of the data folder."},
     {NODE(schema), "schema_info", "The SQL schema, as configured."},
+    {NODE(folder_in_memory), "folder_in_memory", "1 if the data folder is on tmpfs or ramfs."},
     {NODE(standing), "standing", "voter, or without a vote: new, catching-up."},
     {NODE(majority_emptied), "majority_emptied", "1 if too few nodes have kept their folders."},
     {NODE(uptime_ms), "uptime_seconds", "Time since the start."},
@@ -54,6 +55,7 @@ const struct metric_row metric_rows[] = {
     {NODE(tables_watched), "tables_watched", "1 if changes by others in all mapped tables are heard."},
     {NODE(watch_lag_ms), "watch_lag_seconds", "Reads reflect all SQL commits that are older."},
     {NODE(watch_late_ms), "watch_late_seconds_total", "Time during which that lag was above 0.1 s."},
+    {NODE(ports), NULL, "client_connections and redis_connections; wbcache_problem has port-full"},
     {NODE(old_triggers), NULL, "wbcache_problem has old-triggers"},
     {NODE(dropped), "dropped_writes", "Records that wb.dropped has ever had; 0 if not known."},
     {NODE(in_doubt), "in_doubt_writes", "Rows of wb.dropped that wait for an operator; 0 if not known."},
@@ -92,6 +94,7 @@ const struct metric_row metric_rows[] = {
     {EXTRA(redis_requests), "redis_requests_total", "Commands on the Redis port."},
     {EXTRA(connections_max), "connections_max", "limits.connections, for each of the two ports."},
     {EXTRA(login_failures), "login_failures_total", "Wrong names and passwords, on all ports."},
+    {EXTRA(log_lines_dropped), "log_lines_dropped_total", "Log lines that their reader did not take."},
     {EXTRA(cpu_ms), "cpu_seconds_total", "Processor time of the process."},
 
     {UPGRADE(state), "upgrade_state", "Whether the feature level rises; from the leader of group 0."},

@@ -12,7 +12,7 @@ struct metric_extras {
     uint64_t groups_held, groups_wanted, groups_moving;
     uint64_t dirty_bytes_max, dirty_entries_max;
     uint64_t mappings, mappings_broken;
-    uint64_t redis_connections, redis_requests, connections_max, cpu_ms, login_failures;
+    uint64_t redis_connections, redis_requests, connections_max, cpu_ms, login_failures, log_lines_dropped;
     struct outcomes client, redis; /* written by write_outcomes, not through rows */
 };
 

@@ -13,11 +13,13 @@
 #include <stdlib.h>
 
 #include "node/process/listen.h"
+#include "node/process/log_queue.h"
 #include "node/process/node_internal.h"
 #include "node/rescue/rescue_log.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 #include "proto/cluster/mode.h"
+#include "raft/disk/data_dir.h"
 
 enum {
     HAND_OVER_MS = 2000,
@@ -97,12 +99,14 @@ static void node_on_prepare(uv_prepare_t *prepare)
 static void node_on_refused(void *data, const char *why)
 {
     log_error(((struct node *)data)->logger, "refused", "error=\"%s\"", why);
+    log_queue_drain();
     _Exit(EXIT_FAILURE);
 }
 
 void node_exit_removed(const struct logger *logger)
 {
     log_error(logger, "refused", "reason=GONE error=\"%s\"", roster_removed_text);
+    log_queue_drain();
     _Exit(EXIT_REMOVED);
 }
 
@@ -121,6 +125,7 @@ static void node_on_folder_lost(void *data, const char *what)
         "whole elsewhere, put it back. Otherwise move what is left aside, and start the node: the others "
         "bring it up to date. If most nodes are hit, see docs/operate/recovery.md\"",
         n->config->data_dir, what);
+    log_queue_drain();
     _Exit(EXIT_FAILURE);
 }
 
@@ -304,6 +309,13 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     node_log_listeners(n);
     node_set_users(n, config);
     node_set_peers(n, config);
+    n->folder_in_memory = data_dir_is_in_memory(config->data_dir);
+    if (n->folder_in_memory) {
+        log_info(logger, "folder-in-memory",
+            "folder=%s detail=\"unflushed writes can be lost if a majority loses power or reboots "
+            "(docs/operate/in-memory.md)\"",
+            config->data_dir);
+    }
     log_info(logger, "started", "version=%s groups=%u nodes=%u data=%s", WB_VERSION, config->groups,
         config->n_nodes, config->data_dir);
     *out = n;

@@ -6,6 +6,7 @@
 #include "node/http_port/http_port.h"
 #include "node/http_port/metrics.h"
 #include "node/http_port/settled.h"
+#include "node/process/log_queue.h"
 #include "node/process/node_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
@@ -185,6 +186,7 @@ static struct metric_extras node_metric_extras(struct node *n, const Wbrpc__Stat
         .mappings = maps_count(maps),
         .connections_max = n->config->limits.connections,
         .cpu_ms = (uint64_t)clock() / (CLOCKS_PER_SEC / 1000),
+        .log_lines_dropped = log_queue_dropped(),
         .login_failures = access_failures(n->access),
         .client = node_client_outcomes(n),
         .redis = node_redis_outcomes(n),

@@ -161,6 +161,7 @@ struct node {
     struct node_refusals refusals;
     struct client_watch clients;
     struct access *access;
+    bool folder_in_memory;
     bool unprotected;            /* the node listens beyond loopback, and needs no password */
     struct port_tls tls;         /* the TLS settings in force; holds a reference to their context */
     struct peer_trust peers;     /* the section `peers` that is in force */

@@ -14,6 +14,7 @@
 #include "proto/base/clock.h"
 #include "proto/tls/tls_stream.h"
 #include "proto/address.h"
+#include "raft/peer/links.h"
 
 /* ---- Users ---- */
 
@@ -214,8 +215,21 @@ struct reload {
     char error[1024];
 };
 
+static bool hears_majority(const struct node *n)
+{
+    const struct roster *roster = raft_host_roster(n->raft);
+    unsigned heard = 1;
+    for (unsigned i = 0; i < roster->n_peers; i++) {
+        if (links_failure(raft_host_links(n->raft), roster->peers[i].node_id) == NULL) {
+            heard++;
+        }
+    }
+    return heard > 1 && 2 * heard > roster->n_peers + 1;
+}
+
 /* Is this node in contact with the cluster? It is if at least one of its replicas keeps up with a leader, or
- * if it is told of the leader of a group that it does not hold. */
+ * if it is told of the leader of a group that it does not hold. An idle leader, whose lease has run out, and
+ * a node in an election can tell only by their links. */
 static bool works_with_peers(const struct node *n)
 {
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
@@ -224,7 +238,7 @@ static bool works_with_peers(const struct node *n)
             return true;
         }
     }
-    return false;
+    return hears_majority(n);
 }
 
 /* Refuse new `peers` settings that would cut this node off. The check assumes that the other nodes have the

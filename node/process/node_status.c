@@ -293,6 +293,27 @@ static void fill_peers_status(const struct node *n, struct arena *arena, Wbrpc__
     }
 }
 
+static void add_port_status(
+    enum config_port which, struct server_info info, struct arena *arena, Wbrpc__StatusReply *out)
+{
+    Wbrpc__PortStatus *port = out->ports[out->n_ports++] = arena_alloc(arena, sizeof *port);
+    wbrpc__port_status__init(port);
+    port->name = (char *)(uintptr_t)config_port_name(which);
+    port->connections = info.counts.connections;
+    port->full = info.full;
+}
+
+static void fill_ports_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
+{
+    out->ports = arena_alloc(arena, CONFIG_PORTS * sizeof(Wbrpc__PortStatus *));
+    add_port_status(CONFIG_CLIENT, rpc_server_info(n->server), arena, out);
+    for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
+        if (n->redis.servers[i] != NULL) {
+            add_port_status(node_redis_config_port(i), resp_server_info(n->redis.servers[i]), arena, out);
+        }
+    }
+}
+
 /* ---- Refusals and latencies of both ports ---- */
 
 struct outcomes node_client_outcomes(const struct node *n)
@@ -340,16 +361,27 @@ static int refusal_cause(const Wbrpc__RefusalCount *refusals)
     return cause;
 }
 
+/* The count of @refusals without the connections that a full port has refused: those need other advice. */
+static uint64_t refused_requests(const struct node *n, const Wbrpc__RefusalCount *refusals)
+{
+    if (refusal_cause(refusals) != STATUS_OVERLOADED) {
+        return refusals->count;
+    }
+    return refusals->count - rpc_server_info(n->server).counts.connections_refused -
+           node_redis_totals(n).connections_refused;
+}
+
 /* Set out->recent_refusals to out->refusals, which must be filled in, less the counts of 10 to 20 s ago. */
 static void fill_recent_refusals(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
 {
     out->recent_refusals = arena_alloc(arena, (out->n_refusals + 1) * sizeof(Wbrpc__RefusalCount *));
     for (size_t i = 0; i < out->n_refusals; i++) {
         uint64_t before = n->refusals.older[refusal_cause(out->refusals[i])];
-        if (out->refusals[i]->count > before) {
+        uint64_t count = refused_requests(n, out->refusals[i]);
+        if (count > before) {
             Wbrpc__RefusalCount *recent = arena_alloc(arena, sizeof *recent);
             *recent = *out->refusals[i];
-            recent->count -= before;
+            recent->count = count - before;
             out->recent_refusals[out->n_recent_refusals++] = recent;
         }
     }
@@ -367,7 +399,7 @@ void node_age_refusals(struct node *n, uint64_t now_ms)
     Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
     node_fill_cheap_status(n, &arena, &status);
     for (size_t i = 0; i < status.n_refusals; i++) {
-        n->refusals.newer[refusal_cause(status.refusals[i])] = status.refusals[i]->count;
+        n->refusals.newer[refusal_cause(status.refusals[i])] = refused_requests(n, status.refusals[i]);
     }
     arena_deinit(&arena);
 }
@@ -381,7 +413,8 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     out->uptime_ms = clock_boot_ms() - n->started_ms;
     client_port_list_old_clients(&n->client_port, clock_boot_ms(), arena, out);
     client_watch_fill_status(&n->clients, n->slot_map.groups, clock_boot_ms(), arena, out);
-    out->has_unprotected = 1;
+    out->has_unprotected = out->has_folder_in_memory = 1;
+    out->folder_in_memory = n->folder_in_memory;
     out->unprotected = n->unprotected;
     if (n->reload_error[0] != '\0') {
         out->reload_error = (char *)(uintptr_t)n->reload_error;
@@ -409,6 +442,7 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     fill_held_groups(n, arena, out);
     node_fill_nodes_status(n, arena, out);
     fill_peers_status(n, arena, out);
+    fill_ports_status(n, arena, out);
     fill_recent_refusals(n, arena, out);
 }
 

@@ -8,6 +8,7 @@
 #include <raft.h>
 #include <uv.h>
 
+#include "node/process/log_queue.h"
 #include "proto/base/alloc.h"
 
 /* A failed allocation above this size returns NULL instead of aborting. libraft allocates whatever length a
@@ -51,7 +52,9 @@ static void explain_abort(int signum)
 {
     static const char words[] = "wbnode: out of memory: lower limits.memory_max, or give the process more; "
                                 "see Memory in docs/operate/sizing.md\n";
-    if (errno == ENOMEM) {
+    bool lacks_memory = errno == ENOMEM;
+    bool log_is_read = log_queue_drain();
+    if (lacks_memory && log_is_read) {
         ssize_t written = write(STDERR_FILENO, words, sizeof words - 1);
         (void)written;
     }

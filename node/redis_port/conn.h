@@ -38,6 +38,7 @@ struct redis_flow {
 struct redis_conn {
     struct redis_conns *all;
     struct redis_client *client; /* owned */
+    struct resp_conn *socket;    /* borrowed until `closed`; NULL for a relayed client */
     unsigned refs;               /* one while the socket is open, and one for each pending command or walk */
     bool closed;
     bool quitting;       /* the connection closes after an earlier reply, so later commands are not run */

@@ -138,8 +138,9 @@ static struct route find_local_route(const struct redis_command *command)
         local == redis_local_script_flush) {
         route.rules |= RUN_AFTER_REPLIES;
     }
-    /* Refuse these two inside MULTI: an EXEC may be evaluated several times, and they cannot be undone. */
-    if (local == redis_local_script_flush || local == redis_local_script_kill) {
+    /* Refuse these inside MULTI: an EXEC may be evaluated several times, and they cannot be undone. */
+    if (local == redis_local_script_flush || local == redis_local_script_kill ||
+        local == redis_local_client_kill) {
         route.rules |= RUN_NOT_IN_MULTI;
     }
     return route;

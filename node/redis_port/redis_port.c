@@ -161,18 +161,20 @@ void redis_port_end_relays(struct redis_port *port, uint64_t end_ms)
 /* ---- Events of the server ---- */
 
 static struct redis_conn *open_client(
-    struct redis_port *port, uint64_t id, const char *peer, const char *local)
+    struct redis_port *port, struct resp_conn *conn, uint64_t id, const char *peer, const char *local)
 {
     /* Each server numbers its own connections, but CLIENT LIST shows those of both. */
     port->conns.last_id = id > port->conns.last_id ? id : port->conns.last_id + 1;
-    return redis_conn_create(&port->conns, port->conns.last_id, peer, local);
+    struct redis_conn *c = redis_conn_create(&port->conns, port->conns.last_id, peer, local);
+    c->socket = conn;
+    return c;
 }
 
 void *redis_port_on_open_plain(
     void *data, struct resp_conn *conn, uint64_t id, const char *peer, const char *local)
 {
     struct redis_port *port = data;
-    struct redis_conn *c = open_client(port, id, peer, local);
+    struct redis_conn *c = open_client(port, conn, id, peer, local);
     c->client->plain = true;
     return c;
 }
@@ -180,7 +182,7 @@ void *redis_port_on_open_plain(
 void *redis_port_on_open(void *data, struct resp_conn *conn, uint64_t id, const char *peer, const char *local)
 {
     struct redis_port *port = data;
-    struct redis_conn *c = open_client(port, id, peer, local);
+    struct redis_conn *c = open_client(port, conn, id, peer, local);
     c->client->map = cluster_view_client_map(redis_view_get(&port->view));
     return c;
 }

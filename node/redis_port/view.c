@@ -100,6 +100,7 @@ static void visit_conn(void *data, const struct resp_conn_info *info)
     v->n++;
     const struct redis_conn *c = info->client;
     const struct redis_view_client client = {
+        .conn = info->client,
         .client = c->client,
         .user = redis_user(v->context, c->client),
         .fd = info->fd,
@@ -128,6 +129,14 @@ static void visit_clients(
         }
     }
     view->context->local_work += v.n * KEYS_PER_CLIENT;
+}
+
+static void view_kill_client(void *data, void *conn)
+{
+    const struct redis_view *view = data;
+    struct redis_conn *c = conn;
+    c->quitting = true;
+    resp_conn_close(c->socket, c->client == view->client);
 }
 
 static const struct user *view_user_at(void *data, unsigned index)
@@ -320,6 +329,7 @@ const struct redis_node_view *redis_view_get(struct redis_view *view)
         node->group = view_group;
         node->database = view_database;
         node->each_client = visit_clients;
+        node->kill_client = view_kill_client;
         node->user_at = view_user_at;
         node->scan = scan_keys;
         node->key_count = count_keys;

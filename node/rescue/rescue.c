@@ -20,6 +20,7 @@
 #include "proto/loss.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "raft/disk/data_dir.h"
 
 enum { SURVEY_PAUSE_MS = 500, TIME_TEXT_BYTES = 48, RESCUE_AGAIN = -1 };
 
@@ -79,6 +80,10 @@ static bool rescue_lock_folders(struct rescue *r)
         }
         if (flock(r->locks[i], LOCK_EX | LOCK_NB) != 0) {
             return rescue_fail("%s is in use, or named twice. Stop its node before a rescue", folder);
+        }
+        char errmsg[1024];
+        if (data_dir_check_rights(folder, errmsg, sizeof errmsg) != STATUS_OK) {
+            return rescue_fail("%s", errmsg);
         }
     }
     return true;

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
+#include <unistd.h>
 
 enum { PAIRS_BYTES = 2048 };
 
@@ -95,7 +96,8 @@ static const char *log_journal_prefix(FILE *out, enum log_level level)
     static const char *const prefixes[] = {"<3>", "<4>", "<6>", "<7>"};
     const char *journal = getenv("JOURNAL_STREAM");
     struct stat file;
-    if (journal == NULL || fstat(fileno(out), &file) != 0) {
+    int fd = out == stderr ? STDERR_FILENO : fileno(out); /* a node's `stderr` may be a queue before it */
+    if (journal == NULL || fstat(fd, &file) != 0) {
         return "";
     }
     char stream[48];

@@ -4,6 +4,8 @@
 
 #include "proto/problems/rules.h"
 
+#define REPLACE_ADVICE "A machine that is lost for good needs `wbclient node replace`."
+
 /* ---- Nodes that do not answer, or do not hear each other ---- */
 
 /* Quote why a node in the set @from failed to connect to a node in the set @to. A refusal is preferred over
@@ -53,6 +55,7 @@ static void rule_no_answer(const struct survey *s, unsigned i, struct problems *
     quote_failure(p, s, s->answering, node_bit(i));
     buf_printf(&p->todo, "Start it, or check its log and network. %s",
         votes ? "Stop no other node." : "No vote is missing.");
+    buf_printf(&p->todo, " " REPLACE_ADVICE);
 }
 
 static void rule_without_status(const struct survey *s, unsigned i, struct problems *out)
@@ -68,8 +71,8 @@ static void rule_without_status(const struct survey *s, unsigned i, struct probl
         struct problem *p = problem_add(out, PROBLEM_TLS_REFUSED, s, node_bit(i));
         buf_printf(&p->title, "%s and this client do not agree on TLS", problem_nodes(p).s);
         buf_printf(&p->todo, "`wbclient --cluster %s status` shows the cause.", node->address);
-    } else if (!asker_lacks_link && !(s->joining & node_bit(i))) {
-        /* The excluded cases have rules of their own: rule_links and rule_node_changes. */
+    } else if (!asker_lacks_link && !(s->joining & node_bit(i)) && node->code != STATUS_OVERLOADED) {
+        /* The excluded cases have rules of their own: rule_links, rule_node_changes and rule_full_port. */
         rule_no_answer(s, i, out);
     }
 }
@@ -256,12 +259,12 @@ bool problem_maps_need_watch(const struct maps *maps)
     return false;
 }
 
-/* A node without a group knows no mappings. */
+/* A node that knows no mappings, because it has no group or was emptied, has nothing to watch. */
 static bool has_lost_watch(const struct survey *s, const struct problems_node *node)
 {
     const Wbrpc__StatusReply *status = node->status;
-    return problem_maps_need_watch(s->in->maps) && status->n_groups > 0 && status->watch &&
-           !status->tables_watched && !group_rules_see_outage(s);
+    return problem_maps_need_watch(s->in->maps) && status->n_groups > 0 && status->has_maps_generation &&
+           status->watch && !status->tables_watched && !group_rules_see_outage(s);
 }
 
 /* A lag just above the promise comes and goes with the load; the metrics count it. */
@@ -439,6 +442,37 @@ static void rule_refusals(const struct survey *s, struct problems *out)
     }
 }
 
+static bool has_full_port(const struct problems_node *node, const char *name)
+{
+    if (node->status == NULL) { /* a full client port refuses the question, too */
+        return node->code == STATUS_OVERLOADED && word_is(name, "client");
+    }
+    for (size_t i = 0; i < node->status->n_ports; i++) {
+        if (word_is(node->status->ports[i]->name, name)) {
+            return node->status->ports[i]->full;
+        }
+    }
+    return false;
+}
+
+static void rule_full_port(const struct survey *s, const char *name, struct problems *out)
+{
+    node_set nodes = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        if (has_full_port(&s->in->nodes[i], name)) {
+            nodes |= node_bit(i);
+        }
+    }
+    if (nodes == 0) {
+        return;
+    }
+    struct problem *p = problem_add(out, PROBLEM_PORT_FULL, s, nodes);
+    buf_printf(&p->title, "the %s port of %s is full, or was in the last 20 s", name, problem_nodes(p).s);
+    buf_printf(&p->text, "A full port refuses new connections.");
+    buf_printf(&p->todo, "Close unused connections%s, or raise limits.connections.",
+        word_is(name, "client") ? "" : " (`CLIENT LIST` and `CLIENT KILL` cover both Redis ports)");
+}
+
 /* ---- Clients that scaling has broken ---- */
 
 struct refused_clients {
@@ -585,7 +619,7 @@ static void sum_up_equal_problems(const struct survey *s, struct problems *out)
         {PROBLEM_WRITES_IN_DOUBT, "have found that acknowledged writes may be lost",
             "Follow docs/operate/data-folder.md."},
         {PROBLEM_NO_ANSWER, "do not answer",
-            "Start them, or check their logs and network. Stop no other node."},
+            "Start them, or check their logs and network. Stop no other node. " REPLACE_ADVICE},
         {PROBLEM_CUT_OFF, "run, but are connected to no other node", peer_advice},
         {PROBLEM_LINK_CUT, "do not all hear each other", peer_advice},
         {PROBLEM_NO_VOTE, "may not vote yet", "Keep all nodes running until this ends."},
@@ -634,6 +668,9 @@ void node_rules_apply(const struct survey *s, struct problems *out)
     rule_ids_in_doubt(s, out);
     rule_sequence_behind(s, out);
     rule_changes_pile_up(s, out);
+    rule_full_port(s, "client", out);
+    rule_full_port(s, "redis", out);
+    rule_full_port(s, "redis_plain", out);
     rule_refusals(s, out);
     rule_refused_clients(s, true, out);
     rule_refused_clients(s, false, out);

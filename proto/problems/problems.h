@@ -41,6 +41,7 @@
     X(DATABASE_AWAY, "database-away", WARNING)                                                               \
     X(DATABASE_UNREACHABLE, "database-unreachable", WARNING)                                                 \
     X(FLUSH_FAILS, "flush-fails", WARNING)                                                                   \
+    X(PORT_FULL, "port-full", WARNING)                                                                       \
     X(REQUESTS_REFUSED, "requests-refused", WARNING)                                                         \
     X(CLIENTS_REFUSED, "clients-refused", WARNING)                                                           \
     X(RECOVERING, "recovering", WARNING)                                                                     \

@@ -135,6 +135,18 @@ static void survey_links(struct survey *s, unsigned i)
 
 /* ---- Groups ---- */
 
+/* The nodes that may serve clients although they gave no status: a node has asked, or their port is full. */
+static node_set serving_unseen(const struct survey *s)
+{
+    node_set nodes = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        if (s->asker != 0 || s->in->nodes[i].code == STATUS_OVERLOADED) {
+            nodes |= node_bit(i);
+        }
+    }
+    return nodes & ~s->answering;
+}
+
 /* A deposed leader may still report itself as leader, so the highest term wins. */
 static void find_newest_leader(const struct survey *s, uint32_t group, struct survey_group *g)
 {
@@ -152,7 +164,7 @@ static void find_newest_leader(const struct survey *s, uint32_t group, struct su
             g->status = replica;
         }
         node_set followed = survey_nodes(s, &replica->leader_id, 1);
-        if (g->leader != 0 || (s->asker != 0 && (followed & s->heard & ~s->answering))) {
+        if (g->leader != 0 || (followed & s->heard & serving_unseen(s))) {
             g->led = true;
         }
     }

@@ -167,7 +167,8 @@ TEST(only_a_cluster_that_bears_a_failure_has_no_problem)
     expect_everywhere("two-voters", NULL);
     begin(3);
     kill_node(3);
-    expect_everywhere("no-answer 3, no-spare", "*to node 3: timeout*Stop no other node*all groups*");
+    expect_everywhere(
+        "no-answer 3, no-spare", "*to node 3: timeout*Stop no other node*node replace*all groups*");
     begin(5);
     kill_node(5);
     expect_everywhere("no-answer 5", NULL);
@@ -559,6 +560,8 @@ TEST(mappings_are_broken_or_unwatched)
     w.def = (Wbmap__Map){.pattern = TEXT("user:<id>"), .sql_table = TEXT("users")};
     w.maps.n = 1;
     first->watch = first->tables_watched = w.nodes[2].status.watch = w.nodes[3].status.has_watch = 1;
+    expect_everywhere("unwatched 3", NULL); /* node 2 was emptied */
+    w.nodes[2].status.has_maps_generation = 1;
     expect_everywhere("watch-lost 2, unwatched 3", NULL);
     w.def.broken = TEXT("no column");
     fail_flush(leader, "backoff", "outage");

@@ -4,8 +4,10 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <inttypes.h>
 #include <libgen.h>
+#include <linux/magic.h>
 #include <mntent.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -13,6 +15,7 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -522,6 +525,41 @@ static bool valid_cluster(const char *cluster)
     return true;
 }
 
+/* Check the entries of the folder @path that match @pattern, and all that is in them, to @depth levels. */
+static enum status check_entries(const char *path, const char *pattern, unsigned depth, struct errmsg e)
+{
+    DIR *dir = opendir(path);
+    if (dir == NULL) {
+        return STATUS_OK;
+    }
+    enum status status = STATUS_OK;
+    for (const struct dirent *entry; status == STATUS_OK && (entry = readdir(dir)) != NULL;) {
+        char file[2 * PATH_BYTES_MAX];
+        struct stat st;
+        if (fnmatch(pattern, entry->d_name, FNM_EXTMATCH | FNM_PERIOD) != 0 ||
+            !join_path(file, sizeof file, path, entry->d_name) || stat(file, &st) != 0) {
+            continue;
+        }
+        if (faccessat(AT_FDCWD, file, R_OK, AT_EACCESS) != 0 && errno == EACCES) {
+            status = data_dir_fail(e, STATUS_IO,
+                "user %u may not read %s, which has owner %u and mode %03o. After a start as another user, "
+                "give the data folder back with chown -R, and delete nothing",
+                geteuid(), file, st.st_uid, st.st_mode & 0777);
+        } else if (depth > 1) {
+            status = check_entries(file, "*", depth - 1, e);
+        }
+    }
+    closedir(dir);
+    return status;
+}
+
+enum status data_dir_check_rights(const char *path, char *errmsg, size_t errmsg_len)
+{
+    /* Only the node's own files: a volume may also have lost+found, for example. */
+    return check_entries(path, "@(lock|identity|starts|peers|members|group-+([0-9]))", 2,
+        (struct errmsg){.text = errmsg, .len = errmsg_len});
+}
+
 enum status data_dir_open(
     struct data_dir *d, const char *path, const struct data_dir_owner *owner, char *errmsg, size_t errmsg_len)
 {
@@ -532,6 +570,9 @@ enum status data_dir_open(
             e, STATUS_INVALID, "the cluster's name must be 1 to %d printable characters", CLUSTER_BYTES_MAX);
     }
     enum status status = make_folders(path, e);
+    if (status == STATUS_OK) {
+        status = data_dir_check_rights(path, errmsg, errmsg_len);
+    }
     if (status != STATUS_OK) {
         return status;
     }
@@ -582,6 +623,9 @@ enum status data_dir_check(const char *path, const struct data_dir_owner *owner,
     char text[IDENTITY_BYTES_MAX] = "";
     enum status status = check_writable(path, e);
     if (status == STATUS_OK) {
+        status = data_dir_check_rights(path, errmsg, errmsg_len);
+    }
+    if (status == STATUS_OK) {
         status = read_identity(path, text, sizeof text, e);
     }
     if (status != STATUS_OK) {
@@ -616,11 +660,17 @@ bool data_dir_group_path(const struct data_dir *d, uint32_t group, char *out, si
 enum status data_dir_free_bytes(const struct data_dir *d, uint64_t *out)
 {
     struct statvfs st;
-    if (statvfs(d->path, &st) != 0) {
+    if (statvfs(d->path, &st) != 0 || st.f_blocks == 0) { /* ramfs and an unlimited tmpfs have no size */
         return STATUS_IO;
     }
     *out = (uint64_t)st.f_bavail * st.f_frsize;
     return STATUS_OK;
+}
+
+bool data_dir_is_in_memory(const char *path)
+{
+    struct statfs st;
+    return statfs(path, &st) == 0 && (st.f_type == TMPFS_MAGIC || st.f_type == RAMFS_MAGIC);
 }
 
 void data_dir_close(struct data_dir *d)

@@ -83,6 +83,13 @@ bool data_dir_group_path(const struct data_dir *d, uint32_t group, char *out, si
 enum status data_dir_make_group(const struct data_dir *d, uint32_t group, char *errmsg, size_t errmsg_len);
 enum status data_dir_delete_group(const struct data_dir *d, uint32_t group, char *errmsg, size_t errmsg_len);
 
+/* IO: this user may not read one of the node's files in @path, which must not be mistaken for damage.
+ * data_dir_open and data_dir_check include this check. */
+enum status data_dir_check_rights(const char *path, char *errmsg, size_t errmsg_len);
+
+/* Is @path on tmpfs or ramfs, which a reboot empties? */
+bool data_dir_is_in_memory(const char *path);
+
 /* How many bytes an unprivileged process may still write to the folder's file system. IO: not known. */
 enum status data_dir_free_bytes(const struct data_dir *d, uint64_t *out);
 

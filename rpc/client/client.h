@@ -135,6 +135,7 @@ struct call {
     unsigned attempts;  /* retries after a pause so far, for the back-off */
     unsigned redirects; /* since the last pause */
     int refusal;        /* the result code that says why the call waits; reported at the deadline */
+    bool port_full;     /* it is UNAVAILABLE because its node has refused the connection */
     bool seeks_leader;  /* WAITING: the pause ends as soon as another leader is known */
     int refused_by;     /* the node whose answer, or lost connection, set `refusal` */
     /* a write in a session */
@@ -196,7 +197,8 @@ struct client_conn {
     bool blocked;      /* the kernel did not accept all output the last time */
     bool asking;       /* a Topology request is pending */
     bool suspect;
-    bool goodbye; /* the node said goodbye: requests without an answer were not executed */
+    bool port_full; /* the node has refused this connection, and is about to close it */
+    bool goodbye;   /* the node said goodbye: requests without an answer were not executed */
     /* Since when an answer has been pending without any sign of life from the node; 0 if none is pending.
      * Signs of life are input, and progress of output that was blocked. */
     uint64_t silent_since_ms;

@@ -653,6 +653,9 @@ enum client_frame client_call_answered(
         wbrpc__response__free_unpacked(response, NULL);
         return CLIENT_FRAME_NEEDS_TLS;
     }
+    if (response->id == 0 && response->status == STATUS_OVERLOADED && conn->phase == CONN_HELLO) {
+        conn->port_full = true;
+    }
     bool kept = false;
     /* Ignore a response that matches no call: the answer to an abandoned attempt, or an error with id 0,
      * which the node sends before it closes the connection. */
@@ -672,7 +675,8 @@ enum client_frame client_call_answered(
 void client_calls_lost(struct wbcache *cache, struct client_conn *conn, bool failed, uint64_t now_ms)
 {
     char why[CLIENT_MESSAGE_BYTES];
-    snprintf(why, sizeof why, "connection to %.110s: %s", cache->map.nodes[conn->node].address, conn->error);
+    snprintf(why, sizeof why, "connection to %.110s: %s", cache->map.nodes[conn->node].address,
+        conn->port_full ? "the node's client port is full (limits.connections)" : conn->error);
     list_for_each (it, tmp, &conn->calls) {
         struct call *call = list_entry(it, struct call, link);
         bool perhaps_received = call->end_offset <= conn->stream_sent && !conn->goodbye;
@@ -687,6 +691,7 @@ void client_calls_lost(struct wbcache *cache, struct client_conn *conn, bool fai
     list_for_each (it, tmp, &cache->waiting) {
         struct call *call = list_entry(it, struct call, link);
         if (failed && call->node == conn->node && !call_end_if_tls_refused(cache, call, conn)) {
+            call->port_full = conn->port_full;
             client_call_finish(cache, call, WBCACHE_UNAVAILABLE, why);
         }
     }

@@ -45,6 +45,7 @@ static void client_conn_reset(struct client_conn *conn)
     conn->asking = false;
     conn->suspect = false;
     conn->goodbye = false;
+    conn->port_full = false;
     conn->silent_since_ms = 0;
 }
 

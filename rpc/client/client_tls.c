@@ -50,8 +50,9 @@ const char *client_tls_refusal_of_cluster(const struct wbcache *cache)
 }
 
 /* Is @received a plain-text refusal? A node that has too many connections, or that closes one before our
- * first byte, answers without TLS. That must not be mistaken for a node that has no TLS. */
-static bool node_turns_away(struct bytes received)
+ * first byte, answers without TLS. That must not be mistaken for a node that has no TLS.
+ * Sets conn->port_full. */
+static bool node_turns_away(struct client_conn *conn, struct bytes received)
 {
     struct bytes payload;
     size_t len;
@@ -60,6 +61,7 @@ static bool node_turns_away(struct bytes received)
                                     : NULL;
     uint32_t status = response != NULL ? response->status : STATUS_OK;
     wbrpc__response__free_unpacked(response, NULL);
+    conn->port_full = status == STATUS_OVERLOADED;
     return status == STATUS_OVERLOADED || status == STATUS_SHUTTING_DOWN || status == STATUS_TIMEOUT;
 }
 
@@ -79,7 +81,7 @@ void client_tls_received(
     }
     /* Try to send the TLS alert, so that the node can log the reason. */
     (void)send(conn->fd, conn->wire.data, conn->wire.len, MSG_NOSIGNAL);
-    if (in_handshake && node_turns_away(records)) {
+    if (in_handshake && node_turns_away(conn, records)) {
         client_conn_lose(cache, conn, "the node has too many connections, or is stopping", true, now_ms);
     } else if (status == STATUS_INVALID) {
         client_tls_refused(cache, conn, tls_stream_error(conn->tls), now_ms);

@@ -243,6 +243,9 @@ static void status_fill_node(struct piece *p, const struct known_node *known, co
         .cluster_id = "",
     };
     const Wbrpc__StatusReply *from = n.code == WBCACHE_OK && call != NULL ? call->response->node : NULL;
+    if (call != NULL && call->port_full) {
+        n.code = WBCACHE_OVERLOADED;
+    }
     if (n.code == WBCACHE_OK && from == NULL) {
         n.code = WBCACHE_INTERNAL; /* the node answered OK, but sent no status */
     }

@@ -515,6 +515,15 @@ void resp_server_each(const struct resp_server *server,
     }
 }
 
+void resp_conn_close(struct resp_conn *conn, bool after_replies)
+{
+    if (after_replies) {
+        server_conn_finish(&conn->base);
+    } else {
+        server_conn_close(&conn->base);
+    }
+}
+
 void resp_server_recheck_logins(struct resp_server *server)
 {
     server_recheck_logins(&server->base);

@@ -106,9 +106,13 @@ struct resp_conn_info {
 };
 void resp_conn_info(const struct resp_conn *conn, struct resp_conn_info *out);
 /* Call @visit for each connection, the oldest first, except those that only wait for the client to close.
- * @visit must not open or close connections. */
+ * @visit may call resp_conn_close. */
 void resp_server_each(const struct resp_server *server,
     void (*visit)(void *data, const struct resp_conn_info *info), void *data);
+
+/* Read no further command of @conn, and close it: at once, or @after_replies to its pending commands.
+ * on_close is never called from here. */
+void resp_conn_close(struct resp_conn *conn, bool after_replies);
 
 /* As rpc_server_recheck_logins. */
 void resp_server_recheck_logins(struct resp_server *server);

@@ -645,6 +645,16 @@ void server_conn_sweep(struct server_conn *conn, uint64_t now_ms)
     server_conn_sweep_unauthenticated(conn, unsent, now_ms);
 }
 
+/* A client whose machine vanishes sends neither FIN nor RST. Probes end its connection after two minutes. */
+static void server_set_keepalive(int fd)
+{
+    const int on = 1, idle_s = 60, interval_s = 10, probes = 6;
+    setsockopt(fd, IPPROTO_TCP, TCP_KEEPIDLE, &idle_s, sizeof idle_s);
+    setsockopt(fd, IPPROTO_TCP, TCP_KEEPINTVL, &interval_s, sizeof interval_s);
+    setsockopt(fd, IPPROTO_TCP, TCP_KEEPCNT, &probes, sizeof probes);
+    setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on);
+}
+
 void server_conn_open(struct server *server, int fd)
 {
     struct server_conn *conn = xcalloc(1, server->codec->conn_bytes);
@@ -663,6 +673,7 @@ void server_conn_open(struct server *server, int fd)
     rc = uv_tcp_open(&conn->tcp, fd);
     CHECK(rc == 0); /* the socket is ours, and no other handle has it */
     uv_tcp_nodelay(&conn->tcp, 1);
+    server_set_keepalive(fd);
     server_gate_open(conn);
     server->codec->conn_opened(conn);
     server_conn_set_reading(conn, true);

@@ -19,6 +19,7 @@ struct server_counts {
 struct server_info {
     int listener; /* the socket, borrowed */
     unsigned port;
+    bool full; /* has connections_max now, or has refused a connection in the last 20 s */
     struct server_counts counts;
 };
 

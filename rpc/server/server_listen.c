@@ -16,7 +16,7 @@
 #include "proto/base/check.h"
 #include "rpc/server/server_private.h"
 
-enum { LISTEN_BACKLOG = 1024, DISCARDS_MAX = 8 };
+enum { LISTEN_BACKLOG = 1024, DISCARDS_MAX = 8, FULL_REPORT_MS = 20 * 1000 };
 
 static void server_on_acceptable(uv_poll_t *poll, int status, int events);
 
@@ -56,6 +56,7 @@ static void server_accept_socket(struct server *server, int fd)
             server->n_conns);
     }
     server->refused++;
+    server->full_until_ms = uv_now(server->loop) + FULL_REPORT_MS;
     server_refuse_socket(server, fd);
 }
 

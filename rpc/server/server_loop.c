@@ -257,5 +257,8 @@ struct server_info server_get_info(const struct server *server)
         .input_bytes = server->input_bytes_total,
         .output_bytes = server->output_bytes_total,
     };
-    return (struct server_info){.listener = server->listen_fd, .port = server->port, .counts = counts};
+    bool full =
+        server->n_conns >= server->limits.connections_max || uv_now(server->loop) < server->full_until_ms;
+    return (struct server_info){
+        .listener = server->listen_fd, .port = server->port, .full = full, .counts = counts};
 }

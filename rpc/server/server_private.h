@@ -157,6 +157,7 @@ struct server {
     bool out_of_files;
     bool out_of_files_logged; /* the beginning is logged, the end not yet */
     uint64_t out_of_files_ms; /* when files ran out last; 0: never */
+    uint64_t full_until_ms;   /* for server_info.full */
     bool at_capacity;
     uint64_t refused; /* connections refused since at_capacity was set */
     bool over_budget;

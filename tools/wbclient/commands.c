@@ -92,7 +92,7 @@ static const struct command commands[] = {
         "--stale reads from the memory of any node; standard error says how old the value may be.",
         1, 2, .plan = plan_get},
     {"set", "KEY VALUE [OPTIONS]", "set a key",
-        "OK means that a quorum of the nodes has the write on disk; with wbclient --flushed, that it is in\n"
+        "OK means that a quorum of the nodes has stored the write; with wbclient --flushed, that it is in\n"
         "PostgreSQL as well. On the command line, the VALUE - means all of standard input.\n"
         "Options, in any order; one condition and one expiry at most:\n"
         "  nx, xx                 only if the key does not exist, only if it exists\n"

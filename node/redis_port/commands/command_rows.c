@@ -8,7 +8,7 @@
 #define IN_MEMORY   "only keys in memory"
 #define FIELD_ORDER "large hashes are in the order in which their fields were set"
 #define NO_SLOTS    "nodes and slots are managed with wbclient: see docs/operate/scaling.md"
-#define NO_WAIT     "returns at once: acknowledged writes are on the disks of a quorum"
+#define NO_WAIT     "returns at once: acknowledged writes are in the logs of a quorum"
 
 #define EVAL_FLAGS                                                                                           \
     (REDIS_NOSCRIPT | REDIS_STALE | REDIS_SKIP_MONITOR | REDIS_NO_MANDATORY_KEYS | REDIS_MOVABLEKEYS)
@@ -122,9 +122,10 @@ const struct redis_command redis_command_rows[] = {
      .summary = "Return the line of this connection in CLIENT LIST", .acl = "@slow @connection",
      .tips = "nondeterministic_output"},
     {.name = "client|kill", .arity = -3, .flags = REDIS_ADMIN | REDIS_NOSCRIPT | REDIS_LOADING | REDIS_STALE,
-     .local = redis_local_refused, .since = "2.4.0", .group = "connection", .summary = "Not supported",
-     .acl = "@admin @slow @dangerous @connection", .rights = RIGHT_ADMIN,
-     .note = "connections are closed by their clients, or by the limits in the configuration"},
+     .local = redis_local_client_kill, .since = "2.4.0", .group = "connection", .rights = RIGHT_ADMIN,
+     .summary = "Close connections to this node", .acl = "@admin @slow @dangerous @connection",
+     .note = "on this node's Redis ports, by ID, ADDR, LADDR, USER, TYPE, MAXAGE and SKIPME; not in MULTI",
+     .syntax = "filter..."},
     {.name = "client|list", .arity = -2, .flags = REDIS_ADMIN | REDIS_NOSCRIPT | REDIS_LOADING | REDIS_STALE,
      .local = redis_local_client_list, .since = "2.4.0", .group = "connection", .rights = RIGHT_ADMIN,
      .summary = "List all connections to this node", .acl = "@admin @slow @dangerous @connection",

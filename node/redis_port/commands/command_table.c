@@ -290,7 +290,7 @@ static const struct refused refused[] = {
     {"dump restore restore-asking migrate", "values are written to PostgreSQL, not to other Redis servers"},
     {"failover replicaof slaveof replconf psync sync",
         "leaders are elected; see CLUSTER NODES and INFO replication"},
-    {"bgrewriteaof bgsave save", "every acknowledged write is already on the disks of a quorum"},
+    {"bgrewriteaof bgsave save", "every acknowledged write is already in the logs of a quorum"},
     {"debug lolwut monitor pfdebug pfselftest shutdown",
         "it is for operators of Redis; see docs/operate/operations.md for those of this cluster"},
 };

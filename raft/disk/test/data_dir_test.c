@@ -39,6 +39,31 @@ static void remove_dir(const char *dir)
     assert_int_equal(system(command), 0);
 }
 
+TEST(a_file_that_may_not_be_read_is_not_called_damaged)
+{
+    enum { NOBODY = 65534 };
+    uid_t user = geteuid();
+    if (user == 0 && seteuid(NOBODY) != 0) {
+        skip();
+    }
+    static const char *const names[] = {"starts", "group-1/metadata1"};
+    char base[32], file[64], errmsg[512];
+    struct data_dir d;
+    make_dir(base);
+    assert_int_equal(data_dir_open(&d, base, &owner, errmsg, sizeof errmsg), STATUS_OK);
+    data_dir_close(&d);
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        snprintf(file, sizeof file, "%s/%s", base, names[i]);
+        assert_int_equal(mknod(file, S_IFREG, 0), 0);
+        assert_int_equal(data_dir_check(base, &owner, NULL, errmsg, sizeof errmsg), STATUS_IO);
+        assert_int_equal(data_dir_open(&d, base, &owner, errmsg, sizeof errmsg), STATUS_IO);
+        assert_true(strstr(errmsg, file) != NULL && strstr(errmsg, "chown") != NULL);
+        unlink(file);
+    }
+    assert_int_equal(seteuid(user), 0);
+    remove_dir(base);
+}
+
 TEST(a_new_folder_is_created_and_known_again)
 {
     char base[32];

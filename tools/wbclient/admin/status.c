@@ -96,6 +96,20 @@ static const char *node_remark(const struct wbcache_status *status, const struct
     return node_view_votes(status, node->node_id) == 0 ? "  standby" : "";
 }
 
+/* On all ports for clients. An older node reports only its client port. */
+static uint64_t count_connections(const struct wbcache_status *status, size_t node)
+{
+    struct arena arena;
+    arena_init(&arena);
+    const Wbrpc__StatusReply *reply = advice_reply(status, node, &arena);
+    uint64_t sum = 0;
+    for (size_t i = 0; reply != NULL && i < reply->n_ports; i++) {
+        sum += reply->ports[i]->connections;
+    }
+    arena_deinit(&arena);
+    return sum > 0 ? sum : status->nodes[node].connections;
+}
+
 static void print_nodes(const struct wbcache_status *status, const struct brief *brief)
 {
     printf("%-5s %-24s %-6s %-9s %11s %10s %18s %7s\n", "node", "address", "up", "uptime", "connections",
@@ -120,8 +134,8 @@ static void print_nodes(const struct wbcache_status *status, const struct brief 
                     n->database_connections);
             }
             printf("%-5s %-24s %-6s %-9s %11" PRIu64 " %10s %18s %7s%s\n", id, n->client_address, "yes",
-                human_ms(n->uptime_ms).s, n->connections, human_bytes(n->memory_bytes).s, cache, database,
-                node_remark(status, n));
+                human_ms(n->uptime_ms).s, count_connections(status, i), human_bytes(n->memory_bytes).s, cache,
+                database, node_remark(status, n));
         } else {
             printf("%-5s %-24s no     (%s)\n", id, n->client_address, wbcache_code_name(n->code));
         }
@@ -298,6 +312,29 @@ static void print_dropped(const struct wbcache_status *status)
     }
 }
 
+/* This is an operator's choice, so it is not among the problems. */
+static void print_folders_in_memory(const struct wbcache_status *status)
+{
+    uint64_t ids[LIMIT_NODES];
+    size_t n = 0;
+    struct arena arena;
+    arena_init(&arena);
+    for (size_t i = 0; i < status->n_nodes && n < LIMIT_NODES; i++) {
+        const Wbrpc__StatusReply *reply = advice_reply(status, i, &arena);
+        if (reply != NULL && reply->folder_in_memory) {
+            ids[n++] = reply->node_id;
+        }
+    }
+    arena_deinit(&arena);
+    if (n > 0) {
+        struct buf nodes = {0};
+        problem_write_ranges(ids, n, &nodes);
+        printf("data folder in memory on node%s %s: unflushed writes can be lost if a majority loses power\n",
+            n > 1 ? "s" : "", (const char *)nodes.data);
+        buf_deinit(&nodes);
+    }
+}
+
 static void print_briefly(const struct wbcache_status *status)
 {
     struct problems problems;
@@ -336,6 +373,7 @@ static void print_briefly(const struct wbcache_status *status)
     print_common_freshness(status);
     print_discards(status);
     print_dropped(status);
+    print_folders_in_memory(status);
     puts("`wbclient status --all` lists every node and group");
 }
 
@@ -377,6 +415,7 @@ int command_status(struct session *s, const struct bytes *args, size_t n)
         print_coalescing(status);
         print_discards(status);
         print_dropped(status);
+        print_folders_in_memory(status);
         tls_print_status(status);
         advice_print(status);
     }

@@ -13,8 +13,9 @@ redis_local_function redis_local_ping, redis_local_echo, redis_local_hello, redi
 redis_local_function redis_local_refused;
 /* local_client.c */
 redis_local_function redis_local_client_getname, redis_local_client_setname, redis_local_client_setinfo,
-    redis_local_client_id, redis_local_client_info, redis_local_client_list, redis_local_client_no_evict,
-    redis_local_client_no_touch, redis_local_client_getredir, redis_local_client_trackinginfo;
+    redis_local_client_id, redis_local_client_info, redis_local_client_kill, redis_local_client_list,
+    redis_local_client_no_evict, redis_local_client_no_touch, redis_local_client_getredir,
+    redis_local_client_trackinginfo;
 /* local_server.c */
 redis_local_function redis_local_config_get;
 /* local_util.c: HELP of any container, made from the table. */

@@ -1,4 +1,4 @@
-/* CLIENT: names of a connection, and the list of connections. */
+/* CLIENT: names of a connection, the list of connections, and closing them. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -200,7 +200,7 @@ void redis_local_client_info(struct redis_local_call *c)
     reply_list(c, &wanted);
 }
 
-/* Parse the type of CLIENT LIST TYPE. All connections are of type normal, so *@none is set for the others.
+/* Parse the argument of TYPE. All connections are of type normal, so *@none is set for the others.
  * Returns false after replying with an error. */
 static bool type_matches(struct redis_local_call *c, struct bytes type, bool *none)
 {
@@ -259,5 +259,111 @@ void redis_local_client_list(struct redis_local_call *c)
         resp_verbatim(c->out, bytes_of(NULL, 0));
     } else {
         reply_list(c, &wanted);
+    }
+}
+
+/* ---- CLIENT KILL ---- */
+
+/* A connection must pass all filters that are set. */
+struct kill_wanted {
+    const struct redis_local_call *call;
+    const struct bytes *peer, *local, *user;
+    int64_t id, age_s;
+    bool none, skip_caller;
+    int64_t killed;
+};
+
+static bool text_passes(const struct bytes *filter, const char *text)
+{
+    return filter == NULL || bytes_equal(*filter, bytes_from_text(text));
+}
+
+static void kill_if_wanted(void *data, const struct redis_view_client *v)
+{
+    struct kill_wanted *w = data;
+    if (w->none || (w->skip_caller && v->client == w->call->client)) {
+        return;
+    }
+    if ((w->id == 0 || v->client->id == (uint64_t)w->id) && v->age_s >= (uint64_t)w->age_s &&
+        text_passes(w->peer, v->client->peer) && text_passes(w->local, v->client->local) &&
+        text_passes(w->user, v->user != NULL ? v->user->name : USER_DEFAULT)) {
+        w->call->view->kill_client(w->call->view->data, v->conn);
+        w->killed++;
+    }
+}
+
+static bool user_exists(const struct redis_node_view *view, const struct bytes *name)
+{
+    const struct user *user;
+    for (unsigned i = 0; (user = view->user_at(view->data, i)) != NULL; i++) {
+        if (text_passes(name, user->name)) {
+            return true;
+        }
+    }
+    return text_passes(name, USER_DEFAULT);
+}
+
+static bool parse_kill_number(struct redis_local_call *c, struct bytes text, const char *what, int64_t *out)
+{
+    if (!redis_parse_integer(text, out) || *out < 1) {
+        resp_error_of(c->out, "ERR %s should be greater than 0", what);
+        return false;
+    }
+    return true;
+}
+
+/* Parse the filter at argument @at. Returns false after replying with an error. */
+static bool parse_kill_filter(struct redis_local_call *c, uint32_t at, struct kill_wanted *w)
+{
+    if (at + 1 == c->n) {
+        resp_error(c->out, redis_error_syntax);
+        return false;
+    }
+    const struct bytes name = c->args[at], *value = &c->args[at + 1];
+    if (redis_word_is(name, "id")) {
+        return parse_kill_number(c, *value, "client-id", &w->id);
+    }
+    if (redis_word_is(name, "maxage")) {
+        return parse_kill_number(c, *value, "maxage", &w->age_s);
+    }
+    if (redis_word_is(name, "type")) {
+        return type_matches(c, *value, &w->none);
+    }
+    if (redis_word_is(name, "addr")) {
+        w->peer = value;
+    } else if (redis_word_is(name, "laddr")) {
+        w->local = value;
+    } else if (redis_word_is(name, "user")) {
+        if (!user_exists(c->view, value)) {
+            local_error_with(c->out, "ERR No such user '", *value, "'");
+            return false;
+        }
+        w->user = value;
+    } else if (redis_word_is(name, "skipme") &&
+               (redis_word_is(*value, "yes") || redis_word_is(*value, "no"))) {
+        w->skip_caller = redis_word_is(*value, "yes");
+    } else {
+        resp_error(c->out, redis_error_syntax);
+        return false;
+    }
+    return true;
+}
+
+void redis_local_client_kill(struct redis_local_call *c)
+{
+    bool filters = c->n > 3; /* the older form has only an address */
+    struct kill_wanted wanted = {.call = c, .peer = filters ? NULL : &c->args[2], .skip_caller = filters};
+    for (uint32_t at = 2; filters && at < c->n; at += 2) {
+        if (!parse_kill_filter(c, at, &wanted)) {
+            return;
+        }
+    }
+    c->view->each_client(c->view->data, kill_if_wanted, &wanted);
+    if (filters) {
+        resp_integer(c->out, wanted.killed);
+    } else if (wanted.killed > 0) {
+        resp_simple(c->out, "OK");
+    } else {
+        resp_error(c->out, "ERR No such client");
     }
 }

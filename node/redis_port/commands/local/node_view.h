@@ -47,6 +47,7 @@ struct redis_view_node {
 
 /* What CLIENT LIST shows of one connection. */
 struct redis_view_client {
+    void *conn; /* for kill_client */
     const struct redis_client *client;
     const struct user *user; /* NULL: the client is unauthenticated */
     int fd;
@@ -109,6 +110,8 @@ struct redis_node_view {
     void (*database)(void *data, unsigned database, struct redis_view_database *out);
     void (*each_client)(void *data, void (*visit)(void *visit_data, const struct redis_view_client *client),
         void *visit_data);
+    /* Close a connection that each_client is visiting; the caller's own one after its reply. */
+    void (*kill_client)(void *data, void *conn);
     const struct user *(*user_at)(void *data, unsigned index); /* NULL after the last user */
     /* Visit some of the keys in this node's memory, looking at about @looks entries or empty buckets, and
      * return the next cursor. A scan starts and ends with the cursor 0, and a cursor is valid on this node

@@ -223,8 +223,8 @@ TEST(command_info_has_the_shape_of_redis_in_both_protocols)
         "*1|*10|$9|client|id|:2|~3|+noscript|+loading|+stale|:0|:0|:0|~2|+@slow|+@connection|~0|~0|~0|");
     /* A container lists its supported subcommands. */
     assert_non_null(strstr(ask(2, "command info client"), "|$9|client|id|"));
-    assert_null(strstr(ask(2, "command info client"), "|$11|client|kill|"));
-    assert_string_equal(ask(2, "command info client|kill"), "*1|$-1|");
+    assert_null(strstr(ask(2, "command info client"), "|$12|client|pause|"));
+    assert_string_equal(ask(2, "command info client|pause"), "*1|$-1|");
 }
 
 TEST(command_count_equals_the_length_of_command)

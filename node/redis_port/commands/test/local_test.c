@@ -370,10 +370,8 @@ TEST_WITH(client_list_has_the_errors_of_redis, set_up, tear_down)
 
 TEST_WITH(unsupported_subcommands_get_the_reason, set_up, tear_down)
 {
-    TRANSCRIPT(*state,
-        {"client kill x", "-ERR CLIENT KILL is not supported: connections are closed by their clients, "
-                          "or by the limits in the configuration|"},
-        {"client kill", "-ERR wrong number of arguments for 'client|kill' command|"},
+    TRANSCRIPT(*state, {"client pause 1", "-ERR CLIENT PAUSE is not supported: clients are never paused|"},
+        {"client pause", "-ERR wrong number of arguments for 'client|pause' command|"},
         {"config set a b",
             "-ERR CONFIG SET is not supported: the configuration is a file: see docs/operate/operations.md|"},
         {"cluster set-config-epoch 1", "-ERR CLUSTER SET-CONFIG-EPOCH is not supported: nodes and slots are "
