@@ -18,7 +18,7 @@ const struct metric_row metric_rows[] = {
     {NODE(cluster_id), "cluster_info", "The id of the cluster, once it is known."},
     {NODE(folder_id), "folder_info", "The random number of the data folder."},
     {NODE(schema), "schema_info", "The SQL schema, as configured."},
-    {NODE(folder_in_memory), "folder_in_memory", "1 if the data folder is on tmpfs or ramfs."},
+    {NODE(folder_in_memory), "folder_in_memory", "1 if the data folder is on tmpfs."},
     {NODE(standing), "standing", "voter, or without a vote: new, catching-up."},
     {NODE(majority_emptied), "majority_emptied", "1 if too few nodes have kept their folders."},
     {NODE(uptime_ms), "uptime_seconds", "Time since the start."},

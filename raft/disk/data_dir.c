@@ -660,7 +660,7 @@ bool data_dir_group_path(const struct data_dir *d, uint32_t group, char *out, si
 enum status data_dir_free_bytes(const struct data_dir *d, uint64_t *out)
 {
     struct statvfs st;
-    if (statvfs(d->path, &st) != 0 || st.f_blocks == 0) { /* ramfs and an unlimited tmpfs have no size */
+    if (statvfs(d->path, &st) != 0 || st.f_blocks == 0) { /* an unlimited tmpfs has no size */
         return STATUS_IO;
     }
     *out = (uint64_t)st.f_bavail * st.f_frsize;
@@ -670,7 +670,7 @@ enum status data_dir_free_bytes(const struct data_dir *d, uint64_t *out)
 bool data_dir_is_in_memory(const char *path)
 {
     struct statfs st;
-    return statfs(path, &st) == 0 && (st.f_type == TMPFS_MAGIC || st.f_type == RAMFS_MAGIC);
+    return statfs(path, &st) == 0 && st.f_type == TMPFS_MAGIC;
 }
 
 void data_dir_close(struct data_dir *d)

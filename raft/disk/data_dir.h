@@ -87,7 +87,7 @@ enum status data_dir_delete_group(const struct data_dir *d, uint32_t group, char
  * data_dir_open and data_dir_check include this check. */
 enum status data_dir_check_rights(const char *path, char *errmsg, size_t errmsg_len);
 
-/* Is @path on tmpfs or ramfs, which a reboot empties? */
+/* Is @path on tmpfs, which a reboot empties? */
 bool data_dir_is_in_memory(const char *path);
 
 /* How many bytes an unprivileged process may still write to the folder's file system. IO: not known. */
