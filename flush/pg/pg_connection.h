@@ -69,9 +69,9 @@ struct pg_counts {
 
 /* What all connections of one node share. It outlives their pg_connection_close. */
 struct pg_site {
-    char *dsn; /* owned; new connections use it in place of their own */
-    uint64_t
-        refused_ms; /* when the server last had no room for a connection, by the loop's clock; 0: never */
+    char *dsn;           /* owned; new connections use it in place of their own */
+    uint64_t refused_ms; /* when the server last had no free connection, by the loop's clock; 0: never */
+    bool fence_acquired; /* set by each flush that has connected; the owner clears it */
     struct pg_counts counts;
     struct id_marks young_ids; /* read with the counts, but valid during an outage, too */
     struct list pooled;        /* private: the open connections that lead through a pooler */

@@ -120,6 +120,11 @@ static void end_probe(struct node *n, const struct flush_error *error)
         }
     }
     n->probe.room_asked = false;
+    if (was_lost && n->site.fence_acquired) {
+        /* The server was back between two probes, so a peer's success in that time proves nothing. */
+        roster_note_probe(roster, ROSTER_PROBE_UNDECIDED, n->probe.began_ms, clock_boot_ms());
+    }
+    n->site.fence_acquired = false;
     roster_note_probe(roster, result, n->probe.began_ms, clock_boot_ms());
     if (result == ROSTER_PROBE_FAILED && !was_lost) {
         log_warn(n->logger, "database-unreachable",

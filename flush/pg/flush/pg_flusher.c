@@ -390,6 +390,9 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
     case PG_FENCE_ACQUIRE:
         f->holds_fence = true;
         f->end_holders = false;
+        if (f->client.config.site != NULL) {
+            f->client.config.site->fence_acquired = true;
+        }
         f->tables = (struct pg_tables){.conn = f->client.conn,
             .fence = &f->fence,
             .holder = &f->holder,
