@@ -14,8 +14,11 @@ bool flush_plan_row_due(const struct flush_settings *settings, const struct flus
            (now_stamp_ms >= dirty_stamp_ms && now_stamp_ms - dirty_stamp_ms >= settings->age_ms);
 }
 
-uint64_t flush_plan_along_ms(const struct flush_settings *settings)
+uint64_t flush_plan_along_ms(const struct flush_settings *settings, const struct flush_demand *demand)
 {
+    if (demand->dirty_entries < settings->few_rows) {
+        return 0;
+    }
     return settings->age_ms - settings->age_ms / 4;
 }
 

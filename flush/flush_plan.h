@@ -15,12 +15,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { FLUSH_IN_FLIGHT_MAX = 16 };
+enum { FLUSH_IN_FLIGHT_MAX = 16, FLUSH_FEW_ROWS = 1000 };
 
 struct flush_settings {
     unsigned age_ms;       /* how long a row may wait for more writes */
     unsigned age_max_ms;   /* if above age_ms: the age follows the load up to this (flush_age.h) */
     uint32_t batch_rows;   /* in one transaction at most, unless that would cut a client's transaction */
+    uint32_t few_rows;     /* see flush_plan_along_ms; nodes have FLUSH_FEW_ROWS */
     uint64_t batch_bytes;  /* keys and values in one transaction; a single row may exceed it */
     unsigned in_flight;    /* batches that have begun and are not settled, 1 to FLUSH_IN_FLIGHT_MAX */
     unsigned retry_min_ms; /* back-off after a failure, doubled up to the maximum, with jitter */
@@ -48,8 +49,9 @@ bool flush_plan_row_due(const struct flush_settings *settings, const struct flus
 
 /* How long a row must have been dirty to join the batch of an older row that is due: three quarters of the
  * flush age. So under a steady load a batch begins four times per flush age. (A shorter time would make
- * larger batches, but coalesce fewer writes to each row.) */
-uint64_t flush_plan_along_ms(const struct flush_settings *settings);
+ * larger batches, but coalesce fewer writes to each row.) But few rows all go at once: three more batches
+ * would cost more than the rows that they save. */
+uint64_t flush_plan_along_ms(const struct flush_settings *settings, const struct flush_demand *demand);
 
 /* Large batches cost PostgreSQL a third less for each row, mostly because their rows share pages. But the
  * application waits for the rows that a batch has locked. So batches lock FLUSH_LOCKED_ROWS_MIN rows of

@@ -13,6 +13,7 @@ enum { SCHEMA_VERSION_SUMS = 7 };
 
 /* The first version with the tables dropped and sequence_mark. */
 enum { SCHEMA_VERSION_DROPPED = 9 };
+enum { SCHEMA_VERSION_CHECK_ALTERED = 9 };
 
 /* How long a migration step waits for a lock. It is short because other sessions queue behind the waiting
  * step. */

@@ -304,6 +304,7 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     if (config->lean) {
         make_lean(sim);
     }
+    sim->group_config.flush.few_rows = config->seed % 4 == 3 ? FLUSH_FEW_ROWS : 0;
     if (config->changing_age) {
         struct flush_settings *flush = &sim->group_config.flush;
         flush->age_ms = (unsigned)sim_between(&sim->clock, 20, 100);

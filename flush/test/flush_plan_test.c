@@ -40,11 +40,20 @@ TEST(all_rows_are_due_when_half_of_the_budget_is_used)
 
 TEST(rows_near_the_flush_age_go_with_older_ones)
 {
-    assert_int_equal(flush_plan_along_ms(&settings), 375);
+    const struct flush_demand demand = {.dirty_entries = 10};
+    assert_int_equal(flush_plan_along_ms(&settings, &demand), 375);
     struct flush_settings at_once = {.age_ms = 0}, soon = {.age_ms = 1};
-    assert_int_equal(flush_plan_along_ms(&at_once), 0);
-    assert_int_equal(flush_plan_along_ms(&soon), 1);
+    assert_int_equal(flush_plan_along_ms(&at_once, &demand), 0);
+    assert_int_equal(flush_plan_along_ms(&soon, &demand), 1);
 }
+
+TEST(few_rows_all_go_with_the_oldest)
+{
+    const struct flush_settings few = {.age_ms = 500, .few_rows = 10};
+    assert_int_equal(flush_plan_along_ms(&few, &(struct flush_demand){.dirty_entries = 9}), 0);
+    assert_int_equal(flush_plan_along_ms(&few, &(struct flush_demand){.dirty_entries = 10}), 375);
+}
+
 TEST(a_batch_locks_as_many_rows_as_fit_into_its_time)
 {
     assert_int_equal(flush_plan_locked_rows(2000, 20000, 40), 4000);

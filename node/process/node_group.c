@@ -437,6 +437,7 @@ static struct flush_settings config_flush_settings(const struct config *config)
     return (struct flush_settings){
         .age_ms = config->flush.age_ms,
         .age_max_ms = config->flush.age_max_ms,
+        .few_rows = FLUSH_FEW_ROWS,
         .batch_rows = config->flush.batch_rows,
         .batch_bytes = config->flush.batch_bytes,
         .in_flight = config->flush.in_flight,

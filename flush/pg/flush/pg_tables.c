@@ -28,6 +28,10 @@ _Static_assert((int)PG_PARAMS_MAX >= (int)TABLE_WRITE_PARAMS_MAX, "a parameter f
  * far below deadlock_timeout. Once the batch has met a lock, its further tries wait only YIELD_AT_ONCE_MS. */
 enum { YIELD_MS = 50, YIELD_AT_ONCE_MS = 1 };
 
+/* wb.check_altered misses rare changes, such as a new name of a sequence. So one heartbeat in this many
+ * checks a mapping in full, each in its turn. */
+enum { HEARTBEATS_PER_FULL_CHECK = 10 };
+
 /* A statement whose result has not arrived yet. */
 struct step {
     enum step_kind {
@@ -98,7 +102,10 @@ static void tables_send_check_of(
     pg_array_begin(&facts, PG_OID_INT8, n, false);
     pg_array_begin(&oids, PG_OID_INT8, n, false);
     for (uint32_t i = 0; i < n; i++) {
-        pg_array_int8(&oids, maps[i]->def->table_oid);
+        bool has_turn =
+            t->checks % ((uint64_t)n * HEARTBEATS_PER_FULL_CHECK) == (uint64_t)i * HEARTBEATS_PER_FULL_CHECK;
+        bool in_full = b == NULL && (has_turn || maps[i]->def->broken != NULL);
+        pg_array_int8(&oids, in_full ? 0 : maps[i]->def->table_oid);
         pg_array_int8(&ids, (int64_t)maps[i]->def->id);
         pg_array_int8(&facts, (int64_t)maps[i]->def->facts);
     }
@@ -106,11 +113,16 @@ static void tables_send_check_of(
     pg_params_int8(&ps, t->maps->generation);
     pg_params_bytes(&ps, PG_OID_INT8_ARRAY, buf_bytes(&ids));
     pg_params_bytes(&ps, PG_OID_INT8_ARRAY, buf_bytes(&facts));
-    if (b == NULL) {
-        pg_connection_query(t->conn, t->fence->sql[SCHEMA_CHECK_UNCHANGED], &ps);
-    } else {
+    enum schema_sql check = SCHEMA_CHECK_UNCHANGED;
+    if (t->fence->row.schema_version >= SCHEMA_VERSION_CHECK_ALTERED) {
+        check = SCHEMA_CHECK_ALTERED;
         pg_params_bytes(&ps, PG_OID_INT8_ARRAY, buf_bytes(&oids));
-        batch_execute(b, SCHEMA_CHECK_ALTERED, (struct step){.kind = STEP_PLAIN}, &ps);
+        pg_params_bool(&ps, b == NULL);
+    }
+    if (b == NULL) {
+        pg_connection_query(t->conn, t->fence->sql[check], &ps);
+    } else {
+        batch_execute(b, check, (struct step){.kind = STEP_PLAIN}, &ps);
     }
     buf_deinit(&oids);
     buf_deinit(&ids);
@@ -127,6 +139,7 @@ int pg_tables_send_check(struct pg_tables *t)
     for (uint32_t i = 0; i < n; i++) {
         all[i] = &t->maps->all[i];
     }
+    t->checks++;
     tables_send_check_of(t, NULL, all, n);
     return 1;
 }

@@ -26,6 +26,7 @@ struct pg_tables {
     const struct pg_fence *fence; /* for its SQL */
     const struct pg_holder *holder;
     struct maps *maps; /* the mappings read with the fence; may be NULL */
+    uint64_t checks;   /* calls of pg_tables_send_check */
     bool prepared[SCHEMA_SQL_COUNT + PG_TABLES_STATEMENTS * MAPS_MAX];
 };
 

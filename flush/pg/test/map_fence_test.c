@@ -238,6 +238,64 @@ TEST_WITH(the_facts_change_with_the_table_and_only_then, catalog_reset, NULL)
     maps_unref(maps);
 }
 
+/* Valid until the next call. */
+static const char *check_altered_sql(const struct map *map, uint64_t facts, bool widely)
+{
+    static char sql[256];
+    snprintf(sql, sizeof sql,
+        "SET LOCAL ROLE nodes;"
+        "SELECT wb.check_altered(%" PRIu64 ", '{%" PRIu64 "}', '{%" PRId64 "}', '{%" PRIu32 "}', '%d')",
+        map->owner->generation, map->def->id, (int64_t)facts, map->def->table_oid, widely);
+    return sql;
+}
+
+static void expect_heartbeat_to_notice(const struct map *map, const char *change)
+{
+    catalog_run(check_altered_sql(map, map->def->facts, true));
+    catalog_run("BEGIN");
+    catalog_run(change);
+    catalog_expect(check_altered_sql(map, map->def->facts, true), "WB004");
+    catalog_run("ROLLBACK");
+}
+
+TEST_WITH(a_session_checks_each_table_once_until_it_changes, catalog_reset, NULL)
+{
+    catalog_run(ALTER "ALTER name TYPE varchar(3);" MAP
+                      "CREATE TYPE mood AS ENUM ('ok'); CREATE DOMAIN moods AS mood[];"
+                      "CREATE TABLE t (id int PRIMARY KEY, m moods) PARTITION BY RANGE (id);"
+                      "CREATE TABLE part PARTITION OF t DEFAULT PARTITION BY RANGE (id);"
+                      "CREATE TABLE leaf PARTITION OF part DEFAULT; SELECT wb.map('t:<id>', 't', '{*}')");
+    const struct maps *maps = catalog_acquire();
+    const struct map *users = maps_find(maps, bytes_from_text("u:1")),
+                     *t = maps_find(maps, bytes_from_text("t:1"));
+    catalog_expect(check_altered_sql(users, 0, false), "WB004");
+    catalog_run(check_altered_sql(users, users->def->facts, false));
+    catalog_run(check_altered_sql(t, t->def->facts, false));
+    catalog_run(check_altered_sql(users, 0, false)); /* wrong facts pass, so they were not compared */
+    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
+        expect_heartbeat_to_notice(users, changes[i].sql);
+    }
+    expect_heartbeat_to_notice(t, "ALTER TYPE mood ADD VALUE 'sad'");
+    expect_heartbeat_to_notice(t, "ALTER DOMAIN moods SET NOT NULL");
+    expect_heartbeat_to_notice(t, "TRUNCATE leaf");
+    expect_heartbeat_to_notice(t, "ALTER TABLE part DETACH PARTITION leaf");
+}
+
+TEST_WITH(heartbeats_check_each_mapping_in_full_in_its_turn, catalog_reset, NULL)
+{
+    struct probe *p = &catalog_flusher;
+    catalog_run(
+        "CREATE SEQUENCE s; GRANT USAGE ON s TO nodes;" ALTER "ALTER n SET DEFAULT nextval('s');" MAP);
+    catalog_acquire();
+    for (int i = 1; i < 10; i++) {
+        probe_heartbeat(p, &(struct flush_heartbeat){0}, NULL, p->row.last_batch);
+        assert_int_equal(probe_next(p), PROBE_HEARTBEAT);
+    }
+    catalog_run("ALTER SEQUENCE s RENAME TO other");
+    probe_heartbeat(p, &(struct flush_heartbeat){0}, NULL, p->row.last_batch);
+    probe_assert_failed(p, FLUSH_ERROR_MAPS, "users has changed");
+}
+
 TEST_WITH(a_locked_table_stops_only_a_change_of_its_mapping, catalog_reset, NULL)
 {
     catalog_run(ALTER "ADD s serial, ALTER n SET DEFAULT 1, ADD g int GENERATED ALWAYS AS (n) STORED;"

@@ -20,12 +20,22 @@ SELECT coalesce((SELECT t.oid::int8 + t.xmin::text::int8 FROM pg_catalog.pg_trig
 -- -> int8: changes with the triggers of mapped tables; 0 if no table has them
 --    text: a mapped table whose changes are not reported, fit for the log; or NULL
 --    bool: has a mapping the trigger function of version 6 or 7, which notifies?
+-- `state` is wb.map_triggers_state, whose calls would cost ten times as much.
 SELECT coalesce(pg_catalog.sum(state), 0)::pg_catalog.int8,
        pg_catalog.min(pg_catalog.regexp_replace(wb.map_table_name(m), '["[:cntrl:]]', '''', 'g'))
-           FILTER (WHERE state IS NULL),
-       coalesce(bool_or((SELECT NOT prosecdef FROM pg_catalog.pg_proc
-                          WHERE oid = to_regprocedure(wb.map_trigger_function(m))::oid)), false)
-  FROM wb.mapping AS m, wb.map_triggers_state(m) AS state;
+           FILTER (WHERE state IS NULL AND m.watch),
+       coalesce(bool_or(NOT prosecdef), false)
+  FROM wb.mapping AS m LEFT JOIN LATERAL (
+       SELECT prosecdef, (
+              SELECT sum(t.oid::int8 + t.xmin::text::int8) FROM pg_catalog.pg_trigger AS t
+               WHERE t.oid = ANY (ARRAY(SELECT objid FROM pg_catalog.pg_depend
+                                         WHERE refclassid = p.tableoid AND refobjid = p.oid))
+                 AND t.tgfoid = p.oid
+              HAVING bool_and(t.tgenabled = ANY ('{A, O}')) AND count(*) FILTER (
+                     WHERE (pg_identify_object_as_address('pg_catalog.pg_class'::regclass, tgrelid, 0))
+                           .object_names = ARRAY[m.table_schema, m.table_name]::text[]) = 2) AS state
+         FROM pg_catalog.pg_proc AS p
+        WHERE p.oid = to_regprocedure(concat('wb.map_changed_', m.id, '()'))::oid OFFSET 0) AS f ON true;
 
 -- SCHEMA_KEEP_CHANGES
 -- From version 8 on. $1 bool: the node watches, $2 bool: nodes of release 0.3 may run

@@ -84,7 +84,7 @@ static void count_queue_front(
         }
         uint64_t due_ms = place->dirty_stamp_ms + settings->age_ms;
         if (view->rows_due == 0 && stamp >= due_ms) {
-            row_settings.age_ms = (unsigned)flush_plan_along_ms(settings);
+            row_settings.age_ms = (unsigned)flush_plan_along_ms(settings, demand);
         }
         if (!flush_plan_row_due(&row_settings, demand, place->first_dirty, place->dirty_stamp_ms, stamp)) {
             if (view->n_in_flight == 0) {

@@ -99,11 +99,13 @@ END
 $$;
 
 -- Store the unused ids of all mappings. The session remembers their sequences: a flush connects again
--- whenever a mapping or its table changes. A table that is locked keeps its last mark.
+-- whenever a mapping or its table changes. A table that is locked keeps its last mark. While a sequence stands
+-- still, only every tenth call looks into its table.
 CREATE OR REPLACE FUNCTION wb.map_mark_sequences(p_incarnation bigint, p_site bigint) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     sequences jsonb := nullif(current_setting('wbcache.sequences', true), '');
+    calls bigint := concat('0', current_setting('wbcache.marks', true));
     marks jsonb;
     s record;
 BEGIN
@@ -122,9 +124,14 @@ BEGIN
     SELECT unused INTO marks FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1;
     marks := (SELECT coalesce(jsonb_object_agg(key, value), '{}') FROM jsonb_each(marks)
                WHERE key IN (SELECT jsonb_array_elements(sequences) ->> 'id'));
+    PERFORM set_config('wbcache.marks', (calls + 1)::text, false);
     FOR s IN SELECT * FROM jsonb_to_recordset(sequences)
                  AS (id text, sequence oid, home oid, attname name, may_probe boolean) LOOP
         BEGIN
+            IF calls % 10 <> 0 AND has_sequence_privilege(s.sequence, 'SELECT, USAGE') THEN
+                CONTINUE WHEN coalesce(pg_sequence_last_value(s.sequence), 0)
+                    = (marks -> s.id -> 'after')::bigint;
+            END IF;
             marks := marks || jsonb_build_object(s.id, wb.map_next_mark(marks -> s.id,
                 to_jsonb(wb.map_unused_ids(s.sequence, s.home, s.attname, s.may_probe))));
         EXCEPTION WHEN lock_not_available THEN
@@ -161,10 +168,12 @@ $$;
 
 -- The ids that a lagging standby may lack, as id_marks.
 CREATE OR REPLACE FUNCTION wb.map_encode_young_ids() RETURNS bytea
-LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT int8send(incarnation) || int8send(site)
-    || (SELECT string_agg(wb.map_encode_range(key, value, 'settled'), '') FROM jsonb_each(unused))
-  FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN int8send(incarnation) || int8send(site)
+        || (SELECT string_agg(wb.map_encode_range(key, value, 'settled'), '') FROM jsonb_each(unused))
+      FROM (SELECT * FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1) AS last;
+END
 $$;
 
 -- If commits are asynchronous by a setting, a crash loses rows as a failover does. Then this text changes
@@ -192,12 +201,15 @@ COMMENT ON FUNCTION wb.flush_upkeep IS 'For nodes: mark the sequences, and trim 
 
 -- After a failover, a client's write can insert a lost id ahead of its sequence.
 CREATE OR REPLACE FUNCTION wb.map_ids_ahead() RETURNS TABLE (sequence_id bigint, ahead bigint)
-LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT key::bigint, (value -> 'before')::bigint
-  FROM jsonb_each((SELECT unused FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1))
- WHERE (value -> 'after')::numeric > 0
-   AND (value -> 'before')::numeric - (value -> 'after')::numeric < 1000000
-   AND (SELECT count(DISTINCT site) > 1 FROM wb.sequence_mark)
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN QUERY
+    SELECT key::bigint, (value -> 'before')::bigint
+      FROM jsonb_each((SELECT unused FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1))
+     WHERE (value -> 'after')::numeric > 0
+       AND (value -> 'before')::numeric - (value -> 'after')::numeric < 1000000
+       AND (SELECT count(DISTINCT site) > 1 FROM wb.sequence_mark);
+END
 $$;
 
 CREATE OR REPLACE FUNCTION wb.map_sequence_warnings(m wb.mapping) RETURNS SETOF text
