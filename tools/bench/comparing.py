@@ -64,6 +64,23 @@ def leader_port() -> str:
     return os.environ["WBCACHE_REDIS_PLAIN"].split(",")[int(group_status()["leader_id"]) - 1]
 
 
+def processor_seconds(pid: int) -> float:
+    """Of a process, and of its running and ended children."""
+    tick, seconds = 1 / os.sysconf("SC_CLK_TCK"), 0.0
+    for path in Path("/proc").glob("[0-9]*/stat"):
+        with contextlib.suppress(OSError):  # the process has ended
+            fields = path.read_text(errors="replace").rpartition(")")[2].split()
+            if str(pid) in (path.parent.name, fields[1]):
+                # clock_getcpuclockid(3) gives this number on Linux. The clock is finer than ticks.
+                seconds += time.clock_gettime(~int(path.parent.name) << 3 | 2)
+                seconds += sum(map(int, fields[13:15])) * tick
+    return seconds
+
+
+def postgres_seconds() -> float:
+    return processor_seconds(int(os.environ["WBCACHE_PG_PID"]))
+
+
 def cluster(folder: Path, *words: object) -> None:
     """Run tools/cluster. The environment then names the cluster."""
     tool, place = ROOT / "tools/cluster", ("--dir", folder / "cluster")
