@@ -4,17 +4,17 @@ wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c
   maps/amount.c maps/key_spelling.c
-  maps/map_key.c maps/map_kind.c maps/map_merge.c maps/maps.c maps/sums.c
+  maps/map_key.c maps/map_kind.c maps/map_merge.c maps/maps.c maps/sums.c maps/table_counts.c usage.c
   scores.c slot.c pb.c fields_json.c id_marks.c loss.c progress.c
   cluster/cluster_nodes.c cluster/cluster_nodes_change.c cluster/list_check.c cluster/mode.c
   cluster/placement.c cluster/placement_forecast.c
   cluster/recovery.c cluster/report.c servers.c traffic.c problems/problems.c problems/survey.c
   problems/node_rules.c problems/group_rules.c problems/odd_node.c problems/placement_rules.c
-  problems/causes.c ${PB_SOURCES})
+  problems/causes.c problems/tables.c ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
 
 # Apart, because the client library does not need jansson.
-wb_core(proto_json_core value_json.c)
+wb_core(proto_json_core usage_json.c value_json.c)
 target_link_libraries(proto_json_core PUBLIC proto_core PkgConfig::JANSSON)
 
 wb_shell(proto_shell base/log.c base/clock.c)
@@ -36,6 +36,7 @@ wb_test(maps_test SOURCES test/maps_test.c LIBS proto_core)
 wb_fuzz(test/maps_fuzz.c CORES proto_core)
 wb_test(map_kind_test SOURCES test/map_kind_test.c LIBS proto_core)
 wb_test(map_events_test SOURCES test/map_events_test.c LIBS proto_core)
+wb_test(usage_test SOURCES test/usage_test.c LIBS proto_core)
 wb_test(scores_test SOURCES test/scores_test.c LIBS proto_core)
 wb_test(sums_test SOURCES test/sums_test.c LIBS proto_core)
 wb_fuzz(test/scores_fuzz.c CORES proto_core)

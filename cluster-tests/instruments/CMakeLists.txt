@@ -9,3 +9,8 @@ add_test(NAME sizes_seen_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE
 set_tests_properties(sizes_seen_test PROPERTIES LABELS cluster
                      ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/cluster-tests/redis-clients)
 wb_long(sizes_seen_test)
+
+add_test(NAME tables_seen_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/tables.py
+         ${CMAKE_BINARY_DIR})
+set_tests_properties(tables_seen_test PROPERTIES LABELS cluster
+                     ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/cluster-tests/redis-clients)

@@ -92,7 +92,7 @@ def check_terminal(terminal):
         terminal.tmux("resize-window", "-x70", "-y8")
         terminal.shows("lines 1-7 of")
         terminal.keys("End")
-        terminal.shows("^group +leader")
+        terminal.shows(r"lines \d+-(\d+) of \1\b")
     terminal.leave("q")
     assert terminal.modes() == modes
 

@@ -662,6 +662,13 @@ void pg_connection_execute(struct pg_connection *c, const char *name, const stru
         c, EXPECT_RESULT, PQsendQueryPrepared(c->conn, name, ps->n, ps->values, ps->lengths, ps->formats, 1));
 }
 
+void pg_connection_request_results(struct pg_connection *c)
+{
+    if (session_is_open(c) && !PQsendFlushRequest(c->conn)) {
+        connection_fail_by_libpq(c, "cannot send to the database");
+    }
+}
+
 void pg_connection_sync(struct pg_connection *c)
 {
     if (!session_is_open(c)) {

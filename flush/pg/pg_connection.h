@@ -16,6 +16,7 @@
 #include "flush/pg/pg_params.h"
 #include "proto/base/list.h"
 #include "proto/base/log.h"
+#include "proto/maps/table_counts.h"
 
 struct pg_connection;
 
@@ -65,6 +66,11 @@ struct pg_counts {
     int64_t dropped, in_doubt, changes, held_by;
     char sequence_warning[1024]; /* "": none */
     uint64_t valid_until_ms;     /* by the loop's clock */
+    struct pg_table_counts {     /* a row of wb.status_tables */
+        int64_t map_id, dropped;
+        char locking_pids[64];
+    } tables[MAPS_MAX + 1];
+    unsigned n_tables;
 };
 
 /* What all connections of one node share. It outlives their pg_connection_close. */
@@ -73,8 +79,9 @@ struct pg_site {
     uint64_t refused_ms; /* when the server last had no free connection, by the loop's clock; 0: never */
     bool fence_acquired; /* set by each flush that has connected; the owner clears it */
     struct pg_counts counts;
-    struct id_marks young_ids; /* read with the counts, but valid during an outage, too */
-    struct list pooled;        /* private: the open connections that lead through a pooler */
+    struct table_counts *tables; /* borrowed; may be NULL */
+    struct id_marks young_ids;   /* read with the counts, but valid during an outage, too */
+    struct list pooled;          /* private: the open connections that lead through a pooler */
 };
 /* @dsn is copied. */
 void pg_site_init(struct pg_site *site, const char *dsn);
@@ -147,6 +154,8 @@ void pg_connection_query(struct pg_connection *c, const char *sql, const struct 
 void pg_connection_prepare(
     struct pg_connection *c, const char *name, const char *sql, const Oid *types, int n);
 void pg_connection_execute(struct pg_connection *c, const char *name, const struct pg_params *params);
+/* Have the server send the results so far, which would otherwise wait for the sync. */
+void pg_connection_request_results(struct pg_connection *c);
 /* End a pipeline: an error before the sync does not affect statements after it. */
 void pg_connection_sync(struct pg_connection *c);
 

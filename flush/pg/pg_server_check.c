@@ -13,6 +13,7 @@
 #include "flush/pg/pg_result.h"
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
+#include "proto/base/clock.h"
 
 enum { SNAPSHOT_LOG_MS = 10 * 60 * 1000 }; /* the shortest time between two warnings */
 
@@ -49,6 +50,20 @@ static void server_check_log(const struct pg_server_check *k, const struct flush
 
 static void counts_send(struct pg_server_check *k);
 
+static void counts_read_tables(const PGresult *result, struct pg_counts *c)
+{
+    for (int row = 0; row < PQntuples(result) && row <= MAPS_MAX; row++) {
+        struct pg_table_counts *t = &c->tables[c->n_tables];
+        struct bytes pids;
+        if (pg_result_bytes(result, row, 8, &pids)) {
+            snprintf(t->locking_pids, sizeof t->locking_pids, "%.*s", (int)pids.len, (const char *)pids.data);
+        }
+        if (pg_result_int8(result, row, 6, &t->map_id) && pg_result_int8(result, row, 7, &t->dropped)) {
+            c->n_tables++;
+        }
+    }
+}
+
 static void counts_on_values(void *data, const PGresult *result)
 {
     struct pg_server_check *k = data;
@@ -66,6 +81,7 @@ static void counts_on_values(void *data, const PGresult *result)
             snprintf(c.sequence_warning, sizeof c.sequence_warning, "%.*s", (int)warning.len,
                 (const char *)warning.data);
         }
+        counts_read_tables(result, &c);
         site->counts = c;
     } else if (!k->counts_failed) {
         struct flush_error error;
@@ -88,8 +104,13 @@ static void counts_on_presence(void *data, const PGresult *result)
 static void counts_send(struct pg_server_check *k)
 {
     char *sql = schema_sql(k->has_counts ? SCHEMA_COUNTS : SCHEMA_HAS_COUNTS, k->config->checks.schema);
+    const struct table_counts *tables = k->config->site->tables;
+    struct pg_params ps = {.n = 0};
+    if (k->has_counts) {
+        pg_params_bool(&ps, tables != NULL && clock_boot_ms() < tables->locked_until_ms);
+    }
     k->pending++;
-    pg_connection_ask(k->conn, sql, NULL, k->has_counts ? counts_on_values : counts_on_presence, k);
+    pg_connection_ask(k->conn, sql, &ps, k->has_counts ? counts_on_values : counts_on_presence, k);
     free(sql);
 }
 

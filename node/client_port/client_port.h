@@ -7,6 +7,7 @@
 #include "node/access/recent_clients.h"
 #include "node/group/requests/cursors.h"
 #include "node/group/group.h"
+#include "node/latency/hot_sampler.h"
 #include "node/latency/outcomes.h"
 #include "node/latency/size_log.h"
 #include "node/latency/slow_log.h"
@@ -64,6 +65,7 @@ struct client_port {
     struct latency_histogram latencies[CLIENT_PORT_OPERATIONS]; /* by operation */
     struct outcomes outcomes;
     struct size_log size_log;
+    struct hot_sampler hot;
 };
 
 /* The callbacks of struct rpc_server_config; @data is the struct client_port. */

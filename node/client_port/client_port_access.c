@@ -159,6 +159,12 @@ void client_port_hide_status(const struct user *user, struct arena *arena, Wbrpc
             client_port_hide_error(user, &status->groups[i]->near_limits[k]->key);
         }
     }
+    for (size_t i = 0; i < status->n_tables; i++) {
+        client_port_hide_error(user, &status->tables[i]->locked_key);
+    }
+    if (!user_sees_all_rows(user)) {
+        status->n_hot_keys = status->n_hot_clients = 0;
+    }
     if (status->upgrade != NULL) {
         client_port_hide_error(user, &status->upgrade->schema_error);
     }

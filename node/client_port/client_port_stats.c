@@ -30,6 +30,15 @@ static void report_slow_request(
     port->ops->slow(port->data, &slow);
 }
 
+static void sample_request(struct client_port *port, const struct rpc_request *rpc, uint64_t now_us)
+{
+    if (hot_sampler_wants(&port->hot, now_us)) {
+        const struct user *user = client_port_user(port, rpc);
+        hot_sampler_add(&port->hot, client_port_first_key(rpc->context), rpc->gate->peer,
+            user != NULL ? user->name : "", "", now_us);
+    }
+}
+
 void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status status)
 {
     struct client_port *port = data;
@@ -41,6 +50,7 @@ void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status
         const struct group_request *r = rpc->context;
         if (r != NULL && (r->op == GROUP_READ || r->op == GROUP_UPDATE)) {
             latency_add(&port->outcomes.keyed, duration_us);
+            sample_request(port, rpc, rpc->received_us + duration_us);
         }
     }
     if (duration_us >= port->slow_us) {

@@ -179,6 +179,19 @@ static void note_changed_members(struct group_context *g, const struct state_bat
     }
 }
 
+static void count_rows_written(struct group_context *g, const struct state_batch *batch)
+{
+    if (maps_count(g->state.maps) == 0) {
+        group_table_work(g, NULL)->rows_written += batch->rows;
+        return;
+    }
+    list_for_each (it, next, &batch->places) {
+        const struct state_row *row = state_entry_row(state_batch_entry(it));
+        state_entry_fetch_ahead(state_batch_entry(it));
+        group_table_work(g, row != NULL ? row->map : NULL)->rows_written++;
+    }
+}
+
 static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
 {
     struct group_context *g = &group->context;
@@ -189,6 +202,9 @@ static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
     }
     if (batch != NULL && !list_empty(&g->collections.all)) {
         note_changed_members(g, batch, pb_bytes(flushed->exact));
+    }
+    if (batch != NULL && g->leader_ready) {
+        count_rows_written(g, batch);
     }
     g->state.database_clock_us = flushed->clock_us;
     if (state_apply_flushed(&g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact))) {

@@ -61,6 +61,7 @@ struct group_context {
     struct state_entry *absence;     /* what key_lookup finds for a key that is absent without a load */
     uint64_t event_ms, events_in_ms; /* the time in the last event's id, and how many ids have that time */
     uint64_t writes_accepted;        /* as the leader, before they are coalesced */
+    struct table_work uncounted;     /* see group_table_work */
 
     struct log_changes changes;
     struct buf encode_buf;
@@ -69,6 +70,12 @@ struct group_context {
 void group_context_init(
     struct group_context *g, const struct group_config *config, const struct group_env *env);
 void group_context_deinit(struct group_context *g);
+
+/* Where to count work for the table of @map, which may be NULL. */
+static inline struct table_work *group_table_work(struct group_context *g, const struct map *map)
+{
+    return g->siblings != NULL ? &table_counts_of(&g->siblings->tables, map)->total : &g->uncounted;
+}
 
 /* ---- Time ---- */
 

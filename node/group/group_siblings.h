@@ -8,6 +8,7 @@
 #include "node/group/database/recent_cascades.h"
 #include "proto/base/list.h"
 #include "proto/limits.h"
+#include "proto/maps/table_counts.h"
 #include "proto/servers.h"
 
 struct group_siblings {
@@ -24,6 +25,7 @@ struct group_siblings {
     const struct id_marks *young_ids; /* borrowed; see young_id_wait.h. NULL: all are young */
     struct key_filter filter;
     struct recent_cascades cascades;
+    struct table_counts tables;
     struct servers servers; /* the node's list: what its replicas, flushes and peers know */
 };
 

@@ -5,7 +5,7 @@ add_custom_command(
   VERBATIM)
 
 wb_core(http_port_core metric_rows.c metrics.c overview.c overview_json.c settled.c)
-target_link_libraries(http_port_core PUBLIC proto_core PkgConfig::JANSSON)
+target_link_libraries(http_port_core PUBLIC proto_json_core)
 
 wb_shell(http_port http_port.c page.c page_text.c)
 target_link_libraries(http_port PUBLIC http_port_core http_shell access_shell)
@@ -14,7 +14,7 @@ wb_test(http_port_test SOURCES test/http_port_test.c LIBS http_port_core http_co
 wb_test(settled_test SOURCES test/settled_test.c LIBS http_port_core)
 wb_test(overview_test SOURCES test/overview_test.c LIBS http_port_core)
 wb_fuzz(test/http_request_fuzz.c CORES http_core proto_core LIBS PkgConfig::SSL)
-wb_fuzz(test/overview_fuzz.c CORES http_port_core proto_core LIBS PkgConfig::JANSSON)
+wb_fuzz(test/overview_fuzz.c CORES http_port_core proto_json_core proto_core LIBS PkgConfig::JANSSON)
 if(BUILD_TESTING)
   add_test(NAME monitoring_test
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/monitoring_test ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})

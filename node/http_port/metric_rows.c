@@ -8,6 +8,8 @@
 #define UPGRADE(field)  METRIC_UPGRADE, #field, 0
 #define GROUP(field)    METRIC_GROUP, #field, 0
 #define SETTINGS(field) METRIC_SETTINGS, #field, 0
+#define TABLE(field)    METRIC_TABLE, #field, 0
+#define WORK(field)     METRIC_TABLE_WORK, #field, 0
 #define EXTRA(field)    METRIC_EXTRA, #field, offsetof(struct metric_extras, field)
 
 #define COUNTER(field, metric, help) {GROUP(field), metric, help},
@@ -77,6 +79,26 @@ const struct metric_row metric_rows[] = {
     {NODE(members), NULL, "counted in the row nodes"},
     {NODE(groups), NULL, "the GROUP rows"},
     {NODE(upgrade), NULL, "the UPGRADE rows"},
+    {NODE(tables), NULL, "the TABLE rows"},
+    {NODE(recent_ms), NULL, "Prometheus computes its own rates"},
+    {NODE(hot_keys), NULL, "names of keys"},
+    {NODE(hot_clients), NULL, "names of clients"},
+
+    {WORK(writes), "table_writes_total", "Writes that this node accepted as a leader."},
+    {WORK(rows_written), "table_written_rows_total", "Rows that this node wrote to PostgreSQL."},
+    {WORK(hits), "table_hits_total", "Keys of reads that were answered from memory."},
+    {WORK(loads), "table_loads_total", "Keys for which a request waited for PostgreSQL."},
+    {WORK(flush_ms), "table_flush_seconds_total", "Time that flushes waited for this table's statements."},
+    {TABLE(dirty_keys), "table_dirty_keys", "Keys that wait for PostgreSQL, in the groups led."},
+    {TABLE(oldest_dirty_ms), "table_oldest_dirty_seconds", "No write of those has waited longer."},
+    {TABLE(quarantined), "table_quarantined_keys", "Keys that PostgreSQL refuses, in the groups led."},
+    {TABLE(dropped), "table_dropped_writes", "Records that wb.dropped has ever had; 0 if not known."},
+    {TABLE(table), NULL, "a label of these rows"},
+    {TABLE(pattern), NULL, "a label of these rows"},
+    {TABLE(total), NULL, "the WORK rows"},
+    {TABLE(recent), NULL, "Prometheus computes its own rates"},
+    {TABLE(locked_key), NULL, "the name of a key; see the problem rows-set-aside"},
+    {TABLE(locking_pids), NULL, "for the text of the problem rows-set-aside"},
 
     {EXTRA(ready), "ready", "1 if /ready says so."},
     {EXTRA(reload_failed), "reload_failed", "1 if the last reload of the configuration failed."},

@@ -84,6 +84,32 @@ static void metric_write_groups(
     }
 }
 
+static void append_label(struct buf *out, const char *name, const char *text)
+{
+    buf_printf(out, "%s%s=\"", out->len > 0 ? "," : "", name);
+    for (const char *c = text; *c != '\0'; c++) {
+        if (*c == '"' || *c == '\\' || *c == '\n') {
+            buf_append_u8(out, '\\');
+        }
+        buf_append_u8(out, *c == '\n' ? 'n' : (uint8_t)*c);
+    }
+    buf_printf(out, "\"");
+}
+
+static void metric_write_tables(
+    const struct metric_row *row, const Wbrpc__StatusReply *status, struct buf *out)
+{
+    for (size_t i = 0; i < status->n_tables; i++) {
+        const Wbrpc__TableStatus *table = status->tables[i];
+        struct buf labels = {0};
+        append_label(&labels, "table", table->table);
+        append_label(&labels, "pattern", table->pattern != NULL ? table->pattern : "");
+        metric_write_field(row, (const char *)labels.data,
+            row->source == METRIC_TABLE ? (const void *)table : table->total, out);
+        buf_deinit(&labels);
+    }
+}
+
 static void write_histogram(
     const char *name, const char *labels, const struct latency_histogram *histogram, struct buf *out)
 {
@@ -134,6 +160,10 @@ void metrics_write(const Wbrpc__StatusReply *status, const struct metric_extras 
             break;
         case METRIC_UPGRADE:
             metric_write_field(row, "", status->upgrade, out);
+            break;
+        case METRIC_TABLE:
+        case METRIC_TABLE_WORK:
+            metric_write_tables(row, status, out);
             break;
         case METRIC_EXTRA:
             metric_write_number(row, "", *(const uint64_t *)((const char *)extras + row->extra_at), out);

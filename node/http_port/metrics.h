@@ -17,7 +17,15 @@ struct metric_extras {
 };
 
 /* Where a row's field is: a message of the status, or struct metric_extras. */
-enum metric_source { METRIC_NODE, METRIC_UPGRADE, METRIC_GROUP, METRIC_SETTINGS, METRIC_EXTRA };
+enum metric_source {
+    METRIC_NODE,
+    METRIC_UPGRADE,
+    METRIC_GROUP,
+    METRIC_SETTINGS,
+    METRIC_TABLE,
+    METRIC_TABLE_WORK,
+    METRIC_EXTRA
+};
 
 /* One metric. If `name` ends in _total it is a counter, otherwise a gauge. A field that ends in _ms is
  * converted to seconds. A string field, or a fixed64 (an id), becomes a label of a series with the value 1,

@@ -103,7 +103,7 @@ void overview_write_problem_metrics(const struct overview *o, uint64_t now_ms, s
 struct overview_viewer {
     bool (*sees_key)(const void *user, struct bytes key);
     const void *user;
-    bool sees_messages; /* PostgreSQL's error messages, which may quote any row */
+    bool sees_messages; /* PostgreSQL's error messages, which may quote any row; and the hottest keys */
 };
 /* Append the JSON that the page reads. This node's status must have been stored. */
 void overview_write_json(

@@ -5,6 +5,7 @@
 #include "node/http_port/overview.h"
 #include "proto/base/check.h"
 #include "proto/base/utf8.h"
+#include "proto/usage_json.h"
 
 /* Make a JSON string from arbitrary bytes. Control characters, invalid UTF-8, and a '\' in a key become
  * \xHH. */
@@ -58,6 +59,7 @@ static void show_node_status(json_t *out, const Wbrpc__StatusReply *s)
     SHOW_NUMBER(out, s, memory_max_bytes);
     SHOW_NUMBER(out, s, dropped);
     SHOW_NUMBER(out, s, in_doubt);
+    SHOW_NUMBER(out, s, folder_in_memory);
 }
 
 static json_t *shown_node(const struct overview_node *node, uint64_t now_ms)
@@ -202,8 +204,12 @@ void overview_write_json(
     const struct overview *o, const struct overview_viewer *viewer, uint64_t now_ms, struct buf *out)
 {
     json_t *nodes = json_array(), *groups = json_array();
+    struct usage usage = {0};
     for (unsigned i = 0; i < o->n_nodes; i++) {
         json_array_append_new(nodes, shown_node(&o->nodes[i], now_ms));
+        if (overview_hears(&o->nodes[i], now_ms)) {
+            usage_add(&usage, o->nodes[i].status);
+        }
     }
     const Wbrpc__GroupStatus *best[LIMIT_GROUPS];
     overview_groups(o, now_ms, best);
@@ -216,6 +222,8 @@ void overview_write_json(
     json_t *all = json_pack("{so so so so so so}", "nodes", nodes, "groups", groups, "history",
         shown_history(o, now_ms), "quarantine", shown_quarantine(o, viewer), "problems",
         shown_problems(o, viewer, now_ms), "refusals", shown_refusals(o, now_ms));
+    usage_rank(&usage);
+    usage_add_json(&usage, viewer->sees_messages, all);
     SHOW_TEXT(all, o, cluster);
     SHOW_NUMBER(all, o->nodes[o->self].status, dirty_bytes_max);
     SHOW_NUMBER(all, o->nodes[o->self].status, dirty_entries_max);

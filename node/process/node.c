@@ -77,6 +77,7 @@ static void node_turn(struct node *n)
     node_note_adopt_flag(n, now);
     slow_log_turn(&n->slow_log, now);
     node_release_memory(n, now);
+    node_turn_table_counts(n, now);
     node_age_refusals(n, now);
     client_watch_turn(&n->clients, now);
     node_check_certificate(n);

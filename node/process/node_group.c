@@ -652,6 +652,7 @@ bool node_create_groups(struct node *n)
     flush_slots_init(&n->slots, config->flush.connections);
     group_host_init(&n->host, node_on_group_turned, n);
     n->host.siblings.young_ids = &n->site.young_ids;
+    n->site.tables = &n->host.siblings.tables;
     n->host.watch.mode = config->watch ? WATCH_CHANGES : WATCH_UPGRADE;
     n->groups = xcalloc(LIMIT_GROUPS, sizeof *n->groups);
     n->budgets = node_group_config(config, 0, false);

@@ -334,6 +334,14 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
 struct outcomes node_client_outcomes(const struct node *n);
 struct outcomes node_redis_outcomes(const struct node *n);
 
+/* ---- node_tables.c ---- */
+
+/* Add a row for each of @maps (may be NULL), and one for all other keys. @out has its groups already. */
+void node_fill_tables_status(
+    const struct node *n, const struct maps *maps, struct arena *arena, Wbrpc__StatusReply *out);
+/* Call this in each turn. */
+void node_turn_table_counts(struct node *n, uint64_t now_ms);
+
 /* ---- node_http.c ---- */
 
 /* Begin to answer the peers' requests for this node's status, and start the HTTP port if the configuration

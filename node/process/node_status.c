@@ -251,7 +251,7 @@ static void fill_roster_status(const struct roster *roster, struct arena *arena,
 
 /* Report the newest mappings of all groups. Within one generation a mapping can break or be repaired, and a
  * leader learns that first, so among equal generations a group that this node leads is preferred. */
-static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
+static void fill_maps_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
 {
     out->schema = n->config->schema;
     out->has_watch = out->has_tables_watched = 1;
@@ -263,6 +263,7 @@ static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
     out->watch_late_ms = change_watch_late_ms(watch, clock_boot_ms());
     out->has_old_triggers = 1;
     out->old_triggers = change_watch_sees_old_triggers(watch);
+    const struct maps *newest = NULL;
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct maps *maps = group_state(n->groups[i].group)->maps;
         if (maps != NULL &&
@@ -271,8 +272,10 @@ static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
             out->has_maps = out->has_maps_generation = 1;
             out->maps = pb_borrow(maps->encoded);
             out->maps_generation = maps->generation;
+            newest = maps;
         }
     }
+    node_fill_tables_status(n, newest, arena, out);
 }
 
 static void fill_peers_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
@@ -437,9 +440,11 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     fill_roster_status(raft_host_roster(n->raft), arena, out);
     node_fill_tls_status(n, out);
     fill_outcomes_status(n, arena, out);
-    fill_maps_status(n, out);
+    hot_sampler_report(&n->client_port.hot, clock_boot_ms(), arena, out);
+    hot_sampler_report(redis_port_hot_sampler(n->redis.port), clock_boot_ms(), arena, out);
     out->upgrade = node_pack_upgrade_status(n, arena);
     fill_held_groups(n, arena, out);
+    fill_maps_status(n, arena, out);
     node_fill_nodes_status(n, arena, out);
     fill_peers_status(n, arena, out);
     fill_ports_status(n, arena, out);

@@ -117,6 +117,20 @@ static void count_failed_command(
     }
 }
 
+/* NULL: the command has no key. */
+static const struct bytes *answered_first_key(const struct redis_answered *a)
+{
+    bool has_key = a->command->first_key > 0 && a->command->script == REDIS_NO_SCRIPT;
+    return has_key ? &a->request->args[redis_command_key_at(a->command, 0)] : a->key;
+}
+
+static void sample_command(struct redis_meter *meter, const struct redis_answered *a, uint64_t now_us)
+{
+    const struct user *user = redis_user(meter->context, a->client);
+    hot_sampler_add(&meter->hot, answered_first_key(a), a->client->peer, user != NULL ? user->name : "",
+        a->client->name != NULL ? a->client->name : "", now_us);
+}
+
 static void log_slow_command(struct redis_meter *meter, const struct redis_answered *a, uint64_t duration_us)
 {
     const struct resp_request *request = a->request;
@@ -125,11 +139,10 @@ static void log_slow_command(struct redis_meter *meter, const struct redis_answe
     for (size_t i = 1; is_error(reply) && i < reply.len && i < sizeof code && reply.data[i] > ' '; i++) {
         code[i - 1] = (char)reply.data[i];
     }
-    bool has_key = a->command->first_key > 0 && a->command->script == REDIS_NO_SCRIPT;
     struct slow_request slow = {.port = "redis",
         .command = a->command->name,
         .result = is_error(reply) ? code : "OK",
-        .key = has_key ? &request->args[redis_command_key_at(a->command, 0)] : a->key,
+        .key = answered_first_key(a),
         .received_us = request->received_us,
         .duration_us = duration_us,
         .waits = a->waits != NULL ? *a->waits : (struct latency_waits){0}};
@@ -270,6 +283,10 @@ void redis_meter_count(struct redis_meter *meter, const struct redis_answered *a
     redis_meter_count_call(meter, command, reply, meter->reading.duration_us);
     if (a->keyed) {
         latency_add(&meter->outcomes.keyed, meter->reading.duration_us);
+        uint64_t now_us = request->received_us + meter->reading.duration_us;
+        if (hot_sampler_wants(&meter->hot, now_us)) {
+            sample_command(meter, a, now_us);
+        }
     }
 }
 

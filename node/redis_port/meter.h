@@ -9,6 +9,7 @@
 #define WB_NODE_REDIS_PORT_METER_H
 
 #include "node/access/recent_clients.h"
+#include "node/latency/hot_sampler.h"
 #include "node/latency/size_log.h"
 #include "node/redis_port/commands/local/stats.h"
 #include "node/redis_port/context.h"
@@ -24,6 +25,7 @@ struct redis_meter {
     struct redis_stats stats; /* CONFIG RESETSTAT resets these counters */
     struct outcomes outcomes; /* for the metrics; never reset */
     struct size_log size_log;
+    struct hot_sampler hot;
     struct redis_reading reading;
     struct recent_clients cross_slot; /* whose commands need a cluster of one group */
 };

@@ -286,6 +286,11 @@ const struct outcomes *redis_port_outcomes(const struct redis_port *port)
     return &port->meter.outcomes;
 }
 
+const struct hot_sampler *redis_port_hot_sampler(const struct redis_port *port)
+{
+    return &port->meter.hot;
+}
+
 struct recent_clients *redis_port_cross_slot_clients(struct redis_port *port)
 {
     return &port->meter.cross_slot;

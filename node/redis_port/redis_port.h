@@ -115,7 +115,8 @@ void redis_port_add_slow(struct redis_port *port, const struct slow_request *req
 void redis_port_visit_latencies(const struct redis_port *port, latency_visit *visit, void *data);
 /* Return the counters for the metrics, which CONFIG RESETSTAT does not reset. Valid as long as the port. */
 const struct outcomes *redis_port_outcomes(const struct redis_port *port);
-/* Valid as long as the port. */
+/* Both are valid as long as the port. */
+const struct hot_sampler *redis_port_hot_sampler(const struct redis_port *port);
 struct recent_clients *redis_port_cross_slot_clients(struct redis_port *port);
 
 /* Call this when the list of nodes in the view has changed. @new_index[i] is the new index of the node

@@ -161,6 +161,10 @@ struct state {
     struct list waiting; /* of state_aside.waiting, in the order in which they began to wait */
     uint64_t aside_entries, waiting_entries;
     uint32_t waiting_rows[STATE_TABLES]; /* waiting entries of each table */
+    struct table_places {
+        uint64_t n;        /* places of the table's keys in the queue and in batches */
+        uint64_t since_ms; /* the lowest log timestamp of a place since `n` was last 0 */
+    } table_places[STATE_TABLES];
     /* retention */
     bool retention_set; /* the log has set the two limits below */
     uint64_t retention_ms, retention_bytes;

@@ -11,11 +11,6 @@
 #include "proto/base/check.h"
 #include "proto/slot.h"
 
-uint32_t state_entry_table(const struct state_entry *e)
-{
-    return state_entry_row(e) != NULL ? e->pin->row->map->index : STATE_TABLE_ENTRY;
-}
-
 /* ---- Marks ---- */
 
 struct state_aside *state_aside_enter(

@@ -35,8 +35,6 @@ static inline bool state_entry_waiting(const struct state_entry *e)
 {
     return state_entry_aside(e) != NULL && !list_empty(&e->pin->aside->waiting);
 }
-/* The number of the table of the dirty entry @e: the index of its mapping, or STATE_TABLE_ENTRY. */
-uint32_t state_entry_table(const struct state_entry *e);
 
 /* Set aside those of the @n @keys that are in @batch, and the keys that are tied to them. Keys of a batch of
  * retries stay in quarantine instead. Sorts @keys. */

@@ -63,6 +63,10 @@ void state_tie(struct state *s, struct state_entry *e);
 /* Remove @e from the queue. If @e is then no longer dirty, the caller must put it into another list, or call
  * state_release_if_clean. */
 void state_unqueue(struct state *s, struct state_entry *e);
+/* Count state.table_places anew. No batch may be in flight. */
+void state_recount_places(struct state *s);
+/* Like state_oldest_dirty_stamp_ms, without the keys that are set aside; state.stamp_ms if there is none. */
+uint64_t state_oldest_place_stamp_ms(const struct state *s);
 /* Insert @e, which is not queued, before @position in the queue. */
 void state_enqueue_before(struct state *s, struct state_entry *e, struct list *position, uint64_t first_dirty,
     uint64_t dirty_stamp_ms);

@@ -32,6 +32,23 @@ static void place_leave(struct dirty_place *place)
     place->dirty_stamp_ms = 0;
 }
 
+static void table_add_place(struct state *s, const struct state_entry *e, uint64_t dirty_stamp_ms)
+{
+    struct table_places *places = &s->table_places[state_entry_table(e)];
+    if (places->n++ == 0 || dirty_stamp_ms < places->since_ms) {
+        places->since_ms = dirty_stamp_ms;
+    }
+}
+
+void state_recount_places(struct state *s)
+{
+    memset(s->table_places, 0, sizeof s->table_places);
+    list_for_each (link, tmp, &s->queue) {
+        const struct state_entry *e = state_queue_entry(link);
+        table_add_place(s, e, e->pin->queued.dirty_stamp_ms);
+    }
+}
+
 /* Make @pin the prefetch target of the pin that was queued STATE_AHEAD steps earlier. */
 static void recent_push(struct state *s, struct state_pin *pin)
 {
@@ -55,6 +72,7 @@ void state_enqueue_before(struct state *s, struct state_entry *e, struct list *p
     e->maybe_changed = false;
     list_insert_before(&e->pin->queued.link, position);
     s->queued_entries++;
+    table_add_place(s, e, dirty_stamp_ms);
 }
 
 void state_enqueue(struct state *s, struct state_entry *e, uint64_t first_dirty, uint64_t dirty_stamp_ms)
@@ -78,6 +96,7 @@ void state_unqueue(struct state *s, struct state_entry *e)
     }
     place_leave(&e->pin->queued);
     s->queued_entries--;
+    s->table_places[state_entry_table(e)].n--;
     if (e->tied) {
         e->tied = false;
         s->tied--;
@@ -118,6 +137,7 @@ void state_batch_push(struct state *s, struct state_batch *b, struct state_entry
     b->rows++;
     b->bytes += state_entry_weight(e);
     s->batched_entries++;
+    table_add_place(s, e, dirty_stamp_ms);
 }
 
 void state_batch_leave(struct state *s, struct state_entry *e)
@@ -132,6 +152,7 @@ void state_batch_leave(struct state *s, struct state_entry *e)
     e->pin->batch->rows--;
     e->pin->batch = NULL;
     s->batched_entries--;
+    s->table_places[state_entry_table(e)].n--;
     if (!state_entry_dirty(e)) {
         s->dirty_bytes -= state_entry_weight(e);
     }
@@ -427,6 +448,12 @@ uint64_t state_retried(const struct state *s)
         }
     }
     return n;
+}
+
+uint64_t state_oldest_place_stamp_ms(const struct state *s)
+{
+    const struct dirty_place *oldest = oldest_place(s);
+    return oldest != NULL ? oldest->dirty_stamp_ms : s->stamp_ms;
 }
 
 uint64_t state_oldest_dirty_stamp_ms(const struct state *s)

@@ -10,6 +10,8 @@ enum {
     LATE_MS = 10 * 1000, /* how long a write may wait beyond the flush age before that is a problem */
     ASIDE_MS = 5 * 1000, /* the same limit for rows that are set aside; shorter locks are routine */
     BUDGET_SHORT_PERCENT = 80,
+    FORECAST_AFTER_MS = 2000,
+    FORECAST_MAX_MS = 24 * 3600 * 1000,
 };
 
 /* A summary of all groups that one rule applies to. */
@@ -19,6 +21,7 @@ struct finding {
     const struct survey_group *first;
     const Wbrpc__GroupStatus *failing; /* the group whose flush error has lasted longest */
     uint64_t oldest_dirty_ms, lost, quarantined, set_aside;
+    uint64_t budget_lasts_ms; /* the shortest of all groups; 0: not known */
     uint32_t lost_causes;
     unsigned budget_percent; /* of the group with the fullest dirty budget */
     unsigned n, n_filtered;  /* the groups, and those whose leader has a key filter */
@@ -33,17 +36,17 @@ static uint64_t rows_to_repair(const Wbrpc__GroupStatus *status)
     return status->quarantined > waiting ? status->quarantined - waiting : 0;
 }
 
-static unsigned percent_of(uint64_t part, uint64_t whole)
+static double percent_of(uint64_t part, uint64_t whole)
 {
     if (whole == 0) {
         return 0;
     }
-    return part >= whole ? 100 : (unsigned)(100.0 * (double)part / (double)whole);
+    return part >= whole ? 100 : 100.0 * (double)part / (double)whole;
 }
 
 /* Return the percentage of its dirty budget that the group uses. If the leader's release is too old to report
  * the budget, another node's budget is used. Returns 0 if no node reports one. */
-static unsigned budget_percent(const struct survey *s, const struct survey_group *g)
+static double budget_percent(const struct survey *s, const struct survey_group *g)
 {
     const Wbrpc__StatusReply *node = NULL;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
@@ -55,15 +58,30 @@ static unsigned budget_percent(const struct survey *s, const struct survey_group
     if (node == NULL) {
         return 0;
     }
-    unsigned bytes = percent_of(g->status->dirty_bytes, node->dirty_bytes_max);
-    unsigned keys = percent_of(g->status->dirty_entries + g->status->quarantined, node->dirty_entries_max);
+    double bytes = percent_of(g->status->dirty_bytes, node->dirty_bytes_max);
+    double keys = percent_of(g->status->dirty_entries + g->status->quarantined, node->dirty_entries_max);
     return bytes > keys ? bytes : keys;
+}
+
+/* How long the rest of the budget lasts at the average rate of the backlog, up to a day. 0: not known. */
+static uint64_t budget_lasts_ms(const struct survey *s, const struct survey_group *g)
+{
+    double percent = budget_percent(s, g);
+    if (percent <= 0 || g->status->oldest_dirty_ms < FORECAST_AFTER_MS) {
+        return 0;
+    }
+    double lasts_ms = (double)g->status->oldest_dirty_ms * (100 - percent) / percent;
+    return lasts_ms < FORECAST_MAX_MS ? (uint64_t)lasts_ms : FORECAST_MAX_MS;
 }
 
 static void finding_add(struct finding *f, const struct survey *s, const struct survey_group *g)
 {
     const Wbrpc__GroupStatus *status = g->status;
-    unsigned percent = budget_percent(s, g);
+    unsigned percent = (unsigned)budget_percent(s, g);
+    uint64_t lasts_ms = budget_lasts_ms(s, g);
+    if (lasts_ms != 0 && (f->budget_lasts_ms == 0 || lasts_ms < f->budget_lasts_ms)) {
+        f->budget_lasts_ms = lasts_ms;
+    }
     if (f->first == NULL) {
         f->first = g;
     }
@@ -462,6 +480,16 @@ static void explain_budget(const struct finding *f)
     buf_printf(&f->problem->text, ".");
 }
 
+/* Only for a flush that stands still. */
+static void explain_budget_forecast(const struct finding *f)
+{
+    if (f->ready && f->budget_lasts_ms != 0 && f->budget_percent < 100) {
+        buf_printf(&f->problem->text, " At the average rate so far, it lasts %s %s.",
+            f->budget_lasts_ms < FORECAST_MAX_MS ? "another" : "more than",
+            phrase_duration(f->budget_lasts_ms).s);
+    }
+}
+
 static void explain_error(const struct finding *f, const char *class)
 {
     const char *sqlstate = f->failing->flush_error_sqlstate;
@@ -579,6 +607,7 @@ static void rule_flush(const struct survey *s, struct problems *out)
     if (find_groups(s, PROBLEM_FLUSH_HALTED, is_halted, out, &f)) {
         buf_printf(&f.problem->title, "the flush of %s has been halted", f.names.s);
         explain_error(&f, "halt");
+        explain_budget_forecast(&f);
     }
     if (find_groups(s, PROBLEM_DATABASE_AWAY, is_away, out, &f)) {
         buf_printf(&f.problem->title, "PostgreSQL has been away");
@@ -589,28 +618,33 @@ static void rule_flush(const struct survey *s, struct problems *out)
             explain_commands_without_database(&f);
         }
         explain_error(&f, "outage");
+        explain_budget_forecast(&f);
     }
     if (find_groups(s, PROBLEM_FLUSH_FAILS, fails_otherwise, out, &f)) {
         buf_printf(&f.problem->title, "the flush of %s has had errors", f.names.s);
+        problem_name_slow_table(f.problem, s);
         explain_error(
             &f, word_is(f.failing->flush_error_class, "outage") ? "transient" : f.failing->flush_error_class);
     }
     if (find_groups(s, PROBLEM_PAUSED, is_paused, out, &f)) {
         buf_printf(&f.problem->title, "nothing is written to PostgreSQL by %s", f.names.s);
         explain_budget(&f);
+        explain_budget_forecast(&f);
         buf_printf(&f.problem->todo, "When the reason is gone: `wbclient flush resume`.");
     }
     if (find_groups(s, PROBLEM_FLUSH_BEHIND, is_late, out, &f)) {
         buf_printf(&f.problem->title, "PostgreSQL is %s behind in %s", phrase_duration(f.oldest_dirty_ms).s,
             f.names.s);
+        problem_name_slow_table(f.problem, s);
         explain_budget(&f);
         buf_printf(&f.problem->todo,
-            "If this grows, look for locks and load there, and for a limit in `wbclient flush status`.");
+            "If this grows, look for slow triggers, locks and load there, and for a limit in `wbclient flush status`.");
     }
     if (find_groups(s, PROBLEM_DIRTY_BUDGET, is_short_of_budget, out, &f)) {
         buf_printf(
             &f.problem->title, "up to %u %% of the dirty budget is used in %s", f.budget_percent, f.names.s);
         buf_printf(&f.problem->text, "When it is full, writes are refused with OVERLOADED.");
+        problem_name_dirtiest_table(f.problem, s);
         buf_printf(&f.problem->todo, "Let PostgreSQL catch up, empty the quarantine, or write less.");
     }
 }
@@ -652,6 +686,7 @@ static void rule_rows(const struct survey *s, struct problems *out)
     }
     if (find_groups(s, PROBLEM_QUARANTINE, has_quarantine, out, &f)) {
         buf_printf(&f.problem->title, "PostgreSQL refuses %s", phrase_count(f.quarantined, "row").s);
+        problem_name_refusing_tables(f.problem, s);
         buf_printf(&f.problem->text,
             "Refused values are kept in quarantine and can be read. Other rows are not held up.");
         buf_printf(&f.problem->todo,
@@ -673,9 +708,9 @@ static void rule_rows(const struct survey *s, struct problems *out)
     if (find_groups(s, PROBLEM_ROWS_SET_ASIDE, has_rows_aside, out, &f)) {
         buf_printf(&f.problem->title, "locks in PostgreSQL hold up %s of %s, for up to %s",
             phrase_count(f.set_aside, "row").s, f.names.s, phrase_duration(f.oldest_dirty_ms).s);
+        problem_name_locks(f.problem, s);
         buf_printf(&f.problem->text, "Other rows are written, but `wbclient flush` waits for these.");
-        buf_printf(&f.problem->todo,
-            "End the locking transaction: see `pg_locks`, and `rows-set-aside` in the leader's log.");
+        buf_printf(&f.problem->todo, "End the locking transaction: see `pg_stat_activity` and `pg_locks`.");
     }
 }
 

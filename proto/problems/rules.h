@@ -93,6 +93,11 @@ struct phrase phrase_count(uint64_t n, const char *noun);
 struct phrase phrase_duration(uint64_t ms);
 /* Append @words, which may be NULL, to the quote. */
 void problem_quote(struct problem *p, enum problem_readers readers, const char *words);
+/* Each of these appends a sentence to the text, if the nodes' figures point to tables. */
+void problem_name_slow_table(struct problem *p, const struct survey *s);
+void problem_name_dirtiest_table(struct problem *p, const struct survey *s);
+void problem_name_refusing_tables(struct problem *p, const struct survey *s);
+void problem_name_locks(struct problem *p, const struct survey *s);
 
 static inline bool word_is(const char *text, const char *word)
 {

@@ -302,6 +302,19 @@ TEST(flush_errors_are_told_apart)
     expect_everywhere("database-away", NULL);
 }
 
+TEST(an_outage_says_how_long_the_first_budget_lasts)
+{
+    begin(3);
+    fail_flush(leader, "backoff", "outage");
+    fail_flush(leader + 1, "backoff", "outage");
+    leader->dirty_bytes = 100;
+    leader->oldest_dirty_ms = 60000;
+    expect_everywhere("database-away", "*(10 % is used). * lasts another 9 min.*");
+    leader[1].dirty_bytes = 50;
+    leader[1].oldest_dirty_ms = 3000;
+    expect_everywhere("database-away", "* lasts another 57 s.*");
+}
+
 TEST(an_outage_says_whether_new_keys_work)
 {
     begin(3);

@@ -15,7 +15,7 @@ wb_program(wbclient batch.c command_line.c commands.c lines.c main.c maps.c outp
            from_redis/copy_keys.c from_redis/copy_prune.c from_redis/import_redis.c from_redis/source.c
            from_redis/source_link.c redis_command_names.c
            keys/commands_hash.c keys/commands_key.c keys/commands_many.c keys/key_status.c
-           top/page.c top/sample.c top/screen.c top/text.c top/top.c
+           top/page.c top/sample.c top/screen.c top/tables.c top/text.c top/top.c
            transfer/export.c transfer/import.c transfer/import_writer.c transfer/whole_file.c)
 target_link_libraries(wbclient PRIVATE wbclient_core wbcache_static rpc_core proto_resolver PkgConfig::EDIT
                       PkgConfig::NCURSES PkgConfig::HIREDIS proto_tls Threads::Threads)

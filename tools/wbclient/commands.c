@@ -241,10 +241,10 @@ static const struct command commands[] = {
         "A large cluster begins with its problems, and sums up the other nodes and groups, unless --all.",
         0, 1, .run = command_status},
     {"top", "[OPTIONS]", "watch the cluster",
-        "Writes and reads a second, how far PostgreSQL is behind, what to do, nodes, rows in quarantine,\n"
-        "and groups, those in trouble first. q quits; the arrow and page keys scroll. Into a pipe, with\n"
-        "--count or with --json, it prints one page or object after another. Options:\n"
-        "  --all                list all nodes and groups of a large cluster, too\n"
+        "Writes and reads a second, how far PostgreSQL is behind, what to do, tables, nodes, rows in\n"
+        "quarantine, groups, and the busiest keys and clients. q quits; the arrow and page keys scroll.\n"
+        "Into a pipe, with --count or with --json, it prints one page or object after another. Options:\n"
+        "  --all                list all tables, and all nodes and groups of a large cluster, too\n"
         "  --interval SECONDS   between two pages, from 0.1 to 3600 (default 1)\n"
         "  --count N            end after N pages; exit code 4 when a group then has no ready leader",
         0, 5, .run = command_top, .offline = true},
@@ -305,8 +305,9 @@ static const struct command commands[] = {
         "  --sample N                 only about N of the keys in memory, chosen by their hash",
         0, 8, .run = command_verify},
     {"maps", "[--sql [--moves]]", "show which keys are rows of your tables",
-        "Each mapping with its table, fields and options, and why it is broken, if so. They come from the\n"
-        "nodes, so PostgreSQL may be away. Options:\n"
+        "Each mapping with its table, fields and options, and why it is broken, if so; then the figures\n"
+        "of each (docs/operate/table-figures.md). All come from the nodes, so PostgreSQL may be away.\n"
+        "Options:\n"
         "  --sql     print one transaction that gives a database exactly these mappings, such as a\n"
         "            restored one: wbclient maps --sql | psql -v ON_ERROR_STOP=1 DATABASE\n"
         "  --moves   keys of the patterns that it has in wb.entry overwrite their rows. Without this, such\n"

@@ -3,13 +3,17 @@
 #include "tools/wbclient/maps.h"
 
 #include <inttypes.h>
+#include <locale.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "proto/problems/problems.h"
+#include "proto/usage_json.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
 #include "tools/wbclient/admin/status_view.h"
+#include "tools/wbclient/top/tables.h"
 
 struct maps *maps_from_status(const struct wbcache_status *status)
 {
@@ -160,15 +164,31 @@ static void map_print(const struct map *map)
 
 /* ---- The command ---- */
 
-static void maps_print_all(const struct session *s, const struct maps *maps)
+static void maps_print_figures(const struct usage *usage)
+{
+    struct top_text text;
+    if (MB_CUR_MAX == 1) {
+        (void)setlocale(LC_CTYPE, "");
+    }
+    top_text_init(&text, TOP_COLUMNS_MAX);
+    tables_write(usage, usage->n_tables, TABLES_TOTALS, &text);
+    for (size_t i = 0; i < text.n; i++) {
+        printf("%s%s\n", i == 0 ? "\n" : "", text.lines[i].text);
+    }
+    top_text_deinit(&text);
+}
+
+static void maps_print_all(const struct session *s, const struct maps *maps, const struct usage *usage)
 {
     if (s->json) {
         json_t *all = json_array();
         for (uint32_t i = 0; i < maps_count(maps); i++) {
             json_array_append_new(all, map_json(&maps->all[i]));
         }
-        session_print_json(
-            json_pack("{s:I, s:o}", "generation", (json_int_t)maps_generation(maps), "maps", all));
+        json_t *object =
+            json_pack("{s:I, s:o}", "generation", (json_int_t)maps_generation(maps), "maps", all);
+        usage_add_json(usage, false, object);
+        session_print_json(object);
         return;
     }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
@@ -179,6 +199,21 @@ static void maps_print_all(const struct session *s, const struct maps *maps)
     }
     if (maps_count(maps) == 0) {
         puts("no table is mapped; see docs/guides/tables.md");
+    }
+    maps_print_figures(usage);
+}
+
+static void maps_print_with_figures(
+    struct session *s, const struct maps *maps, const struct wbcache_status *status)
+{
+    struct usage usage;
+    struct arena arena;
+    arena_init(&arena);
+    tables_add_up(status, &arena, &usage);
+    maps_print_all(s, maps, &usage);
+    arena_deinit(&arena);
+    if (status_ready_groups(status) < status_group_count(status)) {
+        session_say(s, "note: the figures lack the groups without a ready leader; see `wbclient status`");
     }
 }
 
@@ -241,7 +276,7 @@ int command_maps(struct session *s, const struct bytes *args, size_t n)
     if (!maps_are_complete(maps, known)) {
         result = session_fail(s, WBCACHE_INTERNAL, "the mappings cannot be read: use the nodes' wbclient");
     } else if (!sql) {
-        maps_print_all(s, maps);
+        maps_print_with_figures(s, maps, status);
     } else if (status_ready_groups(status) < status_group_count(status)) {
         /* Print no script: a node that has not applied its log yet reports no mappings, and a script made
          * from that report would unmap every table. */

@@ -18,6 +18,7 @@
 #include "flush/pg/pg_time.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/base/clock.h"
 #include "proto/base/list.h"
 
 enum sent_kind {
@@ -69,7 +70,39 @@ struct pg_flusher {
     struct pg_holder holder; /* valid while the fence is held */
     struct pg_tables tables; /* valid while the fence is held */
     bool failure_logged;     /* log only the first failure after a success */
+    uint64_t counted_us;     /* the last call of pg_flusher_count_time */
 };
+
+/* ---- the time of each table ---- */
+
+static bool sent_awaits_table_rows(const struct sent *sent)
+{
+    return sent->tables != NULL && sent->answered > sent->advance && pg_table_batch_pending(sent->tables);
+}
+
+/* Is the server working on the rows of a table? *@map is then NULL for table entry. */
+static bool sent_runs_table(const struct sent *sent, const struct map **map)
+{
+    if (sent->tables != NULL) {
+        return sent_awaits_table_rows(sent) && pg_table_batch_runs(sent->tables, map);
+    }
+    *map = NULL;
+    return sent->answered > sent->advance &&
+           (sent->kind == SENT_ISOLATE ||
+               (sent->kind == SENT_BATCH && sent->answered < sent->statements - 1));
+}
+
+void pg_flusher_count_time(struct pg_flusher *f)
+{
+    const struct pg_site *site = f->client.config.site;
+    const struct map *map;
+    uint64_t now_us = clock_boot_ns() / 1000;
+    if (!list_empty(&f->sent) && site != NULL && site->tables != NULL &&
+        sent_runs_table(list_entry(f->sent.next, struct sent, link), &map)) {
+        table_counts_of(site->tables, map)->total.flush_us += now_us - f->counted_us;
+    }
+    f->counted_us = now_us;
+}
 
 /* ---- closing and failing ---- */
 
@@ -306,17 +339,13 @@ static void flusher_on_sent_done(struct pg_flusher *f, struct sent *sent, const 
     CHECK(false);
 }
 
-static bool sent_awaits_table_rows(const struct sent *sent)
-{
-    return sent->tables != NULL && sent->answered > sent->advance && pg_table_batch_pending(sent->tables);
-}
-
 static void flusher_on_sent_result(struct pg_flusher *f, PGresult *result)
 {
     CHECK(!list_empty(&f->sent)); /* pg_connection gives each statement one result */
     struct sent *sent = list_entry(f->sent.next, struct sent, link);
     struct flush_error error;
     bool ok;
+    pg_flusher_count_time(f);
     if (sent_awaits_table_rows(sent)) {
         ok = pg_table_batch_result(sent->tables, result, &error);
     } else {
@@ -529,6 +558,7 @@ static void flusher_send_upkeep(struct pg_flusher *f, struct sent *sent)
 
 static void flusher_send_commit(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
 {
+    pg_connection_request_results(f->client.conn);
     flusher_send_dropped(f, sent);
     for (uint32_t i = 0; i < batch->n_table_rows; i++) {
         if (!batch->table_rows[i].map->kind->appended) {
@@ -557,6 +587,9 @@ static void flusher_send_first(struct pg_flusher *f, struct sent *sent, const st
     }
     pg_send_advance(f->client.conn, &f->holder, batch->predecessor, batch->id, &batch->heartbeat);
     sent->statements = sent->advance + 1;
+    if (sent->tables == NULL) {
+        pg_connection_request_results(f->client.conn);
+    }
     if (sent->tables == NULL && batch->yields) {
         pg_tables_send_patience(&f->tables, true);
         sent->statements++;

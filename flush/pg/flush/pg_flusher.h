@@ -41,5 +41,7 @@ uint32_t pg_flusher_max_connections(const struct pg_flusher *f);
 
 /* Disconnect, and free @f. No call may follow. @cb fires once, when all handles are closed. */
 void pg_flusher_close(struct pg_flusher *f, void (*cb)(void *data), void *data);
+/* Add the time that the running statement has taken so far to pg_site.tables. Each result does this, too. */
+void pg_flusher_count_time(struct pg_flusher *f);
 
 #endif

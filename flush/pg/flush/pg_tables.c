@@ -312,6 +312,7 @@ static void batch_execute_on_table(struct pg_table_batch *b, struct step step, c
     struct pg_params settings = {.n = 0};
     pg_params_bool(&settings, table_write_needs_bitmap_scan(step.part->map));
     batch_execute(b, SCHEMA_TABLE_SETTINGS, (struct step){.kind = STEP_PLAIN}, &settings);
+    pg_connection_request_results(b->tables->conn); /* for pg_table_batch_runs */
     batch_execute(b, part_statement(step.part, step.kind), step, ps);
 }
 
@@ -359,6 +360,7 @@ static void batch_send_part(struct pg_table_batch *b, const uint32_t *rows, uint
         pg_params_bytes(&ps, InvalidOid, buf_bytes(&arrays[i])); /* a prepared statement has its types */
     }
     if (part->map == NULL) {
+        pg_connection_request_results(b->tables->conn);
         if (part->deletes) {
             pg_connection_execute(b->tables->conn, PG_STATEMENT_DELETE, &ps);
         } else {
@@ -526,6 +528,14 @@ void pg_table_batch_send_rows(struct pg_table_batch *b)
 bool pg_table_batch_pending(const struct pg_table_batch *b)
 {
     return b->steps.len > 0;
+}
+
+bool pg_table_batch_runs(const struct pg_table_batch *b, const struct map **map)
+{
+    struct step step;
+    memcpy(&step, b->steps.data, sizeof step);
+    *map = step.part != NULL ? step.part->map : NULL;
+    return step.part != NULL;
 }
 
 static void batch_set_locked(struct pg_table_batch *b, uint32_t row)

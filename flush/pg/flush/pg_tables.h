@@ -61,6 +61,8 @@ void pg_table_batch_send_lock(struct pg_table_batch *b);
 void pg_table_batch_send_rows(struct pg_table_batch *b);
 bool pg_table_batch_pending(const struct pg_table_batch *b);
 bool pg_table_batch_result(struct pg_table_batch *b, const PGresult *result, struct flush_error *error);
+/* Is the next result of the pending batch that of a table's rows? *@map is then NULL for table entry. */
+bool pg_table_batch_runs(const struct pg_table_batch *b, const struct map **map);
 
 /* The arguments for flusher_events.stored and for flusher_events.isolated, borrowed from @b. The bitmap of
  * exact rows is empty if the batch took more than one try. */

@@ -171,3 +171,34 @@ BEGIN
     END IF;
 END
 $$;
+
+-- For the nodes' status: each table's records in table dropped, and with p_locks the sessions that may lock
+-- its rows. Those lock the whole table, or write it in a transaction that was open at the last call. map_id
+-- is 0 for table entry. There are no rows if there is nothing to tell.
+CREATE OR REPLACE FUNCTION wb.status_tables(p_locks boolean)
+RETURNS TABLE (map_id bigint, map_dropped bigint, locking_pids text)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '20ms' SET jit = off AS $$
+DECLARE
+    last_call xid := nullif(current_setting('wbcache.counted', true), '');
+BEGIN
+    PERFORM set_config('wbcache.counted', pg_snapshot_xmax(pg_current_snapshot())::xid::text, false);
+    IF NOT p_locks AND NOT EXISTS (SELECT FROM wb.dropped_tally) THEN
+        RETURN;
+    END IF;
+    RETURN QUERY
+    WITH held AS MATERIALIZED (
+        SELECT relation, l.pid, age(a.backend_xid) AS age
+          FROM pg_locks AS l JOIN pg_stat_get_activity(NULL) AS a ON a.pid = l.pid
+         WHERE database = (SELECT oid FROM pg_database WHERE datname = current_database()) AND granted
+           AND a.application_name !~ '^wbcache node='
+           AND CASE WHEN mode ^@ 'Row' THEN age(a.backend_xid) > age(last_call)
+                    ELSE mode NOT IN ('AccessShareLock', 'ShareUpdateExclusiveLock', 'SIReadLock') END)
+    SELECT id, (SELECT coalesce(sum(records), 0)::bigint FROM wb.dropped_tally
+                 WHERE mapping IS NOT DISTINCT FROM pattern),
+           CASE WHEN p_locks THEN array_to_string(ARRAY(
+               SELECT pid FROM held WHERE relation = t.oid GROUP BY pid ORDER BY max(age) DESC LIMIT 5), ', ')
+           END
+      FROM (SELECT id, pattern, CASE WHEN p_locks THEN wb.map_table_oid(m) END AS oid FROM wb.mapping AS m
+            UNION ALL SELECT 0, NULL, 'wb.entry'::regclass::oid) AS t;
+END
+$$;

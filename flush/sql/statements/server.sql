@@ -76,5 +76,8 @@ SELECT pg_catalog.translate(holder, '"', ''''), age FROM h
 SELECT has_function_privilege(to_regprocedure('wb.status_counts()')::oid, 'EXECUTE');
 
 -- SCHEMA_COUNTS
--- -> dropped int8, in_doubt int8, changes int8, held_by int8, young_ids bytea, sequence_warning text
-SELECT dropped, in_doubt, changes, held_by, young_ids, sequence_warning FROM wb.status_counts();
+-- $1 bool: look for locks
+-- -> dropped int8, in_doubt int8, changes int8, held_by int8, young_ids bytea, sequence_warning text;
+--    in each row of a table: map_id int8, map_dropped int8, locking_pids text
+SELECT dropped, in_doubt, changes, held_by, young_ids, sequence_warning, map_id, map_dropped, locking_pids
+  FROM wb.status_counts() LEFT JOIN wb.status_tables($1) ON true;

@@ -265,6 +265,11 @@ void aside_note_locked(struct aside *a, struct bytes key, uint64_t took_ms)
     }
     if (state_entry_aside(e) != NULL) {
         table->locked = true;
+        if (g->siblings != NULL) {
+            const struct state_row *row = state_entry_row(e);
+            table_counts_note_lock(
+                &g->siblings->tables, row != NULL ? row->map : NULL, state_entry_key(e), g->now_ms);
+        }
     }
 }
 

@@ -501,6 +501,21 @@ static bool transaction_needs_log(const struct transaction *t)
     return t->writes.n > 0 || (request_has_session(t->request) && t->request->update.retry);
 }
 
+/* The head and the buckets of a large value count as one write. */
+static void count_writes(struct group_context *g, const struct transaction *t)
+{
+    g->writes_accepted += t->writes.n;
+    if (t->has_one_key && t->writes.n == 1 && !t->request->own) {
+        group_table_work(g, t->only_map)->writes++;
+        return;
+    }
+    for (uint32_t i = 0; i < t->writes.n; i++) {
+        if (!key_is_inner(t->writes.all[i].key)) {
+            group_table_work(g, maps_find(g->state.maps, t->writes.all[i].key))->writes++;
+        }
+    }
+}
+
 /* Log the writes of @t, whose function has returned @status, or answer its request. */
 static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *t, enum status status)
 {
@@ -550,7 +565,7 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     if (is_large) {
         budget_wait_note_large(&e->budget_wait, need.bytes);
     }
-    e->context->writes_accepted += t->writes.n;
+    count_writes(e->context, t);
     update_copies(e, t);
     r->status = status;
     if (request_has_session(r)) {
@@ -629,6 +644,11 @@ static void count_use(struct evaluator *e, struct transaction *t)
     }
     if (request_is_read_only(r) && !r->progress.missed) {
         e->hits++;
+        for (uint32_t i = 0; i < r->n; i++) {
+            const struct map *map =
+                t->has_one_key ? t->only_map : maps_find(e->context->state.maps, request_key(r, i));
+            group_table_work(e->context, map)->hits++;
+        }
     }
 }
 

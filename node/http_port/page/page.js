@@ -160,7 +160,8 @@ function nodeCard(view, n) {
   return el('div.card.node',
     worst ? head(TONES[worst.severity], trouble)
       : n.transit ? head('warn', n.transit) : head('good', n.standby ? 'standby' : 'up'),
-    el('small', `${n.address} · v${n.version} · up ${duration(n.uptime_ms)}`),
+    el('small', `${n.address} · v${n.version} · up ${duration(n.uptime_ms)}`,
+      n.folder_in_memory ? ' · folder in memory' : ''),
     el('dl',
       figure('Leads', view.placed ? `${ledBy(view, n)} of ${n.n_groups}` : count(ledBy(view, n), 'group')),
       figure('Writes/s', number(n.writes)), figure('Reads/s', number(n.reads))),
@@ -181,6 +182,32 @@ function groupRow(view, g) {
     el('td.wide.budget', el('div', bar(used >= 0.8 ? 'bad' : 'behind', used), el('small', percent(used)))),
     el('td.number.wide', duration(g.retention_covers_ms)),
     el('td.number.wide', number(g.entries)), el('td.number.wide', g.term));
+}
+
+// ---- Tables, keys and clients ----
+
+const rate = n => n > 0 && n < 9.95 ? n.toFixed(1) : number(n);
+
+function tableRow(t) {
+  const work = t.per_second, warned = (warns, text) => warns ? pill('warn', text) : text;
+  return el('tr',
+    el('td.name', el('b', visible(t.table)), ' ', el('small', visible(t.pattern ?? 'all other keys')), ' ',
+      t.locked && pill('warn', 'locked')),
+    el('td.number', rate(work.writes)), el('td.number.wide', rate(work.rows_written)),
+    el('td.number', work.writes_per_row ? rate(work.writes_per_row) : '–'),
+    el('td.number.wide', rate(work.hits)), el('td.number.wide', rate(work.loads)),
+    el('td.number.wide', number(t.dirty_keys)), el('td.number', duration(t.oldest_dirty_ms)),
+    el('td.number.wide', warned(work.flush_ms >= 800, `${(work.flush_ms / 10).toFixed(1)}%`)),
+    el('td.number.wide', warned(t.quarantined, number(t.quarantined))),
+    el('td.number.wide', number(t.dropped)));
+}
+
+function hotCards(view) {
+  const card = (title, all) => el('div.card', el('h3', title),
+    all.length ? all.map(hot => el('div.row', el('code', hot.name), el('small', `${rate(hot.per_second)}/s`)))
+      : el('small', 'None stands out.'));
+  if (!view.hot_keys) return []; // the user may not see them
+  return [card('Hottest keys', view.hot_keys), card('Busiest clients', view.hot_clients)];
 }
 
 // ---- A large cluster: only nodes and groups with a problem are listed ----
@@ -289,6 +316,8 @@ function draw() {
     stale ? pill('bad', 'stale') : pill('good', 'live')]);
   patch(byId('advice'), advice.map(adviceCard));
   patch(byId('charts'), chartCards(shown));
+  patch(byId('tables'), shown.tables.map(tableRow));
+  patch(byId('hot'), hotCards(shown));
   patch(byId('quarantine'), quarantineParts(shown));
   patch(byId('dropped'), droppedParts(shown));
   drawMembers(shown);

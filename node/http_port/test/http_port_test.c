@@ -65,6 +65,8 @@ TEST(each_field_of_the_status_has_one_row)
         [METRIC_UPGRADE] = &wbrpc__upgrade_status__descriptor,
         [METRIC_GROUP] = &wbrpc__group_status__descriptor,
         [METRIC_SETTINGS] = &wbrpc__flush_settings__descriptor,
+        [METRIC_TABLE] = &wbrpc__table_status__descriptor,
+        [METRIC_TABLE_WORK] = &wbrpc__table_work__descriptor,
     };
     for (enum metric_source source = 0; source < METRIC_EXTRA; source++) {
         for (unsigned f = 0; f < messages[source]->n_fields; f++) {

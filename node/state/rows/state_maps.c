@@ -390,6 +390,7 @@ void state_apply_maps(struct state *s, struct maps *maps)
         }
     }
     state_additions_sort(s);
+    state_recount_places(s);
     s->quarantine_changes++;
     maps_unref(old);
 }

@@ -68,6 +68,12 @@ struct state_row {
     struct row_past past;
 };
 
+/* The number of the table of the dirty entry @e: the index of its mapping, or STATE_TABLE_ENTRY. */
+static inline uint32_t state_entry_table(const struct state_entry *e)
+{
+    return state_entry_row(e) != NULL ? e->pin->row->map->index : STATE_TABLE_ENTRY;
+}
+
 /* Does @e need a reload, because PostgreSQL may have stored its row differently than the copy says? */
 static inline bool state_entry_needs_reload(const struct state_entry *e)
 {

@@ -29,6 +29,7 @@ struct totals {
     uint64_t quarantine_bytes;
     uint64_t aside;
     uint32_t waiting_rows[STATE_TABLES];
+    uint64_t table_places[STATE_TABLES];
     uint64_t retained;
     uint64_t retained_bytes;
     uint64_t stored_additions;
@@ -69,6 +70,7 @@ static void sum_links(struct totals *totals, const struct state_entry *e)
         CHECK(!state_entry_evictable(e) && "only dirty and retained entries have a pin");
         sum_place(totals, &pin->queued, true, &totals->queued);
         sum_place(totals, &pin->batched, pin->batch == NULL || !pin->batch->retry, &totals->batched);
+        totals->table_places[state_entry_table(e)] += (uint64_t)state_entry_queued(e) + (pin->batch != NULL);
         CHECK((pin->batch != NULL) == (pin->batched.first_dirty != 0) &&
               "an entry names its batch exactly while it is in one");
         CHECK((pin->flushed != NULL) == !list_empty(&pin->retained) &&
@@ -418,6 +420,9 @@ void state_check_invariants(const struct state *s)
     state_table_each(s->table, sum_entry, &totals);
 
     CHECK(queued == s->queued_entries && totals.queued == queued && "queued_entries counts the queue");
+    for (uint32_t table = 0; table < STATE_TABLES; table++) {
+        CHECK(totals.table_places[table] == s->table_places[table].n && "places are counted by table");
+    }
     CHECK(totals.tied == s->tied && "tied counts the tied entries of the queue");
     CHECK(batched == s->batched_entries && totals.batched == batched &&
           "batched_entries counts the batches' places");

@@ -6,9 +6,10 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/admin/brief.h"
 #include "tools/wbclient/admin/node_view.h"
+#include "tools/wbclient/top/tables.h"
 #include "tools/wbclient/words.h"
 
-enum { CHART_ROWS = 3, CHART_STEPS = 8, CHART_LABEL_COLUMNS = 9, KEY_BYTES_SHOWN = 48 };
+enum { CHART_ROWS = 3, CHART_STEPS = 8, CHART_LABEL_COLUMNS = 9, KEY_BYTES_SHOWN = 48, TABLES_SHOWN = 9 };
 
 void top_page_advance(struct top_page *page, struct top_sample *sample)
 {
@@ -157,6 +158,25 @@ static void write_quarantine(const struct top_sample *s, struct top_text *t)
 
 /* ---- The tables ---- */
 
+static void write_mappings(const struct usage *u, bool all, struct top_text *t)
+{
+    bool cut = !all && u->n_tables > TABLES_SHOWN + 1;
+    tables_write(u, cut ? TABLES_SHOWN : u->n_tables, TABLES_RATES, t);
+    if (cut) {
+        top_text_line(t, TOP_PLAIN, "%u more tables: see top --all", u->n_tables - TABLES_SHOWN);
+    }
+}
+
+static void write_ranking(const char *heading, const struct usage_ranking *r, struct top_text *t)
+{
+    if (r->n > 0) {
+        top_text_line(t, TOP_HEADING, "requests/s  %s", heading);
+    }
+    for (unsigned i = 0; i < r->n; i++) {
+        top_text_line(t, TOP_PLAIN, "%10.1f  %s", r->all[i].per_second, r->all[i].name);
+    }
+}
+
 static void write_nodes(const struct top_sample *s, const struct brief *brief, struct top_text *t)
 {
     top_text_line(t, TOP_HEADING, "%-5s %6s %9s %9s %10s %5s %7s  %s", "node", "leads", "writes/s", "reads/s",
@@ -268,6 +288,7 @@ void top_page_write(const struct top_page *page, struct top_text *t)
     write_summary(s, t);
     write_chart(page, t);
     write_advice(s, t);
+    write_mappings(&s->usage, page->all, t);
     if (brief.hidden_nodes == 0 || brief.hidden_nodes < s->status->n_nodes) {
         write_nodes(s, &brief, t);
     }
@@ -278,4 +299,6 @@ void top_page_write(const struct top_page *page, struct top_text *t)
     if (brief.hidden_nodes + brief.hidden_groups > 0) {
         write_sums(s, &brief, t);
     }
+    write_ranking("hottest keys", &s->usage.keys, t);
+    write_ranking("busiest clients", &s->usage.clients, t);
 }

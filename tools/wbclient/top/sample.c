@@ -5,8 +5,10 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/usage_json.h"
 #include "tools/wbclient/admin/node_view.h"
 #include "tools/wbclient/output.h"
+#include "tools/wbclient/top/tables.h"
 
 /* The status of @node in the sample @before. Returns NULL if there is none, or if the node's uptime shows a
  * restart, which has reset its counters. */
@@ -134,6 +136,8 @@ struct top_sample *top_sample_take(struct wbcache *cache, const struct top_sampl
         }
     }
     fetch_refused(s, cache);
+    arena_init(&s->arena);
+    tables_add_up(s->status, &s->arena, &s->usage);
     advice_find(s->status, &s->problems);
     return s;
 }
@@ -150,6 +154,7 @@ void top_sample_destroy(struct top_sample *s)
     }
     wbcache_status_free(s->status);
     problems_deinit(&s->problems);
+    arena_deinit(&s->arena);
     free(s->nodes);
     free(s);
 }
@@ -253,6 +258,7 @@ json_t *top_sample_json(const struct top_sample *s)
     json_set_u64(o, "set_aside", s->set_aside);
     json_set_u64(o, "quarantined", s->quarantined);
     add_traffic_json(o, s);
+    usage_add_json(&s->usage, true, o);
     for (size_t i = 0; i < s->status->n_nodes; i++) {
         json_t *node = top_node_json(s, i);
         json_object_set_new(

@@ -5,6 +5,7 @@
 #include "proto/base/buf.h"
 #include "proto/limits.h"
 #include "proto/traffic.h"
+#include "proto/usage.h"
 #include "tools/wbclient/admin/advice.h"
 #include "tools/wbclient/admin/status_view.h"
 
@@ -39,6 +40,8 @@ struct top_sample {
     } refused[TOP_REFUSED_MAX]; /* some rows of the quarantine */
     unsigned refused_n;
     struct problems problems;
+    struct usage usage;
+    struct arena arena; /* has the texts of `usage` */
 };
 
 /* Ask all nodes for their status, within the deadline of @cache. Rates are computed against @before, which
