@@ -236,11 +236,17 @@ bool roster_levels_fit(const struct roster *r, const struct greeting *greeting)
 /* Does @greeting come from another cluster that has the same name and addresses? */
 static bool is_of_other_cluster(const struct roster *r, uint64_t node_id, const struct greeting *greeting)
 {
-    if (r->copy.cluster_tag == 0 || (!roster_has_list(r) && greeting->members.version == 0)) {
+    if (r->copy.cluster_tag == 0) {
         return false;
     }
     if (greeting->cluster_tag != 0 || greeting->members.version > 0) {
         return greeting->cluster_tag != 0 && greeting->cluster_tag != r->copy.cluster_tag;
+    }
+    /* Without a list, a second cluster is founded only if all nodes start without their folders. This node
+     * then knows the sender's real folder. */
+    const struct identity_peer *known = &r->identity.peers[identity_place(&r->identity, node_id)];
+    if (!roster_has_list(r) && (!roster_votes(r) || known->folder_ids[0] <= FOLDER_ID_OF_FORMAT_1)) {
+        return false;
     }
     /* The sender has neither a tag nor a list. It may be a member that lags behind. Or it may be one of
      * several emptied nodes whose configuration files name only each other, and that have founded a second

@@ -391,9 +391,6 @@ static bool wait_for_loads(
         if (need != LOAD_NOT_NEEDED && !wait_for_load(&g->loads, r, request_key(r, i))) {
             return true;
         }
-        if (need == LOAD_REQUIRED && !r->progress.missed) {
-            group_table_work(g, maps_find(g->state.maps, request_key(r, i)))->loads++;
-        }
         if (only_checks_maps) {
             loads_key_written(&g->loads, request_key(r, i)); /* the key may be dirty: do not keep its row */
         }

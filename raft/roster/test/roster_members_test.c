@@ -318,6 +318,9 @@ TEST(founders_of_a_second_cluster_do_not_replace_the_real_folders)
     const struct greeting real = voter_greeting(102, 0);
     const struct handshake_ack second = {.greeting = voter_greeting(202, 0)};
     roster_set_cluster_tag(r, 11);
+    assert_int_equal(roster_on_ack(r, 2, &second, 1, 1), HANDSHAKE_CLUSTER_ID);
+    assert_int_equal(hello(r, 2, voter_greeting(202, 12)), HANDSHAKE_CLUSTER_ID);
+    assert_int_equal(roster_admit(r, 3, &second.greeting, 1), HANDSHAKE_ACCEPTED); /* it may only lag */
     apply_list(&c.nodes[0]);
     assert_int_equal(hello(r, 2, second.greeting), HANDSHAKE_CLUSTER_ID);
     assert_int_equal(hello(r, 3, second.greeting), HANDSHAKE_CLUSTER_ID);
