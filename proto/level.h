@@ -106,6 +106,10 @@ enum {
     LEVEL_ID_DOUBTS = 7,
     /* Large values stay whole through cut batches and rewinds (state_large.h); heads have new field names. */
     LEVEL_WHOLE_VALUES = 7,
+    /* A rewind repeats the delete of a row that was first flushed after the backup, also without cascades. */
+    LEVEL_UNSEEN_LIVES = 7,
+    /* Write.spans_slots: a transaction over several slots is set aside as a whole. */
+    LEVEL_TIES_ACROSS_SLOTS = 7,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -8,7 +8,7 @@
 /* If one of these assertions fails, a field was added to the message. Either handle the field here, or leave
  * entries that have it to protobuf-c. */
 _Static_assert(sizeof(Wblog__Write) == sizeof(ProtobufCMessage) + 4 * sizeof(ProtobufCBinaryData) + 8 + 8 +
-                                           16 + 8 + 16 + 8 + 8 + 8,
+                                           8 + 16 + 8 + 16 + 8 + 8 + 8,
     "wblog.Write has fields that this file does not know");
 _Static_assert(sizeof(Wblog__Writes) == sizeof(ProtobufCMessage) + 4 * sizeof(size_t) + 8,
     "wblog.Writes has fields that this file does not know");
@@ -33,6 +33,7 @@ enum {
     WRITE_CHANGE = 7 << 3 | 2,
     WRITE_SUMS = 8 << 3 | 2,
     WRITE_BLIND = 9 << 3 | 0,
+    WRITE_SPANS_SLOTS = 10 << 3 | 0,
     WRITES_OUTCOME = 2 << 3 | 2,
     OUTCOME_SESSION = 1 << 3 | 0,
     OUTCOME_SEQUENCE = 2 << 3 | 0,
@@ -97,6 +98,9 @@ static size_t log_write_size(const Wblog__Write *w)
     if (w->has_blind) {
         size += 1 + 1;
     }
+    if (w->has_spans_slots) {
+        size += 1 + 1;
+    }
     return size;
 }
 
@@ -127,6 +131,9 @@ static uint8_t *log_put_write(uint8_t *at, const Wblog__Write *w)
     }
     if (w->has_blind) {
         at = log_put_number(at, WRITE_BLIND, w->blind != 0);
+    }
+    if (w->has_spans_slots) {
+        at = log_put_number(at, WRITE_SPANS_SLOTS, w->spans_slots != 0);
     }
     return at;
 }
@@ -292,6 +299,13 @@ static bool log_decode_write(struct bytes in, Wblog__Write *w)
         }
         w->has_blind = 1;
         w->blind = v != 0;
+    }
+    if (log_next_is(in, WRITE_SPANS_SLOTS)) {
+        if (!log_read_number(&in, WRITE_SPANS_SLOTS, &v)) {
+            return false;
+        }
+        w->has_spans_slots = 1;
+        w->spans_slots = v != 0;
     }
     return in.len == 0;
 }

@@ -74,6 +74,9 @@ void usage_add(struct usage *u, const Wbrpc__StatusReply *status)
     if (status == NULL) {
         return;
     }
+    if (status->n_tables == 0) {
+        u->lacks_old_nodes = true;
+    }
     for (size_t i = 0; i < status->n_tables; i++) {
         struct usage_table *t = usage_table_of(u, status->tables[i]);
         if (t != NULL) {

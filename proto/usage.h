@@ -31,7 +31,8 @@ struct usage_ranking {
 /* Begins zeroed. Its texts are borrowed from the statuses. */
 struct usage {
     struct usage_table tables[MAPS_MAX + 1];
-    unsigned n_tables; /* 0: the nodes are older than 0.5 */
+    unsigned n_tables;
+    bool lacks_old_nodes; /* releases before 0.5 report no figures */
     struct usage_ranking keys, clients;
 };
 

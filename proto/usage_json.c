@@ -40,6 +40,7 @@ void usage_add_json(const struct usage *u, bool with_hot, json_t *object)
         json_array_append_new(tables, usage_table_json(&u->tables[i]));
     }
     json_object_set_new(object, "tables", tables);
+    json_object_set_new(object, "tables_lack_old_nodes", json_boolean(u->lacks_old_nodes));
     if (with_hot) {
         json_object_set_new(object, "hot_keys", usage_ranking_json(&u->keys));
         json_object_set_new(object, "hot_clients", usage_ranking_json(&u->clients));

@@ -6,7 +6,7 @@
 
 #include "proto/usage.h"
 
-/* Give @object the field "tables", and @with_hot also "hot_keys" and "hot_clients". */
+/* Give @object "tables" and "tables_lack_old_nodes", and @with_hot also "hot_keys" and "hot_clients". */
 void usage_add_json(const struct usage *u, bool with_hot, json_t *object);
 
 #endif

@@ -68,19 +68,21 @@ def each_table_has_its_counts():
     flush("pause")
     for i in range(12):
         redis.call("HINCRBY", f"page:{i % 4}", "n", 1)
-    redis.call("HGET", "page:1", "n")
+    redis.call("EVAL", "return redis.call('hget', KEYS[1], 'n')", 1, "page:1")
+    redis.call("EXISTS", "page:0", "page:1", "page:2", "page:3", "page:4")
     until(lambda: tables()["page:<id>"]["oldest_dirty_ms"] > 500, tables)
     redis.call("WB.ADD", "odd:1", "n", 1)
     redis.call("MSET", "{a}1", 1, "{a}2", 2)
     now = tables()
     assert [now[name]["dirty_keys"] for name in ("page:<id>", "odd:<id>", None)] == [4, 1, 2], now
     assert now["odd:<id>"]["oldest_dirty_ms"] < now["page:<id>"]["oldest_dirty_ms"] - 250, now
+    await_status("it lasts more than a day")
     flush("resume")
     flush()
     map_table("first:<id>", "a")  # the others get new places
-    assert totals("page:<id>") == [12, 4, 1, 4] and totals(None)[:2] == [2, 2], tables()
+    assert totals("page:<id>") == [12, 4, 13, 5] and totals(None)[:2] == [2, 2], tables()
     assert totals("first:<id>") == [0, 0, 0, 0], tables()
-    assert re.search(r"^ +12 +4 +3 +1 +4 +0 .* page:<id> in public.page$", run("wbclient", "maps"), re.M)
+    assert re.search(r"^ +12 +4 +3.0 +13 +5 +0 .* page:<id> in public.page$", run("wbclient", "maps"), re.M)
     series = r'wbcache_table_writes_total{table="public.\"a\"\"<b>\\\"",pattern="odd:<id>"} 1'
     assert get_from_all("/metrics").count(series + "\n") == 1
 
@@ -92,6 +94,15 @@ def refused_and_dropped_rows_name_their_table():
     run("wbclient", "quarantine", "drop", "page:9", "--yes")
     until(lambda: tables()["page:<id>"]["dropped"] == 1, tables)
     assert tables()[None]["dropped"] == 0
+
+
+def a_growing_backlog_gets_a_forecast():
+    def grow_and_ask():
+        redis.call("APPEND", "growing", "x" * 10000)
+        return re.search(r"it lasts another \d+ (min|h)", status())
+    flush("pause")
+    until(grow_and_ask, status)
+    flush("resume")
 
 
 def a_slow_table_is_named_while_its_statement_runs():
@@ -114,10 +125,11 @@ def hot_keys_and_clients():
 
 
 def locks_and_hot_keys_are_named_to_those_who_may_see_keys():
-    with open_transaction("INSERT INTO gate SELECT"), open_transaction("DELETE FROM page WHERE id = 2") as pid:
+    with (open_transaction("INSERT INTO gate SELECT"),
+          open_transaction("DELETE FROM page WHERE id = 2") as pid):
         redis.call("WB.ADD", "page:2", "n", 1)
         until(lambda: hot_keys_and_clients() == ["hot%0A", "default@127.0.0.1/shop"], hot_keys_and_clients)
-        await_status(rf"Rows of public\.page wait.* pid {pid}\. .*locked: page:2")
+        await_status(rf"Rows of public\.page wait; only pid {pid} .*locked: page:2")
         until(lambda: hot_keys_and_clients() and "hot%0A" in get_from_all("/overview.json"), status)
         assert not re.search("hot%0A|page:2|shop", get_from_all("/metrics"))
 
@@ -126,8 +138,8 @@ def locks_and_hot_keys_are_named_to_those_who_may_see_keys():
                 conf.write('user default {\n nopass = true\n rights = {read, write}\n'
                            ' prefixes = {"hot", "cold"}\n}\n')
         send_signal([1, 2, 3], signal.SIGHUP)
-        until(lambda: not hot_keys_and_clients() and "page:2" not in status(), status)
         until(lambda: not re.search("hot_keys|page:2", get_from_all("/overview.json")), status)
+        assert not hot_keys_and_clients() and "page:2" not in status(), status()
         await_status(r"Rows of public\.page wait")
 
 
@@ -141,6 +153,7 @@ try:
         redis.call("CLIENT", "SETNAME", "shop")
         each_table_has_its_counts()
         refused_and_dropped_rows_name_their_table()
+        a_growing_backlog_gets_a_forecast()
         a_slow_table_is_named_while_its_statement_runs()
         locks_and_hot_keys_are_named_to_those_who_may_see_keys()
 finally:

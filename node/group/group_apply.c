@@ -91,6 +91,9 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
         if (w->has_tied && w->tied) {
             state_apply_tie(&g->state, key);
         }
+        if (w->spans_slots) {
+            state_apply_span(&g->state, key);
+        }
         if (w->has_changed_columns) {
             state_apply_changed_columns(&g->state, key, w->changed_columns);
         }
@@ -181,14 +184,14 @@ static void note_changed_members(struct group_context *g, const struct state_bat
 
 static void count_rows_written(struct group_context *g, const struct state_batch *batch)
 {
-    if (maps_count(g->state.maps) == 0) {
-        group_table_work(g, NULL)->rows_written += batch->rows;
-        return;
-    }
     list_for_each (it, next, &batch->places) {
-        const struct state_row *row = state_entry_row(state_batch_entry(it));
-        state_entry_fetch_ahead(state_batch_entry(it));
-        group_table_work(g, row != NULL ? row->map : NULL)->rows_written++;
+        const struct state_entry *e = state_batch_entry(it);
+        state_entry_fetch_ahead(e);
+        if (state_entry_row(e) != NULL) {
+            group_table_work(g, state_entry_row(e)->map)->rows_written++;
+        } else if (!key_is_inner_of(state_entry_key(e), INNER_DROPPED)) {
+            group_table_work(g, NULL)->rows_written++;
+        }
     }
 }
 

@@ -30,6 +30,7 @@ struct pending_write {
     bool shared;
     bool replaceable; /* no client will know its version: see overlay_replace */
     bool tied;        /* written by a transaction that wrote other keys, too */
+    bool spans_slots; /* and some of those are of other slots */
     struct proposal *proposal;
     struct pending_write *next; /* in the proposal */
     /* private */

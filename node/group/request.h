@@ -251,6 +251,7 @@ struct group_request {
         /* How often it has waited for a tree or for buckets, and begun a copy. Eviction could undo that for
          * ever. So from LARGE_TRIES_MAX on, a wait gets no more time, and a copy is refused. */
         uint8_t large_waits, large_copies;
+        uint32_t keys_counted; /* as hits or loads of their tables */
         uint32_t writes_made;  /* see transaction_writes_made */
         uint64_t insert_index; /* of a delete that has waited for the insert of its row: see cascade_wait.h */
         uint64_t flush_index;  /* WAIT_FLUSH: the flushed index that it waits for */

@@ -86,7 +86,7 @@ const struct metric_row metric_rows[] = {
 
     {WORK(writes), "table_writes_total", "Writes that this node accepted as a leader."},
     {WORK(rows_written), "table_written_rows_total", "Rows that this node wrote to PostgreSQL."},
-    {WORK(hits), "table_hits_total", "Keys of reads that were answered from memory."},
+    {WORK(hits), "table_hits_total", "Keys that a read or a write needed, and found in memory."},
     {WORK(loads), "table_loads_total", "Keys for which a request waited for PostgreSQL."},
     {WORK(flush_ms), "table_flush_seconds_total", "Time that flushes waited for this table's statements."},
     {TABLE(dirty_keys), "table_dirty_keys", "Keys that wait for PostgreSQL, in the groups led."},
@@ -153,6 +153,7 @@ const struct metric_row metric_rows[] = {
     {GROUP(server_started_s), NULL, "wbcache_problem has servers-differ"},
     {GROUP(lost_causes), NULL, "for the text of the problem rows-lost"},
     {GROUP(discards_would_help), NULL, "for the text of the problem quarantine"},
+    {GROUP(budget_lasts_ms), NULL, "predict_linear of the dirty keys and bytes tells that"},
     {GROUP(moving_ms), NULL, "wbcache_problem has move-stuck"},
     {GROUP(incremented), NULL, "names of fields; see the problem not-in-adds"},
     {GROUP(incomplete_key), NULL, "the name of a key; see the problem value-incomplete"},

@@ -47,7 +47,7 @@ void hot_sampler_add(struct hot_sampler *s, const struct bytes *key, const char 
     }
     hot_names_add(&period->clients, bytes_from_text(client), requests);
     period->requests += requests;
-    /* Gaps are random, or a client that repeats a sequence of requests could have only one of them sampled. */
+    /* Gaps are random, or only one request of a repeated sequence might ever be sampled. */
     uint64_t gap_max = 1 + period->requests / GAP_DIVISOR;
     s->random = s->random * UINT64_C(6364136223846793005) + 1;
     s->gap = 1 + (uint32_t)((s->random >> 32) % gap_max);

@@ -1,6 +1,7 @@
 wb_shell(node_shell client_watch.c hash_password.c join.c listen.c log_queue.c node.c node_database.c
   node_group.c node_http.c node_log_events.c node_list.c node_memory.c node_recover.c node_redis.c
-  node_settings.c node_status.c node_tables.c node_takeover.c node_upgrade.c out_of_memory.c own_name.c service_manager.c)
+  node_settings.c node_status.c node_tables.c node_takeover.c node_upgrade.c out_of_memory.c own_name.c
+  service_manager.c)
 target_compile_definitions(node_shell PUBLIC WB_VERSION="${PROJECT_VERSION}")
 target_link_libraries(node_shell PUBLIC config_shell access_shell client_port http_port redis_port raft_shell
                       flush_shell rescue_shell PRIVATE PkgConfig::SSL)

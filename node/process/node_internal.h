@@ -44,6 +44,9 @@ struct node_group {
     struct pg_flusher *flusher;
     struct logged_events logged;
     uint64_t move_version, move_began_ms; /* of the group's row, while it is moving; else 0 */
+    struct budget_use {
+        uint64_t bytes, keys;
+    } older_use, newer_use; /* at the beginning of the last two periods of the table_counts */
     /* Entries up to this index were already on disk when the node started, so the time of their writes is
      * unknown. */
     uint64_t replay_until;

@@ -1,4 +1,5 @@
-/* The rows of the status for each mapping, and for the keys without one. */
+/* The parts of the status that cover the last seconds: the row of each table, and how long the dirty budgets
+ * last. */
 #include <stdio.h>
 
 #include "node/process/node_internal.h"
@@ -76,19 +77,46 @@ static Wbrpc__TableStatus *pack_table_status(
     return out;
 }
 
+static struct budget_use budget_use_of(const struct node_group *g)
+{
+    const struct state *s = group_state(g->group);
+    return (struct budget_use){s->dirty_bytes, state_unflushed_entries(s) + s->quarantined};
+}
+
+/* How long it takes from @now to @most, if it took @ms from @before to @now. */
+static uint64_t ms_until_full(uint64_t before, uint64_t now, uint64_t most, uint64_t ms)
+{
+    if (now >= most) {
+        return 1;
+    }
+    return now > before ? 1 + (most - now) * ms / (now - before) : UINT64_MAX;
+}
+
+static void forecast_budget(const struct node_group *g, uint64_t recent_ms, Wbrpc__GroupStatus *out)
+{
+    enum { OBSERVED_MIN_MS = 2000 };
+    const struct budget_use before = g->older_use, now = budget_use_of(g);
+    uint64_t ms = out->oldest_dirty_ms < recent_ms ? out->oldest_dirty_ms : recent_ms;
+    uint64_t bytes_ms = ms_until_full(before.bytes, now.bytes, g->node->budgets.dirty_bytes_max, ms);
+    uint64_t keys_ms = ms_until_full(before.keys, now.keys, g->node->budgets.dirty_entries_max, ms);
+    out->has_budget_lasts_ms = ms >= OBSERVED_MIN_MS;
+    out->budget_lasts_ms = bytes_ms < keys_ms ? bytes_ms : keys_ms;
+}
+
 void node_fill_tables_status(
     const struct node *n, const struct maps *maps, struct arena *arena, Wbrpc__StatusReply *out)
 {
     struct table_backlog backlogs[STATE_TABLES] = {0};
+    out->has_recent_ms = 1;
+    out->recent_ms = clock_boot_ms() - n->site.tables->older_ms;
     for (size_t i = 0; i < out->n_groups; i++) {
         const struct node_group *g = &n->groups[out->groups[i]->group];
         if (group_leads(g->group)) {
             state_add_backlogs(group_state(g->group), out->groups[i]->oldest_dirty_ms, maps, backlogs);
+            forecast_budget(g, out->recent_ms, out->groups[i]);
         }
     }
     node_count_flush_time(n);
-    out->has_recent_ms = 1;
-    out->recent_ms = clock_boot_ms() - n->site.tables->older_ms;
     out->tables = arena_alloc(arena, STATE_TABLES * sizeof(Wbrpc__TableStatus *));
     for (uint32_t i = 0; i < maps_count(maps); i++) {
         out->tables[out->n_tables++] = pack_table_status(n, &maps->all[i], &backlogs[i], arena);
@@ -101,5 +129,9 @@ void node_turn_table_counts(struct node *n, uint64_t now_ms)
     if (table_counts_period_is_over(n->site.tables, now_ms)) {
         node_count_flush_time(n);
         table_counts_begin_period(n->site.tables, now_ms);
+        for (struct node_group *g = n->groups; g < n->groups + n->slot_map.groups; g++) {
+            g->older_use = g->newer_use;
+            g->newer_use = budget_use_of(g);
+        }
     }
 }

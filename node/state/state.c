@@ -227,6 +227,14 @@ void state_apply_tie(struct state *s, struct bytes key)
     }
 }
 
+void state_apply_span(struct state *s, struct bytes key)
+{
+    struct state_entry *e = state_find(s, key);
+    if (e != NULL && e->tied) {
+        e->pin->spans_slots = true;
+    }
+}
+
 /* ---- The feature level, and what depends on it ---- */
 
 /* This bit is set in all session ids from level 2 on, and in none of level 1. It is bit 62, so that ids stay

@@ -305,6 +305,8 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
 /* Mark @key, just written, as part of a transaction with several keys: all of them must reach the database in
  * one batch. */
 void state_apply_tie(struct state *s, struct bytes key);
+/* Call this after state_apply_tie if the keys are of several slots. */
+void state_apply_span(struct state *s, struct bytes key);
 /* Move the first rows of the queue into a new batch with id applied_index: at most @rows_max, at most
  * @bytes_max of keys and values (but at least one row), stopping before a key that is still in a batch. NULL:
  * there is no such row.

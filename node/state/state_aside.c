@@ -1,6 +1,6 @@
 /* Takes rows out of a batch to wait, and queues them again: see state_aside.h. When a row leaves its batch,
- * three kinds of rows of the same slot leave with it: the rows of its transaction, later deletes that could
- * cascade to it, and, if it is an event, later events. */
+ * the rows of its transaction leave with it, and so do two kinds of rows of the same slot: later deletes that
+ * could cascade to it, and, if it is an event, later events. */
 #include "node/state/state_aside.h"
 
 #include <stdlib.h>
@@ -10,6 +10,9 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/slot.h"
+
+/* Rows that are tied across slots wait as if they shared this slot. */
+enum { SEVERAL_SLOTS = SLOT_COUNT };
 
 /* ---- Marks ---- */
 
@@ -58,11 +61,16 @@ void state_aside_wait(struct state *s, struct state_aside *a)
 
 /* ---- Resuming ---- */
 
+static uint16_t aside_slot_of_ties(const struct state_aside *a)
+{
+    return a->pin->spans_slots ? SEVERAL_SLOTS : a->slot;
+}
+
 /* The mark at @link in state.waiting, if it is tied and has this @index and @slot; else NULL. */
 static struct state_aside *aside_tied_at(struct state *s, struct list *link, uint64_t index, uint16_t slot)
 {
     struct state_aside *a = link == &s->waiting ? NULL : list_entry(link, struct state_aside, waiting);
-    return a != NULL && a->tied && a->index == index && a->slot == slot ? a : NULL;
+    return a != NULL && a->tied && a->index == index && aside_slot_of_ties(a) == slot ? a : NULL;
 }
 
 static void aside_enqueue(struct state *s, struct state_aside *a)
@@ -92,7 +100,7 @@ void state_aside_resume(struct state *s, struct state_entry *e)
         return;
     }
     uint64_t index = a->index;
-    uint16_t slot = a->slot;
+    uint16_t slot = aside_slot_of_ties(a);
     struct list *before = a->waiting.prev;
     while (aside_tied_at(s, before, index, slot) != NULL) {
         before = before->prev;
@@ -128,6 +136,22 @@ struct candidate {
     bool behind; /* an event that should come after one that is set aside */
 };
 
+/* Tied rows that may share a transaction, directly or through others, form a bundle. An array of these
+ * structs, by the rows' places, is a union-find forest; the flags are valid in its roots. */
+struct bundle {
+    uint32_t parent;
+    bool spans_slots, leaves, behind, waited;
+};
+
+static struct bundle *bundle_of(struct bundle *all, uint32_t place)
+{
+    while (all[place].parent != place) {
+        all[place].parent = all[all[place].parent].parent;
+        place = all[place].parent;
+    }
+    return &all[place];
+}
+
 /* By slot; within a slot the tied rows first; then in the order of the batch. */
 static int compare_candidates(const void *a, const void *b)
 {
@@ -141,27 +165,76 @@ static int compare_candidates(const void *a, const void *b)
     return x->place < y->place ? -1 : 1;
 }
 
-/* If a tied row among @rows (of one slot) leaves, let all rows leave that may share a transaction with it. A
- * transaction is one log entry, so two rows can share one only if their spans in the log, from first_dirty to
- * state_entry_reach, overlap. Such rows also leave if one is `behind`, and none has waited before. */
-static void add_tied_rows(const struct state *s, struct candidate *rows, uint32_t n)
+/* Bundle the tied rows of each slot, or @across_slots those of transactions over several slots. These must be
+ * in the order of the batch. A transaction is one log entry, so two rows can share one only if their spans in
+ * the log, from first_dirty to state_entry_reach, overlap. */
+static void bundle_overlapping_rows(const struct state *s, const struct candidate *rows, uint32_t n,
+    bool across_slots, struct bundle *bundles)
 {
-    for (uint32_t first = 0, end = 0; first < n && rows[first].tied; first = end) {
-        uint64_t reach = rows[first].entry->pin->batched.first_dirty;
-        bool leaves = false, behind = false, waited = false;
-        for (; end < n && rows[end].tied && rows[end].entry->pin->batched.first_dirty <= reach; end++) {
-            uint64_t own = state_entry_reach(s, rows[end].entry);
-            if (own > reach) {
-                reach = own;
-            }
-            leaves = leaves || rows[end].leaves;
-            behind = behind || rows[end].behind;
-            waited = waited || rows[end].entry->pin->aside != NULL;
+    const struct candidate *first = NULL;
+    uint64_t reach = 0;
+    for (const struct candidate *row = rows; row < rows + n; row++) {
+        const struct state_pin *pin = row->entry->pin;
+        if (!row->tied || (across_slots && !pin->spans_slots)) {
+            continue;
         }
-        for (uint32_t i = first; (leaves || (behind && !waited)) && i < end; i++) {
-            rows[i].leaves = true;
+        if (first == NULL || pin->batched.first_dirty > reach ||
+            (!across_slots && row->slot != first->slot)) {
+            first = row;
+            reach = pin->batched.first_dirty;
+        }
+        uint32_t root = bundle_of(bundles, first->place)->parent;
+        bundle_of(bundles, row->place)->parent = root;
+        if (state_entry_reach(s, row->entry) > reach) {
+            reach = state_entry_reach(s, row->entry);
         }
     }
+}
+
+/* Sorts @rows, which are in the order of the batch, by slot. The caller frees the result. */
+static struct bundle *bundle_tied_rows(const struct state *s, struct candidate *rows, uint32_t n)
+{
+    struct bundle *bundles = xmalloc(n * sizeof *bundles);
+    for (uint32_t i = 0; i < n; i++) {
+        bundles[i] = (struct bundle){.parent = i};
+    }
+    bundle_overlapping_rows(s, rows, n, true, bundles);
+    qsort(rows, n, sizeof *rows, compare_candidates);
+    bundle_overlapping_rows(s, rows, n, false, bundles);
+    return bundles;
+}
+
+/* A bundle leaves as a whole: if one of its rows leaves, or if one is `behind` and none has waited before. */
+static void add_tied_rows(struct candidate *rows, uint32_t n, struct bundle *bundles)
+{
+    for (const struct candidate *row = rows; row < rows + n; row++) {
+        struct bundle *b = bundle_of(bundles, row->place);
+        if (row->tied) {
+            b->spans_slots = b->spans_slots || row->entry->pin->spans_slots;
+            b->leaves = b->leaves || row->leaves;
+            b->behind = b->behind || row->behind;
+            b->waited = b->waited || row->entry->pin->aside != NULL;
+        }
+    }
+    for (struct candidate *row = rows; row < rows + n; row++) {
+        const struct bundle *b = bundle_of(bundles, row->place);
+        if (b->leaves || (b->behind && !b->waited)) {
+            row->leaves = true;
+        }
+    }
+}
+
+/* Move the leaving bundles that span slots to SEVERAL_SLOTS, so that their rows wait side by side. */
+static void gather_bundles(const struct state *s, struct candidate *rows, uint32_t n, struct bundle *bundles)
+{
+    for (struct candidate *row = rows; row < rows + n; row++) {
+        if (row->leaves && bundle_of(bundles, row->place)->spans_slots) {
+            state_before_change(s, row->entry);
+            row->entry->pin->spans_slots = true;
+            row->slot = SEVERAL_SLOTS;
+        }
+    }
+    qsort(rows, n, sizeof *rows, compare_candidates);
 }
 
 static uint64_t oldest_write(const struct state_entry *e)
@@ -296,18 +369,24 @@ static void add_dependent_rows(
 {
     uint64_t *oldest = oldest_writes_by_slot(s, b);
     uint8_t *events = waiting_events_by_slot(s, b);
-    qsort(rows, n, sizeof *rows, compare_candidates);
-    for (uint32_t first = 0, end = 0; first < n; first = end) {
-        uint16_t slot = rows[first].slot;
-        while (end < n && rows[end].slot == slot) {
-            end++;
+    struct bundle *bundles = bundle_tied_rows(s, rows, n);
+    for (bool more = true; more;) {
+        add_tied_rows(rows, n, bundles);
+        more = false;
+        for (uint32_t first = 0, end = 0; first < n; first = end) {
+            uint16_t slot = rows[first].slot;
+            while (end < n && rows[end].slot == slot) {
+                end++;
+            }
+            uint64_t before = oldest != NULL && oldest[slot] != 0 ? oldest[slot] : UINT64_MAX;
+            if (add_later_deletes(s, &rows[first], end - first, before) ||
+                (events != NULL && add_later_events(&rows[first], end - first, events[slot]))) {
+                more = true;
+            }
         }
-        uint64_t before = oldest != NULL && oldest[slot] != 0 ? oldest[slot] : UINT64_MAX;
-        do {
-            add_tied_rows(s, &rows[first], end - first);
-        } while (add_later_deletes(s, &rows[first], end - first, before) ||
-                 (events != NULL && add_later_events(&rows[first], end - first, events[slot])));
     }
+    gather_bundles(s, rows, n, bundles);
+    free(bundles);
     free(events);
     free(oldest);
 }

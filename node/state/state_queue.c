@@ -320,6 +320,9 @@ void state_batch_store(struct state *s, struct retained_batch *f, struct state_e
         state_before_change(s, e);
         e->pin->created = false;
     }
+    if (!state_entry_queued(e)) {
+        e->pin->spans_slots = false;
+    }
     e->pin->had_no_row = false;
     state_aside_leave(s, e);
     state_batch_leave(s, e);

@@ -10,7 +10,6 @@ enum {
     LATE_MS = 10 * 1000, /* how long a write may wait beyond the flush age before that is a problem */
     ASIDE_MS = 5 * 1000, /* the same limit for rows that are set aside; shorter locks are routine */
     BUDGET_SHORT_PERCENT = 80,
-    FORECAST_AFTER_MS = 2000,
     FORECAST_MAX_MS = 24 * 3600 * 1000,
 };
 
@@ -36,17 +35,16 @@ static uint64_t rows_to_repair(const Wbrpc__GroupStatus *status)
     return status->quarantined > waiting ? status->quarantined - waiting : 0;
 }
 
-static double percent_of(uint64_t part, uint64_t whole)
+static unsigned percent_of(uint64_t part, uint64_t whole)
 {
     if (whole == 0) {
         return 0;
     }
-    return part >= whole ? 100 : 100.0 * (double)part / (double)whole;
+    return part >= whole ? 100 : (unsigned)(100.0 * (double)part / (double)whole);
 }
 
-/* Return the percentage of its dirty budget that the group uses. If the leader's release is too old to report
- * the budget, another node's budget is used. Returns 0 if no node reports one. */
-static double budget_percent(const struct survey *s, const struct survey_group *g)
+/* The leader of @g, or another node if the leader's release is too old to report the budget; or NULL. */
+static const Wbrpc__StatusReply *node_with_budget(const struct survey *s, const struct survey_group *g)
 {
     const Wbrpc__StatusReply *node = NULL;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
@@ -55,30 +53,26 @@ static double budget_percent(const struct survey *s, const struct survey_group *
             node = status;
         }
     }
+    return node;
+}
+
+/* Return the percentage of its dirty budget that the group uses; 0 if no node reports a budget. */
+static unsigned budget_percent(const struct survey *s, const struct survey_group *g)
+{
+    const Wbrpc__StatusReply *node = node_with_budget(s, g);
     if (node == NULL) {
         return 0;
     }
-    double bytes = percent_of(g->status->dirty_bytes, node->dirty_bytes_max);
-    double keys = percent_of(g->status->dirty_entries + g->status->quarantined, node->dirty_entries_max);
+    unsigned bytes = percent_of(g->status->dirty_bytes, node->dirty_bytes_max);
+    unsigned keys = percent_of(g->status->dirty_entries + g->status->quarantined, node->dirty_entries_max);
     return bytes > keys ? bytes : keys;
-}
-
-/* How long the rest of the budget lasts at the average rate of the backlog, up to a day. 0: not known. */
-static uint64_t budget_lasts_ms(const struct survey *s, const struct survey_group *g)
-{
-    double percent = budget_percent(s, g);
-    if (percent <= 0 || g->status->oldest_dirty_ms < FORECAST_AFTER_MS) {
-        return 0;
-    }
-    double lasts_ms = (double)g->status->oldest_dirty_ms * (100 - percent) / percent;
-    return lasts_ms < FORECAST_MAX_MS ? (uint64_t)lasts_ms : FORECAST_MAX_MS;
 }
 
 static void finding_add(struct finding *f, const struct survey *s, const struct survey_group *g)
 {
     const Wbrpc__GroupStatus *status = g->status;
-    unsigned percent = (unsigned)budget_percent(s, g);
-    uint64_t lasts_ms = budget_lasts_ms(s, g);
+    unsigned percent = budget_percent(s, g);
+    uint64_t lasts_ms = status->budget_lasts_ms;
     if (lasts_ms != 0 && (f->budget_lasts_ms == 0 || lasts_ms < f->budget_lasts_ms)) {
         f->budget_lasts_ms = lasts_ms;
     }
@@ -457,6 +451,13 @@ static bool is_short_of_budget(const struct survey *s, const struct survey_group
     return g->leader != 0 && budget_percent(s, g) >= BUDGET_SHORT_PERCENT;
 }
 
+static bool is_short_of_keys(const struct survey *s, const struct survey_group *g)
+{
+    const Wbrpc__StatusReply *node = node_with_budget(s, g);
+    return node != NULL && percent_of(g->status->dirty_entries + g->status->quarantined,
+                               node->dirty_entries_max) >= BUDGET_SHORT_PERCENT;
+}
+
 bool group_rules_see_outage(const struct survey *s)
 {
     for (uint32_t group = 0; group < s->group_count; group++) {
@@ -483,10 +484,14 @@ static void explain_budget(const struct finding *f)
 /* Only for a flush that stands still. */
 static void explain_budget_forecast(const struct finding *f)
 {
-    if (f->ready && f->budget_lasts_ms != 0 && f->budget_percent < 100) {
-        buf_printf(&f->problem->text, " At the average rate so far, it lasts %s %s.",
-            f->budget_lasts_ms < FORECAST_MAX_MS ? "another" : "more than",
+    if (!f->ready || f->budget_lasts_ms == 0) {
+        return;
+    }
+    if (f->budget_lasts_ms < FORECAST_MAX_MS) {
+        buf_printf(&f->problem->text, " At the present rate, it lasts another %s.",
             phrase_duration(f->budget_lasts_ms).s);
+    } else if (f->budget_percent < BUDGET_SHORT_PERCENT) { /* refusals may be why it does not grow */
+        buf_printf(&f->problem->text, " At the present rate, it lasts more than a day.");
     }
 }
 
@@ -637,14 +642,16 @@ static void rule_flush(const struct survey *s, struct problems *out)
             f.names.s);
         problem_name_slow_table(f.problem, s);
         explain_budget(&f);
-        buf_printf(&f.problem->todo,
-            "If this grows, look for slow triggers, locks and load there, and for a limit in `wbclient flush status`.");
+        buf_printf(&f.problem->todo, "If this grows, look for slow triggers, locks and load there, "
+                                     "and for a limit in `wbclient flush status`.");
     }
     if (find_groups(s, PROBLEM_DIRTY_BUDGET, is_short_of_budget, out, &f)) {
         buf_printf(
             &f.problem->title, "up to %u %% of the dirty budget is used in %s", f.budget_percent, f.names.s);
         buf_printf(&f.problem->text, "When it is full, writes are refused with OVERLOADED.");
-        problem_name_dirtiest_table(f.problem, s);
+        if (is_short_of_keys(s, f.first)) { /* bytes are not counted by table */
+            problem_name_dirtiest_table(f.problem, s);
+        }
         buf_printf(&f.problem->todo, "Let PostgreSQL catch up, empty the quarantine, or write less.");
     }
 }

@@ -1,4 +1,6 @@
 /* The sentences with which problems of groups name their tables. */
+#include <string.h>
+
 #include "proto/problems/rules.h"
 #include "proto/usage.h"
 
@@ -76,8 +78,12 @@ void problem_name_locks(struct problem *p, const struct survey *s)
             continue;
         }
         buf_printf(&p->text, "Rows of %s wait", t->table);
-        if (t->locking_pids != NULL) {
-            buf_printf(&p->text, "; long-held locks on that table are those of pid %s", t->locking_pids);
+        if (t->locking_pids != NULL && strchr(t->locking_pids, ',') == NULL) {
+            buf_printf(&p->text, "; only pid %s has held locks on that table for long", t->locking_pids);
+        } else if (t->locking_pids != NULL) {
+            buf_printf(&p->text,
+                "; several sessions have held locks on that table for long, perhaps on other rows: pids %s",
+                t->locking_pids);
         }
         buf_printf(&p->text, ". ");
         buf_printf(&p->quote, "%s", n++ == 0 ? "locked: " : "; ");

@@ -308,10 +308,10 @@ TEST(an_outage_says_how_long_the_first_budget_lasts)
     fail_flush(leader, "backoff", "outage");
     fail_flush(leader + 1, "backoff", "outage");
     leader->dirty_bytes = 100;
-    leader->oldest_dirty_ms = 60000;
-    expect_everywhere("database-away", "*(10 % is used). * lasts another 9 min.*");
-    leader[1].dirty_bytes = 50;
-    leader[1].oldest_dirty_ms = 3000;
+    leader->has_budget_lasts_ms = leader[1].has_budget_lasts_ms = 1;
+    leader->budget_lasts_ms = UINT64_MAX;
+    expect_everywhere("database-away", "*(10 % is used). * lasts more than a day.*");
+    leader[1].budget_lasts_ms = 57000;
     expect_everywhere("database-away", "* lasts another 57 s.*");
 }
 

@@ -675,8 +675,7 @@ enum client_frame client_call_answered(
 void client_calls_lost(struct wbcache *cache, struct client_conn *conn, bool failed, uint64_t now_ms)
 {
     char why[CLIENT_MESSAGE_BYTES];
-    snprintf(why, sizeof why, "connection to %.110s: %s", cache->map.nodes[conn->node].address,
-        conn->port_full ? "the node's client port is full (limits.connections)" : conn->error);
+    snprintf(why, sizeof why, "connection to %.110s: %s", cache->map.nodes[conn->node].address, conn->error);
     list_for_each (it, tmp, &conn->calls) {
         struct call *call = list_entry(it, struct call, link);
         bool perhaps_received = call->end_offset <= conn->stream_sent && !conn->goodbye;

@@ -74,7 +74,8 @@ void client_conn_lose(
     if (conn->phase == CONN_DOWN) {
         return;
     }
-    snprintf(conn->error, sizeof conn->error, "%s", why);
+    snprintf(conn->error, sizeof conn->error, "%s",
+        conn->port_full ? "its client port is full (limits.connections)" : why);
     conn->retry_at_ms = now_ms;
     if (failed) {
         conn->retry_at_ms += backoff_ms(

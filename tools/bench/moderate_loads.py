@@ -10,7 +10,7 @@ import sys
 import tempfile
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
 from comparing import (BUILD, Failure, checked, cluster, leader_port, new_cluster, postgres_seconds,
@@ -41,6 +41,10 @@ def pgbench(folder: Path, *words: object, settings: str = "") -> None:
     scripts = (f"--file={path}" for path in folder.glob("*.sql"))
     run("env", f"PGOPTIONS={settings}", "pgbench", "-n", "-M", "prepared", *scripts, *words,
         os.environ["WBCACHE_DATABASE"])
+
+
+def medians(columns: Iterable[Iterable[float]]) -> list[float]:
+    return [statistics.median(column) for column in columns]
 
 
 # ---- the cost at a fixed rate ----
@@ -94,7 +98,7 @@ plain UPDATEs; and when idle. Each run takes five times --seconds"""
                     print(f"  {tables} tables, {load}, {name}: {cost:.2f}", file=sys.stderr)
                     costs[tables, load][name].append(cost)
     print_table(["tables", "load", *programs],
-                ([str(tables), load, *map(statistics.median, by_program.values())]
+                ([str(tables), load, *medians(by_program.values())]
                  for (tables, load), by_program in costs.items()))
 
 
@@ -152,5 +156,5 @@ with syncs that take 2 ms longer. Needs the target wbnode_slow_disk"""
                 peer = [p50, 1, p99, 1] if name == "UPDATE" else times[delay_us, clients, "UPDATE"][-1]
                 times[delay_us, clients, name].append([p50, p50 / peer[0], p99, p99 / peer[2]])
     print_table(["sync", "clients", "by", "p50 ms", "ratio", "p99 ms", "ratio"],
-                ([f"+{key[0] // 1000} ms", str(key[1]), key[2], *map(statistics.median, zip(*times[key]))]
+                ([f"+{key[0] // 1000} ms", str(key[1]), key[2], *medians(zip(*times[key]))]
                  for key in sorted(times, key=lambda key: key[:2])))

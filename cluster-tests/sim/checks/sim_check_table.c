@@ -116,6 +116,9 @@ static void add_command(struct sim_table *t, uint64_t index, const struct row_co
     }
     w->expiry_set = whole || c->act == ROW_EXPIRE ? index : w->expiry_set;
     w->gone = c->deleted;
+    if (t->sim->levels[row->group] < LEVEL_TIES_ACROSS_SLOTS) {
+        row->loosely_tied = index;
+    }
     if (c->deleted) {
         row->still_new = 0; /* a delete is meant for the table's row */
         w->deleted = index;
@@ -397,8 +400,8 @@ static void check_partners(struct sim_table *t, const struct fake_commit *commit
         if (tied <= later_of(torn, later_of(t->rows[id].quarantined, t->rows[id].excused))) {
             continue;
         }
-        /* Unlike those of a real transaction, these rows are in different slots: they are set aside alone. */
-        if (tied <= later_of(t->rows[id].set_aside, t->rows[r->id].set_aside)) {
+        bool was_aside = tied <= later_of(t->rows[id].set_aside, t->rows[r->id].set_aside);
+        if (was_aside && tied <= t->rows[id].loosely_tied) {
             continue;
         }
         t->sim->result->rows_tied++;

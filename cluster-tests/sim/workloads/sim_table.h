@@ -59,6 +59,7 @@ struct sim_row {
     uint64_t unretained;   /* at which the row was not retained */
     uint64_t quarantined;  /* at which it was in quarantine */
     uint64_t set_aside;    /* at which it was set aside */
+    uint64_t loosely_tied; /* of a command at a level that sets rows of different slots aside alone */
     uint64_t superseded;   /* at which another program inserted or deleted it, or set its expiry */
     uint64_t acknowledged; /* of a command whose client has the answer */
     uint64_t created;      /* at which it was created as a key without a mapping */

@@ -187,7 +187,8 @@ BEGIN
     END IF;
     RETURN QUERY
     WITH held AS MATERIALIZED (
-        SELECT relation, l.pid, age(a.backend_xid) AS age
+        SELECT DISTINCT coalesce(pg_partition_root(relation)::oid, relation) AS relation, l.pid,
+               age(a.backend_xid) AS age
           FROM pg_locks AS l JOIN pg_stat_get_activity(NULL) AS a ON a.pid = l.pid
          WHERE database = (SELECT oid FROM pg_database WHERE datname = current_database()) AND granted
            AND a.application_name !~ '^wbcache node='
@@ -195,9 +196,10 @@ BEGIN
                     ELSE mode NOT IN ('AccessShareLock', 'ShareUpdateExclusiveLock', 'SIReadLock') END)
     SELECT id, (SELECT coalesce(sum(records), 0)::bigint FROM wb.dropped_tally
                  WHERE mapping IS NOT DISTINCT FROM pattern),
-           CASE WHEN p_locks THEN array_to_string(ARRAY(
-               SELECT pid FROM held WHERE relation = t.oid GROUP BY pid ORDER BY max(age) DESC LIMIT 5), ', ')
-           END
+           CASE WHEN p_locks THEN (
+               SELECT concat(array_to_string((array_agg(pid ORDER BY age DESC))[:5], ', '),
+                          CASE WHEN count(*) > 5 THEN format(' and %s more', count(*) - 5) END)
+                 FROM held WHERE relation = t.oid) END
       FROM (SELECT id, pattern, CASE WHEN p_locks THEN wb.map_table_oid(m) END AS oid FROM wb.mapping AS m
             UNION ALL SELECT 0, NULL, 'wb.entry'::regclass::oid) AS t;
 END

@@ -414,7 +414,8 @@ static bool make_room_in_log(struct evaluator *e, struct transaction *t, struct 
 
 /* ---- The result of the function ---- */
 
-static void log_write(struct evaluator *e, struct transaction *t, struct transaction_write *w)
+static void log_write(
+    struct evaluator *e, struct transaction *t, struct transaction_write *w, bool spans_slots)
 {
     uint64_t conn_id = t->request->conn_id;
     struct pending_write *pending = find_replaced(t, w);
@@ -436,7 +437,22 @@ static void log_write(struct evaluator *e, struct transaction *t, struct transac
      * are one value. */
     if ((t->request->op == GROUP_TRANSACTION || t->has_trees) && t->writes.n > 1) {
         pending->tied = true;
+        pending->spans_slots = pending->spans_slots || spans_slots;
     }
+}
+
+static bool writes_span_slots(const struct transaction *t)
+{
+    if (t->writes.n < 2 || t->has_one_key || t->context->state.level < LEVEL_TIES_ACROSS_SLOTS) {
+        return false;
+    }
+    uint16_t slot = slot_of(t->writes.all[0].key);
+    for (uint32_t i = 1; i < t->writes.n; i++) {
+        if (slot_of(t->writes.all[i].key) != slot) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Give the collections of @t their new values. Their rows or buckets are in the open entry. */
@@ -559,8 +575,9 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     if (!make_room_in_log(e, t, need)) {
         return NO_ROOM;
     }
+    const bool spans_slots = writes_span_slots(t);
     for (uint32_t i = 0; i < t->writes.n; i++) {
-        log_write(e, t, &t->writes.all[i]);
+        log_write(e, t, &t->writes.all[i], spans_slots);
     }
     if (is_large) {
         budget_wait_note_large(&e->budget_wait, need.bytes);
@@ -629,6 +646,26 @@ static enum status call_function(struct transaction *t)
     }
 }
 
+/* Count each key that @t reads once, as a hit or a load of its table. A script adds keys while it runs. */
+static void count_new_keys(struct transaction *t)
+{
+    struct group_context *g = t->context;
+    struct group_request *r = t->request;
+    while (r->progress.keys_counted < r->n && !r->own) {
+        uint32_t i = r->progress.keys_counted++;
+        const struct map *map = t->has_one_key ? t->only_map : maps_find(g->state.maps, request_key(r, i));
+        if (map == NULL && !request_reads_key(r, i)) {
+            continue;
+        }
+        const struct key_lookup *k = transaction_lookup(t, request_key(r, i));
+        if (!key_must_load(k)) {
+            group_table_work(g, map)->hits++;
+        } else if (!request_order_key_is_ready(g, r, i, k)) {
+            group_table_work(g, map)->loads++;
+        }
+    }
+}
+
 /* Count the use of the keys of @t, for the eviction and the hit rate. The read that loaded a key does not
  * count for the eviction: a key that is read only once is evicted first. */
 static void count_use(struct evaluator *e, struct transaction *t)
@@ -644,12 +681,8 @@ static void count_use(struct evaluator *e, struct transaction *t)
     }
     if (request_is_read_only(r) && !r->progress.missed) {
         e->hits++;
-        for (uint32_t i = 0; i < r->n; i++) {
-            const struct map *map =
-                t->has_one_key ? t->only_map : maps_find(e->context->state.maps, request_key(r, i));
-            group_table_work(e->context, map)->hits++;
-        }
     }
+    count_new_keys(t);
 }
 
 /* Run the function of @t, and set *@status to its result. False: the log has no room for the deletes of
@@ -693,6 +726,7 @@ static enum evaluated evaluate_transaction(struct evaluator *e, struct transacti
     struct group_context *g = e->context;
     struct group_request *r = t->request;
     const struct key_lookup *only = t->has_one_key ? transaction_lookup(t, request_key(r, 0)) : NULL;
+    count_new_keys(t);
     if (request_order_wait_for_keys(e->order, r, t->stamp_ms, only) ||
         cascade_wait_before_expiry(e->order, t)) {
         return EVALUATED;

@@ -34,6 +34,7 @@ static Wblog__Write **encode_writes(const struct log_changes *changes, struct pr
         if (w->tied) {
             writes[n].has_tied = 1;
             writes[n].tied = 1;
+            writes[n].has_spans_slots = writes[n].spans_slots = w->spans_slots;
         }
         writes[n].has_changed_columns = w->changed_columns != 0;
         writes[n].changed_columns = w->changed_columns;

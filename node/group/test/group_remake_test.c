@@ -560,8 +560,7 @@ CASCADE_TEST(a_write_waits_for_a_delete_that_a_rewind_has_undone)
     assert_int_equal(set.r.status, STATUS_NOT_LEADER);
 }
 
-/* Without that delete, a child of Ann would join Bo. */
-CASCADE_TEST(a_rewind_repeats_the_delete_of_a_life_that_the_database_never_had)
+static void assert_rewind_deletes_unseen_life(struct fixture *f)
 {
     delete_user(f);
     uint64_t deleted = assert_sends(f, "user:1 deleted;");
@@ -579,6 +578,19 @@ CASCADE_TEST(a_rewind_repeats_the_delete_of_a_life_that_the_database_never_had)
     settle_batches(f);
     rewind_group(f, deleted);
     assert_sends(f, ANEW ";");
+}
+
+/* Without that delete, a child of Ann would join Bo. */
+CASCADE_TEST(a_rewind_repeats_the_delete_of_a_life_that_the_database_never_had)
+{
+    assert_rewind_deletes_unseen_life(f);
+}
+
+/* Ann may have updated a row that another program had inserted. Bo would inherit its unmapped columns. */
+TABLES_TEST(a_rewind_repeats_that_delete_without_cascades, {USERS})
+{
+    f->group->context.state.level = LEVEL_UNSEEN_LIVES;
+    assert_rewind_deletes_unseen_life(f);
 }
 
 CASCADE_TEST(a_child_that_was_flushed_after_the_cascade_is_only_updated)

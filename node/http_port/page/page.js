@@ -76,7 +76,7 @@ const SIGNS = {
 
 const TONES = { critical: 'bad', warning: 'warn', note: 'note' };
 
-// The node has judged the cluster, and put the worst first. In `todo`, backquotes mark commands.
+// The node has judged the cluster, and put the worst first. Backquotes mark commands.
 function adviceOf(view) {
   const advice = view.problems.map(p => ({
     ...p, tone: TONES[p.severity], title: p.title[0].toUpperCase() + p.title.slice(1),
@@ -87,12 +87,13 @@ function adviceOf(view) {
   }];
 }
 
+const withCode = text => text.split('`').map((part, i) => i % 2 ? el('code', part) : part);
+
 function adviceCard({ tone, title, text, quote, todo }) {
   return el(`div.card.advice.${tone}`,
     shape('svg', { viewBox: '0 0 24 24', 'aria-hidden': true }, shape('path', { d: SIGNS[tone] })),
-    el('div', el('h3', title), text && el('p', text), quote && el('samp', visible(quote)),
-      todo && el('p', el('b', 'What to do'),
-        todo.split('`').map((part, i) => i % 2 ? el('code', part) : part))));
+    el('div', el('h3', title), text && el('p', withCode(text)), quote && el('samp', visible(quote)),
+      todo && el('p', el('b', 'What to do'), withCode(todo))));
 }
 
 function roundUp(n) {
@@ -317,6 +318,7 @@ function draw() {
   patch(byId('advice'), advice.map(adviceCard));
   patch(byId('charts'), chartCards(shown));
   patch(byId('tables'), shown.tables.map(tableRow));
+  byId('old-nodes').hidden = !shown.tables_lack_old_nodes;
   patch(byId('hot'), hotCards(shown));
   patch(byId('quarantine'), quarantineParts(shown));
   patch(byId('dropped'), droppedParts(shown));

@@ -23,6 +23,11 @@ void resp_server_each(const struct resp_server *server,
 {
 }
 
+void resp_conn_close(struct resp_conn *conn, bool after_replies)
+{
+    CHECK(!"resp_server_each visits no connection");
+}
+
 /* ---- A fake node ---- */
 
 static struct group *group_of(void *data, uint32_t group)

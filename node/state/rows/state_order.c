@@ -185,9 +185,11 @@ static void past_choose_write(struct state *s, struct state_row *row, uint64_t b
     enum row_life life = row_lives_at(&past->lives, &s->timeline, batch);
     bool exclusive = (past->flags & PAST_EXCLUSIVE) != 0;
     past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
-    /* The delete of a life that the database lacks is repeated for the sake of its place in the order. A
-     * child of that life is then refused, and counted, instead of joining the current life unnoticed. */
-    if (life == LIFE_NONE && !exclusive && s->level >= LEVEL_REMAKES && map_starts_cascades(row->map) &&
+    /* The delete of a life that the database lacks is repeated, because that life may have begun with a row
+     * of another program. And if the delete cascades, a child of that life is refused, and counted, instead
+     * of joining the current life unnoticed. */
+    bool repeats = s->level >= (map_starts_cascades(row->map) ? LEVEL_REMAKES : LEVEL_UNSEEN_LIVES);
+    if (life == LIFE_NONE && !exclusive && repeats &&
         row_lives_ended_after(&past->lives, &s->timeline, batch)) {
         life = LIFE_EARLIER;
     }

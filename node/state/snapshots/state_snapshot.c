@@ -155,6 +155,9 @@ static size_t size_entry(const struct state_entry *e, const struct dirty_place *
     if (e->type != VALUE_STRING) {
         size += 1 + varint_size(e->type);
     }
+    if (e->pin->spans_slots) {
+        size += 3;
+    }
     if (e->pin->created) {
         size += 2;
     }
@@ -195,7 +198,10 @@ static uint8_t *put_entry(
         at = put_field_varint(at, 8, true);
     }
     at = put_row(at, state_entry_row(e));
-    return e->pin->created ? put_field_varint(at, 15, true) : at;
+    if (e->pin->created) {
+        at = put_field_varint(at, 15, true);
+    }
+    return e->pin->spans_slots ? put_field_varint(at, 16, true) : at;
 }
 
 /* wbsnap.Place. It includes the entry, unless the entry is also in the queue and was encoded there. */

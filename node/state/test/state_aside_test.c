@@ -20,7 +20,6 @@ static void resume(struct state *s, uint64_t index, const char *key)
     state_apply_resume(s, bytes_from_text(key));
 }
 
-/* All keys have one slot. */
 static void put_both(struct state *s, uint64_t index, const char *first, const char *second)
 {
     put(s, index, first, "1");
@@ -79,6 +78,34 @@ TEST(a_transaction_waits_whole_and_a_later_one_joins_it)
     put_both(&s, 7, "{x}f", "{x}c");
     assert_true(begin_rows(&s, 8, 1));
     assert_flush(&s, "[8: {x}f@7 {x}a@7 {x}b@7 {x}c@7]");
+    state_deinit(&s);
+}
+
+static void put_across(struct state *s, uint64_t index, const char *first, const char *second)
+{
+    put_both(s, index, first, second);
+    state_apply_span(s, bytes_from_text(first));
+    state_apply_span(s, bytes_from_text(second));
+}
+
+TEST(a_transaction_over_several_slots_waits_and_returns_whole)
+{
+    struct state s;
+    init(&s);
+    put_across(&s, 1, "a", "{x}b");
+    put_both(&s, 2, "{y}1", "{y}2");
+    put_both(&s, 3, "{x}b", "{x}c");
+    put_across(&s, 4, "d", "e");
+    restore_own_snapshot(&s);
+    begin(&s, 5);
+    set_aside(&s, 6, 5, "a");
+    assert_flush(&s, "[5: {y}1@2 {y}2@2 d@4 e@4]");
+    assert_true(flushed(&s, 7, 5, 0));
+    assert_false(find(&s, "d")->pin->spans_slots);
+    restore_own_snapshot(&s);
+    resume(&s, 8, "{x}c");
+    assert_true(begin_rows(&s, 9, 1));
+    assert_flush(&s, "[9: a@8 {x}b@8 {x}c@8]");
     state_deinit(&s);
 }
 

@@ -187,7 +187,7 @@ static void print_groups(const struct wbcache_status *status, const struct brief
         if (leader.group != NULL) {
             print_group_status(leader.node, leader.group);
         } else {
-            printf("%-5" PRIu32 " no leader\n", group);
+            printf("%-5" PRIu32 " no leader answers\n", group);
         }
         if (all) {
             print_followers(status, group, leader);

@@ -31,6 +31,16 @@ static struct args_text short_number(double n)
     return text;
 }
 
+static struct args_text writes_per_row(const struct usage_work *w)
+{
+    struct args_text text = {"-"};
+    if (w->writes >= 10 * w->rows_written) {
+        return w->rows_written > 0 ? short_number(w->writes / w->rows_written) : text;
+    }
+    snprintf(text.s, sizeof text.s, "%.1f", w->writes / w->rows_written);
+    return text;
+}
+
 static void write_table_row(const struct usage_table *table, enum tables_figures figures, struct top_text *t)
 {
     const struct usage_work *w = figures == TABLES_RATES ? &table->per_second : &table->total;
@@ -39,9 +49,8 @@ static void write_table_row(const struct usage_table *table, enum tables_figures
         snprintf(flush.s, sizeof flush.s, "%.1f%%", w->flush_ms / 10);
     }
     top_text_line(t, usage_is_troubled(table) ? TOP_WARNING : TOP_PLAIN, TABLES_FORMAT,
-        short_number(w->writes).s, short_number(w->rows_written).s,
-        w->rows_written > 0 ? short_number(w->writes / w->rows_written).s : "-", short_number(w->hits).s,
-        short_number(w->loads).s, short_number((double)table->dirty_keys).s,
+        short_number(w->writes).s, short_number(w->rows_written).s, writes_per_row(w).s,
+        short_number(w->hits).s, short_number(w->loads).s, short_number((double)table->dirty_keys).s,
         human_age(table->oldest_dirty_ms).s, flush.s, short_number((double)table->quarantined).s,
         short_number((double)table->dropped).s, table->pattern != NULL ? table->pattern : "other keys",
         " in ", table->table);
@@ -56,5 +65,8 @@ void tables_write(const struct usage *u, unsigned n, enum tables_figures figures
     }
     for (unsigned i = 0; i < n; i++) {
         write_table_row(&u->tables[i], figures, t);
+    }
+    if (n > 0 && u->lacks_old_nodes) {
+        top_text_line(t, TOP_WARNING, "These figures lack the nodes that are older than 0.5.");
     }
 }

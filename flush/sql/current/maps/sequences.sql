@@ -99,8 +99,8 @@ END
 $$;
 
 -- Store the unused ids of all mappings. The session remembers their sequences: a flush connects again
--- whenever a mapping or its table changes. A table that is locked keeps its last mark. While a sequence stands
--- still, only every tenth call looks into its table.
+-- whenever a mapping or its table changes. A table that is locked keeps its last mark. While a sequence
+-- stands still, only every tenth call looks into its table.
 CREATE OR REPLACE FUNCTION wb.map_mark_sequences(p_incarnation bigint, p_site bigint) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE

@@ -116,7 +116,7 @@ TEST(problems_come_first_and_only_their_groups_get_a_line)
         "nodes up*\nQUARANTINE: *  flush\n40    leader *active\n\n"
         "3 nodes: *\n47 other groups: 94 dirty keys*");
     unsigned lines = expect_output((struct plan){.third_down = true}, "status", 4,
-        "*32/48\n\nNO LEADER: *\n3 * no  *\n2     no leader\n*\n2 other nodes: *\n"
+        "*32/48\n\nNO LEADER: *\n3 * no  *\n2     no leader answers\n*\n2 other nodes: *\n"
         "42 other groups, 10 of them without a ready leader: *");
     assert_in_range(lines, 20, 40);
 }
