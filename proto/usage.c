@@ -101,7 +101,7 @@ bool usage_is_troubled(const struct usage_table *t)
 static int usage_load_class(const struct usage_table *t)
 {
     const struct usage_work *w = &t->per_second;
-    double load = w->writes + w->hits + w->loads + 100 * w->flush_ms;
+    double load = w->writes + w->rows_written + w->hits + w->loads + 100 * w->flush_ms;
     int class = load > 0 || t->dirty_keys > 0;
     while (load >= 4) {
         load /= 4;

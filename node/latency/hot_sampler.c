@@ -1,10 +1,10 @@
 #include "node/latency/hot_sampler.h"
 
-#include <stdio.h>
 #include <string.h>
 
 /* A gap is at most this part of the period's requests so far, so that no single sample makes a name hot. */
-enum { GAP_DIVISOR = 256 };
+enum { GAP_DIVISOR = 128 };
+enum { PART_BYTES = SLOW_LOG_KEY_BYTES, CLIENT_BYTES = 3 * PART_BYTES + 2 };
 
 static void hot_names_add(struct hot_names *h, struct bytes name, uint64_t requests)
 {
@@ -29,6 +29,22 @@ static void hot_names_add(struct hot_names *h, struct bytes name, uint64_t reque
     h->names[slot].requests += requests;
 }
 
+/* snprintf would double the cost of a sample. */
+static struct bytes spell_client(
+    const char *peer, const char *user, const char *name, char room[CLIENT_BYTES])
+{
+    const char *colon = strrchr(peer, ':');
+    size_t host_len = colon != NULL && colon - peer < PART_BYTES ? (size_t)(colon - peer) : 0;
+    char *end = mempcpy(room, user, strnlen(user, PART_BYTES));
+    *end++ = '@';
+    end = mempcpy(end, peer, host_len);
+    if (name[0] != '\0') {
+        *end++ = '/';
+        end = mempcpy(end, name, strnlen(name, PART_BYTES));
+    }
+    return bytes_of(room, (size_t)(end - room));
+}
+
 void hot_sampler_add(struct hot_sampler *s, const struct bytes *key, const char *peer, const char *user,
     const char *name, uint64_t now_us)
 {
@@ -38,14 +54,11 @@ void hot_sampler_add(struct hot_sampler *s, const struct bytes *key, const char 
         *period = (struct hot_period){.number = number};
         requests = 1; /* the passed ones may be long ago */
     }
-    char client[SLOW_LOG_KEY_BYTES];
-    const char *colon = strrchr(peer, ':');
-    snprintf(client, sizeof client, "%s@%.*s%s%s", user, colon != NULL ? (int)(colon - peer) : -1, peer,
-        name[0] != '\0' ? "/" : "", name);
     if (key != NULL) {
         hot_names_add(&period->keys, *key, requests);
     }
-    hot_names_add(&period->clients, bytes_from_text(client), requests);
+    char room[CLIENT_BYTES];
+    hot_names_add(&period->clients, spell_client(peer, user, name, room), requests);
     period->requests += requests;
     /* Gaps are random, or only one request of a repeated sequence might ever be sampled. */
     uint64_t gap_max = 1 + period->requests / GAP_DIVISOR;
