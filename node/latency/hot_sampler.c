@@ -3,7 +3,7 @@
 #include <string.h>
 
 /* A gap is at most this part of the period's requests so far, so that no single sample makes a name hot. */
-enum { GAP_DIVISOR = 128 };
+enum { GAP_DIVISOR = 256 };
 enum { PART_BYTES = SLOW_LOG_KEY_BYTES, CLIENT_BYTES = 3 * PART_BYTES + 2 };
 
 static void hot_names_add(struct hot_names *h, struct bytes name, uint64_t requests)

@@ -1,5 +1,5 @@
 /* Finds the keys and clients with the most requests on one port. The samples of a period grow only with the
- * logarithm of its requests: 2,000 of a million. They are counted by the Space-Saving algorithm, which keeps
+ * logarithm of its requests: 4,000 of a million. They are counted by the Space-Saving algorithm, which keeps
  * every name that has more than one request in HOT_SLOTS. Reads no clock; times are boot times. */
 #ifndef WB_NODE_HOT_SAMPLER_H
 #define WB_NODE_HOT_SAMPLER_H
