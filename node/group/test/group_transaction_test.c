@@ -215,6 +215,26 @@ TEST(only_writes_of_several_keys_are_tied)
     }
 }
 
+TEST(a_transaction_over_several_slots_is_set_aside_whole_once_all_nodes_can_do_so)
+{
+    for (unsigned upgraded = 0; upgraded < 2; upgraded++) {
+        struct fixture f;
+        fixture_init(&f, 0, false, true);
+        struct state *replica = &f.group->context.state;
+        replica->level = LEVEL_TIES_ACROSS_SLOTS - 1 + upgraded;
+        run_now(&f, "!a !b", "put a 1; put b 1", "");
+        run_now(&f, "!c !d", "put c 1; put d 1", "");
+        fixture_pass(&f, 500);
+        fixture_commit(&f, UINT32_MAX);
+        assert_int_equal(f.sent[0].upserts, 4);
+        struct bytes locked = bytes_from_text("a");
+        state_apply_set_aside(replica, f.sent[0].id, &locked, 1);
+        assert_int_equal(replica->waiting_rows[STATE_TABLE_ENTRY], 1 + upgraded);
+        assert_int_equal(state_entry_waiting(state_find(replica, bytes_from_text("b"))), upgraded);
+        fixture_deinit(&f);
+    }
+}
+
 /* What comes while another entry is in flight is in the next one: a transaction that replaces a write there,
  * or is replaced. */
 TEST(a_write_that_replaces_a_tied_one_is_tied)
