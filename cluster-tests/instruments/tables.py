@@ -87,6 +87,18 @@ def each_table_has_its_counts():
     assert get_from_all("/metrics").count(series + "\n") == 1
 
 
+def a_young_write_joins_the_batch_of_the_oldest():
+    flush("pause")
+    flush("set", "age=2s")
+    redis.call("SET", "{a}1", 3)
+    until(lambda: tables()[None]["oldest_dirty_ms"] > 2000, tables)
+    redis.call("SET", "{a}2", 3)
+    flush("resume")
+    until(lambda: tables()[None]["dirty_keys"] == 0, tables)
+    assert sql("SELECT count(*), count(DISTINCT xmin::text) FROM wb.entry WHERE value = '3'") == "2|1"
+    flush("set", "age=500ms")
+
+
 def refused_and_dropped_rows_name_their_table():
     redis.call("HSET", "page:9", "n", 100)
     await_status(r"The quarantine has rows of public\.page\.")
@@ -152,6 +164,7 @@ try:
     with contextlib.closing(Connection(cluster._env("WBCACHE_REDIS_PLAIN").split(",")[2], 60)) as redis:
         redis.call("CLIENT", "SETNAME", "shop")
         each_table_has_its_counts()
+        a_young_write_joins_the_batch_of_the_oldest()
         refused_and_dropped_rows_name_their_table()
         a_growing_backlog_gets_a_forecast()
         a_slow_table_is_named_while_its_statement_runs()

@@ -487,7 +487,9 @@ static void explain_budget_forecast(const struct finding *f)
     if (!f->ready || f->budget_lasts_ms == 0) {
         return;
     }
-    if (f->budget_lasts_ms < FORECAST_MAX_MS) {
+    if (f->budget_percent >= 100) {
+        buf_printf(&f->problem->text, " It is full now.");
+    } else if (f->budget_lasts_ms < FORECAST_MAX_MS) {
         buf_printf(&f->problem->text, " At the present rate, it lasts another %s.",
             phrase_duration(f->budget_lasts_ms).s);
     } else if (f->budget_percent < BUDGET_SHORT_PERCENT) { /* refusals may be why it does not grow */

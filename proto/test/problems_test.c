@@ -313,6 +313,9 @@ TEST(an_outage_says_how_long_the_first_budget_lasts)
     expect_everywhere("database-away", "*(10 % is used). * lasts more than a day.*");
     leader[1].budget_lasts_ms = 57000;
     expect_everywhere("database-away", "* lasts another 57 s.*");
+    leader->dirty_bytes = 1000;
+    leader->budget_lasts_ms = 1;
+    expect_everywhere("dirty-budget, database-away", "*(100 % is used). It is full now.*");
 }
 
 TEST(an_outage_says_whether_new_keys_work)

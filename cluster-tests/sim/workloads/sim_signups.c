@@ -48,8 +48,8 @@ static void check_owner(struct sim_signups *s, unsigned id, int64_t visits, cons
 
 /* ---- Clients ---- */
 
-/* The client means whoever has the id at this moment. Until a leader has noticed a failover, it cannot know
- * that its copy is of another owner. */
+/* The increment is meant for the id's current owner. Until a leader has noticed a failover, it cannot know
+ * that its cached row belongs to an earlier owner. */
 static enum status evaluate_increment(struct group_request *request, struct transaction *t)
 {
     struct signup_client *client = list_entry(request, struct signup_client, request);
