@@ -135,6 +135,7 @@ static void first_split_asks_for_clients_again(struct cluster *c)
     members_expect(c, 0, "*", "scale --groups 2 --force --no-wait");
     cluster_log_wait(c, 1, 0, WORDS(" role group=1 "));
     assert_false(run_transaction_over_two_slots(c));
+    program_wbclient_wait(c, "status", WORDS("groups ready: 2/2"));
     members_expect(c, 0, "*CLIENTS REFUSED: node 1 refused 1 request*127.0.0.1*", "status");
 }
 
