@@ -288,18 +288,23 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
 }
 
 /* Execute statement @number, and prepare it first if this connection has not used it yet. The number is an
- * enum schema_sql, or comes from part_statement for the part of @step. */
+ * enum schema_sql, or comes from part_statement for the part of @step.
+ *
+ * A probe keeps no statement that it prepares: if its table is locked, the server skips the prepare, and the
+ * next probes have been sent by then. */
 static void batch_execute(
     struct pg_table_batch *b, uint32_t number, struct step step, const struct pg_params *ps)
 {
     struct pg_tables *t = b->tables;
-    char name[32];
-    snprintf(name, sizeof name, "wb_table_%" PRIu32, number);
+    char name[32] = "";
+    if (t->prepared[number] || !b->probing) {
+        snprintf(name, sizeof name, "wb_table_%" PRIu32, number);
+    }
     if (!t->prepared[number]) {
         char *sql = tables_sql(t, number, step.part);
         pg_connection_prepare(t->conn, name, sql, NULL, 0);
         free(sql);
-        t->prepared[number] = true;
+        t->prepared[number] = !b->probing;
         batch_expect(
             b, (struct step){.kind = step.kind, .part = step.part, .prepared = &t->prepared[number]});
     }
