@@ -64,7 +64,8 @@ static const char help[] =
     "      --migration VERSION\n"
     "                     print the SQL that migrates the configured schema from VERSION to the version\n"
     "                     of this wbnode, and exit; for psql, if the nodes' role may not migrate it.\n"
-    "                     With 0: a new schema, its owner and the nodes' grants (docs/operate/rights.md)\n"
+    "                     With 0: a new schema, its owner and the nodes' grants (docs/operate/rights.md);\n"
+    "                     or, without a configuration, only the schema wb, for a test database\n"
     "      --hash-password\n"
     "                     ask for a password, or read it from standard input, and print its hash for a\n"
     "                     user's password_hash (docs/operate/access.md)\n"
@@ -115,12 +116,17 @@ static int print_password_hash(int argc)
     return EXIT_SUCCESS;
 }
 
+static bool wants_plain_schema(const struct arguments *a)
+{
+    return a->config == NULL && !a->env && a->migration != NULL && strcmp(a->migration, "0") == 0;
+}
+
 static const char *find_usage_mistake(const struct arguments *a)
 {
     if (a->config != NULL && a->env) {
         return "--env takes the place of --config: give one of them. A file can use variables as ${NAME}";
     }
-    if ((a->config == NULL && !a->env) || (a->n_folders > 0 && !a->rescue)) {
+    if ((a->config == NULL && !a->env && !wants_plain_schema(a)) || (a->n_folders > 0 && !a->rescue)) {
         return "--config FILE is required, or --env, and takes no further arguments";
     }
     if (a->instance != NULL && a->env) {
@@ -582,6 +588,16 @@ static int print_migration(const struct config *config, const char *version)
     return EXIT_SUCCESS;
 }
 
+static int print_plain_schema(void)
+{
+    char *sql = schema_create_sql("wb");
+    printf("-- For tests. With --config or --env, wbnode also prints an owner and the nodes' grants.\n"
+           "BEGIN;\nCREATE SCHEMA wb;\n%s;\nCOMMIT;\n",
+        sql);
+    free(sql);
+    return EXIT_SUCCESS;
+}
+
 static enum status load_configuration(const struct arguments *a, struct config *out, char *errmsg, size_t len)
 {
     if (a->env) {
@@ -600,6 +616,9 @@ int main(int argc, char **argv)
     int status = parse_arguments(argc, argv, &arguments);
     if (status >= 0) {
         return status;
+    }
+    if (wants_plain_schema(&arguments)) {
+        return print_plain_schema();
     }
     struct config config;
     char errmsg[1024];

@@ -241,6 +241,7 @@ static void maps_print_sql(struct session *s, const struct maps *maps, const cha
         }
     }
     printf("-- The generation must rise even if this server's clock is behind.\n"
+           "SET CONSTRAINTS ALL IMMEDIATE;\n"
            "UPDATE \"%s\".meta SET maps = %" PRIu64 " + 1 WHERE maps BETWEEN 1 AND %" PRIu64 ";\n"
            "COMMIT;\n",
         schema, maps_generation(maps), maps_generation(maps));

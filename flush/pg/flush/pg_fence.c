@@ -181,6 +181,9 @@ static enum pg_fence_step fence_inspect_rows(struct pg_fence *f, const PGresult 
 
 static enum pg_fence_step fence_inspect_synced(struct pg_fence *f, struct pg_connection *c)
 {
+    if (f->pipeline == 1 && PQntuples(f->results[0]) == 0 && PQntuples(f->results[1]) == 0) {
+        return PG_FENCE_DONE; /* from a dump without data */
+    }
     if (f->pipeline == 1) {
         enum pg_fence_step step = pg_fence_check_version(f, f->results[0]);
         if (step != PG_FENCE_CONTINUE) {
@@ -318,6 +321,8 @@ static enum pg_fence_step fence_claim_lock_rows(struct pg_fence *f, struct pg_co
     }
     if (!table_exists) {
         fence_claim_create_schema(f, c);
+    } else {
+        pg_fence_send(f, c, SCHEMA_BEGIN_IF_EMPTY, NULL);
     }
     pg_fence_send(f, c, SCHEMA_SELECT_META, NULL);
     pg_fence_send(f, c, SCHEMA_SELECT_STATE_LOCKED, NULL);

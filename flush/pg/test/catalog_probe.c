@@ -158,6 +158,9 @@ struct maps *catalog_acquire(void)
 
 struct maps *catalog_read(void)
 {
+    if (PQtransactionStatus(catalog_session) == PQTRANS_INTRANS) { /* raise the generation, as COMMIT would */
+        PQclear(PQexec(catalog_session, "SET CONSTRAINTS ALL IMMEDIATE"));
+    }
     PGresult *result =
         PQexecParams(catalog_session, "SELECT wb.map_encode_all()", 0, NULL, NULL, NULL, NULL, 1);
     struct bytes encoded = {0};

@@ -10,8 +10,10 @@
 #include "flush/tables/table_write_sql.h"
 #include "proto/test/test.h"
 
-#define MAP   "SELECT wb.map('u:<id>', 'users', '{*}', replaces => true);"
-#define ALTER "ALTER TABLE users "
+#define MAP          "SELECT wb.map('u:<id>', 'users', '{*}', replaces => true);"
+#define REMAP        "SELECT wb.map('u:<id>', 'users', '{*}', listed => true, replaces => true);"
+#define BEGIN_COMMIT "SET CONSTRAINTS ALL IMMEDIATE" /* what COMMIT does first */
+#define ALTER        "ALTER TABLE users "
 
 static void send_batch(struct probe *p)
 {
@@ -48,7 +50,7 @@ TEST_WITH(a_connection_from_before_the_migration_notices_each_generation, catalo
                 " WHERE pronamespace = 'wb'::regnamespace AND proowner <> 'nodes'::regrole",
         "{map_mine}");
     assert_text("SELECT readable_from FROM wb.meta", "5");
-    const char *const calls[][2] = {{MAP, "f"}, {MAP, "f"}, {"SELECT wb.unmap('u:<id>')", ""}};
+    const char *const calls[][2] = {{MAP, "f"}, {REMAP, "f"}, {"SELECT wb.unmap('u:<id>')", ""}};
     for (int i = 0; i < 3; i++) {
         uint64_t before = maps_generation(p->row.maps);
         send_batch(p);
@@ -304,7 +306,8 @@ TEST_WITH(a_locked_table_stops_only_a_change_of_its_mapping, catalog_reset, NULL
     PQclear(PQexec(holder, "BEGIN; DROP TABLE users"));
     const struct maps *maps = catalog_acquire();
     assert_null(maps->all[0].def->broken);
-    catalog_expect(MAP, "55P03 a transaction has held users");
+    catalog_expect(MAP, "unchanged");
+    catalog_expect(REMAP, "55P03 a transaction has held users");
     catalog_run("SET lock_timeout = '5s'; TABLE wb.maps; SELECT wb.check_maps()");
     catalog_run(check_sql(maps));
     PQfinish(holder);
@@ -337,10 +340,13 @@ TEST_WITH(a_batch_and_an_acquire_that_wait_for_a_change_see_it, catalog_reset, N
     catalog_acquire();
     catalog_run("BEGIN;" MAP);
     send_batch(p);
+    probe_assert_committed(p, p->row.last_batch);
+    catalog_run(BEGIN_COMMIT);
+    send_batch(p);
     probe_run_until_blocked(p, 1);
     catalog_run("COMMIT");
     probe_assert_failed(p, FLUSH_ERROR_MAPS, "");
-    catalog_run("BEGIN;" ALTER "RENAME name TO other;" MAP);
+    catalog_run("BEGIN;" ALTER "RENAME name TO other;" MAP BEGIN_COMMIT);
     probe_start_acquire(p, &id, 1);
     probe_run_until_blocked(p, 1);
     catalog_run("COMMIT");

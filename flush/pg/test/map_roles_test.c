@@ -57,7 +57,8 @@ TEST(an_owner_maps_replaces_forgets_and_unmaps_its_table)
         "(0)");
     says(AS_APP MAP("") "ALTER TABLE ours RENAME TO renamed; SELECT wb.unmap('o:<id>')", "ordinary keys");
     says(AS_APP MAP("") "DROP TABLE ours; SELECT wb.unmap('o:<id>')", "ordinary keys");
-    says(AS_APP "SELECT wb.map('e', 'ours', appends => '{id, v}'); SELECT ROW(readable_from) FROM wb.meta",
+    says(AS_APP "SELECT wb.map('e', 'ours', appends => '{id, v}'); SET CONSTRAINTS ALL IMMEDIATE;"
+                "SELECT ROW(readable_from) FROM wb.meta",
         "(7)");
     says(AS_APP "REVOKE DELETE ON ours FROM nodes;" MAP(""), "role nodes lacks DELETE");
 }

@@ -195,7 +195,7 @@ TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_the_last_ste
     assert_text(
         "SELECT array_agg(proname ORDER BY proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
         " AND NOT has_function_privilege('app', oid, 'EXECUTE')",
-        "{map_announce,map_has_entries,map_sync_trigger_function}"); /* wb.allow_map grants these */
+        "{map_announce,map_commit,map_has_entries,map_sync_trigger_function}"); /* see wb.allow_map */
     assert_text(
         "SELECT array_agg(proname ORDER BY proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
         " AND has_function_privilege('public', oid, 'EXECUTE')",
@@ -222,7 +222,8 @@ TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, crea
         "SELECT (regexp_replace(overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10)::text,"
         " 'a80301$', ''),"
         " ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
-        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname !~ 'wbcache_(guard|parts)' ORDER BY oid),"
+        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname !~ 'wbcache_(guard|parts|commit)'"
+        " ORDER BY oid),"
         " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m,"
         " wb.map_encode_all() AS all_maps, substr(all_maps, position('t:<id>' IN all_maps)) AS e";
     create_released_schema(SCHEMA_VERSION - 1);

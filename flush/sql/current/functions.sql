@@ -23,4 +23,5 @@
 \ir maps/status.sql
 \ir maps/map.sql
 \ir maps/suggest.sql
+\ir empty.sql
 \ir rights.sql

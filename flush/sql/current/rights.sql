@@ -92,7 +92,7 @@ BEGIN
 END
 $$;
 
--- The next three functions do the owner's part of wb.map and wb.unmap. They cannot know their caller, so they
+-- The next four functions do the owner's part of wb.map and wb.unmap. They cannot know their caller, so they
 -- only act on what table mapping says. They must neither read an application's table nor evaluate a default.
 
 CREATE OR REPLACE FUNCTION wb.map_sync_trigger_function(p_id bigint) RETURNS void
@@ -127,4 +127,21 @@ SELECT EXISTS (
            wb.map_entries(form, 1)
      WHERE m.id = p_id)
 $$;
-REVOKE EXECUTE ON FUNCTION wb.map_sync_trigger_function, wb.map_announce, wb.map_has_entries FROM PUBLIC;
+
+-- The new generation stops all batches until the transaction ends, so it comes at COMMIT. Until then, batches
+-- may put keys of the pattern into table entry.
+CREATE OR REPLACE FUNCTION wb.map_commit() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '2s' SET jit = off
+AS $$
+BEGIN
+    PERFORM wb.map_announce(NEW.id);
+    PERFORM wb.map_refuse('keys of %s are in %s.entry: they were written before the mapping was committed; '
+        'run it again', NEW.pattern, (wb.map_home()).schema::text) WHERE wb.map_has_entries(NEW.id);
+    RETURN NULL;
+EXCEPTION WHEN lock_not_available THEN
+    RAISE EXCEPTION 'a transaction has held the fence rows for 2 s: nothing was changed; try again'
+        USING ERRCODE = SQLSTATE;
+END
+$$;
+REVOKE EXECUTE ON FUNCTION wb.map_sync_trigger_function, wb.map_announce, wb.map_has_entries, wb.map_commit
+    FROM PUBLIC;

@@ -7,6 +7,4 @@
 \ir entry_triggers.sql
 \ir part_triggers.sql
 \ir rights_triggers.sql
-
--- Functions raise readable_from when a feature is first used that older nodes would mishandle.
-INSERT INTO wb.meta (schema_version, readable_from, maps) VALUES (9, 5, 0);
+DO $$ BEGIN PERFORM wb.begin_if_empty(); END $$;

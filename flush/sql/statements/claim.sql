@@ -22,6 +22,19 @@ SELECT pg_catalog.to_regnamespace($1::pg_catalog.text)::pg_catalog.oid;
 -- Sent only if the schema is missing, as the role may lack the right to run it. schema_create_sql() fills it.
 CREATE SCHEMA wb;
 
+-- SCHEMA_BEGIN_IF_EMPTY
+-- For a schema from pg_dump --schema-only. Versions before 9 lack the function.
+DO $$
+BEGIN
+    IF NOT EXISTS (SELECT FROM wb.meta) THEN
+        PERFORM wb.begin_if_empty();
+    END IF;
+EXCEPTION WHEN undefined_function THEN
+    RAISE EXCEPTION USING ERRCODE = SQLSTATE, MESSAGE =
+        'this schema is from a dump without data, of a release before 0.5: drop it with CASCADE';
+END
+$$;
+
 -- SCHEMA_SELECT_META
 -- Reads readable_from by way of JSON, because versions before 5 lack the column.
 -- -> schema_version int4, readable_from int4 (NULL: the same)

@@ -11,6 +11,50 @@ BEGIN
         PERFORM wb.map_refuse('mappings change only under READ COMMITTED: an older snapshot hides batches');
     END IF;
     LOCK TABLE wb.mapping IN SHARE ROW EXCLUSIVE MODE;
+    IF NOT EXISTS (SELECT FROM wb.meta) THEN
+        PERFORM wb.begin_if_empty();
+        PERFORM wb.map_refuse('%s.meta has lost its row, or a restore is under way',
+            (wb.map_home()).schema::text) WHERE NOT EXISTS (SELECT FROM wb.meta);
+    END IF;
+    -- Without this trigger the nodes would never hear of the change.
+    PERFORM wb.map_refuse('a trigger is disabled: run ALTER TABLE %s ENABLE ALWAYS TRIGGER %I',
+                tgrelid::regclass::text, tgname::text)
+       FROM pg_trigger WHERE tgrelid = 'wb.mapping'::regclass AND tgname = 'wbcache_commit'
+        AND tgenabled <> 'A'
+        AND (tgenabled <> 'O' OR current_setting('session_replication_role') = 'replica');
+    SET CONSTRAINTS wb.wbcache_commit DEFERRED;
+    PERFORM set_config('wbcache.mapping', 'on', true);
+END
+$$;
+
+-- The stored mapping, if replacing it by m would change and repair nothing; else NULL. Repeats its warnings.
+CREATE OR REPLACE FUNCTION wb.map_find_unchanged(m wb.mapping, p_zone text) RETURNS wb.mapping
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    nodes regrole := (wb.map_home()).nodes;
+    stored wb.mapping;
+    t wb.map_table;
+    words text;
+BEGIN
+    SELECT * INTO stored FROM wb.mapping AS o
+     WHERE (o.pattern, o.columns, o.writes, o.numbers_of)
+           = (m.pattern, m.columns, m.writes, wb.map_table_oid(m));
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    t := wb.map_facts(stored, nodes);
+    m := wb.map_note_columns(m, t);
+    m.row_security := t.hides_rows;
+    m.time_zone := wb.map_choose_zone(m, p_zone);
+    IF to_jsonb(m) - '{id, bytes, forgotten}'::text[] <> to_jsonb(stored) - '{id, bytes, forgotten}'::text[]
+       OR wb.map_problem(stored, t, nodes) IS NOT NULL OR wb.map_trigger_fault(stored) IS NOT NULL
+       OR wb.map_has_old_function(stored) THEN
+        RETURN NULL;
+    END IF;
+    FOR words IN SELECT wb.map_warnings(stored, t) LOOP
+        RAISE WARNING '%', words;
+    END LOOP;
+    RETURN stored;
 END
 $$;
 
@@ -112,24 +156,35 @@ CREATE OR REPLACE FUNCTION wb.map(pattern text, "table" regclass, fields text[] 
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
+    same wb.mapping;
 BEGIN
-    PERFORM wb.map_begin_change();
-    PERFORM wb.map_await_leases();
-    m := wb.map_fit(wb.map_from_arguments(pattern, "table",
+    m := wb.map_from_arguments(pattern, "table",
         pg_catalog.jsonb_build_object('fields', fields, 'reads', reads, 'value', value, 'adds', adds,
             'appends', appends, 'expires', expires, 'version', version, 'bumps', bumps, 'created', created,
             'stamps', stamps, 'members', members, 'score', score, 'highest', highest, 'lowest', lowest,
             'nonnegative', nonnegative, 'once', once),
-        writes, creates, deletes::pg_catalog.text, listed, watch, moves));
+        writes, creates, deletes::pg_catalog.text, listed, watch, moves);
     m.from_zero := from_zero;
     m.discards := discards;
+    IF pg_catalog.has_table_privilege('wb.mapping', 'INSERT') THEN
+        same := wb.map_find_unchanged(m, time_zone);
+    END IF;
+    IF same.id IS NOT NULL AND moves THEN
+        same := CASE WHEN NOT wb.map_has_entries(same.id) THEN same END;
+    END IF;
+    IF same.id IS NOT NULL THEN
+        RETURN pg_catalog.concat('unchanged: ', wb.map_summary(same, 0));
+    END IF;
+    PERFORM wb.map_begin_change();
+    PERFORM wb.map_await_leases();
+    m := wb.map_fit(m);
     PERFORM wb.map_check_merges(m);
     PERFORM wb.map_refuse_seconds(m);
     m.time_zone := wb.map_choose_zone(m, time_zone);
     PERFORM wb.map_warn_of_dropped_adds(m) WHERE replaces;
     m := wb.map_store(m, replaces);
     PERFORM wb.map_check_key_forms(m);
-    PERFORM wb.map_announce(m.id);
+    PERFORM wb.map_announce(m.id) WHERE moves; -- no batch may write the keys that are being moved
     IF NOT pg_catalog.has_table_privilege('wb.entry', 'SELECT') THEN
         PERFORM wb.map_refuse('keys of %s are in %s.entry: delete them; moves => true needs SELECT and '
             'DELETE on that table', pattern, (wb.map_home()).schema::pg_catalog.text)
@@ -172,7 +227,6 @@ BEGIN
     m := wb.map_find(pattern);
     DELETE FROM wb.mapping WHERE id = m.id;
     PERFORM wb.map_drop_triggers(m);
-    PERFORM wb.map_announce(m.id);
     RETURN format('%s are ordinary keys; the rows of %s stay', pattern, wb.map_table_name(m));
 EXCEPTION WHEN lock_not_available THEN
     RAISE EXCEPTION 'a transaction has held the table of % or the fence rows for 2 s: nothing was changed; '

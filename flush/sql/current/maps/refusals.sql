@@ -295,6 +295,26 @@ BEGIN
 END
 $$;
 
+-- Set what a mapping must remember of its columns.
+CREATE OR REPLACE FUNCTION wb.map_note_columns(m wb.mapping, t wb.map_table) RETURNS wb.mapping
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    m.numbers_of := t.oid;
+    m.numbers := ARRAY(SELECT number FROM unnest(t.columns));
+    m.declared_key_types := ARRAY(
+        SELECT CASE WHEN wb.map_added_key_type(c) IS NULL THEN c.declared_type
+                    ELSE format_type(c.type, c.typmod) END
+          FROM unnest(t.columns) AS c WHERE role = 'key');
+    m.key_types := ARRAY(
+        SELECT coalesce(wb.map_added_key_type(c), (
+                   SELECT CASE name WHEN 'varchar' THEN 'text' ELSE name END
+                     FROM unnest('{text, varchar, int2, int4, int8, uuid, date}'::text[]) AS name
+                    WHERE name::regtype = c.type))
+          FROM unnest(t.columns) AS c WHERE role = 'key');
+    RETURN m;
+END
+$$;
+
 -- ---- only when wb.map is called ----
 
 -- Lock the table, check the mapping against it, and complete the mapping.
@@ -319,18 +339,7 @@ BEGIN
     ELSIF problem IS NULL THEN
         EXECUTE format('LOCK TABLE %s IN SHARE ROW EXCLUSIVE MODE', wb.map_table_name(m));
         t := wb.map_facts(m, home.nodes);
-        m.numbers_of := t.oid;
-        m.numbers := ARRAY(SELECT number FROM unnest(t.columns));
-        m.declared_key_types := ARRAY(
-            SELECT CASE WHEN wb.map_added_key_type(c) IS NULL THEN c.declared_type
-                        ELSE format_type(c.type, c.typmod) END
-              FROM unnest(t.columns) AS c WHERE role = 'key');
-        m.key_types := ARRAY(
-            SELECT coalesce(wb.map_added_key_type(c), (
-                       SELECT CASE name WHEN 'varchar' THEN 'text' ELSE name END
-                         FROM unnest('{text, varchar, int2, int4, int8, uuid, date}'::text[]) AS name
-                        WHERE name::regtype = c.type))
-              FROM unnest(t.columns) AS c WHERE role = 'key');
+        m := wb.map_note_columns(m, t);
         problem := wb.map_problem(m, t, home.nodes);
     END IF;
     IF problem IS NOT NULL THEN

@@ -42,18 +42,12 @@ LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE
     WHEN m.appends THEN NULL
     WHEN NOT m.watch THEN 'UNWATCHED: it is mapped with watch => false'
-    WHEN wb.map_triggers_state(m) IS NULL
-        THEN 'UNWATCHED: a trigger is missing or disabled; map it again with replaces => true'
-    WHEN EXISTS (SELECT FROM pg_trigger WHERE tgfoid = f AND tgenabled <> 'A')
-        THEN 'UNWATCHED: a trigger was enabled without ALWAYS, and misses what replication changes; '
-             'map it again with replaces => true'
-    WHEN wb.map_has_virtual_column(m) AND (SELECT strpos(prosrc, 'ROW(OLD.*)') = 0 FROM pg_proc WHERE oid = f)
-        THEN 'UNWATCHED: its trigger misses changes of a virtual column; map it again with replaces => true'
+    WHEN fault IS NOT NULL THEN format('UNWATCHED: %s; map it again with replaces => true', fault)
     WHEN NOT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database()
                         AND application_name ~ '^wbcache node=[0-9]+ watch')
         THEN 'UNWATCHED: no node watches; set watch = true on all nodes'
     ELSE 'watched' END
-  FROM to_regprocedure(wb.map_trigger_function(m)) AS f
+  FROM wb.map_trigger_fault(m) AS fault
 $$;
 
 CREATE OR REPLACE VIEW wb.maps AS

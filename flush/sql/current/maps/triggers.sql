@@ -161,9 +161,28 @@ BEGIN
 END
 $$;
 
+-- Why the triggers miss changes, or NULL.
+CREATE OR REPLACE FUNCTION wb.map_trigger_fault(m wb.mapping) RETURNS text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT CASE
+    WHEN wb.map_triggers_state(m) IS NULL THEN 'a trigger is missing or disabled'
+    WHEN EXISTS (SELECT FROM pg_trigger WHERE tgfoid = f AND tgenabled <> 'A')
+        THEN 'a trigger was enabled without ALWAYS, and misses what replication changes'
+    WHEN wb.map_has_virtual_column(m) AND (SELECT strpos(prosrc, 'ROW(OLD.*)') = 0 FROM pg_proc WHERE oid = f)
+        THEN 'its trigger misses changes of a virtual column' END
+  FROM to_regprocedure(wb.map_trigger_function(m)) AS f
+$$;
+
 -- The trigger functions of versions 6 and 7 notify, and belong to the caller of wb.map. Those of version 8
--- report the whole table once a key is widened. Replace those that the caller may; this locks no table.
--- Returns the mappings that are left, with the roles that may.
+-- report the whole table once a key is widened.
+CREATE OR REPLACE FUNCTION wb.map_has_old_function(m wb.mapping) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT EXISTS (SELECT FROM pg_proc WHERE oid = to_regprocedure(wb.map_trigger_function(m))
+                  AND strpos(prosrc, 'INTO old_key USING OLD') = 0)
+$$;
+
+-- Replace the old functions that the caller may; this locks no table. Returns the mappings that are left,
+-- with the roles that may.
 CREATE OR REPLACE FUNCTION wb.map_replace_old_functions() RETURNS text
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
@@ -171,8 +190,7 @@ DECLARE
     left_over text;
 BEGIN
     FOR old IN SELECT m, p.proowner::regrole AS owner, p.prosecdef FROM wb.mapping AS m, pg_proc AS p
-                WHERE p.oid = to_regprocedure(wb.map_trigger_function(m))
-                  AND strpos(p.prosrc, 'INTO old_key USING OLD') = 0
+                WHERE p.oid = to_regprocedure(wb.map_trigger_function(m)) AND wb.map_has_old_function(m)
                 ORDER BY m.id LOOP
         BEGIN
             PERFORM wb.map_create_trigger_function(old.m);
