@@ -11,6 +11,7 @@
 #include "node/redis_port/multi.h"
 #include "node/redis_port/oversize.h"
 #include "node/redis_port/own.h"
+#include "node/redis_port/reset.h"
 #include "node/redis_port/scan.h"
 #include "node/redis_port/script.h"
 
@@ -67,6 +68,7 @@ enum route_target {
     TO_SCAN,
     TO_KEYS,
     TO_FLUSHDB,
+    TO_WB_RESET,
     TO_MULTI,
     TO_EXEC,
     TO_DISCARD,
@@ -113,6 +115,7 @@ static const struct {
     {"client|reply", {TO_CLIENT_REPLY, RUN_NOT_IN_MULTI}},
     {"flushall", {TO_FLUSHDB, RUN_NOT_IN_MULTI | RUN_AFTER_REPLIES}},
     {"flushdb", {TO_FLUSHDB, RUN_NOT_IN_MULTI | RUN_AFTER_REPLIES}},
+    {"wb.reset", {TO_WB_RESET, RUN_NOT_IN_MULTI | RUN_AFTER_REPLIES}},
     {"wb.flushed", {TO_FLUSHED, RUN_NOT_IN_MULTI | RUN_AFTER_REPLIES}},
     {"wb.waitflush", {TO_WAITFLUSH, RUN_NOT_IN_MULTI | RUN_AFTER_REPLIES}},
     {"wb.forget", {TO_FORGET, RUN_NOT_IN_MULTI | RUN_AFTER_REPLIES}},
@@ -188,6 +191,9 @@ static void pass_to_target(
         break;
     case TO_FLUSHDB:
         redis_dispatch_flushdb(dispatcher->walks, d);
+        break;
+    case TO_WB_RESET:
+        redis_dispatch_wb_reset(dispatcher->walks, d);
         break;
     case TO_MULTI:
         redis_dispatch_multi(d);
@@ -265,6 +271,7 @@ static bool pass_to_front(
         return true;
     case TO_KEYS:
     case TO_FLUSHDB:
+    case TO_WB_RESET:
     case TO_LEADERS_LOCAL:
         redis_relay_to_all(dispatcher->front, d);
         return true;

@@ -108,7 +108,7 @@ static void walk_request_done(struct group_request *r)
     walk_schedule(w, w->d.context->now_ms);
 }
 
-static void walk_submit(struct redis_walk *w, struct group_request request)
+void redis_walk_submit(struct redis_walk *w, struct group_request request)
 {
     const struct redis_context *context = w->d.context;
     walk_move(w, REDIS_WALK_ACTIVE, REDIS_WALK_SUBMITTED);
@@ -128,7 +128,7 @@ void redis_walk_write(
         .keys = keys,
         .transaction.blind = blind,
         .transaction.evaluate = evaluate};
-    walk_submit(w, request);
+    redis_walk_submit(w, request);
 }
 
 /* The current group, which the client expects here, has left this node. A client that follows MOVED gets only
@@ -167,7 +167,7 @@ void redis_walk_list(struct redis_walk *w, struct group_scan scan)
         walk_fail_moved(w, view);
         return;
     }
-    walk_submit(w, (struct group_request){.op = GROUP_SCAN, .scan = &w->scan, .stale = stale});
+    redis_walk_submit(w, (struct group_request){.op = GROUP_SCAN, .scan = &w->scan, .stale = stale});
 }
 
 /* ---- Groups ---- */

@@ -89,6 +89,8 @@ void redis_walks_stop(struct redis_walks *all);
 /* @w must be zero, except that `at` and `begun` may be set from a cursor. */
 void redis_walk_start(struct redis_walks *all, struct redis_walk *w, const struct redis_dispatch *d,
     const struct redis_walk_ops *ops);
+/* Submit @request to the current group. The walk sets its connection, deadline and callback. */
+void redis_walk_submit(struct redis_walk *w, struct group_request request);
 /* Submit one step of a listing to the current group. */
 void redis_walk_list(struct redis_walk *w, struct group_scan scan);
 /* Submit a transaction to the current group. @keys and @blind must stay valid until the result. */

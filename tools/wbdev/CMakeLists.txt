@@ -1,4 +1,4 @@
-wb_program(wbdev child.c folder.c main.c nodes.c postgres.c schema.c)
+wb_program(wbdev child.c folder.c main.c maps_file.c nodes.c postgres.c schema.c)
 target_link_libraries(wbdev PRIVATE wbcache_static proto_shell PkgConfig::PQ PkgConfig::JANSSON)
 
 # demo.sql as a string of C, with '@' for the cache's schema, as schema.c wants it.
@@ -12,6 +12,8 @@ install(TARGETS wbdev RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT serv
 
 if(BUILD_TESTING)
   add_test(NAME wbdev_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbdev_test.py)
-  set_tests_properties(wbdev_test PROPERTIES LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
+  add_test(NAME application_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/application_test.py)
+  set_tests_properties(wbdev_test application_test PROPERTIES LABELS cluster
+    ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
   wb_long(wbdev_test)
 endif()

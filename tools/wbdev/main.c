@@ -5,12 +5,15 @@
 #include <getopt.h>
 #include <jansson.h>
 #include <netinet/in.h>
+#include <poll.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "proto/base/alloc.h"
+#include "tools/wbdev/maps_file.h"
 #include "tools/wbdev/nodes.h"
 #include "tools/wbdev/postgres.h"
 #include "tools/wbdev/schema.h"
@@ -28,6 +31,7 @@ static const char help[] =
     "                         user:<id> to it, in the place of any other mapping of these keys\n"
     "      --database DSN     use this PostgreSQL (a URL or a connection string of libpq), and not a\n"
     "                         private one\n"
+    "      --maps FILE        run this SQL, in one transaction, and wait until the nodes use its mappings\n"
     "      --schema NAME      the schema for the cache's tables (default wb)\n"
     "      --data FOLDER      keep the nodes' data, the private PostgreSQL and the logs here. Without\n"
     "                         this option they are deleted at the end\n"
@@ -38,6 +42,8 @@ static const char help[] =
     "      --postgres-port N  the port of the private PostgreSQL (default 0)\n"
     "      --free-ports       0 as the default of all ports, so that several wbdevs can run at once\n"
     "      --json             when ready, print the variables below as one line of JSON\n"
+    "      --until-stdin-closes\n"
+    "                         also stop when standard input ends, as when the parent process is killed\n"
     "      --version          print the version and the commit\n"
     "  -h, --help             print this help\n"
     "\n"
@@ -47,7 +53,17 @@ static const char help[] =
     "Exit status: 0 stopped cleanly, 1 could not run or could not flush, 2 wrong usage; or that of a\n"
     "COMMAND that fails.\n";
 
-enum { OPT_DATABASE = PORTS, OPT_SCHEMA, OPT_DATA, OPT_DEMO, OPT_FREE_PORTS, OPT_JSON, OPT_VERSION };
+enum {
+    OPT_DATABASE = PORTS,
+    OPT_SCHEMA,
+    OPT_DATA,
+    OPT_DEMO,
+    OPT_FREE_PORTS,
+    OPT_JSON,
+    OPT_VERSION,
+    OPT_MAPS,
+    OPT_UNTIL_STDIN_CLOSES
+};
 
 /* The first rows are in the order of enum port. */
 static const struct option options[] = {
@@ -62,6 +78,8 @@ static const struct option options[] = {
     {"demo", no_argument, NULL, OPT_DEMO},
     {"free-ports", no_argument, NULL, OPT_FREE_PORTS},
     {"json", no_argument, NULL, OPT_JSON},
+    {"maps", required_argument, NULL, OPT_MAPS},
+    {"until-stdin-closes", no_argument, NULL, OPT_UNTIL_STDIN_CLOSES},
     {"version", no_argument, NULL, OPT_VERSION},
     {"help", no_argument, NULL, 'h'},
     {NULL, 0, NULL, 0},
@@ -73,6 +91,7 @@ struct dev_server {
     struct postgres postgres;
     struct schema schema;
     struct nodes nodes;
+    struct buf maps_sql;
     const char *database; /* the given one, or the private one's URL */
 };
 
@@ -114,6 +133,9 @@ static bool check_dev_settings(const struct settings *settings)
     if (settings->database != NULL && settings->demo) { /* it could replace the application's mapping */
         return complain("--demo is for the private PostgreSQL, and --database names another");
     }
+    if (settings->until_stdin_closes && settings->command != NULL) {
+        return complain("--until-stdin-closes does not go with a COMMAND, which gets the standard input");
+    }
     for (enum port a = 0; a < PORTS; a++) {
         for (enum port b = 0; b < a; b++) {
             if (settings->ports[a] != 0 && settings->ports[a] == settings->ports[b]) {
@@ -151,6 +173,16 @@ static int parse_dev_options(int argc, char **argv, struct settings *out)
             break;
         case OPT_JSON:
             out->json = true;
+            break;
+        case OPT_MAPS:
+            if (out->maps != NULL) {
+                complain("--maps takes one file");
+                return EXIT_USAGE;
+            }
+            out->maps = optarg;
+            break;
+        case OPT_UNTIL_STDIN_CLOSES:
+            out->until_stdin_closes = true;
             break;
         case OPT_VERSION:
             puts("wbdev " WB_VERSION_TEXT);
@@ -224,10 +256,25 @@ static void forget_foreign_variables(void)
     }
 }
 
+static bool map_tables(struct dev_server *s)
+{
+    if (s->settings.demo && !schema_add_demo(&s->schema)) {
+        return false;
+    }
+    if (s->settings.maps != NULL && !maps_file_run(s->settings.maps, &s->maps_sql, s->schema.connection)) {
+        return false;
+    }
+    uint64_t generation;
+    return schema_read_generation(&s->schema, &generation) && nodes_await_maps(&s->nodes, generation);
+}
+
 static bool start_dev_server(struct dev_server *s)
 {
     struct settings *settings = &s->settings;
     forget_foreign_variables();
+    if (settings->maps != NULL && !maps_file_read(settings->maps, &s->maps_sql)) {
+        return false;
+    }
     if (!reserve_all_ports(settings->ports) || !folder_open(&s->folder, settings->data)) {
         return false;
     }
@@ -248,7 +295,7 @@ static bool start_dev_server(struct dev_server *s)
             settings->schema);
     }
     return nodes_start(&s->nodes, settings, &s->folder, s->database, s->schema.owner_id) &&
-           schema_mark(&s->schema, s->nodes.cluster_id) && (!settings->demo || schema_add_demo(&s->schema));
+           schema_mark(&s->schema, s->nodes.cluster_id) && map_tables(s);
 }
 
 /* ---- Saying where it is ---- */
@@ -324,6 +371,13 @@ static bool dev_servers_run(struct dev_server *s)
     return nodes_run(&s->nodes);
 }
 
+static bool stdin_has_ended(void)
+{
+    struct pollfd input = {.fd = STDIN_FILENO, .events = POLLIN};
+    char ignored[4096];
+    return poll(&input, 1, 0) > 0 && read(STDIN_FILENO, ignored, sizeof ignored) <= 0;
+}
+
 /* Wait for the end of @command, or without one for a signal. Returns false if a server ends first. */
 static bool serve_until_end(struct dev_server *s, struct child *command)
 {
@@ -334,8 +388,11 @@ static bool serve_until_end(struct dev_server *s, struct child *command)
             child_finish(command);
             return false;
         }
+        if (s->settings.until_stdin_closes && stdin_has_ended()) {
+            break;
+        }
         siginfo_t signal;
-        if (!child_await_signal(1000, &signal)) {
+        if (!child_await_signal(100, &signal)) {
             continue;
         }
         if (!has_command) {
@@ -379,5 +436,6 @@ int main(int argc, char **argv)
     schema_close(&s.schema);
     postgres_stop(&s.postgres, s.settings.data != NULL);
     folder_close(&s.folder);
+    buf_deinit(&s.maps_sql);
     return exit_code;
 }

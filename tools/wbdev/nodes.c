@@ -76,7 +76,8 @@ bool nodes_run(struct nodes *nodes)
 struct group_news {
     bool serves; /* all nodes know a leader that is ready and holds the fence */
     bool halted;
-    uint64_t unwritten; /* keys that PostgreSQL lacks */
+    uint64_t unwritten;  /* keys that PostgreSQL lacks */
+    uint64_t generation; /* of the mappings */
     char flush_error[600];
     char cluster_id[CLUSTER_ID_CHARS + 1];
 };
@@ -98,6 +99,7 @@ static struct group_news ask_for_group_news(struct wbcache *cache)
         if (g->leader_id == status->nodes[i].node_id) {
             bool flushes = strcmp(g->flush_state, "active") == 0 || strcmp(g->flush_state, "paused") == 0;
             news.serves = g->ready && flushes && g->epoch > 0;
+            news.generation = wbcache_maps(status)->generation;
             news.halted = strcmp(g->flush_state, "halted") == 0;
             news.unwritten = g->dirty_entries + g->quarantined;
             snprintf(news.flush_error, sizeof news.flush_error, "%s", g->flush_error);
@@ -178,6 +180,23 @@ bool nodes_start(struct nodes *nodes, const struct settings *settings, const str
     unsetenv("WBDEV_FOLDER");
     unsetenv("WBDEV_DATABASE");
     return await_serving_nodes(nodes, settings, had_data);
+}
+
+bool nodes_await_maps(struct nodes *nodes, uint64_t generation)
+{
+    for (uint64_t deadline_ms = clock_boot_ms() + START_PATIENCE_MS; nodes_run(nodes);) {
+        struct group_news news = ask_for_group_news(nodes->cache);
+        if (news.serves && news.generation >= generation) {
+            return true;
+        }
+        if (clock_boot_ms() > deadline_ms) {
+            return complain("the nodes do not use the mappings after a minute. %s", news.flush_error);
+        }
+        if (child_await_signal(20, NULL)) {
+            return complain("interrupted");
+        }
+    }
+    return false;
 }
 
 bool nodes_flush(struct nodes *nodes, bool kept)

@@ -23,6 +23,8 @@ bool nodes_have_data(const struct folder *folder);
  * failure. They may take the database over from the cluster @adopt_id, unless that is "". */
 bool nodes_start(struct nodes *nodes, const struct settings *settings, const struct folder *folder,
     const char *database, const char *adopt_id);
+/* Wait until the leader uses the mappings of @generation. */
+bool nodes_await_maps(struct nodes *nodes, uint64_t generation);
 bool nodes_run(struct nodes *nodes);
 /* Wait until PostgreSQL has all writes. @kept: the nodes' folders will be kept. */
 bool nodes_flush(struct nodes *nodes, bool kept);

@@ -1,6 +1,7 @@
 /* The queries about the owner of the cache's schema, and the table of --demo. */
 #include "tools/wbdev/schema.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "proto/base/buf.h"
@@ -120,6 +121,15 @@ bool schema_add_demo(struct schema *schema)
     PQclear(result);
     return ok || complain("cannot create and map demo.users: %sLeave out --demo, or choose another --data",
                      PQerrorMessage(schema->connection));
+}
+
+bool schema_read_generation(struct schema *schema, uint64_t *generation)
+{
+    char text[24];
+    bool ok =
+        read_from_schema(schema, "SELECT (SELECT to_jsonb(m) ->> 'maps' FROM @.meta m)", text, sizeof text);
+    *generation = strtoull(text, NULL, 10);
+    return ok;
 }
 
 void schema_close(struct schema *schema)

@@ -6,6 +6,7 @@
 
 #include <libpq-fe.h>
 #include <stdbool.h>
+#include <stdint.h>
 
 enum schema_owner { SCHEMA_UNUSED, SCHEMA_OF_WBDEV, SCHEMA_OF_ANOTHER };
 
@@ -22,6 +23,8 @@ bool schema_open(struct schema *schema, const char *database, const char *name);
 bool schema_mark(struct schema *schema, const char *cluster_id);
 /* Run demo.sql: create and map the table demo.users, and wait until the nodes have read the mapping. */
 bool schema_add_demo(struct schema *schema);
+/* The generation of the mappings; 0 if there has been none. */
+bool schema_read_generation(struct schema *schema, uint64_t *generation);
 /* Also after a failure, or without schema_open if @schema is zeroed. */
 void schema_close(struct schema *schema);
 

@@ -26,7 +26,9 @@ struct settings {
     const char *database; /* the given connection string; NULL: start a private PostgreSQL */
     const char *schema;
     const char *data; /* the given folder; NULL: keep nothing */
+    const char *maps; /* the given file of SQL, or NULL */
     bool demo;
+    bool until_stdin_closes;
     bool json;
     char **command; /* ends with NULL; NULL: none */
 };

@@ -43,7 +43,7 @@ TEST(unknown_names_are_not_found)
 static bool is_session(const char *name)
 {
     static const char *const names[] = {"client|reply", "discard", "exec", "flushall", "flushdb", "multi",
-        "quit", "reset", "unwatch", "watch", "wb.flushed", "wb.forget", "wb.lag", "wb.waitflush"};
+        "quit", "reset", "unwatch", "watch", "wb.flushed", "wb.forget", "wb.lag", "wb.reset", "wb.waitflush"};
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         if (strcmp(names[i], name) == 0) {
             return true;
