@@ -110,6 +110,8 @@ enum {
     LEVEL_UNSEEN_LIVES = 7,
     /* Write.spans_slots: a transaction over several slots is set aside as a whole. */
     LEVEL_TIES_ACROSS_SLOTS = 7,
+    /* Sums carry the texts of columns in `follows`. */
+    LEVEL_FOLLOWS = 7,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

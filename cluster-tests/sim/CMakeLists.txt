@@ -78,6 +78,7 @@ if(BUILD_TESTING)
   wb_sim_seeds(wbsim_member_seeds --members --seed 1)
   wb_sim_seeds(wbsim_signup_seeds --signups --seeds 1..6)
   wb_sim_seeds(wbsim_merge_seeds --merges --seeds 1..3)
+  wb_sim_seeds(wbsim_follows_seeds --follows --seeds 1..3)
   wb_sim_seeds(wbsim_merge_tombstone_seeds --merges --seed 92) # WB.ADD over a retained soft delete
   wb_sim_seeds(wbsim_recover_seeds --recover --seed 1)
   wb_sim_seeds(wbsim_relay_seeds --relay --lean --seeds 1..3)

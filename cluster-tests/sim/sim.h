@@ -28,6 +28,7 @@ struct sim_config {
     bool forks;                 /* servers have ids, and an old primary may answer beside its successor */
     bool counters;              /* instead, with counters and events: see sim_counters.h */
     bool merges;                /* with counters: the pages have merged columns, see sim_merges.h */
+    bool follows;               /* with merges: one column follows another */
     bool signups;               /* instead, with ids from a sequence: see sim_signups.h */
     bool collections;           /* instead, with mapped collections: see sim_collections.h */
     bool large;                 /* instead, with large values: see sim_large.h */

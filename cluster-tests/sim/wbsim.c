@@ -26,6 +26,7 @@ static const char usage[] =
     "  --forks        with servers that tell their ids, and old primaries that come back\n"
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
     "  --merges       like --counters, with highest, lowest, nonnegative, once and decimal columns\n"
+    "  --follows      like --merges, with a column in follows instead of lowest\n"
     "  --signups      with rows whose ids come from a sequence, and with the record of dropped writes\n"
     "  --collections  with mapped sets, sorted sets and hashes, whose rows other programs write too\n"
     "  --large        with hashes, sets, sorted sets and lists that cross a small line of size\n"
@@ -136,6 +137,7 @@ static const struct option options[] = {
     {"forks", no_argument, NULL, 'f'},
     {"counters", no_argument, NULL, 'C'},
     {"merges", no_argument, NULL, 'M'},
+    {"follows", no_argument, NULL, '='},
     {"signups", no_argument, NULL, 'U'},
     {"collections", no_argument, NULL, 'S'},
     {"large", no_argument, NULL, 'B'},
@@ -210,6 +212,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
             break;
         case 'U':
             a->config.signups = true;
+            break;
+        case '=':
+            a->config.follows = a->config.merges = a->config.counters = true;
             break;
         case 'M':
             a->config.merges = a->config.counters = true;
@@ -291,7 +296,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     if (a->config.signups) {
         printf(" --signups");
     }
-    if (a->config.counters) {
+    if (a->config.follows) {
+        printf(" --follows");
+    } else if (a->config.counters) {
         printf(" --%s", a->config.merges ? "merges" : "counters");
     }
     if (a->config.collections) {

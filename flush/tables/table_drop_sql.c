@@ -44,13 +44,17 @@ static void put_sums(struct buf *out, const struct map *map)
         if (merge_has_sums(map->fields[i].merge)) {
             buf_printf(out, ", ");
             table_sql_literal(out, map->fields[i].def->name);
-            buf_printf(out, ", r.%c%u", map->fields[i].merge->adds ? 's' : 'b', i);
+            buf_printf(out, ", r.%c%u::text", merge_sends_operand(map->fields[i].merge) ? 's' : 'b', i);
         }
-        if (map->fields[i].merge->adds && map->fields[i].merge->bound != BOUND_NONE) {
+        if (merge_sends_operand(map->fields[i].merge) && merge_sends_bound(map->fields[i].merge)) {
             buf_printf(out, ", concat('>', ");
             table_sql_literal(out, map->fields[i].def->name);
-            buf_printf(
-                out, "), CASE WHEN r.b%u::numeric > greatest(r.s%u::numeric, 0) THEN r.b%u END", i, i, i);
+            if (map->fields[i].merge->follows) {
+                buf_printf(out, "), r.b%u", i);
+            } else {
+                buf_printf(
+                    out, "), CASE WHEN r.b%u::numeric > greatest(r.s%u::numeric, 0) THEN r.b%u END", i, i, i);
+            }
         }
     }
     buf_printf(out, "]))");

@@ -129,7 +129,10 @@ static void put_plus_amount(
     buf_printf(out, "::%s", field->def->sql_type);
 }
 
-void table_value_summed(struct buf *out, const struct map *map, uint32_t i, const char *prefix,
+/* Append the result of the sum of field @i for a value, which is @prefix followed by @base. A counter counts
+ * NULL as 0, and only its result has to fit the column. So an amount that may be too long for an int8 is
+ * added as a numeric, which is slower. */
+static void put_summed(struct buf *out, const struct map *map, uint32_t i, const char *prefix,
     const char *base, enum integers integers)
 {
     const struct map_merge *merge = map->fields[i].merge;
@@ -158,6 +161,29 @@ void table_value_summed(struct buf *out, const struct map *map, uint32_t i, cons
     buf_deinit(&text);
 }
 
+static void put_following_text(
+    struct buf *out, const struct map *map, const char *schema, uint32_t i, bool or_default)
+{
+    char text[16];
+    snprintf(text, sizeof text, "r.s%u", i);
+    table_value_of_text(out, map, schema, i, text, or_default);
+}
+
+void table_value_merged(
+    struct buf *out, const struct map *map, const char *schema, uint32_t i, enum integers integers)
+{
+    const struct map_field *field = &map->fields[i], *followed = field->followed;
+    if (followed == NULL) {
+        put_summed(out, map, i, "t.", field->def->sql_column, integers);
+        return;
+    }
+    buf_printf(out, "CASE WHEN t.%s::%s %c r.b%u::%s THEN t.%s::%s ELSE ", followed->def->sql_column,
+        followed->def->sql_type, followed->merge->bound == BOUND_AT_LEAST ? '>' : '<', i,
+        followed->def->sql_type, field->def->sql_column, field->def->sql_type);
+    put_following_text(out, map, schema, i, field->def->not_null);
+    buf_printf(out, " END");
+}
+
 void table_value_of_new_row(struct buf *out, const struct map *map, const char *schema, uint32_t i)
 {
     const Wbmap__Field *def = map->fields[i].def;
@@ -168,7 +194,11 @@ void table_value_of_new_row(struct buf *out, const struct map *map, const char *
         buf_printf(out, "CASE WHEN ");
         table_value_has_sum(out, map, i);
         buf_printf(out, " THEN ");
-        table_value_summed(out, map, i, "", def->adds ? initial : "NULL", INTEGERS_TEXT);
+        if (map->fields[i].followed != NULL) {
+            put_following_text(out, map, schema, i, true);
+        } else {
+            put_summed(out, map, i, "", def->adds ? initial : "NULL", INTEGERS_TEXT);
+        }
         buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0 THEN ", map->fields[i].bit);
         table_value_of_text(out, map, schema, i, table_value_sent(i).text, true);
         if (!def->adds) { /* after a rewind, the copy may be all that is left of the row */
@@ -280,7 +310,7 @@ void table_value_is_unchanged(struct buf *out, const struct map *map, const char
             buf_printf(out, " WHEN ");
             table_value_has_sum(out, map, i);
             buf_printf(out, " THEN ");
-            table_value_summed(out, map, i, "t.", field->def->sql_column, INTEGERS_TEXT);
+            table_value_merged(out, map, schema, i, INTEGERS_TEXT);
         }
         buf_printf(out, " WHEN true THEN ");
         table_value_of_text(out, map, schema, i, table_value_sent(i).text, false);

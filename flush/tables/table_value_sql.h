@@ -1,10 +1,10 @@
 /* The expressions for the value of a column in the statements of table_write_sql.h. Pure.
  *
  * In the statements, t is the application's table and r is the set of rows that were sent. The columns of r
- * are: n, the row's place; m, the mask of changed columns; cN, the text of field N; sN and bN, the amount and
- * the bound of its sum; e, the expiry, or the time of an event; made, the time for `created`; v, the version.
- * Columns are qualified wherever t is visible, so that no column of the application can be mistaken for a
- * column of r. */
+ * are: n, the row's place; m, the mask of changed columns; cN, the text of field N; sN, the amount or the
+ * following text of its sum; bN, the bound of that sum; e, the expiry, or the time of an event; made, the
+ * time for `created`; v, the version. Columns are qualified wherever t is visible, so that no column of the
+ * application can be mistaken for a column of r. */
 #ifndef WB_FLUSH_TABLE_VALUE_SQL_H
 #define WB_FLUSH_TABLE_VALUE_SQL_H
 
@@ -39,11 +39,9 @@ bool table_value_is_column(const Wbmap__Field *field, const char *column);
  * silently. The assignment to the column then checks the length. */
 void table_value_of_text(struct buf *out, const struct map *map, const char *schema, uint32_t i,
     const char *text, bool or_default);
-/* Append the result of the sum of field @i for a value, which is @prefix followed by @base. A counter counts
- * NULL as 0, and only its result has to fit the column. So an amount that may be too long for an int8 is
- * added as a numeric, which is slower. */
-void table_value_summed(struct buf *out, const struct map *map, uint32_t i, const char *prefix,
-    const char *base, enum integers integers);
+/* Append the value of field @i of t after the sum that r has for it. */
+void table_value_merged(
+    struct buf *out, const struct map *map, const char *schema, uint32_t i, enum integers integers);
 /* Append the value of field @i in a row that is inserted or revived. A bound replaces the default. */
 void table_value_of_new_row(struct buf *out, const struct map *map, const char *schema, uint32_t i);
 /* Append the condition that row t is exactly what was sent in r. */

@@ -133,10 +133,10 @@ static void part_set_types(struct table_part *part)
         part->types[part->n_params++] = PG_OID_TIMESTAMPTZ;
     }
     for (uint32_t i = map->n_keys; !part->deletes && i < map->n_fields; i++) {
-        if (map->fields[i].merge->adds) {
-            part->types[part->n_params++] = PG_OID_TEXT;
+        if (merge_sends_operand(map->fields[i].merge)) {
+            part->types[part->n_params++] = table_write_field_type(&map->fields[i]);
         }
-        if (map->fields[i].merge->bound != BOUND_NONE) {
+        if (merge_sends_bound(map->fields[i].merge)) {
             part->types[part->n_params++] = PG_OID_TEXT;
         }
     }
@@ -159,15 +159,17 @@ static bool text_is_valid(struct bytes text)
     return true;
 }
 
-/* Set the elements from *@at on to the amount and the bound that @field takes of @sum, which may be NULL. */
+/* Set the elements from *@at on to the operand and the bound that @field takes of @sum, which may be NULL. */
 static void write_fill_sum(
     struct table_write *w, const struct map_field *field, const struct sum *sum, struct bytes **at)
 {
     char room[SUM_TEXT_BYTES];
     if (field->merge->adds) {
         *(*at)++ = sum != NULL ? write_copy(w, amount_print(sum->added, 0, room)) : bytes_of(NULL, 0);
+    } else if (field->merge->follows) {
+        *(*at)++ = sum != NULL && sum->text.data != NULL ? write_copy(w, sum->text) : bytes_of(NULL, 0);
     }
-    if (field->merge->bound != BOUND_NONE) {
+    if (merge_sends_bound(field->merge)) {
         bool bounded = sum != NULL && sum->bound_kind != BOUND_NONE;
         *(*at)++ = bounded ? write_copy(w, sum_print_bound(field, sum, room)) : bytes_of(NULL, 0);
     }
@@ -339,7 +341,7 @@ static uint32_t part_integer_params(const struct table_part *part, uint32_t para
         if (table_write_is_integer(field) && field->merge->adds) {
             params[n++] = sum_param;
         }
-        sum_param += (uint32_t)field->merge->adds + (field->merge->bound != BOUND_NONE);
+        sum_param += (uint32_t)merge_sends_operand(field->merge) + merge_sends_bound(field->merge);
     }
     return n;
 }

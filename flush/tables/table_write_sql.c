@@ -93,8 +93,10 @@ static void put_sent_rows(struct buf *out, const struct map *map, bool deletes, 
     for (uint32_t i = map->n_keys; i < map->n_fields && !deletes; i++) {
         if (map->fields[i].merge->adds) {
             put_array(out, param++, PG_OID_TEXT, table_value_integers(&map->fields[i], integers), 's', i);
+        } else if (map->fields[i].merge->follows) {
+            put_array(out, param++, table_write_field_type(&map->fields[i]), INTEGERS_TEXT, 's', i);
         }
-        if (map->fields[i].merge->bound != BOUND_NONE) {
+        if (merge_sends_bound(map->fields[i].merge)) {
             put_array(out, param++, PG_OID_TEXT, INTEGERS_TEXT, 'b', i);
         }
     }
@@ -239,7 +241,7 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
             buf_printf(out, " WHEN ");
             table_value_has_sum(out, map, i);
             buf_printf(out, " THEN ");
-            table_value_summed(out, map, i, "t.", field->def->sql_column, INTEGERS_TEXT);
+            table_value_merged(out, map, schema, i, INTEGERS_TEXT);
         }
         put_when_named(out, def, field->bit);
         table_value_of_text(out, map, schema, i, table_value_sent(i).text, field->def->not_null);
@@ -323,7 +325,7 @@ static void put_update_sums(struct buf *out, const struct map *map, const char *
         buf_printf(out, "%s = CASE WHEN ", def->sql_column);
         table_value_has_sum(out, map, i);
         buf_printf(out, " THEN ");
-        table_value_summed(out, map, i, "t.", def->sql_column, INTEGERS_INT8);
+        table_value_merged(out, map, schema, i, INTEGERS_INT8);
         buf_printf(out, " ELSE t.%s::%s END, ", def->sql_column, def->sql_type);
     }
     if (map->def->sql_expires != NULL) {

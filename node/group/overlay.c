@@ -63,7 +63,10 @@ uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_w
 bool overlay_add_pending_sums(const struct overlay *o, const struct pending_write *w, struct sums *sums)
 {
     for (; w != NULL && w->value != NULL; w = overlay_older(o, w)) {
-        sums_add_earlier(sums, w->sums);
+        struct sums earlier;
+        earlier.counters = 0;
+        CHECK(sums_add_encoded(&earlier, w->sums));
+        sums_add_earlier(sums, &earlier);
     }
     return w == NULL;
 }

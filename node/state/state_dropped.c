@@ -63,7 +63,8 @@ static void record_add_fields(struct buf *out, const struct dropped_write *w)
     buf_printf(out, "}");
 }
 
-/* A counter of `nonnegative` that falls and rises again also has a least result. */
+/* A counter of `nonnegative` that falls and rises again also has a least result. A following text has the
+ * value with which it has come. */
 static void record_add_sums(struct buf *out, const struct dropped_write *w)
 {
     buf_printf(out, ",\"sums\":{");
@@ -71,12 +72,17 @@ static void record_add_sums(struct buf *out, const struct dropped_write *w)
         const struct map_field *field = &w->map->fields[i];
         const struct sum *sum = sums_find(&w->sums, field->bit);
         char room[SUM_TEXT_BYTES];
-        if (sum != NULL) {
-            json_add_text(out, field->def->name, sum_print(field, sum, room));
+        if (sum == NULL) {
+            continue;
         }
-        if (sum != NULL && field->merge->adds && sum->bound_kind != BOUND_NONE &&
-            amount_compare(sum->bound, sum->added) > 0 &&
-            amount_compare(sum->bound, (struct amount){0}) > 0) {
+        struct bytes text = sum_print(field, sum, room);
+        if (text.data != NULL) {
+            json_begin_member(out, field->def->name);
+            fields_json_append_text(text, sum->followed != 0 && field->def->type_oid == MAP_TYPE_BYTEA, out);
+        }
+        if (sum->followed != 0 || (field->merge->adds && sum->bound_kind != BOUND_NONE &&
+                                      amount_compare(sum->bound, sum->added) > 0 &&
+                                      amount_compare(sum->bound, (struct amount){0}) > 0)) {
             struct buf name = {0};
             buf_printf(&name, ">%s", field->def->name);
             json_add_text(out, (const char *)name.data, sum_print_bound(field, sum, room));

@@ -221,6 +221,9 @@ bool state_quarantine_drop_fields(
     struct state_row *row = state_entry_row(e);
     struct bytes texts[MAP_FIELDS_MAX];
     struct buf value = {0};
+    struct sums sums;
+    state_row_sums(row, &sums);
+    fields |= map_following_bits(row->map, fields) & (sums.counters | row->changed);
     map_split_value(row->map, key, value_bytes(state_entry_value(e)), texts);
     for (uint32_t i = row->map->n_keys; i < row->map->n_fields; i++) {
         if ((row->map->fields[i].bit & fields) != 0) {

@@ -5,6 +5,7 @@ static const struct map_merge plain[] = {
     [WBMAP__FIELD__MERGE__HIGHEST] = {.name = "highest", .bound = BOUND_AT_LEAST},
     [WBMAP__FIELD__MERGE__LOWEST] = {.name = "lowest", .bound = BOUND_AT_MOST},
     [WBMAP__FIELD__MERGE__ONCE] = {.name = "once", .only_inserted = true},
+    [WBMAP__FIELD__MERGE__FOLLOWS] = {.name = "follows", .follows = true},
 };
 
 static const struct map_merge counters[] = {

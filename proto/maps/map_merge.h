@@ -18,6 +18,7 @@ struct map_merge {
      * bound. */
     enum bound_kind bound;
     bool only_inserted; /* no update changes the column */
+    bool follows;       /* a text counts only if its command's value for map_field.followed wins or ties */
 };
 
 /* NULL if @def names a merge that this build does not know, or one that its role cannot have. */
@@ -26,17 +27,26 @@ const struct map_merge *map_merge_of(const Wbmap__Field *def);
 /* Do writes reach the column as sums (sums.h)? */
 static inline bool merge_has_sums(const struct map_merge *merge)
 {
-    return merge->adds || merge->bound != BOUND_NONE;
+    return merge->adds || merge->bound != BOUND_NONE || merge->follows;
+}
+/* The parts of a sum that a flush sends: an amount or a text; a bound. */
+static inline bool merge_sends_operand(const struct map_merge *merge)
+{
+    return merge->adds || merge->follows;
+}
+static inline bool merge_sends_bound(const struct map_merge *merge)
+{
+    return merge->bound != BOUND_NONE || merge->follows;
 }
 /* Does a written value count only if it is beyond the column's value? */
 static inline bool merge_compares(const struct map_merge *merge)
 {
     return !merge->adds && merge->bound != BOUND_NONE;
 }
-/* Does the result of a written value depend on the column's value? */
+/* Does the result of a written value depend on the row? */
 static inline bool merge_needs_old_text(const struct map_merge *merge)
 {
-    return merge_compares(merge) || merge->only_inserted;
+    return merge_compares(merge) || merge->only_inserted || merge->follows;
 }
 
 #endif

@@ -24,6 +24,26 @@ static bool constraints_are_valid(const Wbmap__Map *def)
     return true;
 }
 
+/* Set map_field.followed. Returns false if fields follow, but not exactly one is compared. */
+static bool link_following_fields(struct map_field *fields, uint32_t n)
+{
+    const struct map_field *compared = NULL;
+    uint32_t n_compared = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        if (merge_compares(fields[i].merge)) {
+            compared = &fields[i];
+            n_compared++;
+        }
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        if (fields[i].merge->follows && n_compared != 1) {
+            return false;
+        }
+        fields[i].followed = fields[i].merge->follows ? compared : NULL;
+    }
+    return true;
+}
+
 /* Fill in map->fields. Returns false if the definition is invalid: the key's columns must come first, all but
  * the last of them need a suffix, and no name may occur twice. */
 static bool map_read_fields(struct map *map, struct arena *arena)
@@ -66,7 +86,8 @@ static bool map_read_fields(struct map *map, struct arena *arena)
         }
         map->n_fields++;
     }
-    if ((map->kind->appended ? map->sum_bits != 0 : map->n_keys == 0) || !constraints_are_valid(map->def)) {
+    if ((map->kind->appended ? map->sum_bits != 0 : map->n_keys == 0) || !constraints_are_valid(map->def) ||
+        !link_following_fields(fields, map->n_fields)) {
         return false;
     }
     uint32_t n_min = map->n_keys + (map_value_field(map) != NULL ? 1 : 0);
@@ -275,6 +296,17 @@ const struct map_field *map_find_column(const struct map *map, struct bytes key,
     }
     return map->def->is_string || map_key_is_collection(map, key) ? map_value_field(map)
                                                                   : map_find_field(map, name);
+}
+
+uint64_t map_following_bits(const struct map *map, uint64_t bits)
+{
+    uint64_t following = 0;
+    for (uint32_t i = map->n_keys; map->needs_old_texts && i < map->n_fields; i++) {
+        if (map->fields[i].followed != NULL && (map->fields[i].followed->bit & bits) != 0) {
+            following |= map->fields[i].bit;
+        }
+    }
+    return following;
 }
 
 bool map_compares_value(const struct map *map)

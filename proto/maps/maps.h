@@ -29,15 +29,17 @@ enum {
     MAP_KEY_FIELDS_MAX = 8,
     MAP_WRITTEN_FIELDS_MAX = 56,
     MAP_FIELDS_MAX = 256,
-    MAP_EVENT_ID_BYTES = 42,    /* with a terminating 0 */
-    MAP_STREAM_BYTES_MAX = 980, /* leaves room in a key for "{}:" and an id */
-    MAP_INET_BYTES = 52,        /* the longest inet text, with its netmask and a terminating 0 */
-    MAP_TYPMOD_OFFSET = 4,      /* what the typmod of char, varchar and numeric adds to the declared size */
+    MAP_FOLLOWING_BYTES_MAX = 64 * 1024, /* of a text in `follows`, which is retained for each flush */
+    MAP_EVENT_ID_BYTES = 42,             /* with a terminating 0 */
+    MAP_STREAM_BYTES_MAX = 980,          /* leaves room in a key for "{}:" and an id */
+    MAP_INET_BYTES = 52,                 /* the longest inet text, with its netmask and a terminating 0 */
+    MAP_TYPMOD_OFFSET = 4, /* what the typmod of char, varchar and numeric adds to the declared size */
 };
 
 struct map_field {
     const Wbmap__Field *def;
     const struct map_merge *merge;
+    const struct map_field *followed; /* with `follows`: the one field that is compared; else NULL */
     struct bytes name;
     struct bytes suffix;  /* of a key column: the literal that follows it in the pattern */
     struct bytes initial; /* the field's value in a new hash; data is NULL if it has none */
@@ -103,6 +105,8 @@ static inline bool map_allows(const struct map *map, enum map_use use)
 {
     return map != NULL && (map->kind->uses & use) != 0;
 }
+/* The bits of the fields that follow one of the fields @bits. */
+uint64_t map_following_bits(const struct map *map, uint64_t bits);
 /* Can a flush of @map go wrong if it is repeated? */
 static inline bool map_has_additions(const struct map *map)
 {

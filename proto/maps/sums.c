@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/decimal.h"
 #include "proto/base/varint.h"
@@ -14,6 +15,7 @@
 
 /* In the first byte of an encoded amount. */
 enum {
+    TAG_FOLLOWS = 0,
     TAG_FINER = 1,
     TAG_INEXACT = 2,
     TAG_BOUND = 2,
@@ -51,10 +53,28 @@ static int column_decimals(const Wbmap__Field *def, int most)
     return column_has_scale(def) && map_numeric_scale(def) < most ? map_numeric_scale(def) : most;
 }
 
+/* A timestamp(3) rounds to milliseconds, half away from the year 2000. Times that it makes equal must tie. */
+static bool column_parse_time(const Wbmap__Field *def, struct bytes text, struct amount *out)
+{
+    const int64_t year_2000 = 946684800, last_second = 253402300799;
+    if (!amount_parse_time(text, def->type_oid, out)) {
+        return false;
+    }
+    if (def->has_typmod && def->typmod < 6 && out->whole < last_second) {
+        uint64_t unit = AMOUNT_ONE;
+        for (uint32_t i = 0; i < def->typmod; i++) {
+            unit /= 10;
+        }
+        *out = amount_plus(*out, (struct amount){.fraction = unit / 2 - (out->whole < year_2000 ? 1 : 0)});
+        out->fraction -= out->fraction % unit;
+    }
+    return true;
+}
+
 static bool column_parse(const Wbmap__Field *def, struct bytes text, int digits, struct amount *out)
 {
     if (column_is_time(def)) {
-        return amount_parse_time(text, def->type_oid, out);
+        return column_parse_time(def, text, out);
     }
     if (column_is_float(def)) {
         return amount_parse_float(text, digits, out);
@@ -134,15 +154,29 @@ bool sum_parse(const struct map_field *field, struct bytes text, bool wide, stru
         text, SUM_INCREMENT_DIGITS, column_decimals(def, AMOUNT_FRACTION_DECIMALS), &out->added);
 }
 
+struct sum sum_following(const struct map_field *field, struct bytes text, const struct sum *lead)
+{
+    struct sum sum = *lead;
+    sum.followed = (uint8_t)__builtin_ctzll(field->followed->bit);
+    sum.text = text;
+    return sum;
+}
+
 bool sum_bound_fits(const struct map_field *field, const struct sum *sum)
 {
+    if (sum->followed != 0) {
+        field = field->followed;
+    }
+    if (field == NULL) {
+        return false;
+    }
     bool type_fits = field->def->type_oid == 0 || sum->is_time == column_is_time(field->def);
     return sum->bound_kind == BOUND_NONE || (sum->bound_kind == field->merge->bound && type_fits);
 }
 
 struct bytes sum_print_bound(const struct map_field *field, const struct sum *sum, char room[SUM_TEXT_BYTES])
 {
-    const Wbmap__Field *def = field->def;
+    const Wbmap__Field *def = field->followed != NULL ? field->followed->def : field->def;
     if (sum->is_time) {
         return amount_print_time(
             sum->bound, column_is_time(def) ? def->type_oid : MAP_TYPE_TIMESTAMPTZ, room);
@@ -157,6 +191,9 @@ static bool sum_only_bounds(const struct map_field *field, const struct sum *sum
 
 struct bytes sum_print(const struct map_field *field, const struct sum *sum, char room[SUM_TEXT_BYTES])
 {
+    if (sum->followed != 0) {
+        return sum->text;
+    }
     return sum_only_bounds(field, sum) ? sum_print_bound(field, sum, room)
                                        : amount_print(sum->added, 0, room);
 }
@@ -165,6 +202,12 @@ struct bytes sum_print(const struct map_field *field, const struct sum *sum, cha
 static bool bound_applies(enum bound_kind kind, int order)
 {
     return kind == BOUND_AT_LEAST ? order < 0 : order > 0;
+}
+
+bool sum_wins(const struct map_field *field, const struct sum *sum, struct bytes followed_text)
+{
+    return followed_text.data == NULL ||
+           !bound_applies(sum->bound_kind, -column_compare(field->followed->def, followed_text, sum->bound));
 }
 
 struct bytes sum_apply(
@@ -187,7 +230,12 @@ struct bytes sum_apply(
 void sums_add(struct sums *sums, uint64_t bit, const struct sum *sum)
 {
     struct sum *joined = &sums->of[__builtin_ctzll(bit)];
-    if ((sums->counters & bit) == 0) {
+    const struct sum *lead = sum->followed != 0 ? sums_find(sums, UINT64_C(1) << sum->followed) : NULL;
+    if (lead != NULL && lead->bound_kind == sum->bound_kind &&
+        bound_applies(sum->bound_kind, amount_compare(sum->bound, lead->bound))) {
+        return; /* an earlier write beats this text, whatever the row has */
+    }
+    if ((sums->counters & bit) == 0 || sum->followed != 0 || joined->followed != 0) {
         sums->counters |= bit;
         *joined = *sum;
         return;
@@ -233,6 +281,25 @@ static bool read_amount(struct bytes *rest, struct amount *out)
     return out->fraction < AMOUNT_ONE && out->finer < AMOUNT_ONE && !isnan(out->inexact);
 }
 
+static bool read_following(struct bytes *rest, struct sum *out)
+{
+    uint64_t len;
+    if (rest->len < 2 || rest->data[0] != TAG_FOLLOWS) {
+        return true;
+    }
+    out->followed = rest->data[1];
+    *rest = bytes_of(rest->data + 2, rest->len - 2);
+    if (out->followed == 0 || out->followed >= SUMS_BITS || !varint_read_strict(rest, &len) ||
+        len > rest->len + 1) {
+        return false;
+    }
+    if (len > 0) {
+        out->text = bytes_of(rest->data, len - 1);
+        *rest = bytes_of(rest->data + out->text.len, rest->len - out->text.len);
+    }
+    return true;
+}
+
 static bool read_sum(struct bytes *rest, struct sum *out)
 {
     *out = (struct sum){0};
@@ -245,29 +312,57 @@ static bool read_sum(struct bytes *rest, struct sum *out)
     }
     out->is_time = kind > BOUND_AT_MOST;
     out->bound_kind = (enum bound_kind)(out->is_time ? kind - TAG_TIME : kind);
-    return read_amount(rest, &out->bound);
+    return read_amount(rest, &out->bound) && read_following(rest, out);
 }
 
 bool sums_add_encoded(struct sums *sums, struct bytes encoded)
 {
-    for (uint64_t previous = CHANGED_FIRST_FIELD - 1; encoded.len > 0;) {
-        uint64_t bit = UINT64_C(1) << encoded.data[0] % SUMS_BITS;
+    uint64_t seen = CHANGED_FIRST_FIELD - 1;
+    for (int previous = 0; encoded.len > 0;) {
+        int position = encoded.data[0] % SUMS_BITS;
+        uint64_t bit = UINT64_C(1) << position;
         struct sum sum;
-        if (bit <= previous || !read_sum(&encoded, &sum)) {
+        if ((seen & bit) != 0 || !read_sum(&encoded, &sum)) {
+            return false;
+        }
+        int rank = sum.followed != 0 ? position : SUMS_BITS + position;
+        if (rank < previous) {
             return false;
         }
         sums_add(sums, bit, &sum);
-        previous = bit;
+        seen |= bit;
+        previous = rank;
     }
     return true;
 }
 
-void sums_add_earlier(struct sums *sums, struct bytes encoded)
+static uint64_t sums_following_bits(const struct sums *sums)
 {
-    uint8_t room[SUMS_BYTES_MAX];
-    struct bytes later = sums_encode(sums, room);
+    uint64_t bits = 0;
+    for (uint64_t rest = sums->counters; rest != 0; rest &= rest - 1) {
+        if (sums->of[__builtin_ctzll(rest)].followed != 0) {
+            bits |= rest & -rest;
+        }
+    }
+    return bits;
+}
+
+static void sums_add_all(struct sums *sums, const struct sums *later)
+{
+    uint64_t following = sums_following_bits(later);
+    for (uint64_t rest = following; rest != 0; rest &= rest - 1) {
+        sums_add(sums, rest & -rest, &later->of[__builtin_ctzll(rest)]);
+    }
+    for (uint64_t rest = later->counters & ~following; rest != 0; rest &= rest - 1) {
+        sums_add(sums, rest & -rest, &later->of[__builtin_ctzll(rest)]);
+    }
+}
+
+void sums_add_earlier(struct sums *sums, struct sums *earlier)
+{
+    sums_add_all(earlier, sums);
     sums->counters = 0;
-    CHECK(sums_add_encoded(sums, encoded) && sums_add_encoded(sums, later));
+    sums_add_all(sums, earlier);
 }
 
 static uint8_t *write_amount(uint8_t *at, int tag, const struct amount *a)
@@ -300,18 +395,45 @@ static uint8_t *write_amount(uint8_t *at, int tag, const struct amount *a)
     return at;
 }
 
-struct bytes sums_encode(const struct sums *sums, uint8_t room[SUMS_BYTES_MAX])
+static uint8_t *write_sum(uint8_t *at, int position, const struct sum *sum)
 {
-    uint8_t *at = room;
-    for (uint64_t rest = sums->counters; rest != 0; rest &= rest - 1) {
-        const struct sum *sum = &sums->of[__builtin_ctzll(rest)];
-        at = write_amount(at, __builtin_ctzll(rest), &sum->added);
-        if (sum->bound_kind != BOUND_NONE) {
-            at = write_amount(
-                at, TAG_BOUND + (int)sum->bound_kind + (sum->is_time ? TAG_TIME : 0), &sum->bound);
-        }
+    at = write_amount(at, position, &sum->added);
+    if (sum->bound_kind != BOUND_NONE) {
+        at = write_amount(at, TAG_BOUND + (int)sum->bound_kind + (sum->is_time ? TAG_TIME : 0), &sum->bound);
     }
-    return bytes_of(room, (size_t)(at - room));
+    if (sum->followed != 0) {
+        *at++ = TAG_FOLLOWS;
+        *at++ = sum->followed;
+        at = varint_write(at, sum->text.data != NULL ? sum->text.len + 1 : 0);
+    }
+    if (sum->text.data != NULL) {
+        memcpy(at, sum->text.data, sum->text.len);
+    }
+    return at + sum->text.len;
+}
+
+struct bytes sums_encode(const struct sums *sums, struct sums_room *room)
+{
+    uint64_t following = sums_following_bits(sums);
+    size_t most =
+        following == 0 ? 0 : (size_t)__builtin_popcountll(sums->counters) * (SUMS_BYTES_MAX / SUMS_BITS);
+    for (uint64_t rest = following; rest != 0; rest &= rest - 1) {
+        most += sums->of[__builtin_ctzll(rest)].text.len;
+    }
+    room->allocated = most > sizeof room->fixed ? xmalloc(most) : NULL;
+    uint8_t *begin = room->allocated != NULL ? room->allocated : room->fixed, *at = begin;
+    for (uint64_t rest = following; rest != 0; rest &= rest - 1) {
+        at = write_sum(at, __builtin_ctzll(rest), &sums->of[__builtin_ctzll(rest)]);
+    }
+    for (uint64_t rest = sums->counters & ~following; rest != 0; rest &= rest - 1) {
+        at = write_sum(at, __builtin_ctzll(rest), &sums->of[__builtin_ctzll(rest)]);
+    }
+    return bytes_of(begin, (size_t)(at - begin));
+}
+
+void sums_room_deinit(struct sums_room *room)
+{
+    free(room->allocated);
 }
 
 /* The memory of joined sums is a power of two, so that it seldom has to be replaced. */
@@ -326,7 +448,8 @@ static size_t sums_capacity(size_t len)
 
 void sums_join(struct bytes *sums, struct bytes more, struct arena *arena)
 {
-    uint8_t room[SUMS_BYTES_MAX];
+    struct sums_room room;
+    room.allocated = NULL;
     if (more.len == 0) {
         return;
     }
@@ -334,13 +457,14 @@ void sums_join(struct bytes *sums, struct bytes more, struct arena *arena)
         struct sums total;
         total.counters = 0;
         CHECK(sums_add_encoded(&total, *sums) && sums_add_encoded(&total, more));
-        more = sums_encode(&total, room);
+        more = sums_encode(&total, &room);
     }
     void *memory = (void *)(uintptr_t)sums->data;
     if (sums->len == 0 || more.len > sums_capacity(sums->len)) {
         memory = arena_alloc(arena, sums_capacity(more.len));
     }
     *sums = bytes_of(memcpy(memory, more.data, more.len), more.len);
+    sums_room_deinit(&room);
 }
 
 void sums_to_fields(const struct sums *sums, const struct map *map, enum bound_kind part, struct buf *out)
@@ -352,7 +476,15 @@ void sums_to_fields(const struct sums *sums, const struct map *map, enum bound_k
         const struct map_field *field = &map->fields[i];
         const struct sum *sum = sums_find(sums, field->bit);
         char room[SUM_TEXT_BYTES];
-        if (sum != NULL && part == BOUND_NONE && !sum_only_bounds(field, sum)) {
+        if (sum != NULL && sum->followed != 0) {
+            if (part == BOUND_NONE && sum->text.data != NULL) {
+                struct buf name = {0};
+                buf_printf(&name, "=%s", field->def->name);
+                fields_add(out, buf_bytes(&name), sum->text);
+                buf_deinit(&name);
+                count++;
+            }
+        } else if (sum != NULL && part == BOUND_NONE && !sum_only_bounds(field, sum)) {
             fields_add(out, field->name, amount_print(sum->added, 0, room));
             count++;
         } else if (sum != NULL && part != BOUND_NONE && sum->bound_kind == part) {

@@ -16,25 +16,28 @@ static bool amounts_are_equal(struct amount a, struct amount b)
 static bool sums_are_equal(const struct sum *a, const struct sum *b)
 {
     return amounts_are_equal(a->added, b->added) && amounts_are_equal(a->bound, b->bound) &&
-           a->bound_kind == b->bound_kind && a->is_time == b->is_time;
+           a->bound_kind == b->bound_kind && a->is_time == b->is_time && a->followed == b->followed &&
+           bytes_equal(a->text, b->text) && (a->text.data == NULL) == (b->text.data == NULL);
 }
 
 static void check_encoding(struct bytes input, const struct map_field *field)
 {
     struct sums sums = {0}, again = {0};
-    uint8_t room[SUMS_BYTES_MAX];
+    struct sums_room room;
     char text[SUM_TEXT_BYTES];
     if (!sums_add_encoded(&sums, input)) {
         return;
     }
-    CHECK(sums_add_encoded(&again, sums_encode(&sums, room)) && again.counters == sums.counters);
+    CHECK(sums_add_encoded(&again, sums_encode(&sums, &room)) && again.counters == sums.counters);
     for (uint64_t rest = sums.counters; rest != 0; rest &= rest - 1) {
         int position = __builtin_ctzll(rest);
         CHECK(sums_are_equal(&sums.of[position], &again.of[position]));
-        CHECK(sum_print(field, &sums.of[position], text).len < SUM_TEXT_BYTES);
+        CHECK(sums.of[position].followed != 0 ||
+              sum_print(field, &sums.of[position], text).len < SUM_TEXT_BYTES);
         CHECK(sum_apply(field, bytes_from_text("1"), &sums.of[position], text).len < SUM_TEXT_BYTES);
     }
     CHECK(sums_add_encoded(&again, input));
+    sums_room_deinit(&room);
 }
 
 static void check_text(struct bytes text, const struct map_field *field)

@@ -147,30 +147,52 @@ TEST(a_sum_is_added_to_a_text_as_its_column_would)
 TEST(the_encoding_is_that_of_the_header)
 {
     struct sums sums = {0};
-    uint8_t room[SUMS_BYTES_MAX];
-    assert_int_equal(sums_encode(&sums, room).len, 0);
+    struct sums_room room;
+    assert_int_equal(sums_encode(&sums, &room).len, 0);
     sums_add(&sums, 1 << 9, sum_of("-0.999999999999999997"));
     sums_add(&sums, 1 << 7, sum_of("5"));
     sums_add(&sums, 1 << 10, sum_of("9223372036854775809"));
     static const uint8_t expected[] = {7, 10, 9 + 128, 1, 3, 10 + 64, 2, 1};
-    struct bytes encoded = sums_encode(&sums, room);
+    struct bytes encoded = sums_encode(&sums, &room);
     assert_true(bytes_equal(encoded, bytes_of(expected, sizeof expected)));
     for (size_t len = 0; len <= encoded.len; len++) {
         sums.counters = 0;
-        assert_int_equal(
-            sums_add_encoded(&sums, bytes_of(room, len)), len == 0 || len == 2 || len == 5 || len == 8);
+        assert_int_equal(sums_add_encoded(&sums, bytes_of(encoded.data, len)),
+            len == 0 || len == 2 || len == 5 || len == 8);
     }
 }
 
 TEST(a_bound_and_further_decimals_follow_their_amount)
 {
     struct sums sums = {0};
-    uint8_t room[SUMS_BYTES_MAX];
+    struct sums_room room;
     sums_add(&sums, 1 << 7, sum_of("3e-36"));
     sums_add(&sums, 1 << 8, sum_for(column_of(MAP_TYPE_INT4, NO_SCALE, NONNEGATIVE), "-1"));
     sums_add(&sums, 1 << 9, sum_for(column_of(MAP_TYPE_TIMESTAMP, NO_SCALE, LOWEST), "1970-01-01 00:00:05"));
     static const uint8_t expected[] = {7, 0, 1, 3, 8, 1, 3, 0, 9, 0, 6, 10};
-    assert_true(bytes_equal(sums_encode(&sums, room), bytes_of(expected, sizeof expected)));
+    assert_true(bytes_equal(sums_encode(&sums, &room), bytes_of(expected, sizeof expected)));
+}
+
+TEST(following_texts_are_encoded_first_and_keep_their_own_bound)
+{
+    struct sum lead = {.bound.whole = 5, .bound_kind = BOUND_AT_LEAST}, null = lead, text = lead;
+    null.followed = text.followed = 7;
+    text.text = bytes_from_text("ab");
+    lead.bound.whole = 6;
+    struct sums sums = {0}, again = {0};
+    struct sums_room room;
+    sums_add(&sums, 1 << 8, &text);
+    sums_add(&sums, 1 << 9, &null);
+    sums_add(&sums, 1 << 7, &lead);
+    sums_add(&sums, 1 << 10, &text); /* it loses against the write before */
+    static const uint8_t expected[] = {8, 0, 3, 10, 0, 7, 3, 'a', 'b', 9, 0, 3, 10, 0, 7, 0, 7, 0, 3, 12};
+    const struct bytes encoded = bytes_of(expected, sizeof expected);
+    assert_true(bytes_equal(sums_encode(&sums, &room), encoded));
+    assert_true(sums_add_encoded(&again, encoded));
+    assert_true(bytes_equal(sums_encode(&again, &room), encoded));
+    for (size_t len = 5; len < 9; len++) {
+        assert_false(sums_add_encoded(&again, bytes_of(expected, len)));
+    }
 }
 
 TEST(malformed_sums_are_refused)
@@ -189,7 +211,7 @@ TEST(malformed_sums_are_refused)
 TEST(the_largest_sums_fit_their_rooms)
 {
     struct sums sums = {0};
-    uint8_t room[SUMS_BYTES_MAX];
+    struct sums_room room;
     char text[SUM_TEXT_BYTES];
     struct amount lowest = {.whole = (__int128)((unsigned __int128)1 << 127),
         .fraction = AMOUNT_ONE - 1,
@@ -198,9 +220,10 @@ TEST(the_largest_sums_fit_their_rooms)
         "-170141183460469231731687303715884105727.000000000000000000000000000000000001");
     lowest.inexact = -1;
     for (int i = 0; i < SUMS_BITS; i++) {
-        sums_add(&sums, UINT64_C(1) << i, &(struct sum){lowest, lowest, BOUND_AT_MOST, true});
+        sums_add(&sums, UINT64_C(1) << i,
+            &(struct sum){.added = lowest, .bound = lowest, .bound_kind = BOUND_AT_MOST, .is_time = true});
     }
-    assert_in_range(sums_encode(&sums, room).len, 1, SUMS_BYTES_MAX);
+    assert_in_range(sums_encode(&sums, &room).len, 1, SUMS_BYTES_MAX);
 }
 
 TEST(sums_become_a_hash_with_the_names_of_their_fields)
@@ -291,11 +314,11 @@ TEST(joined_sums_equal_a_written_addition)
             uint64_t bit = CHANGED_FIRST_FIELD << counter * 27;
             struct digits increment = random_increment(&x);
             char text[SUM_TEXT_BYTES], expected[SUM_TEXT_BYTES];
-            uint8_t room[SUMS_BYTES_MAX];
+            struct sums_room room;
             struct sums sums = {0};
             digits_print(&increment, text);
             sums_add(&sums, bit, sum_of(text));
-            sums_join(&joined, sums_encode(&sums, room), &arena);
+            sums_join(&joined, sums_encode(&sums, &room), &arena);
             digits_add(&totals[counter], &increment, 1);
             digits_print(&totals[counter], expected);
             sums.counters = 0;
@@ -325,8 +348,7 @@ TEST(joined_sums_do_what_their_writes_do_one_by_one)
             snprintf(text, sizeof text, "%d", n);
             sums_add(i < split ? &earlier : &later, CHANGED_FIRST_FIELD, sum_for(field, text));
         }
-        uint8_t encoded[SUMS_BYTES_MAX];
-        sums_add_earlier(&later, sums_encode(&earlier, encoded));
+        sums_add_earlier(&later, &earlier);
         snprintf(text, sizeof text, "%d", first);
         struct bytes result =
             sum_apply(field, bytes_from_text(text), sums_find(&later, CHANGED_FIRST_FIELD), room);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cluster-tests/harness/group_sums.h"
+#include "cluster-tests/harness/program.h"
 
 static int dropped_setup(void **state)
 {
@@ -69,6 +70,28 @@ DROPPED_TEST(without_the_watch_the_batch_makes_the_same_record)
     sql(a, TEXT("%s; SELECT name, steps, best FROM job WHERE id = 1", a->answer), "NULL|5|9");
     recorded(a, "");
     sql(a, "SELECT records FROM wb.dropped_counts", "1");
+}
+
+DROPPED_TEST(a_recorded_text_still_follows_its_value)
+{
+    struct app *a = *state;
+    app_change(a,
+        JOBS "SELECT wb.map('job:<id>', 'job', highest => '{best}', follows => '{name}', watch => false);"
+             "ALTER TABLE job ADD CONSTRAINT short CHECK (length(name) < 4)");
+    cache(a, "HGET job:1 name", "a");
+    sql(a, "DELETE FROM job WHERE id = 1", "");
+    cache(a, "HSET job:1 best 9 name one", "1");
+    cache(a, "WB.ADD job:2 best 9 name long", "OK");
+    quarantined(a, "job:2", "23514*");
+    assert_int_equal(
+        program_wbclient(a->cluster, WORDS("quarantine", "drop", "job:2", "--field", "best", "--yes"),
+            a->answer, sizeof a->answer),
+        0);
+    recorded(a, "job:1 deleted {id: 1} +{best: 9, name: one, >name: 9}; "
+                "job:2 operator {id: 2} +{best: 9, name: long, >name: 9};");
+    sql(a, "ALTER TABLE job DROP CONSTRAINT short; INSERT INTO job VALUES (1, 'better', 0, 10)", "");
+    sql(a, "SELECT string_agg(wb.dropped_sql(d), ';') FROM wb.dropped AS d", "*");
+    sql(a, TEXT("%s; SELECT name, best FROM job WHERE id <= 2 ORDER BY id", a->answer), "better|10 long|9");
 }
 
 DROPPED_TEST(an_addition_waits_for_a_row_that_is_not_committed)

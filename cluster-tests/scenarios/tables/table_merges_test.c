@@ -307,6 +307,100 @@ APP_TEST(a_member_that_equals_its_copy_still_raises_the_row)
     sql(a, "TABLE b", "ann|70");
 }
 
+#define MAP_DEVICES(more) "SELECT wb.map('d:<id>', 'd', highest => '{at}', " more ", replaces => true)"
+
+static void map_devices(struct app *a)
+{
+    app_change(a,
+        "CREATE TABLE d (id int PRIMARY KEY, at int, value int CHECK (value <> 13), "
+        "unit text NOT NULL DEFAULT 'C', raw bytea); "
+        "INSERT INTO d SELECT generate_series(1, 3), 10, 1; " MAP_DEVICES("follows => '{value, unit, raw}'"));
+}
+
+APP_TEST(following_columns_are_written_if_their_command_wins_or_ties)
+{
+    struct app *a = *state;
+    map_devices(a);
+    app_pause_flush(a, true);
+    cache(a, "WB.ADD d:1 at 9 value 2 unit lost", "OK");
+    cache(a, "WB.ADD d:1 at 12 value 3", "OK");
+    cache(a, "WB.ADD d:1 at 11 value 4 raw lost", "OK");
+    cache(a, "WB.ADD d:2 at 10 value 2 unit F raw x", "OK");
+    cache(a, "WB.ADD d:2 at 12 value 3", "OK");
+    cache(a, "WB.ADD d:2 value 4 at 12", "OK");
+    cache(a, "HMGET d:2 at value unit", "12 4 F");
+    cache(a, "HSET d:3 at 9 value 2", "0");
+    cache(a, "HMGET d:3 at value", "10 1");
+    cache(a, "WB.ADD d:4 at 5 value 2", "OK");
+    cache(a, "WB.ADD d:4 at 4 value 3 unit lost", "OK");
+    cache(a, "HSET d:3 value 5", "ERR *follows \"at\": write both in one command");
+    cache(a, "WB.ADD d:5 value 5", "ERR *write both in one command");
+    cache(a, "HINCRBY d:3 value 1", "ERR *is in follows, and cannot be incremented");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "SELECT at, value, unit, encode(raw, 'escape') FROM d ORDER BY id",
+        "12|3|C|NULL 12|4|F|x 10|1|C|NULL 5|2|C|NULL");
+    verified(a, "d:1", "");
+
+    /* The row decides, and not the copy. */
+    sql(a, "UPDATE d SET at = CASE id WHEN 1 THEN 0 ELSE 99 END, value = 0 WHERE id <= 2", "");
+    cache(a, "HSET d:1 at 5 value 7", "0");
+    cache(a, "HSET d:2 at 50 value 7", "0");
+    transaction(
+        a, "d:3", COMMANDS("HDEL d:3 at", "WB.ADD d:3 at 2 value 8", "WB.ADD d:3 at 1 value 9"), "1 OK OK");
+    cache(a, "HDEL d:4 value", "1");
+    all_flushed(a);
+    sql(a, "SELECT at, value FROM d ORDER BY id", "5|7 99|0 2|8 5|NULL");
+}
+
+APP_TEST(the_best_run_of_a_member_keeps_its_data)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE b (name text PRIMARY KEY, best numeric(5,1) NOT NULL, run jsonb, tries int); "
+                  "SELECT wb.map('laps', 'b', members => 'name', score => 'best', lowest => '{best}', "
+                  "follows => '{run}', adds => '{tries}')");
+    cache(a, "WB.ADD {laps}:ann best 60 run 1 tries 1", "OK");
+    all_flushed(a);
+    cache(a, "WB.ADD {laps}:ann best 60.04 run 2 tries 1", "OK");
+    cache(a, "WB.ADD {laps}:ann best 61 run 3 tries 1", "OK");
+    cache(a, "ZSCORE laps ann", "60");
+    cache(a, "HGET {laps}:ann run", "2");
+    all_flushed(a);
+    sql(a, "TABLE b", "ann|60.0|2|3");
+}
+
+APP_TEST(times_tie_as_their_column_rounds_them_and_long_texts_follow)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE d (id int PRIMARY KEY, at timestamp(0), value text); " MAP_DEVICES(
+                      "follows => '{value}'"));
+    cache(a, "WB.ADD d:1 at 2027-01-05T10:00:01.4 value a", "OK");
+    all_flushed(a);
+    const char *script = "redis.call('WB.ADD',KEYS[1],'at',ARGV[1],'value',string.rep('x',ARGV[2]))";
+    cache(a, TEXT("EVAL %s 1 d:1 2027-01-05T10:00:00.6 65537", script), "*at most 65536 bytes*");
+    cache(a, TEXT("EVAL %s 1 d:1 2027-01-05T10:00:00.6 65536", script), "nil");
+    all_flushed(a);
+    sql(a, "SELECT at, length(value) FROM d", "2027-01-05 10:00:01|65536");
+}
+
+APP_TEST(waiting_texts_go_on_following_under_a_new_mapping)
+{
+    struct app *a = *state;
+    map_devices(a);
+    cache(a, "WB.ADD d:1 at 11 value 13 unit F", "OK");
+    cache(a, "WB.ADD d:2 at 11 value 13 unit F", "OK");
+    quarantined(a, "d:1", "23514*");
+    quarantined(a, "d:2", "23514*");
+    cache(a, "WB.ADD d:1 at 12", "OK");
+    app_change(a, MAP_DEVICES("fields => '{raw, name=unit}', follows => '{unit, value}'"));
+    cache(a, "WB.ADD d:1 at 11 name lost", "OK");
+    app_change(a, "ALTER TABLE d DROP CONSTRAINT d_value_check; UPDATE d SET at = 20 WHERE id = 2");
+    all_flushed(a);
+    sql(a, "SELECT at, value, unit FROM d WHERE id <= 2 ORDER BY id", "12|13|F 20|1|C");
+    sql(a, MAP_DEVICES("follows => '{unit}', lowest => '{value}'"),
+        "ERROR *exactly one column in highest or lowest*");
+}
+
 int main(int argc, char **argv)
 {
     static struct app a = {.unwatched = true, .plain_role = true};

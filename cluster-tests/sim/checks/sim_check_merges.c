@@ -33,13 +33,17 @@ static int64_t model_merge(unsigned column, int64_t old, int64_t value, bool set
     }
 }
 
-static void model_write(const struct counter_command *command, bool inserts, struct merged_row *row)
+static void model_write(
+    const struct counter_command *command, bool follows, bool inserts, struct merged_row *row)
 {
+    bool wins = command->values[MERGED_LAST] >= row->columns[MERGED_LAST]; /* NULL is the lowest number */
     for (unsigned i = 0; i < MERGED_COLUMNS; i++) {
         if (command->values[i] == MERGED_NULL) {
             continue;
         }
-        if (command->act != COUNTER_UNSET) {
+        if (i == MERGED_LOW && follows) {
+            row->columns[i] = wins ? command->values[i] : row->columns[i];
+        } else if (command->act != COUNTER_UNSET) {
             row->columns[i] =
                 model_merge(i, row->columns[i], command->values[i], command->act == COUNTER_SET, inserts);
         } else if (i != MERGED_ORIGIN) {
@@ -61,11 +65,11 @@ void sim_merges_execute(
     } else if (command->act == COUNTER_EXPIRE) {
         row->expires_ms = command->stamp_ms + (uint64_t)command->amount;
     } else if (merged_row_is_live(row)) {
-        model_write(command, false, row);
+        model_write(command, mapping.follows, false, row);
     } else if (mapping.creates && command->act != COUNTER_UNSET &&
                (!old.hidden || command->act == COUNTER_SET)) {
         *row = merged_row_of_defaults();
-        model_write(command, true, row);
+        model_write(command, mapping.follows, true, row);
         if (old.hidden) {
             row->columns[MERGED_ORIGIN] = old.columns[MERGED_ORIGIN];
         }

@@ -159,6 +159,10 @@ struct maps *fake_merges_maps(const struct fake_catalog *catalog)
     def.has_writes = def.writes = def.has_deletes = def.deletes = true;
     def.has_creates = def.has_level = def.has_discards_orphans = true;
     def.level = LEVEL_MERGES;
+    if (catalog->merged.follows) {
+        def.level = LEVEL_FOLLOWS;
+        fields[MERGED_LOW].merge = WBMAP__FIELD__MERGE__FOLLOWS;
+    }
     def.creates = catalog->merged.creates;
     def.discards_orphans = catalog->merged.discards;
     def.sql_expires = catalog->merged.expires ? expires : NULL;
@@ -196,6 +200,10 @@ struct merged_write merged_write_of(const struct flush_table_row *row)
         bool bounded = sum != NULL && sum->bound_kind != BOUND_NONE;
         w.added[i] = sum != NULL && definitions[i].adds ? merged_of_amount(i, sum->added) : MERGED_NULL;
         w.bounds[i] = bounded ? merged_of_amount(i, sum->bound) : MERGED_NULL;
+        if (sum != NULL && sum->followed != 0) {
+            w.follows = true;
+            w.following = merged_parse(i, sum->text);
+        }
     }
     return w;
 }
@@ -214,6 +222,9 @@ static bool write_names(const struct merged_write *w, unsigned column)
 static int64_t write_summed(const struct merged_write *w, unsigned column, int64_t old)
 {
     int64_t bound = w->bounds[column];
+    if (column == MERGED_LOW && w->follows) {
+        return w->following;
+    }
     if (definitions[column].adds) {
         old = (old != MERGED_NULL ? old : 0) + w->added[column];
     }
@@ -252,7 +263,8 @@ static bool write_spares_hidden_row(const struct merged_write *w)
 /* As put_assignments. */
 static void write_update(const struct merged_write *w, struct merged_row *row)
 {
-    for (unsigned i = 0; i < MERGED_ORIGIN; i++) {
+    bool loses = w->follows && row->columns[MERGED_LAST] > w->bounds[MERGED_LOW];
+    for (unsigned i = 0; i < (loses ? MERGED_LOW : MERGED_ORIGIN); i++) {
         if (write_has_sum(w, i)) {
             row->columns[i] = write_summed(w, i, row->columns[i]);
         } else if (write_names(w, i)) {

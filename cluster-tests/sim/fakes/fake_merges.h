@@ -13,7 +13,7 @@ enum merged_column {
     MERGED_COST,   /* adds; numeric(18,2), here in thousandths */
     MERGED_STOCK,  /* nonnegative; DEFAULT 5 */
     MERGED_LAST,   /* highest; a timestamp, here in seconds of the first day of 1970 */
-    MERGED_LOW,    /* lowest; DEFAULT 9999, above all that is written */
+    MERGED_LOW,    /* lowest; DEFAULT 9999, above all that is written. Or it follows MERGED_LAST */
     MERGED_ORIGIN, /* once */
     MERGED_COLUMNS
 };
@@ -28,6 +28,8 @@ struct merged_row {
 /* A flush_table_row that borrows nothing. */
 struct merged_write {
     struct merged_row sent; /* the copy */
+    bool follows;           /* MERGED_LOW has a following sum, whose bound is a time */
+    int64_t following;      /* the text of that sum */
     uint64_t changed_columns, expired_by_ms;
     int64_t added[MERGED_COLUMNS], bounds[MERGED_COLUMNS]; /* of the sums; MERGED_NULL: there is none */
 };

@@ -31,7 +31,8 @@ struct fake_user {
 /* The options of the mapping of fake_merges.h. */
 struct merged_mapping {
     bool creates, expires, discards;
-    bool hides; /* deletes are soft */
+    bool hides;   /* deletes are soft */
+    bool follows; /* MERGED_LOW is in follows, and not in lowest */
 };
 
 struct fake_catalog {

@@ -41,6 +41,10 @@ static struct counter_command draw_merged_columns(
         bool named = i == one || (i >= first && sim_chance(clock, permille));
         command.values[i] = named ? draw_merged_value(c, i, act == COUNTER_SET) : MERGED_NULL;
     }
+    if (mapping_of(c).follows &&
+        (command.values[MERGED_LAST] != MERGED_NULL || command.values[MERGED_LOW] != MERGED_NULL)) {
+        command.values[MERGED_LAST] = draw_merged_value(c, MERGED_LAST, false) / 400 * 400; /* many tie */
+    }
     return command;
 }
 
@@ -176,7 +180,8 @@ void sim_merges_start(struct sim_counters *c)
     struct sim_clock *clock = &sim->clock;
     struct merged_mapping *mapping = &sim->db.content.table.catalog.merged;
     sim->db.content.table.catalog.has_merges = true;
-    sim->group_config.genesis_level = LEVEL_MERGES;
+    mapping->follows = sim->config->follows;
+    sim->group_config.genesis_level = mapping->follows ? LEVEL_FOLLOWS : LEVEL_MERGES;
     mapping->creates = sim_chance(clock, 650);
     mapping->expires = sim_chance(clock, 350);
     mapping->hides = !mapping->expires && sim_chance(clock, 450);

@@ -19,7 +19,7 @@ CREATE INDEX dropped_in_doubt ON wb.dropped (mapping) WHERE reason = 'in doubt';
 COMMENT ON COLUMN wb.dropped.mapping IS 'The pattern; NULL for a key of table entry.';
 COMMENT ON COLUMN wb.dropped.deleted IS 'The write is a delete. Fields beside the key were set after it.';
 COMMENT ON COLUMN wb.dropped.fields IS 'The columns of the key, and the fields that the write sets.';
-COMMENT ON COLUMN wb.dropped.sums IS 'What the write adds to counters, or offers to highest and lowest.';
+COMMENT ON COLUMN wb.dropped.sums IS 'What the write adds to counters, or offers to other merged columns.';
 
 -- No key: batches that run at the same time count in different rows, so that none waits for another.
 CREATE TABLE wb.dropped_tally (mapping text, reason text NOT NULL, records bigint NOT NULL);

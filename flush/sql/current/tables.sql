@@ -158,7 +158,7 @@ COMMENT ON COLUMN wb.mapping.row_security IS
     'Whether row-level security applied to the nodes when map() was called.';
 COMMENT ON COLUMN wb.mapping.time_zone IS 'In which the nodes write the table. NULL: UTC, by default.';
 COMMENT ON COLUMN wb.mapping.watch IS 'Whether map() was to create triggers on the table.';
-COMMENT ON COLUMN wb.mapping.merges IS 'By the name of a column: highest, lowest, once or nonnegative.';
+COMMENT ON COLUMN wb.mapping.merges IS 'By the name of a column: its argument of map(), such as highest.';
 COMMENT ON COLUMN wb.mapping.from_zero IS 'The counters whose DEFAULT new rows ignore. NULL: not chosen.';
 COMMENT ON COLUMN wb.mapping.discards IS 'The refused rows that are given up. NULL: not chosen.';
 

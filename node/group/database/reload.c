@@ -60,9 +60,8 @@ static void find_unflushed(const struct group_context *g, const struct state_row
          * flight may have committed. */
         const struct state_batch *batch = state_entry_batch(row->entry);
         struct sums due;
-        uint8_t room[SUMS_BYTES_MAX];
         state_row_due_sums(row, batch != NULL && batch->id <= last_batch, &due);
-        sums_add_earlier(&out->sums, sums_encode(&due, room));
+        sums_add_earlier(&out->sums, &due);
     }
 }
 
@@ -89,6 +88,18 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
     return is_null || (u->changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
 }
 
+/* Before the other sums, which change the followed column. */
+static void apply_following_sums(const struct map *map, const struct sums *sums, struct bytes *texts)
+{
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        const struct sum *sum = field->followed != NULL ? sums_find(sums, field->bit) : NULL;
+        if (sum != NULL && sum_wins(field, sum, texts[field->followed - map->fields])) {
+            texts[i] = sum->text;
+        }
+    }
+}
+
 /* Merge the row of @load into the copy *@now. The columns that unflushed writes have changed keep their
  * values, and all others take those of the row. */
 static void merge_row(
@@ -110,13 +121,16 @@ static void merge_row(
         *now = (struct transaction_value){0};
         return;
     }
+    if (now->value != NULL) {
+        apply_following_sums(map, &u->sums, theirs);
+    }
     char rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES];
     for (uint32_t i = 0, used = 0; now->value != NULL && i < map->n_fields; i++) {
         const struct sum *sum = sums_find(&u->sums, map->fields[i].bit);
         bool row_keeps_text = row != NULL && map->fields[i].merge->only_inserted;
         if ((u->changed_columns & map->fields[i].bit) != 0 && !row_keeps_text) {
             theirs[i] = ours[i];
-        } else if (sum != NULL) {
+        } else if (sum != NULL && sum->followed == 0) {
             theirs[i] = sum_apply(&map->fields[i], theirs[i], sum, rooms[used++]);
         }
     }

@@ -62,9 +62,10 @@ static struct flush_table_row describe_row(
         out.made_ms = made_ms > dirty_ms ? made_ms : dirty_ms;
         if (e->has_value && out.map->sum_bits != 0) {
             struct sums sums;
-            uint8_t room[SUMS_BYTES_MAX];
+            struct sums_room room;
             state_row_sums(state_entry_row(e), &sums);
-            out.sums = copy_bytes(arena, sums_encode(&sums, room));
+            out.sums = copy_bytes(arena, sums_encode(&sums, &room));
+            sums_room_deinit(&room);
         }
     }
     return out;

@@ -123,6 +123,7 @@ static bool write_member_row(
         .type = VALUE_HASH,
         .value = text.data != NULL ? member_make_row(map, key, copy, text) : NULL,
         .wide_sums = w->t->context->state.level >= LEVEL_WIDE_SUMS,
+        .arena = &w->t->writes.arena,
         .sums = &sums};
     row.old = existed ? row.value : NULL; /* for a partial change it matters only whether there is one */
     bool accepted = row_write_check(&row);

@@ -2,6 +2,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 #include <strings.h>
 
 #include "node/group/requests/column_text.h"
@@ -247,6 +248,36 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
     return true;
 }
 
+/* Like row_merge_text for the following field @i, once the followed field is merged. @old may be NULL. */
+static bool row_merge_following(struct row_write *w, uint32_t i, const struct bytes *old, struct bytes *texts)
+{
+    const struct map_field *field = &w->map->fields[i];
+    const struct sum *lead = sums_find(w->sums, field->followed->bit);
+    if (lead == NULL && texts[i].data == NULL && row_write_is_partial(w)) {
+        return true; /* HDEL */
+    }
+    if (lead == NULL && texts[i].data != NULL) {
+        return row_refuse(w, "the field \"%s\" of %s follows \"%s\": write both in one command",
+            field->def->name, w->map->def->sql_table, field->followed->def->name);
+    }
+    if (texts[i].len > MAP_FOLLOWING_BYTES_MAX) {
+        return row_refuse(w, "the field \"%s\" of %s is in follows, and can have at most %d bytes",
+            field->def->name, w->map->def->sql_table, MAP_FOLLOWING_BYTES_MAX);
+    }
+    w->changed_columns &= ~field->bit;
+    if (lead != NULL) {
+        struct sum sum = sum_following(field, texts[i], lead);
+        if (sum.text.data != NULL) {
+            sum.text.data = memcpy(arena_alloc(w->arena, sum.text.len + 1), sum.text.data, sum.text.len);
+        }
+        sums_add(w->sums, field->bit, &sum);
+    }
+    if (old != NULL && (lead == NULL || !sum_wins(field, lead, old[field->followed - w->map->fields]))) {
+        texts[i] = old[i];
+    }
+    return true;
+}
+
 /* A transaction that deletes a key and writes it again keeps the row, and so its columns of `once`. */
 static void row_keep_first_texts(const struct row_write *w, struct bytes *texts)
 {
@@ -276,6 +307,14 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
             return false;
         }
     }
+    for (uint32_t i = map->n_keys; map->needs_old_texts && i < map->n_fields; i++) {
+        if (map->fields[i].followed != NULL && (w->changed_columns & map->fields[i].bit) != 0 &&
+            !row_merge_following(w, i, has_old ? old : NULL, texts)) {
+            return false;
+        }
+    }
+    /* After HDEL of the followed field, the flush sets that column, and has nothing to compare with. */
+    w->changed_columns |= map_following_bits(map, w->changed_columns);
     if (map->needs_old_texts && w->replaced != NULL) {
         row_keep_first_texts(w, texts);
     }
@@ -286,7 +325,8 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
 static void row_bound_by_default(struct row_write *w, const struct map_field *field)
 {
     struct sum sum;
-    if (w->absent && !w->hidden && field->bit != 0 && merge_compares(field->merge) &&
+    bool is_needed = (map_following_bits(w->map, field->bit) & w->changed_columns) != 0; /* it is refused */
+    if (w->absent && !w->hidden && !is_needed && field->bit != 0 && merge_compares(field->merge) &&
         field->initial.data != NULL && sum_parse(field, field->initial, w->wide_sums, &sum)) {
         sums_add(w->sums, field->bit, &sum);
     }

@@ -258,6 +258,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
             .sets_expiry = expires_at_ms != 0 && (change == NULL || change->expiry),
             .value = value,
             .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
+            .arena = &t->writes.arena,
             .sums = &sums};
         if (!transaction_check_row(t, &row)) {
             return false;
@@ -437,6 +438,7 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     struct row_write row = {.map = transaction_map(t, key),
         .key = key,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
+        .arena = &t->writes.arena,
         .sums = &sums};
     const char *refusal = addition_refusal(t, row.map, key);
     if (refusal != NULL) {

@@ -147,7 +147,8 @@ void transaction_join_changes(
     t->request->progress.writes_made++;
     w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
     if (sums->counters != 0) {
-        uint8_t room[SUMS_BYTES_MAX];
-        sums_join(&w->sums, sums_encode(sums, room), &t->writes.arena);
+        struct sums_room room;
+        sums_join(&w->sums, sums_encode(sums, &room), &t->writes.arena);
+        sums_room_deinit(&room);
     }
 }

@@ -207,12 +207,12 @@ static void insert(struct bench *b, unsigned id, unsigned parent, const char *no
 static void add_blindly(struct bench *b, unsigned id)
 {
     struct sums sums = {0};
-    uint8_t room[SUMS_BYTES_MAX];
+    struct sums_room room;
     sums_add(&sums, b->maps->all[0].sum_bits, &(struct sum){.added.whole = 1});
     Wblog__Write write = WBLOG__WRITE__INIT;
     write.changed_columns = CHANGED_BARE;
     write.has_sums = write.has_blind = write.blind = 1;
-    write.sums = pb_borrow(sums_encode(&sums, room));
+    write.sums = pb_borrow(sums_encode(&sums, &room));
     write_row(b, write, id, 0, "");
 }
 

@@ -274,14 +274,14 @@ static void append_row(const struct map *map, const char *const *texts)
         }
     }
     struct buf value = {0};
-    uint8_t room[SUMS_BYTES_MAX];
+    struct sums_room room;
     map_join_value(map, parts, &value);
     write.has_value = write.has_type = write.has_changed_columns = write.has_sums = 1;
     write.has_blind = write.blind = 1;
     write.key = pb_borrow(bytes_from_text("k:1"));
     write.value = pb_borrow(buf_bytes(&value));
     write.type = VALUE_HASH;
-    write.sums = pb_borrow(sums_encode(&sums, room));
+    write.sums = pb_borrow(sums_encode(&sums, &room));
     append_one_write(&write);
     buf_deinit(&value);
 }

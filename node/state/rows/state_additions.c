@@ -83,18 +83,19 @@ static void addition_free(struct state *s, struct state_addition *a)
 /* Replace the sums of @a, which may move. If it is stored, call state_additions_sort afterwards. */
 static void addition_replace_sums(struct state *s, struct state_addition *a, const struct sums *sums)
 {
-    uint8_t room[SUMS_BYTES_MAX];
-    struct bytes encoded = sums_encode(sums, room);
+    struct sums_room room;
+    struct bytes encoded = sums_encode(sums, &room);
     if (encoded.len == a->len) {
         memcpy(a->sums, encoded.data, encoded.len);
-        return;
+    } else {
+        struct state_addition *moved = addition_create(s, a->row, &a->link, encoded);
+        moved->first_sent = a->first_sent;
+        moved->set = a->set;
+        moved->undone_in = a->undone_in;
+        addition_set_stored(s, moved, a->stored_in);
+        addition_free(s, a);
     }
-    struct state_addition *moved = addition_create(s, a->row, &a->link, encoded);
-    moved->first_sent = a->first_sent;
-    moved->set = a->set;
-    moved->undone_in = a->undone_in;
-    addition_set_stored(s, moved, a->stored_in);
-    addition_free(s, a);
+    sums_room_deinit(&room);
 }
 
 static void addition_add(struct state *s, struct state_addition *a, struct bytes more)
@@ -273,7 +274,7 @@ static bool addition_may_repeat(const struct state_addition *a)
     CHECK(sums_add_encoded(&sums, state_addition_sums(a)));
     uint64_t others = sums.counters;
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        if (merge_compares(map->fields[i].merge)) {
+        if (merge_compares(map->fields[i].merge) || map->fields[i].merge->follows) {
             others &= ~map->fields[i].bit;
         }
     }
@@ -371,9 +372,22 @@ void state_additions_drop_counter(struct state *s, struct state_row *row, uint64
 
 /* ---- New mappings ---- */
 
-/* Is @sum a bound of `highest` or `lowest` that the new field of @change does not compare in that way? */
+/* Does the new field of @change follow the column that the old one has followed? */
+static bool follows_same_column(struct field_change change)
+{
+    const struct map_field *from = change.from->followed, *to = change.to->followed;
+    return from != NULL && to != NULL &&
+           (bytes_equal(from->name, to->name) ||
+               (from->def->number != 0 && from->def->number == to->def->number));
+}
+
+/* Is @sum of `highest`, `lowest` or `follows`, and does the new field of @change not compare in that way? A
+ * field that follows takes no other sums either. */
 static bool sum_is_foreign_bound(struct field_change change, const struct sum *sum)
 {
+    if (sum->followed != 0 || change.to->followed != NULL) {
+        return !follows_same_column(change) || !sum_bound_fits(change.to, sum);
+    }
     return sum->bound_kind != BOUND_NONE && merge_compares(change.from->merge) &&
            (change.to->merge->adds || !sum_bound_fits(change.to, sum));
 }
@@ -394,6 +408,11 @@ static bool sum_convert(
     }
     if (sum_is_foreign_bound(change, &sum)) {
         row->changed |= field->bit; /* a column that is set from now on gets the merged text of the copy */
+        return true;
+    }
+    if (field->followed != NULL) { /* no sums_add: the bound of the followed field is not an earlier write */
+        sums->of[__builtin_ctzll(field->bit)] = sum_following(field, sum.text, &sum);
+        sums->counters |= field->bit;
         return true;
     }
     if (sum.bound_kind != BOUND_NONE && !merge_compares(change.from->merge) &&

@@ -20,6 +20,16 @@ static bool id_is_in_doubt(const struct state *s, const struct map_field *field,
     return !integer_parse(text, &id) || id_marks_doubt(&s->id_marks, field->def->sequence, id);
 }
 
+/* A text that has lost against the copy may win against a row that has gone back in time. */
+static bool following_id_is_in_doubt(
+    const struct state *s, const struct state_row *row, const struct map_field *field)
+{
+    struct sums sums;
+    state_row_sums(row, &sums);
+    const struct sum *sum = sums_find(&sums, field->bit);
+    return sum != NULL && sum->text.data != NULL && id_is_in_doubt(s, field, sum->text);
+}
+
 /* The field of the dirty entry @e that has an id in doubt, or NULL. */
 static const struct map_field *find_doubtful_field(
     const struct state *s, const struct state_entry *e, enum id_doubt doubt)
@@ -41,6 +51,9 @@ static const struct map_field *find_doubtful_field(
                        (field->bit & map->sum_bits) != 0;
         if (field->def->sequence != 0 && is_sent && texts[i].data != NULL &&
             id_is_in_doubt(s, field, texts[i])) {
+            return field;
+        }
+        if (field->def->sequence != 0 && field->followed != NULL && following_id_is_in_doubt(s, row, field)) {
             return field;
         }
     }

@@ -194,7 +194,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
 static char sum_mark(const struct map_field *field)
 {
     if (!merge_compares(field->merge)) {
-        return '+';
+        return field->merge->follows ? '=' : '+';
     }
     return field->merge->bound == BOUND_AT_LEAST ? '>' : '<';
 }

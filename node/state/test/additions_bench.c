@@ -148,11 +148,11 @@ void bench_add(struct bench *b, unsigned row, unsigned counter, __int128 amount,
     values[counter] += amount;
     write_row(b, row, values, blind ? CHANGED_BARE : changed_columns);
     struct sums sums;
-    uint8_t room[SUMS_BYTES_MAX];
+    struct sums_room room;
     sums.counters = 0;
     sums_add(&sums, bench_field(b, counter)->bit, &(struct sum){.added.whole = amount});
     for (struct state *s = b->replicas; s < b->replicas + BENCH_REPLICAS; s++) {
-        state_apply_sums(s, bench_key_bytes(row), sums_encode(&sums, room), blind);
+        state_apply_sums(s, bench_key_bytes(row), sums_encode(&sums, &room), blind);
     }
     b->acknowledged[row][counter].value += amount;
 }

@@ -175,7 +175,7 @@ static void make_addition(struct maker *m, Wblog__Write *w, const struct map *ma
         sums_add(
             &sums, rest & -rest, &(struct sum){.added = {.whole = options - 100, .fraction = options / 128}});
     }
-    w->sums = pb_borrow(sums_encode(&sums, arena_alloc(m->arena, SUMS_BYTES_MAX)));
+    w->sums = pb_borrow(sums_encode(&sums, arena_alloc(m->arena, sizeof(struct sums_room))));
     w->has_sums = w->sums.len > 0;
     w->changed_columns &= ~map->sum_bits;
     if (has_bit(options, 2)) {

@@ -66,14 +66,14 @@ static void increment(struct state *s, struct bytes key)
     struct bytes texts[MAP_FIELDS_MAX] = {0};
     struct buf row = {0};
     struct sums sums = {0};
-    uint8_t room[SUMS_BYTES_MAX];
+    struct sums_room room;
     assert_true(map_split_key(map, key, texts));
     map_join_value(map, texts, &row);
     sums_add(&sums, map->sum_bits, &(struct sum){.added.whole = 1});
     at(s, s->applied_index + 1);
     state_apply_write(s, 0, key, VALUE_HASH, value_create(buf_bytes(&row)), 0);
     state_apply_changed_columns(s, key, CHANGED_BARE);
-    state_apply_sums(s, key, sums_encode(&sums, room), true);
+    state_apply_sums(s, key, sums_encode(&sums, &room), true);
     buf_deinit(&row);
 }
 

@@ -55,7 +55,8 @@ static void print_amounts(const char *before, struct bytes list, const char *sig
     for (size_t at = 0; fields_next(list, &at, &amount); separator = ", ") {
         fputs(separator, stdout);
         output_for_terminal(amount.name);
-        printf(" %s", bytes_begin_with(amount.value, bytes_from_text("-")) ? "" : sign);
+        bool follows = bytes_begin_with(amount.name, bytes_from_text("="));
+        printf(" %s", follows || bytes_begin_with(amount.value, bytes_from_text("-")) ? "" : sign);
         output_for_terminal(amount.value);
     }
     if (list.len > 0) {

@@ -168,8 +168,8 @@ struct flush_table_row *write_sums(struct flush_table_row *row, const char *sums
         sums_add(&all, field->bit, &sum);
         at += len;
     }
-    uint8_t room[SUMS_BYTES_MAX];
-    row->sums = write_copy(sums_encode(&all, room));
+    struct sums_room room;
+    row->sums = write_copy(sums_encode(&all, &room));
     row->changed_columns |= all.counters;
     return row;
 }

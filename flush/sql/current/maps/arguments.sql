@@ -6,7 +6,7 @@ CREATE OR REPLACE FUNCTION wb.map_items(p_table oid, p_role text, p_items text[]
 RETURNS TABLE (role text, field text, name text, starred boolean)
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-    is_merge boolean := p_role IN ('adds', 'nonnegative', 'highest', 'lowest', 'once');
+    is_merge boolean := p_role IN ('adds', 'nonnegative', 'highest', 'lowest', 'once', 'follows');
     item text;
 BEGIN
     IF is_merge AND '*' = ANY (p_items) THEN
@@ -102,7 +102,7 @@ $$;
 CREATE OR REPLACE FUNCTION wb.map_name_columns(m wb.mapping, p_table oid, p_arguments jsonb)
 RETURNS wb.mapping LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-    merges text[] := '{adds, nonnegative, highest, lowest, once}';
+    merges text[] := '{adds, nonnegative, highest, lowest, once, follows}';
     places text[] := '{key, value, fields}' || merges
         || '{appends, reads, expires, version, deletes, bumps, created, stamps}';
     twice text;
@@ -146,6 +146,18 @@ BEGIN
 END
 $$;
 
+CREATE OR REPLACE FUNCTION wb.map_has_follows(m wb.mapping) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT m.merges @? '$.* ? (@ == "follows")'
+$$;
+
+-- With a value behind it, the condition that the row beats that value. NULL unless one column is compared.
+CREATE OR REPLACE FUNCTION wb.map_beats_sql(m wb.mapping) RETURNS text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT min(format('%I OPERATOR(pg_catalog.%s)', key, CASE value WHEN 'highest' THEN '>' ELSE '<' END))
+  FROM jsonb_each_text(m.merges) WHERE value IN ('highest', 'lowest') HAVING count(*) = 1
+$$;
+
 -- For a mapping whose columns are named.
 CREATE OR REPLACE FUNCTION wb.map_check_merges(m wb.mapping) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
@@ -163,6 +175,10 @@ BEGIN
     ELSIF (m.is_string OR m.collection <> 'set')
           AND m.merges ->> m.columns[cardinality(m.key_types) + 1] = 'once' THEN
         PERFORM wb.map_refuse('once cannot name the column of value or score: use SET NX, HSETNX or ZADD NX');
+    ELSIF wb.map_has_follows(m) AND wb.map_beats_sql(m) IS NULL THEN
+        PERFORM wb.map_refuse('follows needs exactly one column in highest or lowest');
+    ELSIF m.collection <> 'set' AND m.merges ->> m.columns[cardinality(m.key_types) + 1] = 'follows' THEN
+        PERFORM wb.map_refuse('follows cannot name the column of value or score, which is written alone');
     END IF;
 END
 $$;
@@ -206,7 +222,8 @@ BEGIN
     ELSIF named ? 'stamps' THEN
         PERFORM wb.map_refuse('stamps needs appends: for the time at which a row is inserted, say created');
     ELSIF (CASE WHEN m.is_string THEN named ?| '{fields, reads}'
-                ELSE NOT named ?| '{fields, reads, adds, nonnegative, highest, lowest, once}' END) THEN
+                ELSE NOT named ?| '{fields, reads, adds, nonnegative, highest, lowest, once, follows}'
+           END) THEN
         PERFORM wb.map_refuse('name the columns that clients may see: either fields and reads for a hash, '
             'or value for a string; or appends for a table of events; or members for a collection');
     END IF;

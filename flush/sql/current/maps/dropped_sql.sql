@@ -34,6 +34,15 @@ BEGIN
     FOREACH c IN ARRAY wb.map_column_facts(m, wb.map_table_oid(m), quote_ident(current_user)::regrole) LOOP
         name := quote_ident(c.name);
         role := c.role;
+        IF m.merges ->> c.name = 'follows' AND d.sums ? ('>' || c.field) THEN
+            d.fields := d.fields || jsonb_build_object(c.field, d.sums -> c.field);
+            inserted := wb.dropped_value(d, c);
+            updated := format('CASE WHEN %s %L THEN %s ELSE %s END', wb.map_beats_sql(m),
+                d.sums ->> ('>' || c.field), name,
+                coalesce(inserted, CASE WHEN c.not_null THEN c.sql_default END, 'NULL'));
+            RETURN NEXT;
+            CONTINUE;
+        END IF;
         inserted := wb.dropped_value(d, c);
         sum := quote_literal(d.sums ->> c.field) || '::' || c.sql_type;
         merged := CASE m.merges ->> c.name
@@ -74,6 +83,10 @@ BEGIN
     WHEN NOT d.fields ?& keys OR EXISTS (
              SELECT FROM jsonb_object_keys(d.fields || coalesce(d.sums, '{}')) AS field
               WHERE NOT ARRAY[field, ltrim(field, '>')] && m.fields) THEN 'the mapping has other fields now'
+    WHEN EXISTS (SELECT FROM unnest(m.fields, m.columns) AS c (field, name)
+                  WHERE d.sums ?| ARRAY[field, '>' || field] AND name <> ALL (m.adds)
+                    AND d.sums ? ('>' || field) <> (m.merges ->> name IS NOT DISTINCT FROM 'follows'))
+        THEN 'the mapping merges its columns in another way now'
     WHEN d.deleted AND d.fields - keys <> '{}' AND 'deletes' = ANY (m.roles) THEN 'it brings back its row'
     END;
 END

@@ -84,7 +84,8 @@ BEGIN
                'bytea, citext}',
                wb.map_key_type(m, c, i)) - 1)
         || wb.map_put(5, m.literals[i + 1]) || wb.map_put(23, m.columns[i] = ANY (m.adds))
-        || wb.map_put(24, array_position('{nonnegative, highest, lowest, once}', m.merges ->> m.columns[i]));
+        || wb.map_put(24,
+               array_position('{nonnegative, highest, lowest, once, follows}', m.merges ->> m.columns[i]));
     IF NOT p_broken THEN
         field := field
             || wb.map_put(6, CASE WHEN c.role <> 'fields' THEN NULL
@@ -163,7 +164,7 @@ BEGIN
         || wb.map_put(22, t.has_after_triggers) || wb.map_put(30, t.cascades)
         || wb.map_put(31, t.cascades_itself) || wb.map_put(32, expires.not_null)
         || parents || wb.map_put(33, t.key_has_sequence) || wb.map_put(34, t.deletes_cascade)
-        || wb.map_put(36, CASE WHEN wb.map_needs_version_8(m) THEN 6
+        || wb.map_put(36, CASE WHEN wb.map_has_follows(m) THEN 7 WHEN wb.map_needs_version_8(m) THEN 6
                                WHEN wb.map_needs_version_7(m, t) THEN 5 END)
         || wb.map_put(37, expires.type::bigint) || wb.map_put(40, nullif(m.time_zone, 'UTC'))
         || wb.map_put(41, m.appends) || wb.map_put(43, stamps.type::bigint) || wb.map_put(44, m.row_security)

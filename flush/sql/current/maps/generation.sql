@@ -120,7 +120,8 @@ $$;
 CREATE OR REPLACE FUNCTION wb.map_keep_older_nodes_out(m wb.mapping) RETURNS void
 LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
 UPDATE wb.meta
-   SET readable_from = greatest(readable_from, CASE WHEN wb.map_needs_version_8(m) THEN 8 ELSE 7 END)
+   SET readable_from = greatest(readable_from,
+       CASE WHEN wb.map_has_follows(m) THEN 9 WHEN wb.map_needs_version_8(m) THEN 8 ELSE 7 END)
  WHERE wb.map_needs_version_8(m) OR wb.map_needs_version_7(m, wb.map_facts(m, (wb.map_home()).nodes))
 $$;
 

@@ -152,7 +152,7 @@ CREATE OR REPLACE FUNCTION wb.map(pattern text, "table" regclass, fields text[] 
     appends text[] DEFAULT NULL, stamps text DEFAULT NULL, members text DEFAULT NULL,
     score text DEFAULT NULL, highest text[] DEFAULT NULL, lowest text[] DEFAULT NULL,
     nonnegative text[] DEFAULT NULL, once text[] DEFAULT NULL, from_zero text[] DEFAULT NULL,
-    discards text[] DEFAULT NULL) RETURNS text
+    discards text[] DEFAULT NULL, follows text[] DEFAULT NULL) RETURNS text
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
@@ -162,7 +162,7 @@ BEGIN
         pg_catalog.jsonb_build_object('fields', fields, 'reads', reads, 'value', value, 'adds', adds,
             'appends', appends, 'expires', expires, 'version', version, 'bumps', bumps, 'created', created,
             'stamps', stamps, 'members', members, 'score', score, 'highest', highest, 'lowest', lowest,
-            'nonnegative', nonnegative, 'once', once),
+            'nonnegative', nonnegative, 'once', once, 'follows', follows),
         writes, creates, deletes::pg_catalog.text, listed, watch, moves);
     m.from_zero := from_zero;
     m.discards := discards;
@@ -216,6 +216,7 @@ COMMENT ON FUNCTION wb.map IS
     'members: makes the keys sets, with a row for each member in this column; with score, sorted sets; with '
     'value, hashes. highest, lowest: columns that only rise, or only fall. nonnegative: counters that stop '
     'at 0. once: columns that only an insert sets. from_zero: counters whose DEFAULT new rows ignore. '
+    'follows: columns that are written only if the command''s value for highest or lowest wins or ties. '
     'discards: give up refused rows that are orphans or duplicates. suggest() proposes calls for a table.';
 
 CREATE OR REPLACE FUNCTION wb.unmap(pattern text) RETURNS text

@@ -132,6 +132,8 @@ DECLARE
 BEGIN
     PERFORM wb.map_refuse('it is a %s', e.type) FROM wb.entry AS e
       WHERE e.key = p_key AND e.fields IS NOT NULL AND e.type <> 'hash';
+    PERFORM wb.map_refuse('follows does not go with moves: write it with SQL, and delete the key')
+      WHERE wb.map_has_follows(m);
     IF 'citext' = ANY (m.key_types) THEN
         PERFORM wb.map_refuse('a citext in a key must be in lower case: rename or delete the key')
            FROM unnest(m.key_types, wb.map_split_key(m, p_key)) AS k (type, bytes),

@@ -30,6 +30,7 @@ SELECT concat_ws('; ', CASE
         nullif(p_moved, 0) || ' keys moved', 'increments add to ' || counters)
     END,
     (SELECT string_agg(key || CASE value WHEN 'highest' THEN ' only rises' WHEN 'lowest' THEN ' only falls'
+                                  WHEN 'follows' THEN ' is written with the value that wins'
                                   WHEN 'once' THEN ' is set by the insert' ELSE ' stops at 0' END, '; ')
        FROM jsonb_each_text(m.merges)),
     nullif(array_to_string(m.discards, ' and '), '') || ' are given up')
