@@ -93,10 +93,14 @@ SELECT format('each duplicate in %s costs failed statements, as ON CONFLICT cann
  WHERE CASE WHEN m.appends AND 'duplicates' = ANY (m.discards) AND NOT t.has_deferrable
             THEN wb.map_conflict_target(m, t, nodes) IS NULL END
 UNION ALL
+-- Counts and other merges are no edits: an editor's save should not fail because of them.
 SELECT format('%s.%I does not change when the cache writes, so an optimistic lock misses these writes: '
-           'name it in bumps', wb.map_table_name(m), attname)
+           'name it in bumps if each write%s should make an editor''s save fail', wb.map_table_name(m),
+           attname, CASE WHEN m.adds <> '{}' THEN ', even a count,' END)
   FROM pg_attribute
  WHERE m.writes AND NOT m.appends AND attrelid = t.oid
+   AND EXISTS (SELECT FROM unnest(t.columns)
+                WHERE role = 'fields' AND name <> ALL (m.adds) AND NOT m.merges ? name)
    AND attname ~* '^((lock_?|row_?)?version|(updated|modified)_?at)$'
    AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = t.oid AND tgtype & 19 = 19) -- BEFORE UPDATE
    AND attnum NOT IN (SELECT number FROM unnest(t.columns) WHERE role <> 'reads')
