@@ -15,20 +15,22 @@
 /* What follows CREATE TABLE, and a part of the first suggestion. */
 static const char *const shapes[][2] = {
     {"t (id int PRIMARY KEY, name text, lock_version int, " STAMPS ")",
-        "-- 1. Rows as hashes; DEL deletes the row\n"
+        "-- 1. Rows as hashes\n"
+        "--    lock_version: each write, even a count, makes an editor's save fail\n"
         "SELECT wb.map('t:<id>', 'public.t', fields => '{name}', created => 'created_at',"
-        " bumps => '{lock_version,updated_at}');\n"
+        " bumps => '{lock_version,updated_at}', deletes => false);\n"
         "-- Try: HSET t:7 name x"},
     {"t (id serial PRIMARY KEY, views int, deleted_at timestamptz, " STAMPS ")",
         "adds => '{views}', deletes => 'deleted_at', creates => false);\n-- Try: WB.ADD t:7 views 1"},
     {"t (id int PRIMARY KEY, message text NOT NULL, times int, last_seen timestamp, \"firstSeen\" date)",
         "adds => '{times}', highest => '{last_seen}', lowest => '{firstSeen}', creates => false"},
     {"t (id serial PRIMARY KEY, url text, usr int REFERENCES users, hits int DEFAULT 1, UNIQUE (url, usr))",
-        "'t:<usr>:<url>', 'public.t', adds => '{hits}', from_zero => '{hits}', discards => '{orphans}');"},
-    {"t (k int PRIMARY KEY, stock numeric DEFAULT 100 CHECK (stock >= 0), n int CHECK (n >= 1))",
-        "adds => '{n}', nonnegative => '{stock}', from_zero => '{}');"},
+        "'t:<usr>:<url>', 'public.t', adds => '{hits}', from_zero => '{hits}', deletes => false,"
+        " discards => '{orphans}');"},
+    {"t (k int PRIMARY KEY, tokens numeric DEFAULT 100, width int CHECK (width >= 0), mode int DEFAULT 0)",
+        "adds => '{tokens}', from_zero => '{}', deletes => false);"},
     {"t (id text PRIMARY KEY, usr int, day date, total_tokens int, referrer text, UNIQUE (usr, day))",
-        "'t:<usr>:<day>', 'public.t', adds => '{total_tokens}', once => '{id,referrer}');"},
+        "'t:<usr>:<day>', 'public.t', adds => '{total_tokens}', once => '{id,referrer}', deletes => false);"},
     {"page_view (id serial, usr int REFERENCES users, event uuid UNIQUE, at timestamptz)",
         "appends => '{usr,event}', stamps => 'at', discards => '{orphans,duplicates}');\n-- Try: XADD"},
     {"readings (sensor int, at timestamptz, celsius real, PRIMARY KEY (sensor, at))",
@@ -36,16 +38,16 @@ static const char *const shapes[][2] = {
     {"t (user_id int, post int, liked_at timestamptz NOT NULL, PRIMARY KEY (user_id, post))",
         "'t:<post>', 'public.t', members => 'user_id', created => 'liked_at');\n-- Try: SADD t:7 7"},
     {"t (player text, game int, points int NOT NULL, best_lap int, PRIMARY KEY (player, game))",
-        "score => 'points', adds => '{points}', highest => '{best_lap}');\n-- Try: ZINCRBY t:7 5 x"},
+        "score => 'points', adds => '{points}', lowest => '{best_lap}');\n-- Try: ZINCRBY t:7 5 x"},
     {"t (item text, user_id int, quantity int, price numeric NOT NULL, PRIMARY KEY (item, user_id))",
         "value => 'quantity', fields => '{price}');\n-- Try: HSET {t:7}:x quantity 7 price 7"},
     {"sessions (id text PRIMARY KEY, data jsonb, expires_at timestamp)",
         "fields => '{data}', expires => 'expires_at', time_zone => 'UTC');"},
     {"t (id int PRIMARY KEY, name text, \"passwordHash\" text NOT NULL, api_token text UNIQUE, salt bytea)",
-        "'t:<id>', 'public.t', fields => '{name}', creates => false);"},
+        "'t:<id>', 'public.t', fields => '{name}', creates => false, deletes => false);"},
     {"t (id int PRIMARY KEY, m money, c \"char\", g int GENERATED ALWAYS AS (id) STORED, gone int, x text);"
      "ALTER TABLE t DROP gone",
-        "fields => '{x}', reads => '{g}');"},
+        "fields => '{x}', reads => '{g}', deletes => false);"},
     {"t (a numeric UNIQUE, b int UNIQUE, UNIQUE (b) DEFERRABLE, c int, d text, views int);"
      "CREATE UNIQUE INDEX ON t (c) WHERE c > 0; CREATE UNIQUE INDEX ON t (d COLLATE \"POSIX\");"
      "CREATE UNIQUE INDEX ON t (c, lower(d))",
@@ -54,8 +56,44 @@ static const char *const shapes[][2] = {
     {"\"Users\" (id int PRIMARY KEY, x text); SELECT wb.map('users:<id>', 'users', '{}')", "'users_:<id>'"},
     {"\"It's <a>\n{b}\" (\"K\n'=\" int PRIMARY KEY, \"a=b\" text, \"*\" int DEFAULT 0, \"hit\ncount\" int"
      " DEFAULT 1, \"\\\"\",\" text NOT NULL, \"NULL\" int, \"a<b\" int UNIQUE)",
-        "-- Try: WB.ADD it_s_a_b_:7 \"*\" 1"},
+        "-- Try: WB.ADD it_s_a_b_:7 \"hit\\ncount\" 1"},
     {"t (a int, \"b<\nDROP\" int, PRIMARY KEY (a, \"b<\nDROP\"))", "members => E'b<\\nDROP'"},
+
+    /* Money and stock are never cut off at 0, created or deleted. */
+    {"t (id int PRIMARY KEY, balance int CHECK (balance >= 0))",
+        "adds => '{balance}', creates => false, deletes => false);\n-- Try: HGET t:7 balance"},
+    {"t (shop int, sku text, on_hand int, PRIMARY KEY (shop, sku))", "on_hand: an increment can overdraw"},
+    {"stocks (shop int, sku text, quantity int, PRIMARY KEY (shop, sku))",
+        "'public.stocks', adds => '{quantity}', creates => false, deletes => false);"},
+    {"t (shop int, sku text, bestand int, PRIMARY KEY (shop, sku))", "Rows as hashes"},
+
+    /* Every row of a rollup or a log is new. */
+    {"t (site int, minute timestamptz, region text NOT NULL, hits int, PRIMARY KEY (site, minute))",
+        "adds => '{hits}', once => '{region}', deletes => false);"},
+    {"t (id serial PRIMARY KEY, minute bigint UNIQUE, note text, hits int)",
+        "'t:<minute>', 'public.t', adds => '{hits}', deletes => false);"},
+    {"t (id serial PRIMARY KEY, model text NOT NULL, tokens int DEFAULT 0, created_at timestamptz)",
+        "appends => '{model,tokens}', stamps => 'created_at');"},
+    {"log_entries (id serial PRIMARY KEY, ip_hash text NOT NULL, n int)", "appends => '{ip_hash,n}');"},
+    {"events (id serial PRIMARY KEY, title text, views int DEFAULT 0)", "adds => '{views}'"},
+
+    /* Positions are no counts, and counts are no edits. */
+    {"t (usr int, room int, read_seq int DEFAULT 0, last_page int DEFAULT 0, PRIMARY KEY (usr, room))",
+        "read_seq: a lower value is ignored\n"
+        "SELECT wb.map('t:<usr>:<room>', 'public.t', highest => '{read_seq}', deletes => false);"},
+    {"t (id int PRIMARY KEY, views int, lock_version int)", "adds => '{views}', deletes => false);"},
+
+    /* What differs from SQL is said. */
+    {"t (url text, host text, day date, hits int, PRIMARY KEY (url, host, day))",
+        "host must not contain |\nSELECT wb.map('t:<day>:<host>|<url>'"},
+    {"t (id int PRIMARY KEY, likes int CHECK (likes >= 0))", "CHECK t_likes_check: tested only at the flush"},
+    {"t (id int PRIMARY KEY, email text UNIQUE, bio text)", "email: a duplicate is acknowledged"},
+    {"t (a int, b int, PRIMARY KEY (a, b)); ALTER TABLE line ADD a int, ADD b int,"
+     " ADD FOREIGN KEY (a, b) REFERENCES t ON DELETE CASCADE",
+        "DEL deletes all rows of the key\n--    public.line: a delete cascades"},
+    {"t (id int PRIMARY KEY, views int); CREATE TRIGGER g BEFORE UPDATE ON t FOR EACH ROW"
+     " EXECUTE FUNCTION suppress_redundant_updates_trigger()",
+        "trigger g: runs at the flush, as the nodes' role, and once for many writes"},
 };
 
 /* SQL, and all that is said of the last table that it creates. */
@@ -68,6 +106,19 @@ static const char *const refusals[][2] = {
         "secrets are left out"},
     {"CREATE TABLE t (x int); SELECT wb.map('t', 't', appends => '{x}')",
         "-- public.t is mapped already: see wb.maps"},
+    {"CREATE TABLE log (id serial PRIMARY KEY, token text NOT NULL, n int)",
+        "-- public.log seems to be a log, but no event could fill it: secrets are left out"},
+    {"CREATE TABLE t (id serial PRIMARY KEY, minute timestamptz, hits int)",
+        "-- public.t seems to hold a rollup: give it a unique index on the plain columns that name a row, "
+        "and ask again"},
+    {"CREATE TABLE payments (id int PRIMARY KEY, total numeric)",
+        "-- public.payments seems to hold records of money, which belong in the application's transaction: "
+        "leave it to SQL"},
+    {"CREATE TABLE jobs (id int PRIMARY KEY, attempts int DEFAULT 0)",
+        "-- public.jobs seems to hold work or locks that programs claim in transactions: leave it to SQL"},
+    {"CREATE TABLE user_roles (usr int, role int, PRIMARY KEY (usr, role))",
+        "-- public.user_roles seems to hold access rights, which every client of the cache could then "
+        "change: leave it to SQL"},
 };
 
 /* Each line is empty, a comment, or a call that wb.map accepts and that can fill a new row. */
@@ -123,7 +174,7 @@ TEST_WITH(it_needs_no_right_on_any_table_no_lock_and_no_write, catalog_reset, NU
                 "CREATE ROLE guest; GRANT USAGE ON SCHEMA wb, public TO guest");
     catalog_run("BEGIN; LOCK t");
     char *said = query("BEGIN READ ONLY; SET ROLE guest; SET lock_timeout = '1ms';" SUGGEST("'t'"));
-    assert_non_null(strstr(said, "nonnegative => '{likes}'"));
+    assert_non_null(strstr(said, "adds => '{likes}'"));
     free(said);
     assert_text("SET ROLE guest;" SUGGEST("'users'"), "-- public.users is mapped already: see wb.maps");
 }

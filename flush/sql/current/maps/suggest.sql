@@ -1,5 +1,8 @@
 -- wb.suggest: the likely calls of wb.map for a table. Nothing here locks or reads that table, or needs a
 -- right on any table. So wb.map_facts and wb.map_home are not used, and rights are left to wb.map.
+--
+-- Guesses from names can be wrong. So a call allows no more than its shape needs, and whatever it makes a
+-- write do otherwise than in SQL is printed with it.
 
 -- For a command. JSON's escapes keep a text on one line, and both redis-cli and SQL read them.
 CREATE OR REPLACE FUNCTION wb.map_quote_word(p_text text) RETURNS text
@@ -13,9 +16,15 @@ SELECT CASE WHEN p_text !~ '[[:cntrl:]]' THEN quote_literal(p_text)
             ELSE 'E''' || replace(substr(left(to_json(p_text)::text, -1), 2), '''', '''''') || '''' END
 $$;
 
--- What each column seems to be for. guess is an argument of wb.map, or else secret or unfit. measure is score
--- or value, for a member. words has the form _last_seen_. initial is a DEFAULT that is a number. sample is a
--- value, spelled as in a key.
+-- lastSeen and last_seen both give _last_seen_.
+CREATE OR REPLACE FUNCTION wb.map_words(p_name text) RETURNS text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT '_' || lower(regexp_replace(p_name, '(?<=[a-z])(?=[A-Z])|[^[:alnum:]]+', '_', 'g')) || '_'
+$$;
+
+-- What each column seems to be for. guess is an argument of wb.map, or else secret, unfit, lock (an
+-- optimistic one), period (of a rollup) or balance (money or stock). measure is score or value, for a member.
+-- initial is a DEFAULT that is a number. sample is a value, spelled as in a key.
 CREATE OR REPLACE FUNCTION wb.map_guess_columns(p_table oid)
 RETURNS TABLE (number int2, name text, words text, guess text, measure text, required boolean,
     may_be_key boolean, type name, category "char", initial numeric, sample text)
@@ -24,27 +33,42 @@ SELECT attnum, c.name, words, CASE
     WHEN words ~ ('passw|passphrase|secret|credential|crypt(ed|ion)|api_?key|(token|hash|digest|salt)e?s?_|'
              '_(pass|pwd|pin|t?otp|mfa|ssn|cvv|jwt|cookie|(private|access|auth|signing|session)_key|'
              'card_number|(recovery|backup|reset|verification)_codes?)_') AND typcategory NOT IN ('D', 'B')
+         AND words !~ '_(ip|url|path|content|query|visitor|commit|file|agent)_(hash|digest)_'
          AND NOT (is_number AND words ~ '_(count|id|tokens)_') THEN 'secret'
     WHEN NOT c.has_stable_text OR c.cuts THEN 'unfit'
     WHEN c.generated OR c.identity OR c.sql_default ~ 'nextval[(]|uuid[a-z0-9_]*[(]' THEN 'reads'
     WHEN is_stamp AND words ~ '^_(deleted|discarded|removed)_(at_|on_)?$' AND NOT c.not_null THEN 'deletes'
     WHEN is_stamp AND words ~ '^_(expir|valid_until)' THEN 'expires'
-    WHEN is_stamp AND words ~ '^_(date_|time_?|last_)?(updated?|modified|changed)_'
-         OR typname IN ('int2', 'int4', 'int8') AND words ~ '^_(lock|row)_?version_$' THEN 'bumps'
-    WHEN is_time AND words ~ '_(first|earliest)'
-         OR is_number AND words ~ '_(lowest|fastest|first_seen)_|_min_($|value|time|duration)' THEN 'lowest'
-    WHEN is_time AND words ~ '_(last|latest|seen_|used_|active_|accessed_)' OR is_number AND words ~
-         ('_(high|highest|highscore|best|peak|(last|time)_?(read|seen|used|active|access))_|'
-          '_max_($|value|time|duration|score)') THEN 'highest'
+    WHEN is_stamp AND words ~ '^_(date_|time_?|last_)?(updated?|modified|changed)_' THEN 'bumps'
+    WHEN typname IN ('int2', 'int4', 'int8') AND words ~ '^_(lock|row)_?version_$' THEN 'lock'
+    WHEN (is_time OR is_number) AND words ~ '^_(time_)?(minute|hour|day|week|month|bucket|period)_(start_)?$'
+        THEN 'period'
+    WHEN is_time AND words ~ '_(first|earliest)' OR is_number AND words ~
+         '_(lowest|fastest|first_seen|best_(lap|time|rank))_|_min_($|value|time|duration|latency|ms)'
+        THEN 'lowest'
+    WHEN is_time AND words ~ '_(last|latest|(seen|used|active|accessed|contacted|heartbeat)_)'
+         OR is_number AND words !~ '_(count|by)_' AND words ~ (
+             '_(high|highest|highscore|best|peak|longest|watermark|up_?to)_|'
+             '_(last|time|max)_?(read|seen|used|activ|access|view|ack|deliver|seq|login)|'
+             '_(read|seen|acked)_(.*_)?(id|seq|position|marker|cursor|offset|index|number|until)_$|'
+             '_max_($|value|time|duration|score|latency|ms)')
+         OR is_number AND words ~ '^_(score|points)_$' AND table_words ~ '_(best|high)' THEN 'highest'
     WHEN is_time AND (words ~ 'creat|insert|added|^_(at|ts|time|timestamp)_$'
                       OR words ~ 'ed_at_$' AND c.not_null) THEN 'created'
     WHEN words ~ '^_(id|uuid|guid)_$|referr?er|_(initial|landing|utm)_' THEN 'once'
-    WHEN NOT is_number OR is_reference OR words ~ ('_price_|_(id|status|state|type|kind|level|position|order|'
-             'priority|version|flags|rate|year|month|week|day|hour|limit|avg|at|unix)_$') THEN 'fields'
-    WHEN stops_at_zero THEN 'nonnegative'
-    WHEN initial = 0 OR words ~ ('(?<!ac|dis)count(er)?_|_(num|n|total|sum|times|(up|down)?votes|hits|visits|'
-             '(page)?views|likes|clicks|downloads|plays|requests|tokens|spend|cost|score|points|credits|'
-             'balance)_') THEN 'adds'
+    WHEN NOT is_number OR is_reference OR words ~ ('_(price|last|latest|max|min|avg|average|per)_|_(id|'
+             'status|state|type|kind|level|position|order|priority|version|flags|rate|year|month|week|day|'
+             'hour|limit|threshold|at|unix|seq|offset|cursor|number|code)_$') THEN 'fields'
+    WHEN words ~ '_(balance|credits?|funds|coins|stock|inventory|on_hand|available|reserved|remaining|left)_'
+         AND words !~ '_(used|spent)_'
+         OR words ~ '_(quantity|qty|amount|count|units)_' AND table_words ~ 'stock|inventor|wallet|balance'
+        THEN 'balance'
+    WHEN words ~ ('(?<!ac|dis)count(er)?_|_(num|n|total|sum|times|(up|down)?votes|hits|visits|(page)?views|'
+             'likes|clicks|impressions|downloads|plays|requests|errors|tokens|spend|cost|score|points)_')
+         -- A DEFAULT of 0 alone says little: codes and positions have one, too.
+         OR initial = 0 AND (words ~ '([^su]s|ed)_|_(spent|sent|usage|revenue|karma|xp|reputation)_'
+                             OR table_words ~ '_stat(istic)?s?_|_count|usage|daily|hourly|rollup')
+        THEN 'adds'
     ELSE 'fields' END,
     CASE WHEN is_number AND c.not_null AND words ~ 'score_|_(points|rating|xp|elo|karma)_' THEN 'score'
          WHEN words ~ '^_(quantity|qty|value)_$' THEN 'value' END,
@@ -62,19 +86,14 @@ SELECT attnum, c.name, words, CASE
            ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = p_table))), p_table, 0)) AS c
   JOIN pg_attribute ON attrelid = p_table AND attnum = c.number
   JOIN pg_type ON oid = c.type, LATERAL (SELECT
-       '_' || lower(regexp_replace(c.name, '(?<=[a-z])(?=[A-Z])|[^[:alnum:]]+', '_', 'g')) || '_' AS words,
+       wb.map_words(c.name) AS words,
+       (SELECT wb.map_words(relname) FROM pg_class WHERE oid = p_table) AS table_words,
        c.type = ANY ('{int2, int4, int8, numeric, float4, float8}'::regtype[]) AS is_number,
        c.type = ANY ('{date, timestamp, timestamptz}'::regtype[]) AS is_time,
        c.type = ANY ('{timestamp, timestamptz}'::regtype[]) AS is_stamp,
        substring(c.sql_default FROM '^[('']*(-?[0-9]+[.]?[0-9]*)[)'']*(?:::.*)?$')::numeric AS initial,
        EXISTS (SELECT FROM pg_constraint WHERE conrelid = p_table AND contype = 'f' AND attnum = ANY (conkey))
-           AS is_reference,
-       -- CHECK (column >= 0), also of a domain. pg_get_constraintdef would lock the table.
-       EXISTS (SELECT FROM pg_constraint JOIN pg_operator AS o ON o.oid = substring(conbin::text FROM
-                   '[{]OPEXPR :opno ([0-9]+) [^{]*[{](?:VAR|COERCETODOMAINVALUE) [^{]*(?:[{]FUNCEXPR [^{]*)?'
-                   '[{]CONST [^}]*:constvalue [48] [[][ 0]*[]]')::oid
-                WHERE (conrelid = p_table AND conkey = ARRAY[attnum] OR contypid = atttypid)
-                  AND oprname = '>=') AS stops_at_zero) AS found
+           AS is_reference OFFSET 0) AS found -- OFFSET: compute each of these once
 $$;
 
 -- The shapes that the table may have: counter, hash, expiring (a hash with expires), members or events. A
@@ -86,28 +105,34 @@ WITH c AS (SELECT * FROM wb.map_guess_columns(p_table)),
 indexes AS ( -- as wb.map_facts accepts them. A natural key is no id that was made for the row.
     SELECT indisprimary, array_agg(number ORDER BY i) AS key, indnkeyatts AS length,
            bool_and(indimmediate) OVER (PARTITION BY array_agg(number ORDER BY number)) AS is_immediate,
-           NOT bool_or(guess = 'reads' OR words = '_id_') AS is_natural, bool_or(category = 'D') AS has_time,
-           bool_and(guess = 'secret') AS is_secret
+           NOT bool_or(guess = 'reads' OR words = '_id_') AS is_natural,
+           bool_or(category = 'D' OR guess = 'period') AS has_time, bool_and(guess = 'secret') AS is_secret
       FROM pg_index, generate_series(0, indnkeyatts - 1) AS i, c, pg_attribute
      WHERE indrelid = p_table AND indisunique AND indisvalid AND indpred IS NULL AND number = indkey[i]
        AND may_be_key AND attrelid = p_table AND attnum = number AND attcollation = indcollation[i]
      GROUP BY indexrelid, indimmediate, indisprimary, indnkeyatts
     HAVING count(DISTINCT number) = indnkeyatts AND indnkeyatts <= 8),
 keys AS ( -- A row with plain columns is a thing, such as a user, which is known by its primary key.
-    SELECT *, row_number() OVER (ORDER BY is_secret, is_natural AND (length > 1 OR plain = 0) DESC, length,
-                                          indisprimary DESC, key)::int AS place
+    SELECT *, row_number() OVER (ORDER BY is_secret, is_natural AND (length > 1 OR plain = 0 OR has_time)
+                                          DESC, length, indisprimary DESC, key)::int AS place
       FROM indexes, LATERAL (
            SELECT count(*) FILTER (WHERE guess IN ('fields', 'secret') AND measure IS NULL) AS plain,
-                  bool_or(guess IN ('adds', 'nonnegative', 'highest', 'lowest')) IS TRUE AS has_merges,
-                  coalesce(min(measure), '') AS measure FROM c WHERE number <> ALL (key)) AS others
+                  bool_or(guess IN ('adds', 'balance', 'highest', 'lowest')) IS TRUE AS has_merges,
+                  bool_or(guess = 'fields' AND measure IS NULL
+                          AND (required OR category = 'N' AND words !~ '_id_$')) IS TRUE AS has_data,
+                  coalesce(min(measure) FILTER (WHERE guess <> 'balance'), '') AS measure
+             FROM c WHERE number <> ALL (key)) AS others
      WHERE is_immediate)
 SELECT ARRAY[rank, place], shape, key, 0::int2
-  FROM keys, LATERAL (VALUES (CASE measure WHEN 'value' THEN 6 ELSE 3 END, 'counter'), (4, 'hash'),
-       (CASE WHEN p_name ~* 'session|cache' THEN 2 ELSE 7 END, 'expiring')) AS shapes (rank, shape)
+  FROM keys, LATERAL (VALUES (CASE WHEN measure = 'value' AND NOT has_time THEN 6 ELSE 3 END, 'counter'),
+       (4, 'hash'), (CASE WHEN p_name ~* 'session|cache' THEN 2 ELSE 7 END, 'expiring'))
+       AS shapes (rank, shape)
  WHERE place = 1 OR is_natural AND length = 1 AND NOT is_secret
 UNION ALL -- The members of a set are mostly people; those of a hash, such as a cart, are not.
-SELECT ARRAY[CASE WHEN measure = 'score' AND plain <= 3 THEN 2 WHEN length = 1 OR has_time THEN 5
-                  WHEN measure = 'value' OR plain <= 3 THEN 2 ELSE 5 END, place, n], 'members', key, number
+SELECT ARRAY[CASE WHEN measure = 'score' AND plain <= 3 AND is_natural THEN 2
+                  WHEN length = 1 OR has_time THEN 5
+                  WHEN measure = 'value' OR plain <= 3 AND NOT has_data THEN 2 ELSE 5 END, place, n],
+       'members', key, number
   FROM keys, LATERAL (
        SELECT number, row_number() OVER (ORDER BY (words ~ '_(user|uid|account|player|person|owner|voter)')
                   = (keys.measure <> 'value') DESC, array_position(key, number) DESC)::int AS n
@@ -118,20 +143,33 @@ UNION ALL
 SELECT ARRAY[CASE
            WHEN EXISTS (SELECT FROM keys WHERE is_natural AND (has_merges OR length > 1 AND NOT has_time))
                THEN 9
-           WHEN p_name ~* ('(event|(?<!b|cata)log|audit|history|(?<!re)view|click|visit|hit|download|'
-               'reading|metric)s?$') THEN 1
-           WHEN bool_or(guess = 'created') AND NOT bool_or(guess = 'bumps') THEN 5 ELSE 9 END],
+           WHEN bool_or(guess = 'adds' AND initial = 0 AND words ~ '_(count|views|likes|hits)_')
+                AND bool_or(words ~ '^_(name|title|slug)_$') THEN 9 -- a thing, such as a calendar's event
+           WHEN wb.map_words(p_name) ~ ('(event|(?<!b|cata)log|audit|histor(y|ie)|activit(y|ie)|(?<!re)view|'
+               'click|visit|hit|impression|download|attempt|reading|sample|measurement|metric)s?_'
+               '?(entr(y|ies)_|lines?_|records?_|trail_)?$') THEN 1
+           WHEN NOT bool_or(guess = 'created') OR bool_or(guess IN ('bumps', 'lock')) THEN 9
+           -- A row that has a time, no name, and nothing that changes later, is written once.
+           WHEN NOT bool_or(guess IN ('highest', 'balance', 'deletes', 'expires', 'secret')
+                            OR words ~ '^_(name|title|slug|email|username)_$'
+                            OR guess = 'adds' AND words !~ '_(tokens?|cost|bytes|ms|rows?)_')
+                AND NOT EXISTS (SELECT FROM keys WHERE is_natural AND NOT has_time)
+                AND NOT EXISTS (SELECT FROM pg_constraint WHERE confrelid = p_table) THEN 2 ELSE 5 END],
        'events', '{}', 0::int2 FROM c
 $$;
 
 -- The argument of wb.map that each column gets in a shape, besides that of its measure; NULL for none. The
--- same in all rows: whether a command can insert a row. A count creates no row of a user or a token.
+-- same in all rows: whether a command can insert a row. A count creates no row of a user, a token or a
+-- wallet. But it must create the row of a period or a pair (is_tally), and so fills what that row requires.
 CREATE OR REPLACE FUNCTION wb.map_guess_roles(p_table oid, p_shape text, p_key int2[])
 RETURNS TABLE (number int2, role text, is_measure boolean, is_unique boolean, creates boolean)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 WITH guessed AS (
     SELECT *, number = ANY (p_key) AS in_key,
-           number = min(number) FILTER (WHERE number <> ALL (p_key)) OVER (PARTITION BY guess) AS is_first
+           number = min(number) FILTER (WHERE number <> ALL (p_key)) OVER (PARTITION BY guess) AS is_first,
+           bool_or(number = ANY (p_key) AND (category = 'D' OR guess = 'period')) OVER ()
+               OR cardinality(p_key) > 1 AND NOT bool_or(guess = 'balance'
+                   OR number <> ALL (p_key) AND required AND words ~ '^_(name|title)_$') OVER () AS is_tally
       FROM wb.map_guess_columns(p_table)),
 c AS (
     SELECT *, p_shape = 'members' AND number = coalesce(min(number) FILTER (WHERE measure IS NOT NULL
@@ -139,11 +177,12 @@ c AS (
            EXISTS (SELECT FROM pg_index WHERE indrelid = p_table AND indisunique AND number = ANY (indkey)
                       AND NOT EXISTS (SELECT FROM guessed WHERE guess = 'reads' AND number = ANY (indkey)))
                AS is_unique,
-           NOT bool_or(CASE WHEN guess = 'secret' AND p_shape = 'counter' AND cardinality(p_key) = 1 THEN true
+           NOT bool_or(CASE WHEN guess IN ('secret', 'balance') AND p_shape = 'counter' AND NOT is_tally
+                   THEN true
                WHEN in_key THEN guess = 'reads'
-               ELSE required AND (guess IN ('secret', 'unfit') OR p_shape = 'counter'
-                    AND (guess IN ('fields', 'expires') OR guess = 'created' AND NOT is_first)) END)
-               OVER () AS creates,
+               ELSE required AND (guess IN ('secret', 'unfit') OR p_shape = 'counter' AND NOT is_tally AND (
+                    guess IN ('fields', 'period', 'expires', 'lock') OR guess = 'created' AND NOT is_first))
+               END) OVER () AS creates,
            count(*) OVER (ORDER BY in_key, required DESC, guess = 'fields', number) AS n
       FROM guessed)
 SELECT number, CASE
@@ -153,12 +192,15 @@ SELECT number, CASE
     WHEN p_shape = 'events' AND guess = 'created' AND is_first AND type <> 'date' AND NOT is_unique
         THEN 'stamps' -- A client must be able to repeat a unique key.
     WHEN p_shape = 'events' THEN 'appends'
-    WHEN guess IN ('adds', 'nonnegative', 'highest', 'lowest') THEN guess
+    WHEN guess IN ('adds', 'highest', 'lowest') THEN guess
+    WHEN guess = 'balance' THEN 'adds'
+    WHEN guess = 'lock' AND p_shape <> 'counter' THEN 'bumps'
     WHEN is_measure THEN NULL
     WHEN guess = 'once' OR guess = 'bumps' AND (creates OR p_shape <> 'counter')
          OR is_first AND (guess IN ('created', 'deletes') OR guess = 'expires' AND p_shape = 'expiring')
         THEN guess
-    WHEN p_shape <> 'counter' THEN 'fields' END, is_measure, is_unique, creates
+    WHEN p_shape <> 'counter' THEN 'fields'
+    WHEN required AND creates THEN 'once' END, is_measure, is_unique, creates
   FROM c
 $$;
 
@@ -168,18 +210,25 @@ CREATE OR REPLACE FUNCTION wb.map_suggestion(p_table oid, p_prefix text, p_shape
     p_member int2) RETURNS TABLE (effect text, pattern text, arguments text, command text)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 WITH c AS (
-    SELECT *, role IN ('adds', 'nonnegative') AS is_count,
+    SELECT *, role = 'adds' AS is_count,
            row_number() OVER (PARTITION BY role ORDER BY required AND creates, type <> 'text', number) = 1
                AND (p_shape = 'counter' OR role IN ('fields', 'appends')) AS is_example
       FROM wb.map_guess_columns(p_table) JOIN wb.map_guess_roles(p_table, p_shape, p_key) USING (number)),
-placeholders AS ( -- Texts come last, because only the last one may have colons.
-    SELECT concat(p_prefix, string_agg(':<' || name || '>', '')) AS pattern,
-           concat(p_prefix, string_agg(':' || sample, '')) AS key, bool_or(name ~ '[<>]') AS has_brackets
-      FROM (SELECT * FROM c WHERE number = ANY (p_key) AND number <> p_member
-             ORDER BY category = 'S', array_position(p_key, number)) AS ordered),
+placeholders AS ( -- Only the last text may contain the separator. So texts come last, and a URL after others.
+    SELECT concat(p_prefix, string_agg(separator || '<' || name || '>', '')) AS pattern,
+           concat(p_prefix, string_agg(separator || sample, '')) AS key,
+           bool_or(name ~ '[<>]') AS has_brackets,
+           string_agg(previous, ' and ') FILTER (WHERE separator = '|') AS inner_texts
+      FROM (SELECT *, lag(name) OVER w AS previous,
+                   CASE lag(category) OVER w WHEN 'S' THEN '|' ELSE ':' END AS separator
+              FROM c WHERE number = ANY (p_key) AND number <> p_member
+            WINDOW w AS (ORDER BY category = 'S', words ~ '_(ur[il]|path|referr?er|agent|query|term|title)_$',
+                                  array_position(p_key, number))
+             ORDER BY row_number() OVER w) AS ordered),
 found AS (
     SELECT creates, array_remove(array_agg(role), NULL) AS roles,
            bool_or(role = 'expires' AND type = 'timestamp') AS needs_zone,
+           min(name) FILTER (WHERE guess = 'balance' AND NOT creates) AS balance,
            bool_or(required AND NOT is_measure AND role NOT IN ('created', 'bumps')) AS needs_fields,
            string_agg(wb.map_quote_word(name) || ' ' || wb.map_quote_word(CASE WHEN is_count THEN '1'
                    WHEN type ^@ 'timestamp' THEN to_char(timezone('UTC', now()), 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
@@ -193,14 +242,19 @@ found AS (
                CASE WHEN bool_or(role = 'appends' AND is_unique) THEN 'duplicates' END], NULL), '{}')
                AS discards
       FROM c GROUP BY creates)
-SELECT concat_ws('; ', CASE p_shape WHEN 'counter' THEN 'Counters, written without a read'
+SELECT concat_ws('; ', CASE p_shape
+           WHEN 'counter' THEN CASE WHEN balance IS NULL THEN 'Counters, written without a read'
+                                    ELSE 'Balances' END
            WHEN 'events' THEN 'Events, a row for each'
            WHEN 'members' THEN format('A %s of %s, a row for each',
                CASE v.measure WHEN 'score' THEN 'sorted set' WHEN 'value' THEN 'hash' ELSE 'set' END, m.name)
            ELSE 'Rows as hashes' END,
            CASE WHEN NOT found.creates THEN 'the row must exist' END,
-           CASE WHEN 'deletes' = ANY (roles) THEN 'a delete only marks the row'
-                WHEN p_shape IN ('hash', 'expiring') THEN 'DEL deletes the row' END,
+           inner_texts || ' must not contain |',
+           CASE WHEN 'deletes' = ANY (roles) AND found.creates THEN 'DEL marks the row, HSET brings it back'
+                WHEN 'deletes' = ANY (roles) THEN 'DEL marks the row as deleted'
+                WHEN p_shape = 'members' THEN 'DEL deletes all rows of the key'
+                WHEN p_shape = 'expiring' THEN 'DEL deletes the row' END,
            CASE WHEN needs_zone THEN 'expired rows are deleted, so check the zone'
                 WHEN 'expires' = ANY (roles) THEN 'expired rows are deleted' END,
            array_to_string(discards, ' and ') || ' are given up'),
@@ -210,14 +264,15 @@ SELECT concat_ws('; ', CASE p_shape WHEN 'counter' THEN 'Counters, written witho
            (SELECT string_agg(role || ' => ' || wb.map_quote_literal(CASE
                        WHEN role IN ('stamps', 'created', 'expires', 'deletes') THEN names[1]
                        ELSE array_replace(names, '*', '*=*')::text END), ', ' ORDER BY strpos('appends '
-                   'stamps fields adds nonnegative highest lowest once reads created bumps expires '
-                   'deletes', role))
+                   'stamps fields adds highest lowest once reads created bumps expires deletes', role))
               FROM (SELECT role, array_agg(name ORDER BY number) AS names FROM c GROUP BY role) AS named),
            'from_zero => ' || wb.map_quote_literal(from_zero::text),
-           CASE WHEN NOT found.creates AND p_shape = 'counter' AND 'deletes' <> ALL (roles)
-                THEN 'creates => false, deletes => false' WHEN NOT found.creates THEN 'creates => false' END,
+           CASE WHEN NOT found.creates THEN 'creates => false' END,
+           CASE WHEN p_shape IN ('counter', 'hash') AND 'deletes' <> ALL (roles) THEN 'deletes => false' END,
            CASE WHEN needs_zone THEN 'time_zone => ''UTC''' END, 'discards => ' || quote_literal(discards)),
-       CASE WHEN p_shape = 'counter' THEN concat_ws(' ', 'WB.ADD', k, pairs)
+       CASE WHEN p_shape = 'counter' AND balance IS NOT NULL
+                THEN concat_ws(' ', 'HGET', k, wb.map_quote_word(balance))
+            WHEN p_shape = 'counter' THEN concat_ws(' ', 'WB.ADD', k, pairs)
             WHEN p_shape = 'events' THEN concat_ws(' ', 'XADD', k, '*', pairs)
             WHEN p_shape <> 'members' THEN coalesce('HSET ' || k || ' ' || pairs, 'HGETALL ' || k)
             WHEN needs_fields THEN format('HSET %s %s', wb.map_quote_word(key_of_member), pairs)
@@ -229,10 +284,70 @@ SELECT concat_ws('; ', CASE p_shape WHEN 'counter' THEN 'Counters, written witho
        wb.map_quote_word(key) AS k, wb.map_quote_word(m.sample) AS member,
        format('{%s}:%s', key, m.sample) AS key_of_member
  WHERE octet_length(convert_to(pattern, 'UTF8')) <= 256 AND has_brackets IS NOT TRUE AND CASE p_shape
-       WHEN 'counter' THEN roles && '{adds, nonnegative, highest, lowest}'
-       WHEN 'hash' THEN 'fields' = ANY (roles) OR 'once' = ANY (roles) AND NOT roles && '{adds, nonnegative}'
-       WHEN 'expiring' THEN 'expires' = ANY (roles) AND roles && '{fields, adds, nonnegative, highest}'
+       WHEN 'counter' THEN roles && '{adds, highest, lowest}'
+       WHEN 'hash' THEN 'fields' = ANY (roles) OR 'once' = ANY (roles) AND 'adds' <> ALL (roles)
+       WHEN 'expiring' THEN 'expires' = ANY (roles) AND roles && '{fields, adds, highest}'
        WHEN 'events' THEN found.creates AND 'appends' = ANY (roles) ELSE found.creates END
+$$;
+
+-- Where the call for a shape makes a write do something else than it does in SQL.
+CREATE OR REPLACE FUNCTION wb.map_suggestion_notes(p_table oid, p_shape text, p_key int2[]) RETURNS SETOF text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+WITH c AS (
+    SELECT *, role <> 'reads' OR is_measure OR creates AND number = ANY (p_key) AS is_written
+      FROM wb.map_guess_columns(p_table) JOIN wb.map_guess_roles(p_table, p_shape, p_key) USING (number)
+      JOIN pg_attribute ON attrelid = p_table AND attnum = number),
+notes (subject, note) AS (
+    SELECT name, CASE
+        WHEN guess = 'balance' AND role = 'adds'
+            THEN 'an increment can overdraw; see "Spend only what is left" in docs/guides/counters.md'
+        WHEN guess = 'lock' AND role = 'bumps' THEN 'each write, even a count, makes an editor''s save fail'
+        WHEN role = 'highest' THEN 'a lower value is ignored'
+        WHEN role = 'lowest' THEN 'a higher value is ignored'
+        WHEN role = 'once' THEN 'only the first write of a row sets it'
+        WHEN role IN ('created', 'stamps') AND words !~ 'creat' THEN 'gets the time of the command'
+        WHEN role = 'adds' AND initial = 1 AND creates THEN 'a new row counts from 0, not from the DEFAULT'
+        WHEN p_shape = 'events' AND guess IN ('secret', 'unfit') THEN 'left out of each event'
+        WHEN number = ANY (p_key) AND NOT attnotnull THEN 'a row with NULL there has no key' END FROM c
+    UNION
+    SELECT CASE contype WHEN 'c' THEN 'CHECK ' ELSE 'EXCLUDE ' END || conname,
+           'tested only at the flush; a write that breaks it is acknowledged, and waits in quarantine'
+      FROM c JOIN pg_constraint ON conrelid = p_table AND number = ANY (conkey) OR contypid = atttypid
+     WHERE is_written AND contype IN ('c', 'x')
+    UNION
+    SELECT name, 'a duplicate is acknowledged, and waits in quarantine' FROM c
+     WHERE is_unique AND role NOT IN ('reads', 'appends')
+    UNION
+    SELECT 'trigger ' || tgname, 'runs at the flush, as the nodes'' role'
+               || CASE p_shape WHEN 'events' THEN '' ELSE ', and once for many writes of a row' END
+      FROM pg_trigger WHERE tgrelid = p_table AND NOT tgisinternal AND tgenabled IN ('O', 'A')
+    UNION
+    SELECT conrelid::regclass::text, 'a delete cascades to its rows' FROM pg_constraint
+     WHERE confrelid = p_table AND confdeltype NOT IN ('a', 'r') AND conparentid = 0
+       AND p_shape IN ('members', 'expiring') AND NOT EXISTS (SELECT FROM c WHERE role = 'deletes')
+    UNION
+    SELECT 'row-level security', 'does not hold for clients of the cache' FROM pg_class
+     WHERE oid = p_table AND relrowsecurity)
+SELECT string_agg(subject, ', ' ORDER BY subject) || ': ' || note FROM notes
+ WHERE note IS NOT NULL GROUP BY note ORDER BY note
+$$;
+
+-- Why no call is proposed for a table that wb.map would accept; or NULL.
+CREATE OR REPLACE FUNCTION wb.map_guess_objection(p_table oid, p_name text) RETURNS text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT CASE
+    WHEN table_words ~ '(payment|invoice|refund|payout|charge|transfer|transaction|_order)s?_$|ledger'
+         AND bool_or(words ~ '_(amount|total|cents|price|currency|debit)_')
+        THEN 'records of money, which belong in the application''s transaction: leave it to SQL'
+    WHEN table_words ~ '_(lock|lease|migration|sequence)s?_$' OR table_words ~ 'job|task|queue'
+         AND bool_or(words ~ '_(locked|queue|attempts?|run_at|worker)_')
+        THEN 'work or locks that programs claim in transactions: leave it to SQL'
+    WHEN table_words ~ '(permission|privilege|_role|_grant|authorization)s?_$'
+        THEN 'access rights, which every client of the cache could then change: leave it to SQL'
+    WHEN bool_or(guess = 'period') AND bool_or(guess = 'adds') AND NOT bool_or(guess = 'period' AND EXISTS (
+             SELECT FROM wb.map_guess_shapes(p_table, p_name) WHERE number = ANY (key) OR rank = '{1}'))
+        THEN 'a rollup: give it a unique index on the plain columns that name a row, and ask again' END
+  FROM wb.map_guess_columns(p_table), wb.map_words(p_name) AS table_words GROUP BY table_words
 $$;
 
 CREATE OR REPLACE FUNCTION wb.suggest("table" regclass) RETURNS SETOF text
@@ -268,15 +383,23 @@ BEGIN
         WHEN m.table_schema = 'pg_catalog' OR quote_ident(m.table_schema) = home::text
             THEN format('%s is not a table of the application', "table")
         WHEN is_mapped THEN format('%s is mapped already: see %s.maps', "table", home)
-        ELSE (wb.map_table_problem(m, t, NULL))[2] END;
-    FOR s IN SELECT rank, x.* FROM wb.map_guess_shapes(t.oid, m.table_name),
-                    wb.map_suggestion(t.oid, prefix, shape, key, member) AS x
-              WHERE reason IS NULL AND (shape = 'events' OR NOT m.appends) ORDER BY rank LIMIT 4
+        ELSE coalesce((wb.map_table_problem(m, t, NULL))[2],
+                      "table" || ' seems to hold ' || wb.map_guess_objection(t.oid, m.table_name)) END;
+    FOR s IN SELECT * FROM wb.map_guess_shapes(t.oid, m.table_name)
+               LEFT JOIN wb.map_suggestion(t.oid, prefix, shape, key, member) ON true
+              WHERE reason IS NULL AND (shape = 'events' OR NOT m.appends)
+                AND (pattern IS NOT NULL OR rank = '{1}') ORDER BY rank LIMIT 4
     LOOP
+        IF s.pattern IS NULL THEN
+            reason := "table" || ' seems to be a log, but no event could fill it: secrets are left out';
+            EXIT;
+        END IF;
         EXIT WHEN n > 0 AND s.rank[1] = 9; -- the last resort
         n := n + 1;
         RETURN QUERY SELECT '' WHERE n > 1;
         RETURN NEXT regexp_replace(format('-- %s. %s', n, s.effect), '[[:cntrl:]]', ' ', 'g');
+        RETURN QUERY SELECT '--    ' || regexp_replace(note, '[[:cntrl:]]', ' ', 'g')
+                       FROM wb.map_suggestion_notes(t.oid, s.shape, s.key) AS note;
         RETURN NEXT format('SELECT %s.map(%s, %s, %s);', home, wb.map_quote_literal(s.pattern),
             wb.map_quote_literal("table"::text), s.arguments);
         RETURN NEXT '-- Try: ' || s.command;
