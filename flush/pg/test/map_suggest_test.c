@@ -58,6 +58,11 @@ static const char *const shapes[][2] = {
      " DEFAULT 1, \"\\\"\",\" text NOT NULL, \"NULL\" int, \"a<b\" int UNIQUE)",
         "-- Try: WB.ADD it_s_a_b_:7 \"hit\\ncount\" 1"},
     {"t (a int, \"b<\nDROP\" int, PRIMARY KEY (a, \"b<\nDROP\"))", "members => E'b<\\nDROP'"},
+    {"t (usr int, post int, created_ms bigint, PRIMARY KEY (usr, post))", "A set of"},
+    {"t (id serial PRIMARY KEY, a int, b int, n int, UNIQUE (a, b));" REPEAT(
+         4, "ALTER TABLE t ADD c%s text NOT NULL"),
+        "'t:<id>', 'public.t', adds => '{n}', creates => false"},
+    {"t (id int PRIMARY KEY, time_read int DEFAULT 0, uses int)", "adds => '{time_read,uses}'"},
 
     /* Money and stock are never cut off at 0, created or deleted. */
     {"t (id int PRIMARY KEY, balance int CHECK (balance >= 0))",
@@ -115,7 +120,11 @@ static const char *const refusals[][2] = {
         "-- public.payments seems to hold records of money, which belong in the application's transaction: "
         "leave it to SQL"},
     {"CREATE TABLE jobs (id int PRIMARY KEY, attempts int DEFAULT 0)",
-        "-- public.jobs seems to hold work or locks that programs claim in transactions: leave it to SQL"},
+        "-- public.jobs seems to hold work, locks or ids that programs claim in transactions: "
+        "leave it to SQL"},
+    {"CREATE TABLE ids (kind text PRIMARY KEY, next_value int)",
+        "-- public.ids seems to hold work, locks or ids that programs claim in transactions: "
+        "leave it to SQL"},
     {"CREATE TABLE user_roles (usr int, role int, PRIMARY KEY (usr, role))",
         "-- public.user_roles seems to hold access rights, which every client of the cache could then "
         "change: leave it to SQL"},

@@ -49,7 +49,7 @@ SELECT attnum, c.name, words, CASE
     WHEN is_time AND words ~ '_(last|latest|(seen|used|active|accessed|contacted|heartbeat)_)'
          OR is_number AND words !~ '_(count|by)_' AND words ~ (
              '_(high|highest|highscore|best|peak|longest|watermark|up_?to)_|'
-             '_(last|time|max)_?(read|seen|used|activ|access|view|ack|deliver|seq|login)|'
+             '_(last_?|max_?|time)(read|seen|used|activ|access|view|ack|deliver|seq|login)|'
              '_(read|seen|acked)_(.*_)?(id|seq|position|marker|cursor|offset|index|number|until)_$|'
              '_max_($|value|time|duration|score|latency|ms)')
          OR is_number AND words ~ '^_(score|points)_$' AND table_words ~ '_(best|high)' THEN 'highest'
@@ -64,9 +64,10 @@ SELECT attnum, c.name, words, CASE
          OR words ~ '_(quantity|qty|amount|count|units)_' AND table_words ~ 'stock|inventor|wallet|balance'
         THEN 'balance'
     WHEN words ~ ('(?<!ac|dis)count(er)?_|_(num|n|total|sum|times|(up|down)?votes|hits|visits|(page)?views|'
-             'likes|clicks|impressions|downloads|plays|requests|errors|tokens|spend|cost|score|points)_')
+             'likes|clicks|impressions|downloads|plays|requests|errors|tokens|spend|cost|score|points)_|'
+             '_(used|uses)_$')
          -- A DEFAULT of 0 alone says little: codes and positions have one, too.
-         OR initial = 0 AND (words ~ '([^su]s|ed)_|_(spent|sent|usage|revenue|karma|xp|reputation)_'
+         OR initial = 0 AND (words ~ '([^su]s|ed)_|_(time_read|spent|sent|usage|revenue|karma|xp|reputation)_'
                              OR table_words ~ '_stat(istic)?s?_|_count|usage|daily|hourly|rollup')
         THEN 'adds'
     ELSE 'fields' END,
@@ -113,13 +114,15 @@ indexes AS ( -- as wb.map_facts accepts them. A natural key is no id that was ma
      GROUP BY indexrelid, indimmediate, indisprimary, indnkeyatts
     HAVING count(DISTINCT number) = indnkeyatts AND indnkeyatts <= 8),
 keys AS ( -- A row with plain columns is a thing, such as a user, which is known by its primary key.
-    SELECT *, row_number() OVER (ORDER BY is_secret, is_natural AND (length > 1 OR plain = 0 OR has_time)
-                                          DESC, length, indisprimary DESC, key)::int AS place
+    SELECT *, row_number() OVER (ORDER BY is_secret,
+               is_natural AND (plain = 0 OR has_time OR length > 1 AND plain_required <= 3) DESC, length,
+               indisprimary DESC, key)::int AS place
       FROM indexes, LATERAL (
            SELECT count(*) FILTER (WHERE guess IN ('fields', 'secret') AND measure IS NULL) AS plain,
+                  count(*) FILTER (WHERE guess = 'fields' AND required) AS plain_required,
                   bool_or(guess IN ('adds', 'balance', 'highest', 'lowest')) IS TRUE AS has_merges,
                   bool_or(guess = 'fields' AND measure IS NULL
-                          AND (required OR category = 'N' AND words !~ '_id_$')) IS TRUE AS has_data,
+                          AND (required OR category = 'N' AND words !~ '_id_$|creat|updat')) IS TRUE AS has_data,
                   coalesce(min(measure) FILTER (WHERE guess <> 'balance'), '') AS measure
              FROM c WHERE number <> ALL (key)) AS others
      WHERE is_immediate)
@@ -341,7 +344,9 @@ SELECT CASE
         THEN 'records of money, which belong in the application''s transaction: leave it to SQL'
     WHEN table_words ~ '_(lock|lease|migration|sequence)s?_$' OR table_words ~ 'job|task|queue'
          AND bool_or(words ~ '_(locked|queue|attempts?|run_at|worker)_')
-        THEN 'work or locks that programs claim in transactions: leave it to SQL'
+         OR table_words ~ '_(ids?|index|numbers?|counters?)_$'
+         AND bool_or(words ~ '^_(last|next|max)_(value|id|index|number)_$')
+        THEN 'work, locks or ids that programs claim in transactions: leave it to SQL'
     WHEN table_words ~ '(permission|privilege|_role|_grant|authorization)s?_$'
         THEN 'access rights, which every client of the cache could then change: leave it to SQL'
     WHEN bool_or(guess = 'period') AND bool_or(guess = 'adds') AND NOT bool_or(guess = 'period' AND EXISTS (
