@@ -15,7 +15,7 @@
 /* What follows CREATE TABLE, and a part of the first suggestion. */
 static const char *const shapes[][2] = {
     {"t (id int PRIMARY KEY, name text, lock_version int, " STAMPS ")",
-        "-- 1. Rows as hashes\n"
+        "-- 1. Rows as hashes; a write inserts a missing row\n"
         "--    lock_version: each write, even a count, makes an editor's save fail\n"
         "SELECT wb.map('t:<id>', 'public.t', fields => '{name}', created => 'created_at',"
         " bumps => '{lock_version,updated_at}', deletes => false);\n"
@@ -63,6 +63,7 @@ static const char *const shapes[][2] = {
          4, "ALTER TABLE t ADD c%s text NOT NULL"),
         "'t:<id>', 'public.t', adds => '{n}', creates => false"},
     {"t (id int PRIMARY KEY, time_read int DEFAULT 0, uses int)", "adds => '{time_read,uses}'"},
+    {"members (room int, usr int, n int, PRIMARY KEY (room, usr))", "adds => '{n}', creates => false"},
 
     /* Money and stock are never cut off at 0, created or deleted. */
     {"t (id int PRIMARY KEY, balance int CHECK (balance >= 0))",
@@ -74,11 +75,12 @@ static const char *const shapes[][2] = {
 
     /* Every row of a rollup or a log is new. */
     {"t (site int, minute timestamptz, region text NOT NULL, hits int, PRIMARY KEY (site, minute))",
-        "adds => '{hits}', once => '{region}', deletes => false);"},
+        "fields => '{region}', adds => '{hits}', deletes => false);"},
     {"t (id serial PRIMARY KEY, minute bigint UNIQUE, note text, hits int)",
         "'t:<minute>', 'public.t', adds => '{hits}', deletes => false);"},
     {"t (id serial PRIMARY KEY, model text NOT NULL, tokens int DEFAULT 0, created_at timestamptz)",
         "appends => '{model,tokens}', stamps => 'created_at');"},
+    {"t (id serial PRIMARY KEY, op int, created_ms bigint)", "appends => '{op,created_ms}');"},
     {"log_entries (id serial PRIMARY KEY, ip_hash text NOT NULL, n int)", "appends => '{ip_hash,n}');"},
     {"events (id serial PRIMARY KEY, title text, views int DEFAULT 0)", "adds => '{views}'"},
 

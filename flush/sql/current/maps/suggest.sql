@@ -151,7 +151,8 @@ SELECT ARRAY[CASE
            WHEN wb.map_words(p_name) ~ ('(event|(?<!b|cata)log|audit|histor(y|ie)|activit(y|ie)|(?<!re)view|'
                'click|visit|hit|impression|download|attempt|reading|sample|measurement|metric)s?_'
                '?(entr(y|ies)_|lines?_|records?_|trail_)?$') THEN 1
-           WHEN NOT bool_or(guess = 'created') OR bool_or(guess IN ('bumps', 'lock')) THEN 9
+           WHEN NOT bool_or(guess = 'created' OR words ~ '^_created?_?(at|unix|ms|ts)_$')
+                OR bool_or(guess IN ('bumps', 'lock') OR words ~ '^_update') THEN 9
            -- A row that has a time, no name, and nothing that changes later, is written once.
            WHEN NOT bool_or(guess IN ('highest', 'balance', 'deletes', 'expires', 'secret')
                             OR words ~ '^_(name|title|slug|email|username)_$'
@@ -162,8 +163,8 @@ SELECT ARRAY[CASE
 $$;
 
 -- The argument of wb.map that each column gets in a shape, besides that of its measure; NULL for none. The
--- same in all rows: whether a command can insert a row. A count creates no row of a user, a token or a
--- wallet. But it must create the row of a period or a pair (is_tally), and so fills what that row requires.
+-- same in all rows: whether a command can insert a row. A count creates no row of a user, a token, a wallet
+-- or a membership. But it creates the row of a period or a pair (is_tally), with what that row requires.
 CREATE OR REPLACE FUNCTION wb.map_guess_roles(p_table oid, p_shape text, p_key int2[])
 RETURNS TABLE (number int2, role text, is_measure boolean, is_unique boolean, creates boolean)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
@@ -182,6 +183,8 @@ c AS (
                AS is_unique,
            NOT bool_or(CASE WHEN guess IN ('secret', 'balance') AND p_shape = 'counter' AND NOT is_tally
                    THEN true
+               WHEN p_shape = 'counter' AND (SELECT relname FROM pg_class WHERE oid = p_table)
+                    ~* '(member|membership|participant|subscription)s?$' THEN true
                WHEN in_key THEN guess = 'reads'
                ELSE required AND (guess IN ('secret', 'unfit') OR p_shape = 'counter' AND NOT is_tally AND (
                     guess IN ('fields', 'period', 'expires', 'lock') OR guess = 'created' AND NOT is_first))
@@ -202,8 +205,7 @@ SELECT number, CASE
     WHEN guess = 'once' OR guess = 'bumps' AND (creates OR p_shape <> 'counter')
          OR is_first AND (guess IN ('created', 'deletes') OR guess = 'expires' AND p_shape = 'expiring')
         THEN guess
-    WHEN p_shape <> 'counter' THEN 'fields'
-    WHEN required AND creates THEN 'once' END, is_measure, is_unique, creates
+    WHEN p_shape <> 'counter' OR required AND creates THEN 'fields' END, is_measure, is_unique, creates
   FROM c
 $$;
 
@@ -252,7 +254,8 @@ SELECT concat_ws('; ', CASE p_shape
            WHEN 'members' THEN format('A %s of %s, a row for each',
                CASE v.measure WHEN 'score' THEN 'sorted set' WHEN 'value' THEN 'hash' ELSE 'set' END, m.name)
            ELSE 'Rows as hashes' END,
-           CASE WHEN NOT found.creates THEN 'the row must exist' END,
+           CASE WHEN NOT found.creates THEN 'the row must exist'
+                WHEN p_shape NOT IN ('events', 'members') THEN 'a write inserts a missing row' END,
            inner_texts || ' must not contain |',
            CASE WHEN 'deletes' = ANY (roles) AND found.creates THEN 'DEL marks the row, HSET brings it back'
                 WHEN 'deletes' = ANY (roles) THEN 'DEL marks the row as deleted'
