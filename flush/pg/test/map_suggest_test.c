@@ -64,6 +64,8 @@ static const char *const shapes[][2] = {
         "'t:<id>', 'public.t', adds => '{n}', creates => false"},
     {"t (id int PRIMARY KEY, time_read int DEFAULT 0, uses int)", "adds => '{time_read,uses}'"},
     {"members (room int, usr int, n int, PRIMARY KEY (room, usr))", "adds => '{n}', creates => false"},
+    {"t (a int, b int, body text NOT NULL, n int, PRIMARY KEY (a, b))", "adds => '{n}', creates => false"},
+    {"t (player int PRIMARY KEY, elo int NOT NULL)", "score => 'elo', deletes => false);"},
 
     /* Money and stock are never cut off at 0, created or deleted. */
     {"t (id int PRIMARY KEY, balance int CHECK (balance >= 0))",
@@ -81,6 +83,7 @@ static const char *const shapes[][2] = {
     {"t (id serial PRIMARY KEY, model text NOT NULL, tokens int DEFAULT 0, created_at timestamptz)",
         "appends => '{model,tokens}', stamps => 'created_at');"},
     {"t (id serial PRIMARY KEY, op int, created_ms bigint)", "appends => '{op,created_ms}');"},
+    {"t (a int, ts int, x text NOT NULL, n int, PRIMARY KEY (a, ts))", "adds => '{n}', deletes => false);"},
     {"log_entries (id serial PRIMARY KEY, ip_hash text NOT NULL, n int)", "appends => '{ip_hash,n}');"},
     {"events (id serial PRIMARY KEY, title text, views int DEFAULT 0)", "adds => '{views}'"},
 

@@ -122,7 +122,8 @@ keys AS ( -- A row with plain columns is a thing, such as a user, which is known
                   count(*) FILTER (WHERE guess = 'fields' AND required) AS plain_required,
                   bool_or(guess IN ('adds', 'balance', 'highest', 'lowest')) IS TRUE AS has_merges,
                   bool_or(guess = 'fields' AND measure IS NULL
-                          AND (required OR category = 'N' AND words !~ '_id_$|creat|updat')) IS TRUE AS has_data,
+                          AND (required OR category = 'N' AND words !~ '_id_$|creat|updat')) IS TRUE
+                      AS has_data,
                   coalesce(min(measure) FILTER (WHERE guess <> 'balance'), '') AS measure
              FROM c WHERE number <> ALL (key)) AS others
      WHERE is_immediate)
@@ -171,9 +172,10 @@ LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 WITH guessed AS (
     SELECT *, number = ANY (p_key) AS in_key,
            number = min(number) FILTER (WHERE number <> ALL (p_key)) OVER (PARTITION BY guess) AS is_first,
-           bool_or(number = ANY (p_key) AND (category = 'D' OR guess = 'period')) OVER ()
-               OR cardinality(p_key) > 1 AND NOT bool_or(guess = 'balance'
-                   OR number <> ALL (p_key) AND required AND words ~ '^_(name|title)_$') OVER () AS is_tally
+           bool_or(number = ANY (p_key) AND (category = 'D' OR guess = 'period'
+                   OR words ~ '_(ts|time|timestamp|date|minute|hour|day|month|bucket|window)_')) OVER ()
+               OR cardinality(p_key) > 1 AND NOT bool_or(guess = 'balance' OR number <> ALL (p_key)
+                   AND required AND guess = 'fields' AND words !~ '_id_$') OVER () AS is_tally
       FROM wb.map_guess_columns(p_table)),
 c AS (
     SELECT *, p_shape = 'members' AND number = coalesce(min(number) FILTER (WHERE measure IS NOT NULL
@@ -259,6 +261,7 @@ SELECT concat_ws('; ', CASE p_shape
            inner_texts || ' must not contain |',
            CASE WHEN 'deletes' = ANY (roles) AND found.creates THEN 'DEL marks the row, HSET brings it back'
                 WHEN 'deletes' = ANY (roles) THEN 'DEL marks the row as deleted'
+                WHEN p_key = ARRAY[p_member] THEN 'no deletes, as one DEL would empty the table'
                 WHEN p_shape = 'members' THEN 'DEL deletes all rows of the key'
                 WHEN p_shape = 'expiring' THEN 'DEL deletes the row' END,
            CASE WHEN needs_zone THEN 'expired rows are deleted, so check the zone'
@@ -274,7 +277,8 @@ SELECT concat_ws('; ', CASE p_shape
               FROM (SELECT role, array_agg(name ORDER BY number) AS names FROM c GROUP BY role) AS named),
            'from_zero => ' || wb.map_quote_literal(from_zero::text),
            CASE WHEN NOT found.creates THEN 'creates => false' END,
-           CASE WHEN p_shape IN ('counter', 'hash') AND 'deletes' <> ALL (roles) THEN 'deletes => false' END,
+           CASE WHEN (p_shape IN ('counter', 'hash') OR p_key = ARRAY[p_member]) AND 'deletes' <> ALL (roles)
+                THEN 'deletes => false' END,
            CASE WHEN needs_zone THEN 'time_zone => ''UTC''' END, 'discards => ' || quote_literal(discards)),
        CASE WHEN p_shape = 'counter' AND balance IS NOT NULL
                 THEN concat_ws(' ', 'HGET', k, wb.map_quote_word(balance))
@@ -330,7 +334,8 @@ notes (subject, note) AS (
     UNION
     SELECT conrelid::regclass::text, 'a delete cascades to its rows' FROM pg_constraint
      WHERE confrelid = p_table AND confdeltype NOT IN ('a', 'r') AND conparentid = 0
-       AND p_shape IN ('members', 'expiring') AND NOT EXISTS (SELECT FROM c WHERE role = 'deletes')
+       AND (p_shape = 'expiring' OR p_shape = 'members' AND cardinality(p_key) > 1)
+       AND NOT EXISTS (SELECT FROM c WHERE role = 'deletes')
     UNION
     SELECT 'row-level security', 'does not hold for clients of the cache' FROM pg_class
      WHERE oid = p_table AND relrowsecurity)
