@@ -93,6 +93,17 @@ static const char *const shapes[][2] = {
         "SELECT wb.map('t:<usr>:<room>', 'public.t', highest => '{read_seq}', deletes => false);"},
     {"t (id int PRIMARY KEY, views int, lock_version int)", "adds => '{views}', deletes => false);"},
 
+    /* What belongs to a latest or best value follows it. */
+    {"latest_readings (device int PRIMARY KEY, at timestamptz NOT NULL, value real NOT NULL, unit text)",
+        "highest => '{at}', follows => '{value,unit}', deletes => false);"},
+    {"t (id serial PRIMARY KEY, last_name text, bio text, last_seen timestamptz, last_ip inet)",
+        "highest => '{last_seen}', follows => '{last_ip}', creates => false"},
+    {"high_scores (game int, player int, score int NOT NULL, replay text, PRIMARY KEY (game, player))",
+        "score => 'score', highest => '{score}', follows => '{replay}');\n"
+        "-- Try: HSET {high_scores:7}:7 score 7 replay x"},
+    {"t (id int PRIMARY KEY, first_seen date, last_seen date, last_ip inet)",
+        "lowest => '{first_seen}', deletes => false);"},
+
     /* What differs from SQL is said. */
     {"t (url text, host text, day date, hits int, PRIMARY KEY (url, host, day))",
         "host must not contain |\nSELECT wb.map('t:<day>:<host>|<url>'"},

@@ -52,7 +52,9 @@ SELECT attnum, c.name, words, CASE
              '_(last_?|max_?|time)(read|seen|used|activ|access|view|ack|deliver|seq|login)|'
              '_(read|seen|acked)_(.*_)?(id|seq|position|marker|cursor|offset|index|number|until)_$|'
              '_max_($|value|time|duration|score|latency|ms)')
-         OR is_number AND words ~ '^_(score|points)_$' AND table_words ~ '_(best|high)' THEN 'highest'
+         OR is_number AND words ~ '^_(score|points)_$' AND table_words ~ '_(best|high)'
+         OR is_stamp AND words ~ '^_(at|ts|time|timestamp|(measured|recorded|reported|observed)_at)_$'
+            AND table_words ~ '_(latest|last|current)_|_(state|status)(e?s)?_$' THEN 'highest'
     WHEN is_time AND (words ~ 'creat|insert|added|^_(at|ts|time|timestamp)_$'
                       OR words ~ 'ed_at_$' AND c.not_null) THEN 'created'
     WHEN words ~ '^_(id|uuid|guid)_$|referr?er|_(initial|landing|utm)_' THEN 'once'
@@ -97,6 +99,19 @@ SELECT attnum, c.name, words, CASE
            AS is_reference OFFSET 0) AS found -- OFFSET: compute each of these once
 $$;
 
+-- The columns that describe the only highest or lowest one: last_ip beside last_seen, or all plain columns of
+-- a row that is a reading or a record.
+CREATE OR REPLACE FUNCTION wb.map_guess_followers(p_table oid, p_key int2[]) RETURNS SETOF int2
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+WITH c AS (SELECT * FROM wb.map_guess_columns(p_table) WHERE number <> ALL (p_key)),
+leader AS (SELECT min(words) AS words FROM c WHERE guess IN ('highest', 'lowest') HAVING count(*) = 1)
+SELECT number FROM c, leader
+ WHERE guess IN ('fields', 'created') AND c.words !~ 'creat' AND (
+       c.words ^@ substring(leader.words FROM '^_(?:last|latest|best)_') AND c.words !~ 'name_|edit|_by_'
+       OR leader.words ~ '^_(at|ts|time|timestamp|points|measured|recorded|reported|observed|best)_|score_'
+          AND NOT EXISTS (SELECT FROM c WHERE words ~ 'name_|_(title|email)_' OR guess = 'secret'))
+$$;
+
 -- The shapes that the table may have: counter, hash, expiring (a hash with expires), members or events. A
 -- lower rank is more likely. key includes member, which is 0 in other shapes.
 CREATE OR REPLACE FUNCTION wb.map_guess_shapes(p_table oid, p_name text)
@@ -124,7 +139,8 @@ keys AS ( -- A row with plain columns is a thing, such as a user, which is known
                   bool_or(guess = 'fields' AND measure IS NULL
                           AND (required OR category = 'N' AND words !~ '_id_$|creat|updat')) IS TRUE
                       AS has_data,
-                  coalesce(min(measure) FILTER (WHERE guess <> 'balance'), '') AS measure
+                  coalesce(min(measure) FILTER (WHERE guess <> 'balance'
+                      AND number NOT IN (SELECT wb.map_guess_followers(p_table, key))), '') AS measure
              FROM c WHERE number <> ALL (key)) AS others
      WHERE is_immediate)
 SELECT ARRAY[rank, place], shape, key, 0::int2
@@ -171,6 +187,7 @@ RETURNS TABLE (number int2, role text, is_measure boolean, is_unique boolean, cr
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 WITH guessed AS (
     SELECT *, number = ANY (p_key) AS in_key,
+           number = ANY (ARRAY(SELECT wb.map_guess_followers(p_table, p_key))) AS follows,
            number = min(number) FILTER (WHERE number <> ALL (p_key)) OVER (PARTITION BY guess) AS is_first,
            bool_or(number = ANY (p_key) AND (category = 'D' OR guess = 'period'
                    OR words ~ '_(ts|time|timestamp|date|minute|hour|day|month|bucket|window)_')) OVER ()
@@ -188,6 +205,7 @@ c AS (
                WHEN p_shape = 'counter' AND (SELECT relname FROM pg_class WHERE oid = p_table)
                     ~* '(member|membership|participant|subscription)s?$' THEN true
                WHEN in_key THEN guess = 'reads'
+               WHEN follows THEN false
                ELSE required AND (guess IN ('secret', 'unfit') OR p_shape = 'counter' AND NOT is_tally AND (
                     guess IN ('fields', 'period', 'expires', 'lock') OR guess = 'created' AND NOT is_first))
                END) OVER () AS creates,
@@ -195,6 +213,7 @@ c AS (
       FROM guessed)
 SELECT number, CASE
     WHEN in_key OR guess IN ('secret', 'unfit') OR n > 55 THEN NULL -- A mapping writes at most 56 columns.
+    WHEN follows AND p_shape IN ('counter', 'members') AND NOT is_measure THEN 'follows'
     WHEN guess = 'reads' OR guess IN ('once', 'created') AND NOT creates
         THEN CASE WHEN p_shape IN ('hash', 'expiring') THEN 'reads' END
     WHEN p_shape = 'events' AND guess = 'created' AND is_first AND type <> 'date' AND NOT is_unique
@@ -236,11 +255,12 @@ found AS (
     SELECT creates, array_remove(array_agg(role), NULL) AS roles,
            bool_or(role = 'expires' AND type = 'timestamp') AS needs_zone,
            min(name) FILTER (WHERE guess = 'balance' AND NOT creates) AS balance,
-           bool_or(required AND NOT is_measure AND role NOT IN ('created', 'bumps')) AS needs_fields,
+           bool_or(required AND NOT is_measure AND role NOT IN ('created', 'bumps') OR role = 'follows')
+               AS needs_fields,
            string_agg(wb.map_quote_word(name) || ' ' || wb.map_quote_word(CASE WHEN is_count THEN '1'
                    WHEN type ^@ 'timestamp' THEN to_char(timezone('UTC', now()), 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
                    ELSE sample END), ' ' ORDER BY number)
-               FILTER (WHERE is_measure OR (is_example OR required AND creates)
+               FILTER (WHERE is_measure OR role = 'follows' OR (is_example OR required AND creates)
                    AND role NOT IN ('reads', 'created', 'stamps', 'bumps', 'expires', 'deletes')) AS pairs,
            CASE WHEN bool_or(creates AND is_count AND initial <> 0) THEN coalesce(
                array_agg(name) FILTER (WHERE is_count AND initial = 1), '{}') END AS from_zero,
@@ -273,7 +293,8 @@ SELECT concat_ws('; ', CASE p_shape
            (SELECT string_agg(role || ' => ' || wb.map_quote_literal(CASE
                        WHEN role IN ('stamps', 'created', 'expires', 'deletes') THEN names[1]
                        ELSE array_replace(names, '*', '*=*')::text END), ', ' ORDER BY strpos('appends '
-                   'stamps fields adds highest lowest once reads created bumps expires deletes', role))
+                   'stamps fields adds highest lowest follows once reads created bumps expires deletes',
+                   role))
               FROM (SELECT role, array_agg(name ORDER BY number) AS names FROM c GROUP BY role) AS named),
            'from_zero => ' || wb.map_quote_literal(from_zero::text),
            CASE WHEN NOT found.creates THEN 'creates => false' END,
@@ -314,6 +335,7 @@ notes (subject, note) AS (
         WHEN guess = 'lock' AND role = 'bumps' THEN 'each write, even a count, makes an editor''s save fail'
         WHEN role = 'highest' THEN 'a lower value is ignored'
         WHEN role = 'lowest' THEN 'a higher value is ignored'
+        WHEN role = 'follows' THEN 'written only with a highest or lowest value that wins or ties'
         WHEN role = 'once' THEN 'only the first write of a row sets it'
         WHEN role IN ('created', 'stamps') AND words !~ 'creat' THEN 'gets the time of the command'
         WHEN role = 'adds' AND initial = 1 AND creates THEN 'a new row counts from 0, not from the DEFAULT'
