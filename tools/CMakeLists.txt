@@ -44,6 +44,9 @@ if(BUILD_TESTING)
   add_test(NAME compare_scale_test
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/compare-scale --nodes 3 6 --keys 100000 --seconds 1
            --rounds 1)
+  add_test(NAME advise_test
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/advise_test ${CMAKE_CURRENT_SOURCE_DIR} ${PG_BINDIR})
+  set_tests_properties(advise_test PROPERTIES LABELS cluster)
   add_test(NAME readme_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/readme_test)
   set_tests_properties(readme_test PROPERTIES SKIP_RETURN_CODE 77 COST 60)
   set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps wbbench_cluster readme_test
