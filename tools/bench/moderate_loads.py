@@ -3,6 +3,7 @@ import argparse
 import json
 import os
 import random
+import re
 import shutil
 import socket
 import statistics
@@ -11,9 +12,12 @@ import tempfile
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 
-from comparing import (BUILD, Failure, checked, cluster, leader_port, new_cluster, postgres_seconds,
+from comparing import (BUILD, ROOT, Failure, checked, cluster, leader_port, new_cluster, postgres_seconds,
                        print_table, run, sql, wait_until, wbclient)
 
 ROWS, ZIPF = 10_000, 1.05
@@ -49,20 +53,27 @@ def medians(columns: Iterable[Iterable[float]]) -> list[float]:
 
 # ---- the cost at a fixed rate ----
 
-def increment_through_cache(command: str, tables: int, rate: int, seconds: int) -> None:
+def send_to_cache(commands: list[str], rate: int, step: int) -> None:
+    """Send `step` commands at a time, and wait for the flush."""
     host, port = leader_port().split(":")
-    numbers = random.choices(range(ROWS), [(i + 1) ** -ZIPF for i in range(ROWS)], k=rate * seconds)
-    begin, step = time.monotonic(), max(1, rate // 250)
+    begin = time.monotonic()
     with socket.create_connection((host, int(port))) as connection, connection.makefile("rb") as replies:
-        for at in range(0, len(numbers), step):
+        for at in range(0, len(commands), step):
             time.sleep(max(0, begin + at / rate - time.monotonic()))
-            lines = [f"{command} t{random.randrange(tables)}:{FIRST_ID + number} n 1\r\n"
-                     for number in numbers[at:at + step]]
-            connection.sendall("".join(lines).encode())
-            for _ in lines:
-                if not (reply := replies.readline()).startswith((b"+", b":")):
-                    raise Failure(f"{command} failed: {reply!r}")
+            lines = commands[at:at + step]
+            connection.sendall("".join(f"{line}\r\n" for line in lines).encode())
+            for line in lines:
+                if (reply := replies.readline()).startswith(b"$"):
+                    replies.readline()
+                elif not reply.startswith((b"+", b":")):
+                    raise Failure(f"{line} failed: {reply!r}")
     wbclient("flush")
+
+
+def increment_through_cache(command: str, tables: int, rate: int, seconds: int) -> None:
+    numbers = random.choices(range(ROWS), [(i + 1) ** -ZIPF for i in range(ROWS)], k=rate * seconds)
+    send_to_cache([f"{command} t{random.randrange(tables)}:{FIRST_ID + number} n 1" for number in numbers],
+                  rate, max(1, rate // 250))
 
 
 def postgres_cost(work: Callable[[], object]) -> float:
@@ -100,6 +111,80 @@ plain UPDATEs; and when idle. Each run takes five times --seconds"""
     print_table(["tables", "load", *programs],
                 ([str(tables), load, *medians(by_program.values())]
                  for (tables, load), by_program in costs.items()))
+
+
+# ---- what advise.sql predicts ----
+
+@dataclass
+class AdvisedLoad:
+    rate: int
+    rows: int
+    statement: str = "UPDATE direct SET n = n + 1 WHERE id = :id"
+    command: str = "WB.ADD row:{id} n 1"
+    per_statement: int = 1
+
+
+ADVISED_ROWS = 1_000_000
+XADD = "XADD log * usr {id}"
+ADVISED_LOADS = {
+    "hot counters": AdvisedLoad(1000, 20),
+    "uniform counters": AdvisedLoad(1000, ADVISED_ROWS),
+    "the same by HINCRBY": AdvisedLoad(1000, ADVISED_ROWS, command="HINCRBY row:{id} n 1"),
+    "heartbeats": AdvisedLoad(300, 3000, "UPDATE direct SET seen = now() WHERE id = :id",
+                              "WB.ADD row:{id} seen {time}"),
+    "events": AdvisedLoad(500, ROWS, "INSERT INTO direct_log (usr) VALUES (:id)", XADD),
+    "a trickle": AdvisedLoad(4, ROWS),
+    "events in batches": AdvisedLoad(1000, ROWS, "INSERT INTO direct_log (usr) SELECT generate_series(1,250)",
+                                     XADD, per_statement=250),
+}
+
+
+def savings(folder: Path, load: AdvisedLoad, seconds: int, idle: float) -> tuple[float, float, str]:
+    """The predicted and the measured saving in ms a second, and the verdict."""
+    (folder / "0.sql").write_text(f"\\set id random(1, {load.rows})\n{load.statement};\n")
+    rate = load.rate // load.per_statement
+    with ThreadPoolExecutor() as pool:  # a run of its own, so that the adviser's cost is not measured
+        running = pool.submit(pgbench, folder, "-c", 4, "-R", rate, "-T", seconds + 3)
+        time.sleep(2)
+        report = run("psql", "-XAt", "-v", f"seconds={seconds}", "-f", ROOT / "tools/advise.sql",
+                     os.environ["WBCACHE_DATABASE"])
+        running.result()
+    line = re.findall(r"(?m)^public\.direct.*", report)[0]
+    *_, saves, if_read, verdict = line.split("|")
+    if not saves:
+        raise Failure(f"advise.sql could not judge: {line}")
+    predicted = float(if_read if "HINCRBY" in load.command else saves)
+    predicted -= float(re.findall(r"own (\d+)", report)[0])
+    alone = postgres_cost(lambda: pgbench(folder, "-c", 4, "-R", rate, "-t", rate * seconds // 4)) - idle
+    times = (datetime.fromtimestamp(time.time() + i / load.rate) for i in range(load.rate * seconds))
+    commands = [load.command.format(id=random.randint(1, load.rows), time=at.isoformat()) for at in times]
+    cached = postgres_cost(lambda: send_to_cache(commands, load.rate, load.per_statement))
+    print(f"  {line}; alone {alone:.3f} s, cached {cached:.3f} s, idle {idle:.3f} s", file=sys.stderr)
+    return predicted, (alone - cached) * 1000 / seconds, verdict
+
+
+def advice(options: argparse.Namespace) -> None:
+    """the saving that tools/advise.sql predicts, and the measured one; 4 minutes a round"""
+    seconds = max(10, 5 * options.seconds)
+    results = defaultdict(list)
+    for _ in range(options.rounds):
+        with new_cluster(0, options.set, options.groups) as folder:
+            wbclient("upgrade", "go", "--timeout", "60")
+            for table in ("cached", "direct"):
+                sql(f"CREATE TABLE {table} (id int PRIMARY KEY, n bigint DEFAULT 0, seen timestamptz)",
+                    f"INSERT INTO {table} SELECT generate_series(1, {ADVISED_ROWS}), 0, '2000-01-01'",
+                    f"CREATE TABLE {table}_log (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, usr int)")
+            sql("SELECT wb.map('row:<id>', 'cached', adds => '{n}', highest => '{seen}')",
+                "SELECT wb.map('log', 'cached_log', appends => '{usr}')", "VACUUM ANALYZE")
+            wait_until("the mappings", lambda: sql("SELECT bool_and(acquired) FROM wb.maps") == "t")
+            time.sleep(seconds)  # the nodes come to rest
+            idle = postgres_cost(lambda: time.sleep(seconds))
+            for name, load in ADVISED_LOADS.items():
+                results[name].append(savings(folder, load, seconds, idle))
+    print_table(["load", "writes a second", "predicted", "measured", "verdict"],
+                ([name, f"{ADVISED_LOADS[name].rate:,}",
+                  *(f"{ms:.1f}" for ms in medians(zip(*(one[:2] for one in rounds)))),
+                  "; ".join(sorted({one[2] for one in rounds}))] for name, rounds in results.items()))
 
 
 # ---- the time of an answer ----
