@@ -5,3 +5,9 @@ add_test(NAME frameworks_test COMMAND ${command})
 add_test(NAME frameworks_long_test COMMAND ${command} --rounds 5 --compiled)
 set_tests_properties(frameworks_test frameworks_long_test PROPERTIES LABELS cluster COST 30)
 wb_long(frameworks_long_test)
+
+foreach(guide django rails nodejs)
+    add_test(NAME ${guide}_guide_test
+             COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/guides.py ${CMAKE_BINARY_DIR} ${guide})
+    set_tests_properties(${guide}_guide_test PROPERTIES LABELS cluster COST 20)
+endforeach()

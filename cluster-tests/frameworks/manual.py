@@ -5,11 +5,18 @@ from pathlib import Path
 
 DOCS = Path(__file__).resolve().parents[2] / "docs/guides"
 PAGES = ("frameworks", "sessions", "carts", "rate-limits")
+BLOCK = re.compile(r"^```(\w*)\n(.*?)^```$", re.M | re.S)
 
 
 def blocks(page):
     """Return the language and the code of each block."""
-    return re.findall(r"^```(\w*)\n(.*?)^```$", (DOCS / (page + ".md")).read_text(), re.M | re.S)
+    return BLOCK.findall((DOCS / (page + ".md")).read_text())
+
+
+def sections(page):
+    """Return the blocks under each heading. Those of the introduction have the empty heading."""
+    parts = ["", *re.split(r"(?m)^## (.*)", (DOCS / (page + ".md")).read_text())]
+    return {heading: BLOCK.findall(text) for heading, text in zip(parts[::2], parts[1::2])}
 
 
 def file_name(code):

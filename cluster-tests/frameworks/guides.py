@@ -1,0 +1,176 @@
+#!/usr/bin/python3
+"""Follows the guide to Django, Rails or Node.js in a new project: see README.md."""
+
+import argparse
+import contextlib
+import json
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from urllib.parse import urlsplit
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "redis-clients"))
+
+import manual  # noqa: E402
+from run import install_node_packages, require  # noqa: E402
+
+HERE = Path(__file__).resolve().parent
+PATIENCE_S = 600
+
+# Each guide's generator, and how its runner reports the number of tests.
+GUIDES = {
+    "django": ("django-admin", r"^Ran (\d+) tests"),
+    "rails": ("rails", r"^(\d+) runs"),
+    "nodejs": ("npm", r"^. pass (\d+)"),
+}
+
+# The guides' commands that would download packages, and what runs in their place.
+OFFLINE = {
+    "bundle add redis": "printf 'gem \"%s\"\\n' rails pg redis listen >Gemfile",
+    "npm install knex pg redis": 'ln -s "$NODE_MODULES" node_modules',
+}
+
+# What db:migrate calls with schema_format = :sql. A task saves another start of Rails.
+DUMP_STRUCTURE = """# lib/tasks/dump_structure.rake
+task(:dump_structure) do
+  ActiveRecord::Tasks::DatabaseTasks.dump_schema(ActiveRecord::Base.connection_db_config, :sql)
+end
+"""
+
+
+class Project:
+    """The folder `blog`, and the shell of a developer who has only the PostgreSQL of `database_url`."""
+
+    def __init__(self, parent, build, database_url):
+        self.folder = parent / "blog"
+        server = urlsplit(database_url)
+        self.env = {
+            # Debian's own python3 comes first, because Debian's Django works with no other.
+            "PATH": "%s:/usr/bin:%s" % (build, os.environ["PATH"]),
+            "HOME": str(parent), "LANG": "C.UTF-8", "npm_config_offline": "true",
+            "npm_config_update_notifier": "false",
+            "PGHOST": server.hostname, "PGPORT": str(server.port),
+            "PGUSER": server.username, "PGPASSWORD": server.password,
+            **{name: value for name, value in os.environ.items() if name.endswith(("SAN_OPTIONS", "TMPDIR"))},
+        }
+
+    def run(self, script, **env):
+        """Return the output. No process of the script outlives this call."""
+        with tempfile.TemporaryFile("w+", encoding="utf-8") as log:
+            shell = subprocess.Popen(["bash", "-ec", script], env=self.env | env, start_new_session=True,
+                                     cwd=self.folder if self.folder.exists() else self.folder.parent,
+                                     stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            try:
+                shell.wait(PATIENCE_S)
+            finally:
+                with contextlib.suppress(ProcessLookupError):
+                    os.killpg(shell.pid, signal.SIGKILL)
+                log.seek(0)
+                output = log.read()
+                print("$ %s\n%s" % (script.strip(), output))
+        assert shell.returncode == 0, "this has failed:\n" + script
+        return output
+
+    def write(self, code):
+        name, appends = re.match(r"(?:#|//|--) ([^\s,]+)(, at the end)?\n", code).groups()
+        file = self.folder / name
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(file.read_text() + code if appends else code)
+
+    def follow(self, blocks):
+        """Write the files and run the commands of one section. Returns the output."""
+        output = ""
+        for language, code in blocks:
+            if language == "sh":
+                output += self.run("\n".join(OFFLINE.get(line, line) for line in code.splitlines()))
+            else:
+                self.write(code)
+        return output
+
+
+@contextlib.contextmanager
+def production(build):
+    """Yields the variables of a wbdev. Its PostgreSQL also holds the databases for development and tests."""
+    with subprocess.Popen([build / "wbdev", "--free-ports", "--json", "--until-stdin-closes"],
+                          stdin=subprocess.PIPE, stdout=subprocess.PIPE) as wbdev:
+        ready = wbdev.stdout.readline()
+        assert ready, "wbdev has not started"
+        yield json.loads(ready)
+
+
+def check_schema_files(project):
+    """The dumps of the mapped database have nothing of the cache, and structure.sql loads."""
+    before = (project.folder / "db/schema.rb").read_text()
+    (project.folder / "db/schema.rb").unlink()
+    project.write(DUMP_STRUCTURE)
+    project.run("bin/rails db:migrate dump_structure")
+    assert (project.folder / "db/schema.rb").read_text() == before, "schema.rb has changed"
+    structure = (project.folder / "db/structure.sql").read_text()
+    assert not re.search(r"\bwb\b|wbcache_", structure), structure
+    project.run("createdb loaded; psql -q -v ON_ERROR_STOP=1 loaded -f db/structure.sql -c 'TABLE articles'")
+
+
+def check_tests(project, guide, blocks, rounds):
+    *files, commands = blocks
+    project.follow(files)
+    shutil.copytree(HERE / "reuse" / guide, project.folder, dirs_exist_ok=True)
+    for _ in range(rounds):
+        counts = re.findall(GUIDES[guide][1], project.follow([commands]), re.M)
+        assert counts and max(map(int, counts)) > 20, "the runner has not found all tests: %s" % counts
+
+
+def check_deployment(project, cluster, count_once, deploy, way_back):
+    """A view that is counted in the cache is in the table after the way back."""
+    project.env.update(DATABASE_URL=cluster["DATABASE_URL"], WBCACHE_CLUSTER=cluster["WBCACHE_CLUSTER"],
+                       PGDATABASE=urlsplit(cluster["DATABASE_URL"]).path[1:], RAILS_ENV="production")
+    project.follow(deploy)
+    project.run("until psql -Atc 'SELECT acquired FROM wb.maps' | grep -qx t; do sleep 0.2; done")
+    assert "views: 1\n" in project.run(count_once, REDIS_URL=cluster["REDIS_URL"])
+    table = project.run("psql -Atc \"SELECT tablename FROM pg_tables WHERE tablename ~ '^articles'\"").strip()
+    project.follow(way_back)
+    left = project.run("psql -At -c 'SELECT views FROM %s' -c 'TABLE wb.maps' -c 'TABLE wb.entry'" % table)
+    assert left == "1\n", left
+
+
+def follow_guide(project, cluster, guide, rounds):
+    sections = manual.sections(guide)
+    project.follow(sections.pop(""))
+    count = sections.pop("Count")
+    assert "views: 1\n" in project.follow(count)
+    if guide == "rails":
+        project.follow(sections.pop("Keep the cache out of the schema file"))
+        check_schema_files(project)
+    check_tests(project, guide, sections.pop("Test"), rounds)
+    _, under_wbdev = count[-1]
+    count_once = under_wbdev.partition(" -- ")[2]
+    check_deployment(project, cluster, count_once, sections.pop("Deploy"), sections.pop("The way back"))
+    assert not any(sections.values()), "these blocks were not run: %s" % sections
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=Path, help="the folder with wbdev; npm packages are installed there")
+    parser.add_argument("guide", choices=GUIDES)
+    parser.add_argument("--rounds", type=int, default=1, help="how often the project's tests run")
+    arguments = parser.parse_args()
+    sys.stdout.reconfigure(line_buffering=True)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    require(GUIDES[arguments.guide][0])
+    build = arguments.build.resolve()
+    folder = Path(tempfile.mkdtemp(prefix="wb-guide-"))
+    print("the project stays in %s if the test fails" % folder)
+    with production(build) as cluster:
+        project = Project(folder, build, cluster["DATABASE_URL"])
+        if arguments.guide == "nodejs":
+            project.env["NODE_MODULES"] = install_node_packages(build)
+        follow_guide(project, cluster, arguments.guide, arguments.rounds)
+    shutil.rmtree(folder)
+
+
+if __name__ == "__main__":
+    main()
