@@ -345,7 +345,7 @@ APP_TEST(following_columns_are_written_if_their_command_wins_or_ties)
     /* The row decides, and not the copy. */
     sql(a, "UPDATE d SET at = CASE id WHEN 1 THEN 0 ELSE 99 END, value = 0 WHERE id <= 2", "");
     cache(a, "HSET d:1 at 5 value 7", "0");
-    cache(a, "HSET d:2 at 50 value 7", "0");
+    transaction(a, "d:2", COMMANDS("HDEL d:2 value", "HSET d:2 at 50 value 7"), "1 1");
     transaction(
         a, "d:3", COMMANDS("HDEL d:3 at", "WB.ADD d:3 at 2 value 8", "WB.ADD d:3 at 1 value 9"), "1 OK OK");
     cache(a, "HDEL d:4 value", "1");

@@ -248,14 +248,27 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
     return true;
 }
 
+/* HDEL of a following field is a write of NULL with the present @text of @followed. If it set the column, later
+ * texts would not be compared with the row. False: there is no such text. */
+static bool row_tie_with_copy(struct row_write *w, const struct map_field *followed, struct bytes text)
+{
+    struct sum sum;
+    if (text.data == NULL || w->map->def->broken != NULL || !sum_parse(followed, text, w->wide_sums, &sum)) {
+        return false;
+    }
+    sums_add(w->sums, followed->bit, &sum);
+    return true;
+}
+
 /* Like row_merge_text for the following field @i, once the followed field is merged. @old may be NULL. */
 static bool row_merge_following(struct row_write *w, uint32_t i, const struct bytes *old, struct bytes *texts)
 {
     const struct map_field *field = &w->map->fields[i];
-    const struct sum *lead = sums_find(w->sums, field->followed->bit);
-    if (lead == NULL && texts[i].data == NULL && row_write_is_partial(w)) {
-        return true; /* HDEL */
+    if (texts[i].data == NULL && row_write_is_partial(w) &&
+        !row_tie_with_copy(w, field->followed, texts[field->followed - w->map->fields])) {
+        return true;
     }
+    const struct sum *lead = sums_find(w->sums, field->followed->bit);
     if (lead == NULL && texts[i].data != NULL) {
         return row_refuse(w, "the field \"%s\" of %s follows \"%s\": write both in one command",
             field->def->name, w->map->def->sql_table, field->followed->def->name);
