@@ -65,16 +65,29 @@ static bool connect_to_given_database(struct schema *schema, const char *databas
     return true;
 }
 
+/* The session of a wbdev that has just ended may still have the lock. */
+static bool lock_schema(struct schema *schema)
+{
+    PGresult *result = run_in_schema(
+        schema, "SET LOCAL lock_timeout = '3s'; SELECT pg_advisory_lock(hashtextextended('wbdev @', 0))");
+    const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+    bool locked = PQresultStatus(result) == PGRES_TUPLES_OK,
+         taken = state != NULL && strcmp(state, "55P03") == 0;
+    PQclear(result);
+    if (taken) {
+        return complain(
+            "another wbdev uses the schema %s. Stop that one, or choose another --schema", schema->name);
+    }
+    return locked ||
+           complain("cannot lock the schema %s: %s", schema->name, PQerrorMessage(schema->connection));
+}
+
 bool schema_open(struct schema *schema, const char *database, const char *name)
 {
     *schema = (struct schema){.name = name, .owner = SCHEMA_UNUSED};
-    bool locked, used, marked = false;
-    if (!connect_to_given_database(schema, database) ||
-        !ask_about_schema(schema, "SELECT pg_try_advisory_lock(hashtextextended('wbdev @', 0))", &locked)) {
+    bool used, marked = false;
+    if (!connect_to_given_database(schema, database) || !lock_schema(schema)) {
         return false;
-    }
-    if (!locked) {
-        return complain("another wbdev uses the schema %s. Stop that one, or choose another --schema", name);
     }
     if (!ask_about_schema(schema, "SELECT to_regclass('@.flush_state') IS NOT NULL", &used) ||
         (used && !ask_about_schema(schema, "SELECT EXISTS (SELECT FROM @.flush_state)", &used)) ||

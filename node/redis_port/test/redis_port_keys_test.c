@@ -77,7 +77,9 @@ TEST(flushdb_needs_its_setting)
     redis_bench_init(&b, 1);
     for_keys(&b, 5, true);
     assert_non_null(strstr(redis_bench_ask(&b, b.conn, "FLUSHALL"), "allow_flushdb = true"));
+    assert_non_null(strstr(redis_bench_ask(&b, b.conn, "WB.RESET"), "allow_flushdb = true"));
     b.port->context.config.allow_flushdb = true;
+    assert_begins(redis_bench_ask(&b, b.conn, "WB.RESET"), "-ERR send WB.RESET to the plain port");
     assert_asked(&b, "FLUSHDB now", "-ERR syntax error\r\n");
     assert_asked(&b, "DBSIZE", ":5\r\n");
     assert_asked(&b, "FLUSHDB async", "+OK\r\n");
