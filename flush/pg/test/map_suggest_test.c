@@ -66,6 +66,16 @@ static const char *const shapes[][2] = {
     {"members (room int, usr int, n int, PRIMARY KEY (room, usr))", "adds => '{n}', creates => false"},
     {"t (a int, b int, body text NOT NULL, n int, PRIMARY KEY (a, b))", "adds => '{n}', creates => false"},
     {"t (player int PRIMARY KEY, elo int NOT NULL)", "score => 'elo', deletes => false);"},
+    {"stat_minutely (probe int, ts int, ping real NOT NULL, up int NOT NULL, PRIMARY KEY (probe, ts))",
+        "ping: WB.ADD sets it; name it in adds if it is a counter\n"
+        "SELECT wb.map('stat_minutely:<probe>:<ts>', 'public.stat_minutely', fields => '{ping}',"
+        " adds => '{up}'"},
+    {"history_int (item int, clock int, value int, PRIMARY KEY (item, clock))", "Events"},
+    {"t (id serial PRIMARY KEY, boss int, name text, pid int NOT NULL, last_seen date, UNIQUE (boss, name))",
+        "'t:<id>'"},
+    {"votes (post int, usr int, score int NOT NULL, PRIMARY KEY (post, usr))", "Try: ZADD"},
+    {"kv_latest (k int PRIMARY KEY, ts bigint, v text)", "highest => '{ts}', follows => '{v}'"},
+    {"t (key text PRIMARY KEY, points int NOT NULL)", "'t:<key>', 'public.t', adds => '{points}'"},
 
     /* Money and stock are never cut off at 0, created or deleted. */
     {"t (id int PRIMARY KEY, balance int CHECK (balance >= 0))",

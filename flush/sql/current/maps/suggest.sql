@@ -53,21 +53,25 @@ SELECT attnum, c.name, words, CASE
              '_(read|seen|acked)_(.*_)?(id|seq|position|marker|cursor|offset|index|number|until)_$|'
              '_max_($|value|time|duration|score|latency|ms)')
          OR is_number AND words ~ '^_(score|points)_$' AND table_words ~ '_(best|high)'
-         OR is_stamp AND words ~ '^_(at|ts|time|timestamp|(measured|recorded|reported|observed)_at)_$'
-            AND table_words ~ '_(latest|last|current)_|_(state|status)(e?s)?_$' THEN 'highest'
+         OR (is_stamp OR typname = 'int8')
+            AND words ~ '^_(at|ts|time|timestamp|(measured|recorded|reported|observed)_at)_$'
+            AND table_words ~ '_(latest|last|current)_|_(state|status|device|sensor)(e?s)?_$' THEN 'highest'
     WHEN is_time AND (words ~ 'creat|insert|added|^_(at|ts|time|timestamp)_$'
                       OR words ~ 'ed_at_$' AND c.not_null) THEN 'created'
     WHEN words ~ '^_(id|uuid|guid)_$|referr?er|_(initial|landing|utm)_' THEN 'once'
     WHEN NOT is_number OR is_reference OR words ~ ('_(price|last|latest|max|min|avg|average|per)_|_(id|'
              'status|state|type|kind|level|position|order|priority|version|flags|rate|year|month|week|day|'
              'hour|limit|threshold|at|unix|seq|offset|cursor|number|code)_$') THEN 'fields'
+    WHEN words = '_score_' AND table_words ~ '_(like|vote|rating|review)s?_$' THEN 'fields' -- one opinion
     WHEN words ~ '_(balance|credits?|funds|coins|stock|inventory|on_hand|available|reserved|remaining|left)_'
          AND words !~ '_(used|spent)_'
          OR words ~ '_(quantity|qty|amount|count|units)_' AND table_words ~ 'stock|inventor|wallet|balance'
         THEN 'balance'
     WHEN words ~ ('(?<!ac|dis)count(er)?_|_(num|n|total|sum|times|(up|down)?votes|hits|visits|(page)?views|'
              'likes|clicks|impressions|downloads|plays|requests|errors|tokens|spend|cost|score|points)_|'
-             '_(used|uses)_$')
+             '_(used|uses|m?secs|successes|failures)_$')
+         OR typname ^@ 'int' AND words !~ '_(ts|time|timestamp|date|clock)_'
+            AND table_words ~ '(minute|hour|dai)ly'
          -- A DEFAULT of 0 alone says little: codes and positions have one, too.
          OR initial = 0 AND (words ~ '([^su]s|ed)_|_(time_read|spent|sent|usage|revenue|karma|xp|reputation)_'
                              OR table_words ~ '_stat(istic)?s?_|_count|usage|daily|hourly|rollup')
@@ -122,7 +126,8 @@ indexes AS ( -- as wb.map_facts accepts them. A natural key is no id that was ma
     SELECT indisprimary, array_agg(number ORDER BY i) AS key, indnkeyatts AS length,
            bool_and(indimmediate) OVER (PARTITION BY array_agg(number ORDER BY number)) AS is_immediate,
            NOT bool_or(guess = 'reads' OR words = '_id_') AS is_natural,
-           bool_or(category = 'D' OR guess = 'period') AS has_time, bool_and(guess = 'secret') AS is_secret
+           bool_or(category = 'D' OR guess = 'period' OR words ~ '^_(ts|time|timestamp|clock)_$') AS has_time,
+           bool_and(guess = 'secret') AS is_secret, NOT bool_and(attnotnull) AS has_nulls
       FROM pg_index, generate_series(0, indnkeyatts - 1) AS i, c, pg_attribute
      WHERE indrelid = p_table AND indisunique AND indisvalid AND indpred IS NULL AND number = indkey[i]
        AND may_be_key AND attrelid = p_table AND attnum = number AND attcollation = indcollation[i]
@@ -130,7 +135,8 @@ indexes AS ( -- as wb.map_facts accepts them. A natural key is no id that was ma
     HAVING count(DISTINCT number) = indnkeyatts AND indnkeyatts <= 8),
 keys AS ( -- A row with plain columns is a thing, such as a user, which is known by its primary key.
     SELECT *, row_number() OVER (ORDER BY is_secret,
-               is_natural AND (plain = 0 OR has_time OR length > 1 AND plain_required <= 3) DESC, length,
+               is_natural AND (plain = 0 OR has_time
+                   OR length > 1 AND plain_required <= CASE WHEN has_nulls THEN 0 ELSE 3 END) DESC, length,
                indisprimary DESC, key)::int AS place
       FROM indexes, LATERAL (
            SELECT count(*) FILTER (WHERE guess IN ('fields', 'secret') AND measure IS NULL) AS plain,
@@ -156,7 +162,8 @@ SELECT ARRAY[CASE WHEN measure = 'score' AND plain <= 3 AND is_natural THEN 2
   FROM keys, LATERAL (
        SELECT number, row_number() OVER (ORDER BY (words ~ '_(user|uid|account|player|person|owner|voter)')
                   = (keys.measure <> 'value') DESC, array_position(key, number) DESC)::int AS n
-         FROM c WHERE number = ANY (key) AND guess <> 'secret' AND category <> 'D' AND words !~ 'type_$') AS m
+         FROM c WHERE number = ANY (key) AND guess <> 'secret' AND category <> 'D'
+          AND words !~ 'type_$' AND (words, keys.measure) <> ('_key_', 'score')) AS m
  WHERE (place = 1 OR is_natural AND length = 1) AND (n = 1 OR n = 2 AND measure = '')
    AND (measure = 'score' OR length > 1 AND measure = 'value' OR NOT has_merges AND (length > 1 OR plain = 0))
 UNION ALL
@@ -167,7 +174,7 @@ SELECT ARRAY[CASE
                 AND bool_or(words ~ '^_(name|title|slug)_$') THEN 9 -- a thing, such as a calendar's event
            WHEN wb.map_words(p_name) ~ ('(event|(?<!b|cata)log|audit|histor(y|ie)|activit(y|ie)|(?<!re)view|'
                'click|visit|hit|impression|download|attempt|reading|sample|measurement|metric)s?_'
-               '?(entr(y|ies)_|lines?_|records?_|trail_)?$') THEN 1
+               '?(entr(y|ies)_|lines?_|records?_|trail_)?$|^_history_') THEN 1
            WHEN NOT bool_or(guess = 'created' OR words ~ '^_created?_?(at|unix|ms|ts)_$')
                 OR bool_or(guess IN ('bumps', 'lock') OR words ~ '^_update') THEN 9
            -- A row that has a time, no name, and nothing that changes later, is written once.
@@ -336,6 +343,8 @@ notes (subject, note) AS (
         WHEN role = 'highest' THEN 'a lower value is ignored'
         WHEN role = 'lowest' THEN 'a higher value is ignored'
         WHEN role = 'follows' THEN 'written only with a highest or lowest value that wins or ties'
+        WHEN role = 'fields' AND p_shape = 'counter' AND category = 'N'
+            THEN 'WB.ADD sets it; name it in adds if it is a counter'
         WHEN role = 'once' THEN 'only the first write of a row sets it'
         WHEN role IN ('created', 'stamps') AND words !~ 'creat' THEN 'gets the time of the command'
         WHEN role = 'adds' AND initial = 1 AND creates THEN 'a new row counts from 0, not from the DEFAULT'
