@@ -50,7 +50,9 @@ SELECT CASE
 -- Two queries that run before and after the pause. Neither locks a table.
 SELECT $$SELECT oid AS leaf, pg_stat_get_tuples_inserted(oid) AS ins, pg_stat_get_tuples_updated(oid) AS upd,
              pg_stat_get_tuples_deleted(oid) AS del
-         FROM pg_class WHERE relkind = 'r' AND relpersistence <> 't' AND oid >= 16384$$ AS read_tables,
+         FROM pg_class WHERE relkind = 'r' AND relpersistence <> 't' AND oid >= 16384
+             AND relnamespace NOT IN (SELECT relnamespace FROM pg_class WHERE relname = 'meta_has_one_row')$$
+        AS read_tables, -- without the cache's own
     coalesce((
         SELECT format($$SELECT queryid, min(left(query, 2000)) AS query, sum(calls) AS calls, sum(rows) AS n
                         FROM %s JOIN pg_database d ON d.oid = dbid
@@ -190,6 +192,7 @@ WITH samples AS ( -- rows as shares of the writes; step - 1 allows for rows that
     GROUP BY root
 ), facts AS (
     SELECT root::regclass::text AS name, writes / :seconds AS rate, thinned AND upd > 0 AS rough, key_columns,
+        relpersistence = 'u' AS unlogged,
         -- Deleted rows cannot be seen, so each insert and each delete counts as a row.
         least(greatest(recent, changed, ins / writes) + del / writes, 1) AS flushed_share,
         least(greatest(changed, ins / writes), 1) AS loaded_share,
@@ -217,9 +220,12 @@ WITH samples AS ( -- rows as shares of the writes; step - 1 allows for rows that
                     THEN 'adds?' END) AS kind
             FROM pg_attribute JOIN pg_type y ON y.oid = atttypid WHERE attrelid = root) guessed,
         LATERAL (SELECT max(indnkeyatts) AS key_columns FROM pg_index WHERE indrelid = root AND indisunique
-                     AND indisvalid AND indpred IS NULL AND indexprs IS NULL) keys
+                     AND indisvalid AND indpred IS NULL AND indexprs IS NULL
+                     AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = indexrelid
+                         AND attnum <= indnkeyatts
+                         AND atttypid = ANY ('{numeric, float4, float8, bool, jsonb}'::regtype[]))) keys
 ), savings AS (
-    SELECT *, CASE WHEN problem IS NULL AND (key_columns > 0 OR kind = 'appends') THEN
+    SELECT *, CASE WHEN problem IS NULL AND NOT unlogged AND (key_columns > 0 OR kind = 'appends') THEN
         rate / per_commit * :transaction_us + rate * :row_us - rate * flushed_share * :flushed_row_us
             - least(rate / per_commit, 1 / :flush_age_s) * :batch_us END AS saved_us,
         CASE WHEN kind <> 'appends' THEN rate * loaded_share * :load_us END AS loads_us
@@ -235,7 +241,8 @@ WITH samples AS ( -- rows as shares of the writes; step - 1 allows for rows that
             round(1 / greatest(flushed_share, least(1 / (rate * :flush_age_s), 1)), 1)) END AS per_row,
         round((saved_us - loads_us) / 1000, 1) AS if_read,
         CASE WHEN problem IS NOT NULL THEN 'unknown: ' || problem
-            WHEN saved_us IS NULL THEN 'cannot be mapped: no unique key'
+            WHEN unlogged THEN 'cannot be mapped: unlogged'
+            WHEN saved_us IS NULL THEN 'cannot be mapped: no usable key'
             WHEN saved_us >= 2 * :group_us AND unseen THEN 'pays, unless already in batches'
             WHEN saved_us >= 2 * :group_us AND saved_us - loads_us < :group_us THEN 'pays with WB.ADD'
             WHEN saved_us >= 2 * :group_us THEN 'pays'
