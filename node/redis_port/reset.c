@@ -19,7 +19,8 @@ struct reset {
     struct bytes keys[RESET_KEYS_MAX];
     uint64_t versions[RESET_KEYS_MAX];
     unsigned flush_waits;
-    uint64_t cursor; /* of the scan of memory, as far as its keys are forgotten */
+    bool has_retried; /* the quarantine */
+    uint64_t cursor;  /* of the scan of memory, as far as its keys are forgotten */
     uint64_t next_cursor;
     bool scanned_all; /* since the last wait for the flush */
 };
@@ -72,12 +73,30 @@ static void reset_forget_copies(struct reset *reset, const struct state *s)
     reset_submit_request(reset);
 }
 
+/* Has PostgreSQL taken or refused every write, also in the retries that were asked for? */
+static bool all_writes_are_tried(const struct state *s)
+{
+    for (const struct list *it = s->quarantine.next; it != &s->quarantine; it = it->next) {
+        if (list_entry(it, const struct state_quarantine, link)->retry_now) {
+            return false;
+        }
+    }
+    return state_is_flushed(s);
+}
+
+static void reset_refuse_unflushed(struct redis_walk *w)
+{
+    redis_walk_refuse(w,
+        "ERR the cache was not reset, because writes stay unflushed: end the transactions that lock their "
+        "rows, stop other clients, and see whether `wbclient status` shows a flush that is paused or fails");
+}
+
 static void reset_wait_for_flush(struct reset *reset)
 {
     struct redis_walk *w = &reset->walk;
     if (reset->flush_waits >= RESET_WAITS_MIN &&
         w->d.context->now_ms > redis_dispatch_ms(&w->d) + w->d.context->config.request_timeout_ms) {
-        redis_walk_refuse(w, "ERR the cache was not reset, because other clients keep writing: stop them");
+        reset_refuse_unflushed(w);
     } else {
         redis_walk_submit(w, (struct group_request){.op = GROUP_WAIT});
     }
@@ -87,8 +106,11 @@ static void reset_step(struct redis_walk *w)
 {
     struct reset *reset = list_entry(w, struct reset, walk);
     const struct state *s = group_state(reset_group(reset));
-    if (reset->flush_waits == 0 || !state_is_flushed(s)) {
+    if (reset->flush_waits == 0 || !all_writes_are_tried(s)) {
         reset_wait_for_flush(reset);
+    } else if (s->quarantined > 0 && !reset->has_retried) {
+        reset_begin_request(reset, ADMIN_QUARANTINE_RETRY);
+        reset_submit_request(reset);
     } else if (s->quarantined > 0) {
         reset_drop_quarantined(reset, s); /* which makes records for wb.dropped, to be flushed */
     } else if (!reset->scanned_all || s->retained > 0) { /* a reload may have changed a version meanwhile */
@@ -105,9 +127,7 @@ static void reset_result(struct redis_walk *w)
 {
     struct reset *reset = list_entry(w, struct reset, walk);
     if (w->r.op == GROUP_WAIT && (w->r.status == STATUS_NOT_FLUSHED || w->r.status == STATUS_TIMEOUT)) {
-        redis_walk_refuse(w,
-            "ERR the cache was not reset, because writes cannot be flushed: end the transactions that lock "
-            "their rows, or see `wbclient status`");
+        reset_refuse_unflushed(w);
         return;
     }
     if (w->r.status != STATUS_OK) {
@@ -121,11 +141,13 @@ static void reset_result(struct redis_walk *w)
     } else if (reset->admin.kind == ADMIN_FORGET) {
         reset->cursor = reset->next_cursor;
         reset->scanned_all = reset->cursor == 0;
+    } else if (reset->admin.kind == ADMIN_QUARANTINE_RETRY) {
+        reset->has_retried = true;
     } else if (reset->admin.total > 0 && group_state(reset_group(reset))->quarantined > 0) {
         reset_drop_quarantined(reset, group_state(reset_group(reset)));
         return;
     }
-    if (w->r.op == GROUP_WAIT && !state_is_flushed(group_state(reset_group(reset)))) {
+    if (w->r.op == GROUP_WAIT && !all_writes_are_tried(group_state(reset_group(reset)))) {
         redis_walk_pause(w); /* the wait does not cover a retry of the quarantine */
     } else {
         reset_step(w);

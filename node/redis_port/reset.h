@@ -1,5 +1,6 @@
 /* WB.RESET, which ends a test of an application: a walk that does what an operator would, until the group has
- * no unflushed write and no copy. It waits for the flush, drops the quarantine, and forgets all keys. */
+ * no unflushed write and no copy. It waits for the flush, retries the quarantine, drops what stays there, and
+ * forgets all keys. */
 #ifndef WB_NODE_REDIS_PORT_RESET_H
 #define WB_NODE_REDIS_PORT_RESET_H
 

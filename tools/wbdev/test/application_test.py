@@ -111,6 +111,13 @@ class Test(unittest.TestCase):
         self.assertEqual(self.cache.hincrby("page:2", "views"), 1)
         self.assertEqual(self.cache.hincrby("daily:2", "views"), 1)
 
+    def test_a_reset_tries_refused_writes_again(self):
+        self.cache.xadd("visits", {"page": 1})
+        wait_until(lambda: self.ask("SELECT count(*) FROM wb.quarantine") == [(1,)])
+        self.cursor.execute("INSERT INTO page DEFAULT VALUES")
+        self.reset()
+        self.assertEqual(self.ask("TABLE visit"), [(1,)])
+
     def test_a_reset_empties_the_memory_and_deletes_nothing(self):
         keys = {f"key:{n}": str(n) for n in range(10000)}
         self.cache.mset(keys)
@@ -178,7 +185,11 @@ class Test(unittest.TestCase):
         pg_dump = os.path.join(os.environ.get("WBCACHE_PG_BINDIR", ""), "pg_dump")
         dump = subprocess.check_output([pg_dump, "--schema-only", "-O", "-x", self.database], text=True)
         dump += "RESET ALL; INSERT INTO page DEFAULT VALUES; INSERT INTO daily VALUES (1, 7);"
-        self.new_database("mapped_first", dump + MAPS.replace("daily:", "day:"))
+        database = self.new_database("mapped_first", dump)
+        self.assertIn("run SELECT", run_script(
+            database, "CREATE ROLE app; SELECT wb.allow_map('app'); SET ROLE app;" + MAPS).stderr)
+        self.assertEqual(run_script(database, MAPS.replace("daily:", "day:")).returncode, 0)
+        self.assertIn("this removes the mapping of day:<page>", run_script(database, MAPS).stderr)
 
         database = self.new_database("nodes_first", dump)
         server = Server(self.addCleanup, "--database", database, "--maps", write_file(MAPS.encode()),

@@ -70,6 +70,10 @@ BEGIN
     FOR other IN SELECT * FROM wb.mapping AS o
                   ORDER BY o.pattern <> m.pattern, wb.map_table_name(o) <> name LOOP
         IF p_replaces AND m.id IS NULL AND (other.pattern = m.pattern OR wb.map_table_name(other) = name) THEN
+            IF (other.literals, wb.map_table_name(other)) <> (m.literals, name) THEN
+                RAISE WARNING 'this removes the mapping of % to %: a table has one pattern, and a pattern '
+                    'has one table', other.pattern, wb.map_table_name(other);
+            END IF;
             m.id := other.id;
             DELETE FROM wb.mapping WHERE id = other.id;
             PERFORM wb.map_drop_triggers(other);
@@ -197,8 +201,8 @@ BEGIN
       WHERE members IS NOT NULL;
     RETURN wb.map_summary(m, wb.map_move_entries(m, moves, pg_catalog.current_setting('search_path')));
 EXCEPTION WHEN lock_not_available THEN
-    RAISE EXCEPTION 'a transaction has held % or the fence rows for 2 s: nothing was changed; try again',
-        "table" USING ERRCODE = SQLSTATE;
+    RAISE EXCEPTION 'a transaction has held %, the mappings or the fence rows for 2 s: nothing was changed; '
+        'try again', "table" USING ERRCODE = SQLSTATE;
 END
 $$;
 COMMENT ON FUNCTION wb.map IS
