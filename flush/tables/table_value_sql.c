@@ -161,12 +161,12 @@ static void put_summed(struct buf *out, const struct map *map, uint32_t i, const
     buf_deinit(&text);
 }
 
-static void put_following_text(
-    struct buf *out, const struct map *map, const char *schema, uint32_t i, bool or_default)
+/* NULL stays NULL in a new row, too: the result must not depend on whether the row was flushed before. */
+static void put_following_text(struct buf *out, const struct map *map, const char *schema, uint32_t i)
 {
     char text[16];
     snprintf(text, sizeof text, "r.s%u", i);
-    table_value_of_text(out, map, schema, i, text, or_default);
+    table_value_of_text(out, map, schema, i, text, map->fields[i].def->not_null);
 }
 
 void table_value_merged(
@@ -180,7 +180,7 @@ void table_value_merged(
     buf_printf(out, "CASE WHEN t.%s::%s %c r.b%u::%s THEN t.%s::%s ELSE ", followed->def->sql_column,
         followed->def->sql_type, followed->merge->bound == BOUND_AT_LEAST ? '>' : '<', i,
         followed->def->sql_type, field->def->sql_column, field->def->sql_type);
-    put_following_text(out, map, schema, i, field->def->not_null);
+    put_following_text(out, map, schema, i);
     buf_printf(out, " END");
 }
 
@@ -195,7 +195,7 @@ void table_value_of_new_row(struct buf *out, const struct map *map, const char *
         table_value_has_sum(out, map, i);
         buf_printf(out, " THEN ");
         if (map->fields[i].followed != NULL) {
-            put_following_text(out, map, schema, i, true);
+            put_following_text(out, map, schema, i);
         } else {
             put_summed(out, map, i, "", def->adds ? initial : "NULL", INTEGERS_TEXT);
         }

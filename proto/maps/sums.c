@@ -145,6 +145,10 @@ bool sum_parse(const struct map_field *field, struct bytes text, bool wide, stru
     *out = (struct sum){.bound_kind = field->merge->bound};
     if (merge_compares(field->merge)) {
         out->is_time = column_is_time(def);
+        char room[SUM_TEXT_BYTES];
+        if (def->type_oid == MAP_TYPE_FLOAT4 && column_parse(def, text, AMOUNT_DIGITS_MAX, &out->bound)) {
+            text = float_add_to_text(true, text, (struct amount){0}, room); /* numbers that round alike tie */
+        }
         return column_parse(def, text, AMOUNT_DIGITS_MAX, &out->bound);
     }
     if (wide) {

@@ -2,7 +2,10 @@
  * The nodes do not watch, so that a copy stays as outdated as a test makes it. */
 #include "cluster-tests/harness/tables/app.h"
 
+#include <stdio.h>
 #include <string.h>
+
+#include "cluster-tests/harness/program.h"
 
 #define COMMANDS(...) ((const char *const[]){__VA_ARGS__, NULL})
 
@@ -399,6 +402,42 @@ APP_TEST(waiting_texts_go_on_following_under_a_new_mapping)
     sql(a, "SELECT at, value, unit FROM d WHERE id <= 2 ORDER BY id", "12|13|F 20|1|C");
     sql(a, MAP_DEVICES("follows => '{unit}', lowest => '{value}'"),
         "ERROR *exactly one column in highest or lowest*");
+}
+
+APP_TEST(a_waiting_text_is_recorded_and_not_set_if_its_column_follows_no_more)
+{
+    struct app *a = *state;
+    map_devices(a);
+    app_pause_flush(a, true);
+    cache(a, "WB.ADD d:1 at 5 value 2 unit late", "OK");
+    sql(a, MAP_DEVICES("fields => '{value}', once => '{unit}'"), "*");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "SELECT at, value, unit FROM d WHERE id = 1", "10|1|C");
+    sql(a, "SELECT sums ->> 'value', sums ->> 'unit' FROM wb.dropped WHERE key = 'd:1'", "2|late");
+}
+
+APP_TEST(an_imported_empty_cell_follows_too)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE d (id int PRIMARY KEY, at real, value int DEFAULT 7, note text DEFAULT 'n'); "
+                  "INSERT INTO d SELECT generate_series(1, 3), 10, 1; " MAP_DEVICES(
+                      "follows => '{value}', fields => '{note}'"));
+    const char *path = TEXT("%s/readings.csv", a->cluster->dir);
+    FILE *file = fopen(path, "w");
+    assert_non_null(file);
+    fputs("id,at,value,note\n1,5,,x\n2,5,,\n3,20,,x\n4,1,,x\n", file);
+    fclose(file);
+    char said[4096];
+    assert_int_equal(
+        program_wbclient(a->cluster, WORDS("import", path, "--pattern", "d:<id>"), said, sizeof said), 4);
+    assert_non_null(strstr(said, "use --replace"));
+    assert_int_equal(program_wbclient(a->cluster, WORDS("import", path, "--pattern", "d:<id>", "--replace"),
+                         said, sizeof said),
+        0);
+    transaction(a, "d:5", COMMANDS("WB.ADD d:5 at 61.200001 value 1", "WB.ADD d:5 at 61.2 value 2"), "OK OK");
+    all_flushed(a);
+    sql(a, "SELECT at, value, note FROM d ORDER BY id", "10|1|x 10|1|NULL 20|NULL|x 1|NULL|x 61.2|2|n");
 }
 
 int main(int argc, char **argv)

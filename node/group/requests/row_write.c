@@ -248,8 +248,8 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
     return true;
 }
 
-/* HDEL of a following field is a write of NULL with the present @text of @followed. If it set the column, later
- * texts would not be compared with the row. False: there is no such text. */
+/* HDEL of a following field is a write of NULL with the present @text of @followed. If it set the column,
+ * later texts would not be compared with the row. False: there is no such text. */
 static bool row_tie_with_copy(struct row_write *w, const struct map_field *followed, struct bytes text)
 {
     struct sum sum;

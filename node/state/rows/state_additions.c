@@ -394,8 +394,13 @@ static bool sum_is_foreign_bound(struct field_change change, const struct sum *s
 
 bool state_field_change_keeps(struct field_change change, const struct sum *due)
 {
-    return change.to != NULL && change.to->bit != 0 &&
-           (due == NULL || !sum_is_foreign_bound(change, due) || !merge_has_sums(change.to->merge));
+    if (change.to == NULL || change.to->bit == 0 ||
+        (change.from->merge->only_inserted && change.to->merge->follows)) {
+        return false;
+    }
+    /* The copy's text of a following field may have lost against the row, so it cannot be set instead. */
+    return due == NULL || !sum_is_foreign_bound(change, due) ||
+           (!merge_has_sums(change.to->merge) && due->followed == 0);
 }
 
 /* Add @sum to @sums as far as the new field of @change takes it. False: the sum is lost. */

@@ -173,6 +173,9 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
         if (field->bit != 0) {
             changes[__builtin_ctzll(field->bit)] = (struct field_change){field, &to->fields[i]};
         }
+        if (!state_field_change_keeps((struct field_change){field, &to->fields[i]}, NULL)) {
+            continue;
+        }
         if ((old.changed & field->bit) != 0) {
             row->changed |= to->fields[i].bit;
         }

@@ -296,20 +296,51 @@ void import_writer_run(struct import_writer *w)
     batch_clear(&w->removals);
 }
 
-/* Add @call to @batch, with the field names of @hash and, unless the call is an HDEL, their values. */
-static void batch_add_fields(struct batch *batch, struct key_call call, struct bytes hash)
+/* Add @call to @batch, with the field names of @hash and, unless the call is an HDEL, their values. An HDEL
+ * leaves out the following fields of @map, which may be NULL. */
+static void batch_add_fields(
+    struct batch *batch, struct key_call call, const struct map *map, struct bytes hash)
 {
     struct bytes *words = xcalloc(fields_count(hash), 2 * sizeof *words);
     struct field field;
     for (size_t at = 0; fields_next(hash, &at, &field);) {
-        words[call.n_words++] = field.name;
         if (call.op.kind != WBCACHE_OP_HDEL) {
+            words[call.n_words++] = field.name;
             words[call.n_words++] = field.value;
+        } else if (map == NULL || map_find_field(map, field.name) == NULL ||
+                   !map_find_field(map, field.name)->merge->follows) {
+            words[call.n_words++] = field.name;
         }
     }
     call.words = words;
     batch_add(batch, &call);
     free(words);
+}
+
+/* A following field is written only together with the followed one. A removal after the set would clear it
+ * even if the record has lost. Returns whether @why has a reason to refuse the record. */
+static bool record_cannot_follow(
+    const struct record *record, const struct map *map, bool merge, char *why, size_t len)
+{
+    for (uint32_t i = 0; map != NULL && record->type == VALUE_HASH && i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        struct bytes text;
+        if (field->followed == NULL) {
+            continue;
+        }
+        if (merge && fields_find(record->nulls, field->name, &text)) {
+            snprintf(why, len, "\"%s\" is in follows, and has no value: give all columns, and use --replace",
+                field->def->name);
+            return true;
+        }
+        if (fields_find(record->value, field->name, &text) &&
+            !fields_find(record->value, field->followed->name, &text)) {
+            snprintf(why, len, "\"%s\" follows \"%s\", which has no value", field->def->name,
+                field->followed->def->name);
+            return true;
+        }
+    }
+    return false;
 }
 
 void import_writer_add(struct import_writer *w, uint64_t line, const struct record *record,
@@ -320,7 +351,9 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
         .must_be_flushed = w->s->flushed || (record->is_row && row->map != NULL)};
     struct key_call call = {.line = line, .op = {.key = record->key.data, .key_len = record->key.len}};
     char why[LIMIT_REFUSAL_BYTES + 1] = "keys of this form hold the parts of large values";
-    if (w->dry_run && (key_is_inner(record->key) || key_is_misleading(w->maps, row->map, record->key, why))) {
+    if (record_cannot_follow(record, row->map, merge, why, sizeof why) ||
+        (w->dry_run &&
+            (key_is_inner(record->key) || key_is_misleading(w->maps, row->map, record->key, why)))) {
         w->refused++;
         writer_name(w, &call, WBCACHE_INVALID, why);
         return;
@@ -340,7 +373,7 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
     if (record->nulls.len > 0 && (merge || (record->is_row && row->null_over_default))) {
         call.op.kind = WBCACHE_OP_HDEL;
         write.removal = &w->removals.calls[w->removals.n];
-        batch_add_fields(&w->removals, call, record->nulls);
+        batch_add_fields(&w->removals, call, row->map, record->nulls);
         /* An INSERT gives a missing field its column's DEFAULT. To get NULL instead, the set must be flushed
          * first, so that the removal becomes an UPDATE. */
         write.needs_row_first = row->map != NULL && row->null_over_default;
@@ -353,7 +386,7 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
     call.op.expire_after_ms = record->ttl_ms;
     if (record->type != VALUE_STRING) {
         call.op.kind = merge ? WBCACHE_OP_HSET : key_call_replace_kind(record->type);
-        batch_add_fields(&w->sets, call, record->value);
+        batch_add_fields(&w->sets, call, row->map, record->value);
     } else {
         call.op.kind = WBCACHE_OP_SET;
         call.op.value = record->value.data;
@@ -491,7 +524,7 @@ static void value_write_part(struct import_writer *w, struct bytes members)
         call.op.if_version = w->value.version;
     }
     call.op.expire_after_ms = PARTIAL_TTL_MS;
-    batch_add_fields(&w->sets, call, members);
+    batch_add_fields(&w->sets, call, NULL, members);
     value_run_call(w, false);
 }
 

@@ -225,7 +225,7 @@ static bool row_add_null(struct table_row *t, const struct map_field *field)
         return row_refuse(
             t, "%s is empty, but that column of %s is NOT NULL", def->name, t->map->def->sql_table);
     }
-    if (!def->not_null && def->sql_default != NULL) {
+    if (!def->not_null && def->sql_default != NULL && !field->merge->follows) {
         t->null_over_default = true;
     }
     record_hash_add(&t->nulls, field->name, bytes_of(NULL, 0));
