@@ -74,6 +74,9 @@ static const char *const shapes[][2] = {
     {"t (id serial PRIMARY KEY, boss int, name text, pid int NOT NULL, last_seen date, UNIQUE (boss, name))",
         "'t:<id>'"},
     {"votes (post int, usr int, score int NOT NULL, PRIMARY KEY (post, usr))", "Try: ZADD"},
+    {"t (bus int PRIMARY KEY, name text, ts timestamp)", "fields => '{name,ts}'"},
+    {"t (host int PRIMARY KEY, disk_space_available real DEFAULT 0)", "fields => '{disk_space_available}'"},
+    {"t (id serial PRIMARY KEY, views int, " STAMPS ")", "updated_at: stays as it is"},
     {"kv_latest (k int PRIMARY KEY, ts bigint, v text)", "highest => '{ts}', follows => '{v}'"},
     {"t (key text PRIMARY KEY, points int NOT NULL)", "'t:<key>', 'public.t', adds => '{points}'"},
 

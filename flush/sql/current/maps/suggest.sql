@@ -55,16 +55,18 @@ SELECT attnum, c.name, words, CASE
          OR is_number AND words ~ '^_(score|points)_$' AND table_words ~ '_(best|high)'
          OR (is_stamp OR typname = 'int8')
             AND words ~ '^_(at|ts|time|timestamp|(measured|recorded|reported|observed)_at)_$'
-            AND table_words ~ '_(latest|last|current)_|_(state|status|device|sensor)(e?s)?_$' THEN 'highest'
+            AND table_words ~ '_(latest|last|current)_|_(state|status|device|sensor|position)(e?s)?_$'
+        THEN 'highest'
     WHEN is_time AND (words ~ 'creat|insert|added|^_(at|ts|time|timestamp)_$'
                       OR words ~ 'ed_at_$' AND c.not_null) THEN 'created'
     WHEN words ~ '^_(id|uuid|guid)_$|referr?er|_(initial|landing|utm)_' THEN 'once'
-    WHEN NOT is_number OR is_reference OR words ~ ('_(price|last|latest|max|min|avg|average|per)_|_(id|'
+    WHEN NOT is_number OR is_reference OR words ~ ('_(price|last|latest|max|min|avg|average|per|percent|'
+             'ratio|(disk|free)_space)_|_(id|'
              'status|state|type|kind|level|position|order|priority|version|flags|rate|year|month|week|day|'
              'hour|limit|threshold|at|unix|seq|offset|cursor|number|code)_$') THEN 'fields'
     WHEN words = '_score_' AND table_words ~ '_(like|vote|rating|review)s?_$' THEN 'fields' -- one opinion
     WHEN words ~ '_(balance|credits?|funds|coins|stock|inventory|on_hand|available|reserved|remaining|left)_'
-         AND words !~ '_(used|spent)_'
+         AND words !~ '_(used|spent|percent|disk|space|memory|seconds|time)_'
          OR words ~ '_(quantity|qty|amount|count|units)_' AND table_words ~ 'stock|inventor|wallet|balance'
         THEN 'balance'
     WHEN words ~ ('(?<!ac|dis)count(er)?_|_(num|n|total|sum|times|(up|down)?votes|hits|visits|(page)?views|'
@@ -74,7 +76,7 @@ SELECT attnum, c.name, words, CASE
             AND table_words ~ '(minute|hour|dai)ly'
          -- A DEFAULT of 0 alone says little: codes and positions have one, too.
          OR initial = 0 AND (words ~ '([^su]s|ed)_|_(time_read|spent|sent|usage|revenue|karma|xp|reputation)_'
-                             OR table_words ~ '_stat(istic)?s?_|_count|usage|daily|hourly|rollup')
+                             OR table_words ~ '_stat(istic)?s?_|_count|usage|daily|hourly|rollup|metric')
         THEN 'adds'
     ELSE 'fields' END,
     CASE WHEN is_number AND c.not_null AND words ~ 'score_|_(points|rating|xp|elo|karma)_' THEN 'score'
@@ -136,7 +138,8 @@ indexes AS ( -- as wb.map_facts accepts them. A natural key is no id that was ma
 keys AS ( -- A row with plain columns is a thing, such as a user, which is known by its primary key.
     SELECT *, row_number() OVER (ORDER BY is_secret,
                is_natural AND (plain = 0 OR has_time
-                   OR length > 1 AND plain_required <= CASE WHEN has_nulls THEN 0 ELSE 3 END) DESC, length,
+                   OR length > 1 AND plain_required <= 3 AND (NOT has_nulls OR plain + plain_required <= 1))
+                   DESC, length,
                indisprimary DESC, key)::int AS place
       FROM indexes, LATERAL (
            SELECT count(*) FILTER (WHERE guess IN ('fields', 'secret') AND measure IS NULL) AS plain,
@@ -230,6 +233,7 @@ SELECT number, CASE
     WHEN guess = 'balance' THEN 'adds'
     WHEN guess = 'lock' AND p_shape <> 'counter' THEN 'bumps'
     WHEN is_measure THEN NULL
+    WHEN guess = 'created' AND p_shape = 'hash' AND words ~ '^_(at|ts|time|timestamp)_$' THEN 'fields'
     WHEN guess = 'once' OR guess = 'bumps' AND (creates OR p_shape <> 'counter')
          OR is_first AND (guess IN ('created', 'deletes') OR guess = 'expires' AND p_shape = 'expiring')
         THEN guess
@@ -346,7 +350,9 @@ notes (subject, note) AS (
         WHEN role = 'fields' AND p_shape = 'counter' AND category = 'N'
             THEN 'WB.ADD sets it; name it in adds if it is a counter'
         WHEN role = 'once' THEN 'only the first write of a row sets it'
-        WHEN role IN ('created', 'stamps') AND words !~ 'creat' THEN 'gets the time of the command'
+        WHEN role = 'stamps' AND words !~ 'creat' THEN 'gets the time of the command'
+        WHEN role = 'created' AND words !~ 'creat' THEN 'gets the time of the insert, and never changes'
+        WHEN role IS NULL AND guess IN ('bumps', 'lock') THEN 'stays as it is, unless you name it in bumps'
         WHEN role = 'adds' AND initial = 1 AND creates THEN 'a new row counts from 0, not from the DEFAULT'
         WHEN p_shape = 'events' AND guess IN ('secret', 'unfit') THEN 'left out of each event'
         WHEN number = ANY (p_key) AND NOT attnotnull THEN 'a row with NULL there has no key' END FROM c
