@@ -77,6 +77,8 @@ static const char *const shapes[][2] = {
     {"t (bus int PRIMARY KEY, name text, ts timestamp)", "fields => '{name,ts}'"},
     {"t (host int PRIMARY KEY, disk_space_available real DEFAULT 0)", "fields => '{disk_space_available}'"},
     {"t (id serial PRIMARY KEY, views int, " STAMPS ")", "updated_at: stays as it is"},
+    {"counter (id int PRIMARY KEY, timestamp bigint DEFAULT 0, total int)", "--    total: WB.ADD adds to it"},
+    {"station_status (id int PRIMARY KEY, num_available int)", "fields => '{num_available}'"},
     {"kv_latest (k int PRIMARY KEY, ts bigint, v text)", "highest => '{ts}', follows => '{v}'"},
     {"t (key text PRIMARY KEY, points int NOT NULL)", "'t:<key>', 'public.t', adds => '{points}'"},
 
@@ -119,7 +121,9 @@ static const char *const shapes[][2] = {
 
     /* What differs from SQL is said. */
     {"t (url text, host text, day date, hits int, PRIMARY KEY (url, host, day))",
-        "host must not contain |\nSELECT wb.map('t:<day>:<host>|<url>'"},
+        "host must not contain |\n"
+        "--    hits: WB.ADD adds to it; a reading or a time belongs in fields\n"
+        "SELECT wb.map('t:<day>:<host>|<url>'"},
     {"t (id int PRIMARY KEY, likes int CHECK (likes >= 0))", "CHECK t_likes_check: tested only at the flush"},
     {"t (id int PRIMARY KEY, email text UNIQUE, bio text)", "email: a duplicate is acknowledged"},
     {"t (a int, b int, PRIMARY KEY (a, b)); ALTER TABLE line ADD a int, ADD b int,"

@@ -63,7 +63,8 @@ SELECT attnum, c.name, words, CASE
     WHEN NOT is_number OR is_reference OR words ~ ('_(price|last|latest|max|min|avg|average|per|percent|'
              'ratio|(disk|free)_space)_|_(id|'
              'status|state|type|kind|level|position|order|priority|version|flags|rate|year|month|week|day|'
-             'hour|limit|threshold|at|unix|seq|offset|cursor|number|code)_$') THEN 'fields'
+             'hour|limit|threshold|at|unix|seq|offset|cursor|number|code|ts|timestamp|date)_$')
+         OR table_words ~ '_(latest|last|current)_|_status_$' AND words !~ 'count_' THEN 'fields'
     WHEN words = '_score_' AND table_words ~ '_(like|vote|rating|review)s?_$' THEN 'fields' -- one opinion
     WHEN words ~ '_(balance|credits?|funds|coins|stock|inventory|on_hand|available|reserved|remaining|left)_'
          AND words !~ '_(used|spent|percent|disk|space|memory|seconds|time)_'
@@ -361,6 +362,8 @@ notes (subject, note) AS (
            'tested only at the flush; a write that breaks it is acknowledged, and waits in quarantine'
       FROM c JOIN pg_constraint ON conrelid = p_table AND number = ANY (conkey) OR contypid = atttypid
      WHERE is_written AND contype IN ('c', 'x')
+    UNION
+    SELECT name, 'WB.ADD adds to it; a reading or a time belongs in fields' FROM c WHERE role = 'adds'
     UNION
     SELECT name, 'a duplicate is acknowledged, and waits in quarantine' FROM c
      WHERE is_unique AND role NOT IN ('reads', 'appends')
