@@ -10,6 +10,8 @@ enum {
     RESET_KEYS_MAX = 4096, /* of one request */
     RESET_SCAN_STEPS = RESET_KEYS_MAX / 2,
     RESET_WAITS_MIN = 4, /* for the flush, however long the other steps have taken */
+    RESET_TIMEOUTS_MAX =
+        6, /* a flush that is only slow, as on a busy test machine, gets this many timeouts */
 };
 
 /* The keys of a request are in walk.scan.keys, which the walk frees. */
@@ -18,6 +20,7 @@ struct reset {
     struct group_admin admin; /* its kinds allocate nothing */
     struct bytes keys[RESET_KEYS_MAX];
     uint64_t versions[RESET_KEYS_MAX];
+    uint64_t started_ms;
     unsigned flush_waits;
     bool has_retried; /* the quarantine */
     uint64_t cursor;  /* of the scan of memory, as far as its keys are forgotten */
@@ -84,19 +87,16 @@ static bool all_writes_are_tried(const struct state *s)
     return state_is_flushed(s);
 }
 
-static void reset_refuse_unflushed(struct redis_walk *w)
-{
-    redis_walk_refuse(w,
-        "ERR the cache was not reset, because writes stay unflushed: end the transactions that lock their "
-        "rows, stop other clients, and see whether `wbclient status` shows a flush that is paused or fails");
-}
-
-static void reset_wait_for_flush(struct reset *reset)
+static void reset_wait_for_flush(struct reset *reset, const struct state *s)
 {
     struct redis_walk *w = &reset->walk;
-    if (reset->flush_waits >= RESET_WAITS_MIN &&
-        w->d.context->now_ms > redis_dispatch_ms(&w->d) + w->d.context->config.request_timeout_ms) {
-        reset_refuse_unflushed(w);
+    uint64_t timeout_ms = w->d.context->config.request_timeout_ms;
+    uint64_t waited_ms = w->d.context->now_ms - reset->started_ms;
+    bool is_stuck = (s->aside_entries > 0 || s->control.paused) && waited_ms >= timeout_ms;
+    if (is_stuck || (reset->flush_waits >= RESET_WAITS_MIN && waited_ms >= RESET_TIMEOUTS_MAX * timeout_ms)) {
+        redis_walk_refuse(w,
+            "ERR the cache was not reset, because writes stay unflushed: end the transactions that lock "
+            "their rows, stop other clients, and see whether `wbclient status` shows a fault or a pause");
     } else {
         redis_walk_submit(w, (struct group_request){.op = GROUP_WAIT});
     }
@@ -107,7 +107,7 @@ static void reset_step(struct redis_walk *w)
     struct reset *reset = list_entry(w, struct reset, walk);
     const struct state *s = group_state(reset_group(reset));
     if (reset->flush_waits == 0 || !all_writes_are_tried(s)) {
-        reset_wait_for_flush(reset);
+        reset_wait_for_flush(reset, s);
     } else if (s->quarantined > 0 && !reset->has_retried) {
         reset_begin_request(reset, ADMIN_QUARANTINE_RETRY);
         reset_submit_request(reset);
@@ -127,7 +127,8 @@ static void reset_result(struct redis_walk *w)
 {
     struct reset *reset = list_entry(w, struct reset, walk);
     if (w->r.op == GROUP_WAIT && (w->r.status == STATUS_NOT_FLUSHED || w->r.status == STATUS_TIMEOUT)) {
-        reset_refuse_unflushed(w);
+        reset->flush_waits++;
+        reset_wait_for_flush(reset, group_state(reset_group(reset)));
         return;
     }
     if (w->r.status != STATUS_OK) {
@@ -167,6 +168,7 @@ void redis_dispatch_wb_reset(struct redis_walks *walks, struct redis_dispatch *d
     } else {
         struct reset *reset = arena_alloc(&d->request->arena, sizeof *reset);
         memset(reset, 0, sizeof *reset);
+        reset->started_ms = d->context->now_ms;
         redis_walk_start(walks, &reset->walk, d, &ops);
     }
 }

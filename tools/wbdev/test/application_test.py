@@ -64,7 +64,10 @@ class Test(unittest.TestCase):
 
     def end_test(self):
         self.reset()
-        self.cursor.execute("TRUNCATE page, daily, likes, visit, wb.entry, wb.dropped RESTART IDENTITY")
+        # The nodes would notice a TRUNCATE by themselves.
+        for table in ("daily", "likes", "visit", "page", "wb.entry", "wb.dropped"):
+            self.cursor.execute(f"DELETE FROM {table}")
+        self.cursor.execute("SELECT setval('page_id_seq', 1, false)")
 
     def new_database(self, name, script):
         self.cursor.execute(f"CREATE DATABASE {name}")
