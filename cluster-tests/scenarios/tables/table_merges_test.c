@@ -417,6 +417,21 @@ APP_TEST(a_waiting_text_is_recorded_and_not_set_if_its_column_follows_no_more)
     sql(a, "SELECT sums ->> 'value', sums ->> 'unit' FROM wb.dropped WHERE key = 'd:1'", "2|late");
 }
 
+APP_TEST(waiting_updates_are_recorded_if_only_inserts_write_their_columns_now)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE o (id int PRIMARY KEY, top int, name text); INSERT INTO o VALUES (1, 1, 'a'); "
+        "SELECT wb.map('o:<id>', 'o', fields => '{name}', highest => '{top}')");
+    app_pause_flush(a, true);
+    cache(a, "HSET o:1 top 5 name b", "0");
+    sql(a, "SELECT wb.map('o:<id>', 'o', once => '{name, top}', replaces => true)", "*");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "TABLE o", "1|1|a");
+    sql(a, "SELECT sums ->> 'top', fields ->> 'name' FROM wb.dropped WHERE key = 'o:1'", "5|b");
+}
+
 APP_TEST(an_imported_empty_cell_follows_too)
 {
     struct app *a = *state;

@@ -132,7 +132,11 @@ static void row_give_up_unmapped_fields(struct state *s, const struct state_entr
     state_row_sums(e->pin->row, &sums);
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
         const struct field_change change = {field_before(from, to, i), &to->fields[i]};
-        if (change.from != NULL && state_field_change_keeps(change, sums_find(&sums, change.from->bit))) {
+        if (change.from == NULL || (change.to->merge->only_inserted && !change.from->merge->only_inserted &&
+                                       (e->pin->row->changed & CHANGED_NEW) == 0)) {
+            continue; /* in the second case, a row that exists does not get the write */
+        }
+        if (state_field_change_keeps(change, sums_find(&sums, change.from->bit))) {
             unmapped &= ~change.from->bit;
         }
     }
