@@ -338,8 +338,9 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
 static void row_bound_by_default(struct row_write *w, const struct map_field *field)
 {
     struct sum sum;
-    bool is_needed = (map_following_bits(w->map, field->bit) & w->changed_columns) != 0; /* it is refused */
-    if (w->absent && !w->hidden && !is_needed && field->bit != 0 && merge_compares(field->merge) &&
+    /* A write of a following field without @field must be refused, and not take the DEFAULT for it. */
+    bool is_followed = (map_following_bits(w->map, field->bit) & w->changed_columns) != 0;
+    if (w->absent && !w->hidden && !is_followed && field->bit != 0 && merge_compares(field->merge) &&
         field->initial.data != NULL && sum_parse(field, field->initial, w->wide_sums, &sum)) {
         sums_add(w->sums, field->bit, &sum);
     }

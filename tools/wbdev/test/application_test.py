@@ -159,13 +159,14 @@ class Test(unittest.TestCase):
             database, "ALTER TABLE daily RENAME views TO hits;" + MAPS).stderr)
         self.assertRegex(self.failure_of_wbdev("--database", database, "--maps", write_file(MAPS.encode())),
                          'maps.sql, statement 2: .*no column "views"')
+        undone = run_script(database, "BEGIN; SELECT wb.unmap('visits'); DROP SCHEMA wb CASCADE; COMMIT")
+        self.assertEqual(undone.returncode, 0, undone.stderr)
 
     def test_other_tables_are_flushed_while_a_transaction_maps(self):
         self.cursor.execute("INSERT INTO page DEFAULT VALUES")
         migration = self.connect()
         calls = ("wb.map('other:<id>', 'other', adds => '{a}')",
-                 "wb.map('other:<id>', 'other', adds => '{a, b}', replaces => true)",
-                 "wb.unmap('other:<id>')")
+                 "wb.map('other:<id>', 'other', adds => '{a, b}', replaces => true)")
         for n, call in enumerate(calls, 1):
             before = self.ask("SELECT maps FROM wb.meta")
             migration.execute(f"BEGIN; SET CONSTRAINTS ALL IMMEDIATE; SELECT {call}")
@@ -178,6 +179,9 @@ class Test(unittest.TestCase):
             self.cache.set("a batch with the new mappings", n)
             self.reset()
         self.assertEqual(self.ask("SELECT a FROM other"), [(5,)])
+        migration.execute("SELECT wb.unmap('other:<id>')")
+        self.cache.set("a batch without the mapping", 1)
+        self.reset()
 
         migration.execute(f"BEGIN; SELECT {calls[0]}")
         self.cache.hset("other:2", "a", 1)

@@ -232,6 +232,7 @@ BEGIN
     m := wb.map_find(pattern);
     DELETE FROM wb.mapping WHERE id = m.id;
     PERFORM wb.map_drop_triggers(m);
+    SET CONSTRAINTS wb.wbcache_commit IMMEDIATE; -- a pending trigger would make DROP SCHEMA fail
     RETURN format('%s are ordinary keys; the rows of %s stay', pattern, wb.map_table_name(m));
 EXCEPTION WHEN lock_not_available THEN
     RAISE EXCEPTION 'a transaction has held the table of % or the fence rows for 2 s: nothing was changed; '
