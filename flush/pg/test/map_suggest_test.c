@@ -82,6 +82,17 @@ static const char *const shapes[][2] = {
     {"kv_latest (k int PRIMARY KEY, ts bigint, v text)", "highest => '{ts}', follows => '{v}'"},
     {"t (key text PRIMARY KEY, points int NOT NULL)", "'t:<key>', 'public.t', adds => '{points}'"},
 
+    /* The keys say more than the names of the other columns. */
+    {"t (id serial PRIMARY KEY, user_id int NOT NULL UNIQUE, data json)", "'t:<user_id>'"},
+    {"site_stats (site int PRIMARY KEY, images int, active_users int)", "adds => '{images}', deletes"},
+    {"t (id serial PRIMARY KEY, username text, reply text, authdate timestamptz)", "Events"},
+    {"t (node text PRIMARY KEY, load int NOT NULL, last_checkin_time bigint)",
+        "fields => '{load}', highest => '{last_checkin_time}', deletes => false);"},
+    {"sessions (id text PRIMARY KEY, payload text NOT NULL, last_activity int)",
+        "fields => '{payload}', highest => '{last_activity}');"},
+    {"t (src inet, dst inet, day date, bytes int, PRIMARY KEY (src, dst, day))",
+        "'t:<src>|<dst>|<day>', 'public.t', adds => '{bytes}'"},
+
     /* Money and stock are never cut off at 0, created or deleted. */
     {"t (id int PRIMARY KEY, balance int CHECK (balance >= 0))",
         "adds => '{balance}', creates => false, deletes => false);\n-- Try: HGET t:7 balance"},
@@ -94,7 +105,7 @@ static const char *const shapes[][2] = {
     {"t (site int, minute timestamptz, region text NOT NULL, hits int, PRIMARY KEY (site, minute))",
         "fields => '{region}', adds => '{hits}', deletes => false);"},
     {"t (id serial PRIMARY KEY, minute bigint UNIQUE, note text, hits int)",
-        "'t:<minute>', 'public.t', adds => '{hits}', deletes => false);"},
+        "'t:<minute>', 'public.t', fields => '{note}', adds => '{hits}', deletes => false);"},
     {"t (id serial PRIMARY KEY, model text NOT NULL, tokens int DEFAULT 0, created_at timestamptz)",
         "appends => '{model,tokens}', stamps => 'created_at');"},
     {"t (id serial PRIMARY KEY, op int, created_ms bigint)", "appends => '{op,created_ms}');"},
@@ -105,7 +116,8 @@ static const char *const shapes[][2] = {
     /* Positions are no counts, and counts are no edits. */
     {"t (usr int, room int, read_seq int DEFAULT 0, last_page int DEFAULT 0, PRIMARY KEY (usr, room))",
         "read_seq: a lower value is ignored\n"
-        "SELECT wb.map('t:<usr>:<room>', 'public.t', highest => '{read_seq}', deletes => false);"},
+        "SELECT wb.map('t:<usr>:<room>', 'public.t', fields => '{last_page}', highest => '{read_seq}',"
+        " deletes => false);"},
     {"t (id int PRIMARY KEY, views int, lock_version int)", "adds => '{views}', deletes => false);"},
 
     /* What belongs to a latest or best value follows it. */

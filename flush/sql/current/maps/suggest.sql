@@ -22,6 +22,15 @@ LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT '_' || lower(regexp_replace(p_name, '(?<=[a-z])(?=[A-Z])|[^[:alnum:]]+', '_', 'g')) || '_'
 $$;
 
+-- Is a column a point in time, perhaps stored as a number?
+CREATE OR REPLACE FUNCTION wb.map_guess_is_moment(p_type name, p_words text) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT p_type IN ('date', 'timestamp', 'timestamptz') OR p_type IN ('int4', 'int8')
+   AND p_words ~ ('(time|stamp|date|_(at|ts|unix|clock|epoch|heartbeat|ping|contact))_(ms_)?$|'
+       '^_(time)?created_(ms_)?$|expir')
+   AND p_words !~ '_(total|sum|play|watch|response|cpu|run|life|current|up)_?time|^_ping_'
+$$;
+
 -- What each column seems to be for. guess is an argument of wb.map, or else secret, unfit, lock (an
 -- optimistic one), period (of a rollup) or balance (money or stock). measure is score or value, for a member.
 -- initial is a DEFAULT that is a number. sample is a value, spelled as in a key.
@@ -38,50 +47,59 @@ SELECT attnum, c.name, words, CASE
     WHEN NOT c.has_stable_text OR c.cuts THEN 'unfit'
     WHEN c.generated OR c.identity OR c.sql_default ~ 'nextval[(]|uuid[a-z0-9_]*[(]' THEN 'reads'
     WHEN is_stamp AND words ~ '^_(deleted|discarded|removed)_(at_|on_)?$' AND NOT c.not_null THEN 'deletes'
-    WHEN is_stamp AND words ~ '^_(expir|valid_until)' THEN 'expires'
-    WHEN is_stamp AND words ~ '^_(date_|time_?|last_)?(updated?|modified|changed)_' THEN 'bumps'
+    WHEN is_stamp AND words ~ '^_(sess(ion)?_|cache_)?(expir|valid_until|ttl_)' THEN 'expires'
+    WHEN is_stamp AND words ~ '^_(date_?|time_?|last_)?(updated?|modified|changed)_|updated_?(at_)?$'
+        THEN 'bumps'
     WHEN typname IN ('int2', 'int4', 'int8') AND words ~ '^_(lock|row)_?version_$' THEN 'lock'
     WHEN (is_time OR is_number) AND words ~ '^_(time_)?(minute|hour|day|week|month|bucket|period)_(start_)?$'
         THEN 'period'
     WHEN is_time AND words ~ '_(first|earliest)' OR is_number AND words ~
          '_(lowest|fastest|first_seen|best_(lap|time|rank))_|_min_($|value|time|duration|latency|ms)'
         THEN 'lowest'
-    WHEN is_time AND words ~ '_(last|latest|(seen|used|active|accessed|contacted|heartbeat)_)'
+    WHEN is_moment AND words ~ '_(last|latest|(seen|used|active|accessed|contacted|heartbeat|atime|mark)_)'
          OR is_number AND words !~ '_(count|by)_' AND words ~ (
              '_(high|highest|highscore|best|peak|longest|watermark|up_?to)_|'
              '_(last_?|max_?|time)(read|seen|used|activ|access|view|ack|deliver|seq|login)|'
              '_(read|seen|acked)_(.*_)?(id|seq|position|marker|cursor|offset|index|number|until)_$|'
              '_max_($|value|time|duration|score|latency|ms)')
          OR is_number AND words ~ '^_(score|points)_$' AND table_words ~ '_(best|high)'
-         OR (is_stamp OR typname = 'int8')
-            AND words ~ '^_(at|ts|time|timestamp|(measured|recorded|reported|observed)_at)_$'
-            AND table_words ~ '_(latest|last|current)_|_(state|status|device|sensor|position)(e?s)?_$'
+         OR is_moment AND has_given_key AND NOT is_unique
+            AND (words ~ '^_(at|ts|time|timestamp)_$|_(measured|recorded|reported|observed|observation|fix)_'
+                 AND table_words ~ ('_(latest|last|current|live)_|'
+                     '_(state|status|device|sensor|position|location|counter|presence|heartbeat)(e?s)?_$'))
         THEN 'highest'
     WHEN is_time AND (words ~ 'creat|insert|added|^_(at|ts|time|timestamp)_$'
                       OR words ~ 'ed_at_$' AND c.not_null) THEN 'created'
     WHEN words ~ '^_(id|uuid|guid)_$|referr?er|_(initial|landing|utm)_' THEN 'once'
-    WHEN NOT is_number OR is_reference OR words ~ ('_(price|last|latest|max|min|avg|average|per|percent|'
-             'ratio|(disk|free)_space)_|_(id|'
-             'status|state|type|kind|level|position|order|priority|version|flags|rate|year|month|week|day|'
-             'hour|limit|threshold|at|unix|seq|offset|cursor|number|code|ts|timestamp|date)_$')
+    WHEN NOT is_number OR is_reference OR words ~ ('_(price|last|latest|max|min|avg|average|mean|per|percent|'
+             'ratio|position|progress|interval|active|online|is|has|(disk|free)_space)_|(id|limit|flags)_$|'
+             '_(status|state|type|kind|level|rank|order|priority|version|rate|year|month|week|day|hour|'
+             'threshold|at|unix|seq|offset|cursor|number|code|ts|timestamp|date)_$|'
+             '_(created|updated|modified|deleted|expires|enabled|disabled|locked|published)_(time_|ms_)?$')
          OR table_words ~ '_(latest|last|current)_|_status_$' AND words !~ 'count_' THEN 'fields'
     WHEN words = '_score_' AND table_words ~ '_(like|vote|rating|review)s?_$' THEN 'fields' -- one opinion
-    WHEN words ~ '_(balance|credits?|funds|coins|stock|inventory|on_hand|available|reserved|remaining|left)_'
+    WHEN words ~ '_(balance|credits?|funds|coins|stock|inventory|on_hand|available|reserved|remain.*|left)_'
          AND words !~ '_(used|spent|percent|disk|space|memory|seconds|time)_'
          OR words ~ '_(quantity|qty|amount|count|units)_' AND table_words ~ 'stock|inventor|wallet|balance'
         THEN 'balance'
     WHEN words ~ ('(?<!ac|dis)count(er)?_|_(num|n|total|sum|times|(up|down)?votes|hits|visits|(page)?views|'
              'likes|clicks|impressions|downloads|plays|requests|errors|tokens|spend|cost|score|points)_|'
-             '_(used|uses|m?secs|successes|failures)_$')
-         OR typname ^@ 'int' AND words !~ '_(ts|time|timestamp|date|clock)_'
-            AND table_words ~ '(minute|hour|dai)ly'
+             '_(used|uses|m?secs|successes|failures|xp|experience|karma|cnt)_$')
+         -- What a table of statistics or of periods holds, whatever its name.
+         OR typname ^@ 'int' AND NOT is_moment AND NOT is_unique AND has_given_key
+            AND table_words ~ ('(minute|hour|dai|month)ly|_(stats|statistics|counts?|counters?|usages?)_|'
+                'rollup|traffic|rate_?lim')
+         OR has_period AND words ~ '_(bytes|packets|calls)_'
          -- A DEFAULT of 0 alone says little: codes and positions have one, too.
-         OR initial = 0 AND (words ~ '([^su]s|ed)_|_(time_read|spent|sent|usage|revenue|karma|xp|reputation)_'
-                             OR table_words ~ '_stat(istic)?s?_|_count|usage|daily|hourly|rollup|metric')
+         OR initial = 0 AND NOT is_moment
+            AND (words ~ '([^su]s|ed)_|_(time_read|spent|sent|usage|revenue|xp|reputation)_'
+                 OR table_words ~ '_stat(istic)?s?_|_count|usage|daily|hourly|rollup|metric')
         THEN 'adds'
     ELSE 'fields' END,
-    CASE WHEN is_number AND c.not_null AND words ~ 'score_|_(points|rating|xp|elo|karma)_' THEN 'score'
-         WHEN words ~ '^_(quantity|qty|value)_$' THEN 'value' END,
+    CASE WHEN is_number AND c.not_null AND words ~ 'score_|_(points|rating|xp|elo|karma)_|^_vote_$'
+             THEN 'score'
+         WHEN words ~ '(quantity|qty|value)_$' AND words !~ '_(min|max|old|new|last|default)_'
+             THEN 'value' END,
     c.not_null AND c.sql_default IS NULL AND NOT c.generated AND NOT c.identity,
     c.deterministic AND (wb.map_added_key_type(c) IS NOT NULL
                          OR c.type = ANY ('{text, varchar, int2, int4, int8, uuid, date}'::regtype[])),
@@ -101,9 +119,15 @@ SELECT attnum, c.name, words, CASE
        c.type = ANY ('{int2, int4, int8, numeric, float4, float8}'::regtype[]) AS is_number,
        c.type = ANY ('{date, timestamp, timestamptz}'::regtype[]) AS is_time,
        c.type = ANY ('{timestamp, timestamptz}'::regtype[]) AS is_stamp,
+       wb.map_guess_is_moment(typname, wb.map_words(c.name)) AS is_moment,
        substring(c.sql_default FROM '^[('']*(-?[0-9]+[.]?[0-9]*)[)'']*(?:::.*)?$')::numeric AS initial,
        EXISTS (SELECT FROM pg_constraint WHERE conrelid = p_table AND contype = 'f' AND attnum = ANY (conkey))
-           AS is_reference OFFSET 0) AS found -- OFFSET: compute each of these once
+           AS is_reference OFFSET 0) AS found, -- OFFSET: compute each of these once
+       LATERAL (SELECT bool_or(k.attnum = c.number) IS TRUE AS is_unique,
+                       bool_or(k.atttypid = ANY ('{date, timestamp, timestamptz}'::regtype[])) AS has_period,
+                       bool_or(k.attname <> 'id') AS has_given_key
+                  FROM pg_index JOIN pg_attribute AS k ON k.attrelid = indrelid AND k.attnum = ANY (indkey)
+                 WHERE indrelid = p_table AND indisunique) AS keys
 $$;
 
 -- The columns that describe the only highest or lowest one: last_ip beside last_seen, or all plain columns of
@@ -113,13 +137,16 @@ LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 WITH c AS (SELECT * FROM wb.map_guess_columns(p_table) WHERE number <> ALL (p_key)),
 leader AS (SELECT min(words) AS words FROM c WHERE guess IN ('highest', 'lowest') HAVING count(*) = 1)
 SELECT number FROM c, leader
- WHERE guess IN ('fields', 'created') AND c.words !~ 'creat' AND (
+ WHERE guess IN ('fields', 'created') AND c.words !~ 'creat|regist' AND (
        c.words ^@ substring(leader.words FROM '^_(?:last|latest|best)_') AND c.words !~ 'name_|edit|_by_'
-       OR leader.words ~ '^_(at|ts|time|timestamp|points|measured|recorded|reported|observed|best)_|score_'
+       OR leader.words ~ 'seen|contact|heartbeat|update|report|ping'
+          AND c.words ~ '_(ip|user_agent|value|current|lat(itude)?|lon(gitude)?|lng|battery)_'
+       OR leader.words ~ ('^_(at|ts|time|timestamp|points|best)_|score_|'
+              '_(measured|recorded|reported|observ|fix_)')
           AND NOT EXISTS (SELECT FROM c WHERE words ~ 'name_|_(title|email)_' OR guess = 'secret'))
 $$;
 
--- The shapes that the table may have: counter, hash, expiring (a hash with expires), members or events. A
+-- The shapes that the table may have: counter, hash, expiring (a hash that may go), members or events. A
 -- lower rank is more likely. key includes member, which is 0 in other shapes.
 CREATE OR REPLACE FUNCTION wb.map_guess_shapes(p_table oid, p_name text)
 RETURNS TABLE (rank int[], shape text, key int2[], member int2)
@@ -130,6 +157,7 @@ indexes AS ( -- as wb.map_facts accepts them. A natural key is no id that was ma
            bool_and(indimmediate) OVER (PARTITION BY array_agg(number ORDER BY number)) AS is_immediate,
            NOT bool_or(guess = 'reads' OR words = '_id_') AS is_natural,
            bool_or(category = 'D' OR guess = 'period' OR words ~ '^_(ts|time|timestamp|clock)_$') AS has_time,
+           bool_and(words ~ 'id_$' AND category = 'N' OR words ~ '_(user|account)_?id_$') AS names_owner,
            bool_and(guess = 'secret') AS is_secret, NOT bool_and(attnotnull) AS has_nulls
       FROM pg_index, generate_series(0, indnkeyatts - 1) AS i, c, pg_attribute
      WHERE indrelid = p_table AND indisunique AND indisvalid AND indpred IS NULL AND number = indkey[i]
@@ -139,6 +167,7 @@ indexes AS ( -- as wb.map_facts accepts them. A natural key is no id that was ma
 keys AS ( -- A row with plain columns is a thing, such as a user, which is known by its primary key.
     SELECT *, row_number() OVER (ORDER BY is_secret,
                is_natural AND (plain = 0 OR has_time
+                   OR length = 1 AND NOT has_nulls AND (names_owner OR measure = 'value')
                    OR length > 1 AND plain_required <= 3 AND (NOT has_nulls OR plain + plain_required <= 1))
                    DESC, length,
                indisprimary DESC, key)::int AS place
@@ -146,6 +175,7 @@ keys AS ( -- A row with plain columns is a thing, such as a user, which is known
            SELECT count(*) FILTER (WHERE guess IN ('fields', 'secret') AND measure IS NULL) AS plain,
                   count(*) FILTER (WHERE guess = 'fields' AND required) AS plain_required,
                   bool_or(guess IN ('adds', 'balance', 'highest', 'lowest')) IS TRUE AS has_merges,
+                  count(*) FILTER (WHERE guess = 'adds') AS counters,
                   bool_or(guess = 'fields' AND measure IS NULL
                           AND (required OR category = 'N' AND words !~ '_id_$|creat|updat')) IS TRUE
                       AS has_data,
@@ -154,17 +184,20 @@ keys AS ( -- A row with plain columns is a thing, such as a user, which is known
              FROM c WHERE number <> ALL (key)) AS others
      WHERE is_immediate)
 SELECT ARRAY[rank, place], shape, key, 0::int2
-  FROM keys, LATERAL (VALUES (CASE WHEN measure = 'value' AND NOT has_time THEN 6 ELSE 3 END, 'counter'),
-       (4, 'hash'), (CASE WHEN p_name ~* 'session|cache' THEN 2 ELSE 7 END, 'expiring'))
+  FROM keys, LATERAL (VALUES
+       (CASE WHEN measure = 'value' AND NOT has_time AND counters = 0 THEN 6 ELSE 3 END, 'counter'),
+       (4, 'hash'), (CASE WHEN p_name ~* 'session|cache|rate_?lim|throttl' THEN 2 ELSE 7 END, 'expiring'))
        AS shapes (rank, shape)
  WHERE place = 1 OR is_natural AND length = 1 AND NOT is_secret
 UNION ALL -- The members of a set are mostly people; those of a hash, such as a cart, are not.
-SELECT ARRAY[CASE WHEN measure = 'score' AND plain <= 3 AND is_natural THEN 2
+SELECT ARRAY[CASE WHEN measure = 'score' AND plain <= 3 AND is_natural AND (length > 1 OR counters < 3
+                      OR p_name ~* 'player|user|board|rank') THEN 2
                   WHEN length = 1 OR has_time THEN 5
                   WHEN measure = 'value' OR plain <= 3 AND NOT has_data THEN 2 ELSE 5 END, place, n],
        'members', key, number
   FROM keys, LATERAL (
-       SELECT number, row_number() OVER (ORDER BY (words ~ '_(user|uid|account|player|person|owner|voter)')
+       SELECT number, row_number() OVER (ORDER BY
+                  (words ~ '_(user|uid|account|player|person|owner|voter|profile|member|customer|actor)')
                   = (keys.measure <> 'value') DESC, array_position(key, number) DESC)::int AS n
          FROM c WHERE number = ANY (key) AND guess <> 'secret' AND category <> 'D'
           AND words !~ 'type_$' AND (words, keys.measure) <> ('_key_', 'score')) AS m
@@ -179,12 +212,14 @@ SELECT ARRAY[CASE
            WHEN wb.map_words(p_name) ~ ('(event|(?<!b|cata)log|audit|histor(y|ie)|activit(y|ie)|(?<!re)view|'
                'click|visit|hit|impression|download|attempt|reading|sample|measurement|metric)s?_'
                '?(entr(y|ies)_|lines?_|records?_|trail_)?$|^_history_') THEN 1
-           WHEN NOT bool_or(guess = 'created' OR words ~ '^_created?_?(at|unix|ms|ts)_$')
-                OR bool_or(guess IN ('bumps', 'lock') OR words ~ '^_update') THEN 9
+           WHEN NOT bool_or(wb.map_guess_is_moment(type, words))
+                OR bool_or(guess IN ('bumps', 'lock') OR words ~ 'update|modif') THEN 9
            -- A row that has a time, no name, and nothing that changes later, is written once.
-           WHEN NOT bool_or(guess IN ('highest', 'balance', 'deletes', 'expires', 'secret')
-                            OR words ~ '^_(name|title|slug|email|username)_$'
-                            OR guess = 'adds' AND words !~ '_(tokens?|cost|bytes|ms|rows?)_')
+           WHEN (wb.map_words(p_name) ~ '_(event|log|audit|history)s?_' OR NOT bool_or(
+                    guess IN ('highest', 'balance', 'deletes', 'expires') OR guess = 'secret' AND required
+                    OR words ~ '^_(name|title|slug|email)_$'
+                    OR guess = 'adds' AND words !~ '_(tokens?|cost|bytes|ms|rows?)_'))
+                AND p_name !~* '(session|cache)s?$'
                 AND NOT EXISTS (SELECT FROM keys WHERE is_natural AND NOT has_time)
                 AND NOT EXISTS (SELECT FROM pg_constraint WHERE confrelid = p_table) THEN 2 ELSE 5 END],
        'events', '{}', 0::int2 FROM c
@@ -192,7 +227,8 @@ $$;
 
 -- The argument of wb.map that each column gets in a shape, besides that of its measure; NULL for none. The
 -- same in all rows: whether a command can insert a row. A count creates no row of a user, a token, a wallet
--- or a membership. But it creates the row of a period or a pair (is_tally), with what that row requires.
+-- or a membership. But it creates the row of a period, a pair or a latest state (is_tally), and may write
+-- all of that row.
 CREATE OR REPLACE FUNCTION wb.map_guess_roles(p_table oid, p_shape text, p_key int2[])
 RETURNS TABLE (number int2, role text, is_measure boolean, is_unique boolean, creates boolean)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
@@ -203,7 +239,10 @@ WITH guessed AS (
            bool_or(number = ANY (p_key) AND (category = 'D' OR guess = 'period'
                    OR words ~ '_(ts|time|timestamp|date|minute|hour|day|month|bucket|window)_')) OVER ()
                OR cardinality(p_key) > 1 AND NOT bool_or(guess = 'balance' OR number <> ALL (p_key)
-                   AND required AND guess = 'fields' AND words !~ '_id_$') OVER () AS is_tally
+                   AND required AND guess = 'fields' AND words !~ '_id_$') OVER ()
+               OR NOT bool_or(words = '_id_' AND number = ANY (p_key) OR number <> ALL (p_key)
+                   AND (guess IN ('adds', 'balance', 'secret') OR words ~ '_(name|title|email|username)_$'))
+                   OVER () AS is_tally
       FROM wb.map_guess_columns(p_table)),
 c AS (
     SELECT *, p_shape = 'members' AND number = coalesce(min(number) FILTER (WHERE measure IS NOT NULL
@@ -238,7 +277,8 @@ SELECT number, CASE
     WHEN guess = 'once' OR guess = 'bumps' AND (creates OR p_shape <> 'counter')
          OR is_first AND (guess IN ('created', 'deletes') OR guess = 'expires' AND p_shape = 'expiring')
         THEN guess
-    WHEN p_shape <> 'counter' OR required AND creates THEN 'fields' END, is_measure, is_unique, creates
+    WHEN p_shape <> 'counter' OR creates AND (required OR is_tally AND guess = 'fields') THEN 'fields'
+    END, is_measure, is_unique, creates
   FROM c
 $$;
 
@@ -258,7 +298,7 @@ placeholders AS ( -- Only the last text may contain the separator. So texts come
            bool_or(name ~ '[<>]') AS has_brackets,
            string_agg(previous, ' and ') FILTER (WHERE separator = '|') AS inner_texts
       FROM (SELECT *, lag(name) OVER w AS previous,
-                   CASE lag(category) OVER w WHEN 'S' THEN '|' ELSE ':' END AS separator
+                   CASE WHEN lag(category) OVER w IN ('S', 'I') THEN '|' ELSE ':' END AS separator
               FROM c WHERE number = ANY (p_key) AND number <> p_member
             WINDOW w AS (ORDER BY category = 'S', words ~ '_(ur[il]|path|referr?er|agent|query|term|title)_$',
                                   array_position(p_key, number))
@@ -329,7 +369,8 @@ SELECT concat_ws('; ', CASE p_shape
  WHERE octet_length(convert_to(pattern, 'UTF8')) <= 256 AND has_brackets IS NOT TRUE AND CASE p_shape
        WHEN 'counter' THEN roles && '{adds, highest, lowest}'
        WHEN 'hash' THEN 'fields' = ANY (roles) OR 'once' = ANY (roles) AND 'adds' <> ALL (roles)
-       WHEN 'expiring' THEN 'expires' = ANY (roles) AND roles && '{fields, adds, highest}'
+       WHEN 'expiring' THEN ('expires' = ANY (roles)
+           OR found.creates AND p_prefix ~ '(session|cache)s?$|^cache') AND roles && '{fields, adds, highest}'
        WHEN 'events' THEN found.creates AND 'appends' = ANY (roles) ELSE found.creates END
 $$;
 
@@ -350,6 +391,9 @@ notes (subject, note) AS (
         WHEN role = 'follows' THEN 'written only with a highest or lowest value that wins or ties'
         WHEN role = 'fields' AND p_shape = 'counter' AND category = 'N'
             THEN 'WB.ADD sets it; name it in adds if it is a counter'
+        WHEN role = 'expires' THEN 'HSET does not set it; send EXPIRE, too'
+        WHEN words ~ 'expir' AND category = 'N' AND p_shape <> 'events'
+            THEN 'expires nothing; name it in expires if it is in milliseconds since 1970'
         WHEN role = 'once' THEN 'only the first write of a row sets it'
         WHEN role = 'stamps' AND words !~ 'creat' THEN 'gets the time of the command'
         WHEN role = 'created' AND words !~ 'creat' THEN 'gets the time of the insert, and never changes'
@@ -390,10 +434,12 @@ SELECT CASE
     WHEN table_words ~ '(payment|invoice|refund|payout|charge|transfer|transaction|_order)s?_$|ledger'
          AND bool_or(words ~ '_(amount|total|cents|price|currency|debit)_')
         THEN 'records of money, which belong in the application''s transaction: leave it to SQL'
-    WHEN table_words ~ '_(lock|lease|migration|sequence)s?_$' OR table_words ~ 'job|task|queue'
+    WHEN table_words ~ '((?<!b|c|un)lock|_(lease|migration|seq|sequence|semaphore|outbox|queue))s?_$'
+         OR table_words ~ 'job|task|queue|message'
          AND bool_or(words ~ '_(locked|queue|attempts?|run_at|worker)_')
-         OR table_words ~ '_(ids?|index|numbers?|counters?)_$'
-         AND bool_or(words ~ '^_(last|next|max)_(value|id|index|number)_$')
+         OR count(*) <= 6 AND bool_or(category = 'N' AND words ~ '^_next_?(val|value|id|index|number|hi)_$')
+         OR table_words ~ '_(ids?|index|numbers?|counters?|series|generators?)_$'
+         AND bool_or(words ~ '^_(last|next|max|current)_((value|id|index|number)_)?$')
         THEN 'work, locks or ids that programs claim in transactions: leave it to SQL'
     WHEN table_words ~ '(permission|privilege|_role|_grant|authorization)s?_$'
         THEN 'access rights, which every client of the cache could then change: leave it to SQL'
