@@ -1,6 +1,7 @@
 """With several groups, some commands are split, and all others need keys of one slot."""
 
 from failover import leader_killed
+from large import sql
 from load import Crowd
 from one_server import scan
 from plain import fresh, pairs, refused, same
@@ -41,6 +42,18 @@ def listings_cover_all_groups(site):
         same(scan(lambda: client, "COUNT", 4), set(keys))
     same(client.ask("FLUSHDB"), "OK")
     same(site.flushed_rows(""), {})
+
+
+def a_reset_flushes_and_forgets_in_all_groups(site):
+    client, keys = site.follower(), spread_keys(site, 9)
+    site.wbclient("flush", "pause")
+    client.call("MSET", *pairs(keys, 1))
+    client.send("WB.RESET")
+    site.wbclient("flush", "resume")
+    same(client.replies(1), ["OK"])
+    same(set(keys) - set(site.rows("")), set())
+    sql(site, "TRUNCATE wb.entry")
+    same(client.call("MGET", *keys), [None] * 9)
 
 
 def other_commands_need_one_slot(site):

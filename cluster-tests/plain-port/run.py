@@ -57,6 +57,7 @@ SUITES = {
         one_server.every_node_says_that_it_is_one_server,
         groups.commands_on_many_keys_are_split,
         groups.listings_cover_all_groups,
+        groups.a_reset_flushes_and_forgets_in_all_groups,
         groups.other_commands_need_one_slot,
         groups.keys_with_one_tag_share_a_slot_in_any_database,
         one_server.a_scan_may_change_the_node_at_each_step,

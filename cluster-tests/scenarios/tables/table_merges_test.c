@@ -432,6 +432,50 @@ APP_TEST(waiting_updates_are_recorded_if_only_inserts_write_their_columns_now)
     sql(a, "SELECT sums ->> 'top', fields ->> 'name' FROM wb.dropped WHERE key = 'o:1'", "5|b");
 }
 
+APP_TEST(a_waiting_text_of_once_does_not_become_a_reading)
+{
+    struct app *a = *state;
+    map_devices(a);
+    app_change(a, MAP_DEVICES("once => '{value}'"));
+    app_pause_flush(a, true);
+    cache(a, "WB.ADD d:1 at 5 value 2", "OK");
+    sql(a, MAP_DEVICES("follows => '{value}'"), "*");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "SELECT at, value FROM d WHERE id = 1", "10|1");
+}
+
+APP_TEST(hdel_gives_a_merged_column_its_default_with_or_without_a_flush)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE d (id int PRIMARY KEY, at int NOT NULL DEFAULT 10, value int, n int NOT NULL DEFAULT 5);"
+        "INSERT INTO d SELECT generate_series(1, 2), 20, 1, 9; " MAP_DEVICES(
+            "follows => '{value}', adds => '{n}', from_zero => '{}'"));
+    cache(a, "HDEL d:1 at n", "2");
+    all_flushed(a);
+    cache(a, "WB.ADD d:1 at 3 value 2 n 1", "OK");
+    transaction(a, "d:2", COMMANDS("HDEL d:2 at n", "WB.ADD d:2 at 3 value 2 n 1"), "2 OK");
+    all_flushed(a);
+    sql(a, "TABLE d ORDER BY id", "1|10|1|6 2|10|1|6");
+
+    app_change(a, "ALTER TABLE d ALTER at SET DEFAULT 10 + random()");
+    cache(a, "HDEL d:1 at", "ERR *cannot be deleted*");
+}
+
+APP_TEST(hdel_without_a_reading_does_not_end_the_comparison)
+{
+    struct app *a = *state;
+    map_devices(a);
+    sql(a, "UPDATE d SET at = NULL", "");
+    cache(a, "HDEL d:1 value", "ERR *delete both in one command");
+    cache(a, "HDEL d:2 at value", "1");
+    sql(a, "UPDATE d SET at = 99 WHERE id = 1", "");
+    cache(a, "WB.ADD d:1 at 5 value 2", "OK");
+    all_flushed(a);
+    sql(a, "SELECT at, value FROM d WHERE id <= 2 ORDER BY id", "99|1 NULL|NULL");
+}
+
 APP_TEST(an_imported_empty_cell_follows_too)
 {
     struct app *a = *state;

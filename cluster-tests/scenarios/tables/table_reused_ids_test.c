@@ -104,6 +104,25 @@ APP_TEST(no_write_reaches_the_next_row_with_its_id)
         "100|sent before * 3|* never flushed*");
 }
 
+APP_TEST(an_id_that_has_lost_against_the_copy_is_in_doubt_too)
+{
+    struct app *a = *state;
+    map_customers(a);
+    app_change(a, "CREATE TABLE bid (lot int PRIMARY KEY, top int, customer bigint REFERENCES customer);"
+                  "INSERT INTO bid VALUES (1, 1, 1);"
+                  "SELECT wb.map('bid:<lot>', 'bid', highest => '{top}', follows => '{customer}')");
+    pg_copy_create(a->cluster, "bidding");
+    sql(a, SIGN_UP("lost") "; UPDATE bid SET top = 9", "");
+    app_pause_flush(a, true);
+    cache(a, "HSET bid:1 top 5 customer 50", "0");
+    promote(a, "bidding", SIGN_UP("next"));
+    app_pause_flush(a, false);
+    app_settle(a);
+    all_flushed(a);
+    sql(a, "TABLE bid", "1|1|1");
+    sql(a, "SELECT key, reason FROM wb.dropped", "bid:1|in doubt");
+}
+
 APP_TEST(no_row_is_inserted_above_the_sequence_although_no_batch_was_lost)
 {
     struct app *a = *state;

@@ -220,6 +220,22 @@ static bool insert_lacks_text(const struct map_field *field, struct bytes text)
     return text.data == NULL && field->def->not_null && field->def->sql_default == NULL;
 }
 
+/* HDEL gives a NOT NULL column its DEFAULT. The copy of a merged one gets it at once, so that later writes are
+ * merged with it whether or not a flush lies between. A missing counter counts as 0 anyway. */
+static bool row_reset_merged_text(struct row_write *w, const struct map_field *field, struct bytes *text)
+{
+    if (field->initial.data == NULL && field->def->sql_default != NULL &&
+        map_following_bits(w->map, field->bit) != 0) {
+        return row_refuse(w,
+            "the field \"%s\" of %s cannot be deleted, as its DEFAULT is no constant: use SQL",
+            field->def->name, w->map->def->sql_table);
+    }
+    if (!field->merge->adds || !bytes_equal(field->initial, bytes_from_text("0"))) {
+        *text = field->initial;
+    }
+    return true;
+}
+
 /* Turn the written *@text of @field into what the copy has after the write. @old is its text so far. */
 static bool row_merge_text(struct row_write *w, const struct map_field *field, struct bytes old,
     struct bytes *text, char room[SUM_TEXT_BYTES])
@@ -228,6 +244,10 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
     if (merge->only_inserted) {
         *text = w->copy != NULL && !insert_lacks_text(field, old) ? old : *text;
         return true;
+    }
+    if (text->data == NULL && row_write_is_partial(w) && field->def->not_null &&
+        (merge->adds || merge_compares(merge))) {
+        return row_reset_merged_text(w, field, text);
     }
     if (merge_compares(merge) && text->data != NULL) {
         w->changed_columns &= ~field->bit;
@@ -264,9 +284,15 @@ static bool row_tie_with_copy(struct row_write *w, const struct map_field *follo
 static bool row_merge_following(struct row_write *w, uint32_t i, const struct bytes *old, struct bytes *texts)
 {
     const struct map_field *field = &w->map->fields[i];
-    if (texts[i].data == NULL && row_write_is_partial(w) &&
-        !row_tie_with_copy(w, field->followed, texts[field->followed - w->map->fields])) {
-        return true;
+    bool is_deleted = texts[i].data == NULL && row_write_is_partial(w);
+    if (is_deleted && (w->changed_columns & field->followed->bit) != 0) {
+        return true; /* both are set */
+    }
+    if (is_deleted && !row_tie_with_copy(w, field->followed, texts[field->followed - w->map->fields]) &&
+        old != NULL && old[i].data != NULL) {
+        return row_refuse(w,
+            "the field \"%s\" of %s follows \"%s\", which has no value to compare: delete both in one command",
+            field->def->name, w->map->def->sql_table, field->followed->def->name);
     }
     const struct sum *lead = sums_find(w->sums, field->followed->bit);
     if (lead == NULL && texts[i].data != NULL) {
