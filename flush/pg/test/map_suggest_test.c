@@ -90,6 +90,11 @@ static const char *const shapes[][2] = {
         "fields => '{load}', highest => '{last_checkin_time}', deletes => false);"},
     {"sessions (id text PRIMARY KEY, payload text NOT NULL, last_activity int)",
         "fields => '{payload}', highest => '{last_activity}');"},
+    {"t (nic int, date timestamp, rx bigint, UNIQUE (nic, date))", "adds => '{rx}'"},
+    {"t (id serial PRIMARY KEY, time timestamp, retries int DEFAULT 0)", "Events"},
+    {"t (id serial PRIMARY KEY, name text, battery int, last_seen date, last_job int)",
+        "fields => '{battery,last_job}', highest => '{last_seen}', creates => false"},
+    {"reactions (user_id int, note int, emoji text NOT NULL, UNIQUE (user_id, note))", "A set of user_id"},
     {"t (src inet, dst inet, day date, bytes int, PRIMARY KEY (src, dst, day))",
         "'t:<src>|<dst>|<day>', 'public.t', adds => '{bytes}'"},
 

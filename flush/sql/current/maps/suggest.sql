@@ -59,7 +59,7 @@ SELECT attnum, c.name, words, CASE
     WHEN is_moment AND words ~ '_(last|latest|(seen|used|active|accessed|contacted|heartbeat|atime|mark)_)'
          OR is_number AND words !~ '_(count|by)_' AND words ~ (
              '_(high|highest|highscore|best|peak|longest|watermark|up_?to)_|'
-             '_(last_?|max_?|time)(read|seen|used|activ|access|view|ack|deliver|seq|login)|'
+             '_(last_?|max_?|time)(read|seen|used|activ|access|view|ack|deliver|seq|login|online|visit)|'
              '_(read|seen|acked)_(.*_)?(id|seq|position|marker|cursor|offset|index|number|until)_$|'
              '_max_($|value|time|duration|score|latency|ms)')
          OR is_number AND words ~ '^_(score|points)_$' AND table_words ~ '_(best|high)'
@@ -71,15 +71,16 @@ SELECT attnum, c.name, words, CASE
     WHEN is_time AND (words ~ 'creat|insert|added|^_(at|ts|time|timestamp)_$'
                       OR words ~ 'ed_at_$' AND c.not_null) THEN 'created'
     WHEN words ~ '^_(id|uuid|guid)_$|referr?er|_(initial|landing|utm)_' THEN 'once'
-    WHEN NOT is_number OR is_reference OR words ~ ('_(price|last|latest|max|min|avg|average|mean|per|percent|'
-             'ratio|position|progress|interval|active|online|is|has|(disk|free)_space)_|(id|limit|flags)_$|'
+    WHEN NOT is_number OR is_reference OR words ~ ('_(price|last(?!_count)|latest|max|min|avg|average|mean|'
+             'per|percent|ratio|position|progress|interval|active|online|is|has|(disk|free)_space)_|'
+             '^_(id|rate)_|(id|limit|flags|permissions|options)_$|'
              '_(status|state|type|kind|level|rank|order|priority|version|rate|year|month|week|day|hour|'
              'threshold|at|unix|seq|offset|cursor|number|code|ts|timestamp|date)_$|'
              '_(created|updated|modified|deleted|expires|enabled|disabled|locked|published)_(time_|ms_)?$')
          OR table_words ~ '_(latest|last|current)_|_status_$' AND words !~ 'count_' THEN 'fields'
     WHEN words = '_score_' AND table_words ~ '_(like|vote|rating|review)s?_$' THEN 'fields' -- one opinion
     WHEN words ~ '_(balance|credits?|funds|coins|stock|inventory|on_hand|available|reserved|remain.*|left)_'
-         AND words !~ '_(used|spent|percent|disk|space|memory|seconds|time)_'
+         AND words !~ '_(used|spent|percent|disk|space|memory|seconds|time)_' AND typname <> 'int2'
          OR words ~ '_(quantity|qty|amount|count|units)_' AND table_words ~ 'stock|inventor|wallet|balance'
         THEN 'balance'
     WHEN words ~ ('(?<!ac|dis)count(er)?_|_(num|n|total|sum|times|(up|down)?votes|hits|visits|(page)?views|'
@@ -89,10 +90,12 @@ SELECT attnum, c.name, words, CASE
          OR typname ^@ 'int' AND NOT is_moment AND NOT is_unique AND has_given_key
             AND table_words ~ ('(minute|hour|dai|month)ly|_(stats|statistics|counts?|counters?|usages?)_|'
                 'rollup|traffic|rate_?lim')
-         OR has_period AND words ~ '_(bytes|packets|calls)_'
+         OR has_period AND typname IN ('int4', 'int8') AND NOT is_moment AND NOT is_unique
+            AND table_words !~ 'event|log|audit|histor|reading|sample|measure|snapshot|position|location'
          -- A DEFAULT of 0 alone says little: codes and positions have one, too.
-         OR initial = 0 AND NOT is_moment
-            AND (words ~ '([^su]s|ed)_|_(time_read|spent|sent|usage|revenue|xp|reputation)_'
+         OR initial = 0 AND NOT is_moment AND typname <> 'int2'
+            AND (words ~ '([^su]s|(view|play|download|click|receiv|fail)ed)_|_(time_read|spent|sent|usage)_'
+                 OR words ~ '_(revenue|xp|reputation)_|used_'
                  OR table_words ~ '_stat(istic)?s?_|_count|usage|daily|hourly|rollup|metric')
         THEN 'adds'
     ELSE 'fields' END,
@@ -124,7 +127,8 @@ SELECT attnum, c.name, words, CASE
        EXISTS (SELECT FROM pg_constraint WHERE conrelid = p_table AND contype = 'f' AND attnum = ANY (conkey))
            AS is_reference OFFSET 0) AS found, -- OFFSET: compute each of these once
        LATERAL (SELECT bool_or(k.attnum = c.number) IS TRUE AS is_unique,
-                       bool_or(k.atttypid = ANY ('{date, timestamp, timestamptz}'::regtype[])) AS has_period,
+                       bool_or(k.atttypid = ANY ('{date, timestamp, timestamptz}'::regtype[]))
+                           AND NOT bool_or(k.attname = 'id' AND indnkeyatts > 1) AS has_period,
                        bool_or(k.attname <> 'id') AS has_given_key
                   FROM pg_index JOIN pg_attribute AS k ON k.attrelid = indrelid AND k.attnum = ANY (indkey)
                  WHERE indrelid = p_table AND indisunique) AS keys
@@ -139,8 +143,7 @@ leader AS (SELECT min(words) AS words FROM c WHERE guess IN ('highest', 'lowest'
 SELECT number FROM c, leader
  WHERE guess IN ('fields', 'created') AND c.words !~ 'creat|regist' AND (
        c.words ^@ substring(leader.words FROM '^_(?:last|latest|best)_') AND c.words !~ 'name_|edit|_by_'
-       OR leader.words ~ 'seen|contact|heartbeat|update|report|ping'
-          AND c.words ~ '_(ip|user_agent|value|current|lat(itude)?|lon(gitude)?|lng|battery)_'
+          AND (category <> 'N' OR c.words ~ '_(value|reading|lat|lon|lng|best)')
        OR leader.words ~ ('^_(at|ts|time|timestamp|points|best)_|score_|'
               '_(measured|recorded|reported|observ|fix_)')
           AND NOT EXISTS (SELECT FROM c WHERE words ~ 'name_|_(title|email)_' OR guess = 'secret'))
@@ -193,7 +196,9 @@ UNION ALL -- The members of a set are mostly people; those of a hash, such as a 
 SELECT ARRAY[CASE WHEN measure = 'score' AND plain <= 3 AND is_natural AND (length > 1 OR counters < 3
                       OR p_name ~* 'player|user|board|rank') THEN 2
                   WHEN length = 1 OR has_time THEN 5
-                  WHEN measure = 'value' OR plain <= 3 AND NOT has_data THEN 2 ELSE 5 END, place, n],
+                  WHEN measure = 'value' OR plain <= 3 AND NOT has_data
+                       OR p_name ~* '(like|reaction|vote|follow|favou?rite|bookmark)s?$' THEN 2 ELSE 5 END,
+             place, n],
        'members', key, number
   FROM keys, LATERAL (
        SELECT number, row_number() OVER (ORDER BY
@@ -217,8 +222,9 @@ SELECT ARRAY[CASE
            -- A row that has a time, no name, and nothing that changes later, is written once.
            WHEN (wb.map_words(p_name) ~ '_(event|log|audit|history)s?_' OR NOT bool_or(
                     guess IN ('highest', 'balance', 'deletes', 'expires') OR guess = 'secret' AND required
-                    OR words ~ '^_(name|title|slug|email)_$'
-                    OR guess = 'adds' AND words !~ '_(tokens?|cost|bytes|ms|rows?)_'))
+                    OR words ~ '^_(name|title|slug|email)_$')
+                AND (NOT bool_or(guess = 'adds' AND words !~ '_(tokens?|cost|bytes|ms|rows?)_')
+                     OR bool_or(words ~ '^_(at|ts|time|timestamp)_$') AND bool_or(guess = 'reads')))
                 AND p_name !~* '(session|cache)s?$'
                 AND NOT EXISTS (SELECT FROM keys WHERE is_natural AND NOT has_time)
                 AND NOT EXISTS (SELECT FROM pg_constraint WHERE confrelid = p_table) THEN 2 ELSE 5 END],
@@ -236,6 +242,13 @@ WITH guessed AS (
     SELECT *, number = ANY (p_key) AS in_key,
            number = ANY (ARRAY(SELECT wb.map_guess_followers(p_table, p_key))) AS follows,
            number = min(number) FILTER (WHERE number <> ALL (p_key)) OVER (PARTITION BY guess) AS is_first,
+           -- What a heartbeat may report beside its time; of a user or a token, only where it came from.
+           guess = 'fields' AND bool_or(guess = 'highest') OVER ()
+               AND (words ~ '^_last(?!_?name)|_(ip|user_?agent)_'
+                    OR NOT bool_or(guess IN ('secret', 'balance') OR words ~ 'email') OVER ()
+                       AND (type IN ('float4', 'float8', 'numeric') AND words !~ 'price|amount' OR words ~
+                            '(value|state|status|version|updated?|online)_$|battery|signal|rssi|uptime'))
+               AS is_reported,
            bool_or(number = ANY (p_key) AND (category = 'D' OR guess = 'period'
                    OR words ~ '_(ts|time|timestamp|date|minute|hour|day|month|bucket|window)_')) OVER ()
                OR cardinality(p_key) > 1 AND NOT bool_or(guess = 'balance' OR number <> ALL (p_key)
@@ -277,8 +290,8 @@ SELECT number, CASE
     WHEN guess = 'once' OR guess = 'bumps' AND (creates OR p_shape <> 'counter')
          OR is_first AND (guess IN ('created', 'deletes') OR guess = 'expires' AND p_shape = 'expiring')
         THEN guess
-    WHEN p_shape <> 'counter' OR creates AND (required OR is_tally AND guess = 'fields') THEN 'fields'
-    END, is_measure, is_unique, creates
+    WHEN p_shape <> 'counter' OR creates AND (required OR is_tally AND guess = 'fields') OR is_reported
+        THEN 'fields' END, is_measure, is_unique, creates
   FROM c
 $$;
 
