@@ -57,7 +57,7 @@ struct relay_message {
     uint64_t waited_ms;   /* since the front took the command */
     uint64_t cross_slot;  /* RELAY_DONE: a script has used keys that it could not use with several groups */
     uint64_t adds_keys;   /* RELAY_DONE: see redis_conn.adds_keys */
-    uint64_t patience_ms; /* RELAY_RUN: see struct group_request; 0 from a front of release 0.4 or earlier */
+    uint64_t patience_ms; /* RELAY_RUN: see struct group_request; 0 from a front of release 0.3 */
     uint64_t too_big;     /* RELAY_DONE: see struct redis_answered */
     /* Rounds: see lane.h. A back defers only commands with `patience_ms`. */
     union {
