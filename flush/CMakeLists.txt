@@ -4,7 +4,8 @@ include(sql/embed.cmake)
 wb_core(flush_core flush_age.c flush_batch.c flush_error.c flush_plan.c flush_quarantine.c
   flush_session.c flush_session_claim.c flush_session_heartbeat.c flush_session_rows.c flush_session_server.c
   flush_slots.c schema.c sql_qualify.c tables/table_read.c tables/table_sql.c tables/table_write.c
-  tables/table_drop_sql.c tables/table_value_sql.c tables/table_write_search.c tables/table_write_sql.c)
+  tables/table_drop_sql.c tables/table_value_sql.c tables/table_write_search.c tables/table_write_sql.c
+        tables/table_key_sql.c tables/table_statement.c)
 target_link_libraries(flush_core PUBLIC proto_core)
 
 foreach(name flush_age_test flush_batch_test flush_error_test flush_quarantine_test flush_plan_test

@@ -1,4 +1,4 @@
-/* table_value_sql.h explains the names t and r, which all statements use. */
+/* The statements that update and insert. table_value_sql.h explains the names t and r. */
 #include "flush/tables/table_write_sql.h"
 
 #include <inttypes.h>
@@ -9,175 +9,8 @@
 #include "flush/pg/pg_array.h"
 #include "flush/tables/table_drop_sql.h"
 #include "flush/tables/table_sql.h"
-#include "flush/tables/table_value_sql.h"
+#include "flush/tables/table_statement.h"
 #include "proto/maps/map_types.h"
-
-#define EXACT_ROWS         "SELECT n FROM done WHERE exact"
-#define SOME_ROWS_NOT_DONE "(SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
-
-/* Each item of a list is written with ", " after it. Remove that separator after the last item. */
-static void end_list(struct buf *out)
-{
-    out->len -= strlen(", ");
-}
-
-uint32_t table_write_field_type(const struct map_field *field)
-{
-    Wbmap__Field__KeyType key = field->def->key_type;
-    if (field->def->role != WBMAP__FIELD__ROLE__KEY) {
-        return field->def->type_oid == PG_OID_BYTEA ? PG_OID_BYTEA : PG_OID_TEXT;
-    }
-    bool integer = key == WBMAP__FIELD__KEY_TYPE__INT2 || key == WBMAP__FIELD__KEY_TYPE__INT4 ||
-                   key == WBMAP__FIELD__KEY_TYPE__INT8;
-    return integer ? PG_OID_INT8 : PG_OID_TEXT;
-}
-
-uint32_t table_write_stamp_type(const struct map *map)
-{
-    return map->def->stamps_type == MAP_TYPE_INT8 ? PG_OID_INT8 : PG_OID_TIMESTAMPTZ;
-}
-
-bool table_write_is_integer(const struct map_field *field)
-{
-    uint32_t type = field->def->type_oid;
-    return field->def->role != WBMAP__FIELD__ROLE__KEY &&
-           (type == MAP_TYPE_INT2 || type == MAP_TYPE_INT4 || type == MAP_TYPE_INT8);
-}
-
-bool table_write_has_sums_sql(const struct map *map)
-{
-    return map->sum_bits != 0 && map->def->sql_deleted == NULL && map->kind->columns != MAP_COLUMNS_SCORE;
-}
-
-bool table_write_needs_bitmap_scan(const struct map *map)
-{
-    return map->n_keys > 1;
-}
-
-/* ---- Parts of several statements ---- */
-
-/* Append the column of r whose name is @letter and @i, from the array in parameter @param. */
-static void put_array(
-    struct buf *out, uint32_t param, uint32_t type, enum integers integers, char letter, uint32_t i)
-{
-    const char *name = type == PG_OID_TEXT ? "text" : "bytea";
-    if (type == PG_OID_INT8 || integers != INTEGERS_TEXT) {
-        name = "int8";
-    }
-    buf_printf(out, ", pg_catalog.unnest($%u::%s[])%s AS %c%u", param, name,
-        integers == INTEGERS_INT8_TO_TEXT ? "::text" : "", letter, i);
-}
-
-/* Append the columns of r for the first @n fields, whose arrays begin at parameter @param. Returns the number
- * of the next parameter. */
-static uint32_t put_field_arrays(
-    struct buf *out, const struct map *map, uint32_t n, uint32_t param, enum integers integers)
-{
-    for (uint32_t i = 0; i < n; i++) {
-        const struct map_field *field = &map->fields[i];
-        put_array(out, param++, table_write_field_type(field), table_value_integers(field, integers), 'c', i);
-    }
-    return param;
-}
-
-/* Append the query for the sent rows, in parentheses. unnest is cheaper in the select list than in FROM,
- * where it first copies the elements. */
-static void put_sent_rows(struct buf *out, const struct map *map, bool deletes, enum integers integers)
-{
-    buf_printf(out, "(SELECT pg_catalog.unnest($1::int4[]) AS n, pg_catalog.unnest($2::%s",
-        deletes ? "timestamptz[]) AS e" : "int8[]) AS m");
-    uint32_t param = put_field_arrays(out, map, deletes ? map->n_keys : map->n_fields, 3, integers);
-    if (map->def->sql_expires != NULL && !deletes) {
-        buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS e", param++);
-    }
-    for (uint32_t i = map->n_keys; i < map->n_fields && !deletes; i++) {
-        if (map->fields[i].merge->adds) {
-            put_array(out, param++, PG_OID_TEXT, table_value_integers(&map->fields[i], integers), 's', i);
-        } else if (map->fields[i].merge->follows) {
-            put_array(out, param++, table_write_field_type(&map->fields[i]), INTEGERS_TEXT, 's', i);
-        }
-        if (merge_sends_bound(map->fields[i].merge)) {
-            put_array(out, param++, PG_OID_TEXT, INTEGERS_TEXT, 'b', i);
-        }
-    }
-    if (map->def->sql_created != NULL && !deletes) {
-        buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS made", param++);
-    }
-    if (map->def->sql_version != NULL && (!deletes || map->def->sql_deleted != NULL)) {
-        buf_printf(out, ", pg_catalog.unnest($%u::int8[]) AS v", param);
-    }
-    buf_printf(out, ")");
-}
-
-/* Begin a statement with the definition of r. */
-static void put_rows(struct buf *out, const struct map *map, bool deletes, enum integers integers)
-{
-    buf_printf(out, "WITH r AS NOT MATERIALIZED ");
-    put_sent_rows(out, map, deletes, integers);
-}
-
-/* Append the condition that t has the key of r. Even with sequential scans off, the planner would read a
- * whole index for a merge join if it believes the table tiny; "= ANY" rules out a merge join. But with
- * several key columns, ANY may use only the first column of the index. Such keys get a bitmap scan instead,
- * which never reads a whole index, and costs a tenth more. */
-static void put_key_matches(struct buf *out, const struct map *map)
-{
-    bool any = !table_write_needs_bitmap_scan(map);
-    for (uint32_t i = 0; i < map->n_keys; i++) {
-        buf_printf(out, "%s", i == 0 ? "" : " AND ");
-        table_sql_key_matches(out, map->fields[i].def, table_value_sent(i).text, any);
-    }
-}
-
-/* Append the condition that t has the key of r and is not marked as deleted. Here and below, coalesce around
- * a condition keeps the planner from choosing another index for it. */
-static void put_live_row_matches(struct buf *out, const struct map *map)
-{
-    put_key_matches(out, map);
-    if (map->def->sql_deleted != NULL) {
-        buf_printf(out, " AND coalesce(t.%s IS NULL, false)", map->def->sql_deleted);
-    }
-}
-
-/* Append the assignments that every update makes: the version, counters that grow by one, and clocks. */
-static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
-{
-    if (def->sql_version != NULL) {
-        buf_printf(out, "%s = r.v, ", def->sql_version);
-    }
-    for (size_t i = 0; i < def->n_sql_counters; i++) {
-        buf_printf(out, "%s = (coalesce(t.%s, 0) + 1), ", def->sql_counters[i], def->sql_counters[i]);
-    }
-    for (size_t i = 0; i < def->n_sql_clocks; i++) {
-        buf_printf(out, "%s = pg_catalog.now(), ", def->sql_clocks[i]);
-    }
-}
-
-/* Begin the statement's final SELECT. Before it runs any WITH query, this SELECT undoes
- * SCHEMA_TABLE_SETTINGS, and sets @time_zone unless that is NULL. The statement itself is already planned by
- * then, but the queries of triggers and foreign keys are planned with the normal settings. */
-static void put_result_begin(struct buf *out, const char *time_zone, const char *select)
-{
-    static const char *const settings[] = {"enable_seqscan", "enable_indexscan", "enable_bitmapscan",
-        "enable_nestloop", "jit", "plan_cache_mode"};
-    buf_printf(out, "\nSELECT CASE WHEN ARRAY[");
-    for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
-        buf_printf(out, "pg_catalog.set_config('%s', NULL, true), ", settings[i]);
-    }
-    if (time_zone != NULL) {
-        buf_printf(out, "pg_catalog.set_config('TimeZone', ");
-        table_sql_literal(out, time_zone);
-        buf_printf(out, ", true), ");
-    }
-    end_list(out);
-    buf_printf(out, "] IS NOT NULL\nTHEN ARRAY(%s", select);
-}
-
-static char *put_result_end(struct buf *out)
-{
-    buf_printf(out, ") END");
-    return (char *)out->data; /* the caller takes over the memory of the buf */
-}
 
 /* ---- Writes ---- */
 
@@ -204,7 +37,7 @@ static void put_stored(struct buf *out, const struct map *map)
             buf_printf(out, "t.%s AS %c, ", columns[i], "evd"[i]);
         }
     }
-    end_list(out);
+    statement_end_list(out);
 }
 
 /* Begin a WHEN clause that takes effect if @bit is among the changed columns, or if the row is marked as
@@ -259,7 +92,7 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
         put_refuse_incomplete(out, schema);
         buf_printf(out, " THEN NULL::timestamptz END, ");
     }
-    put_version_and_bumps(out, def);
+    statement_version_and_bumps(out, def);
 }
 
 /* Append the condition that r leaves t alone if t is marked as deleted. A row that its expiry has marked is
@@ -286,22 +119,22 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
         buf_printf(out, ",\ndone AS (SELECT r.n, found.exact FROM r, LATERAL (SELECT ");
         table_value_is_exact(out, map, schema, EXACT_TABLE);
         buf_printf(out, " AS exact FROM %s AS t WHERE ", def->sql_table);
-        put_key_matches(out, map);
+        statement_key_matches(out, map);
         buf_printf(out, " OFFSET 0) AS found)");
         return;
     }
-    end_list(&set);
+    statement_end_list(&set);
     buf_printf(
         out, ",\ndone AS (UPDATE %s AS t SET %.*s\nFROM r WHERE ", def->sql_table, (int)set.len, set.data);
     buf_deinit(&set);
     if (def->sql_deleted != NULL && def->creates) {
-        put_key_matches(out, map);
+        statement_key_matches(out, map);
         buf_printf(out, " AND coalesce(t.%s IS NULL OR r.m & %" PRIu64 " <> 0 AND NOT ", def->sql_deleted,
             CHANGED_MADE);
         put_is_spared(out, def);
         buf_printf(out, ", false)");
     } else {
-        put_live_row_matches(out, map);
+        statement_live_row_matches(out, map);
     }
     buf_printf(out, "\nRETURNING r.n, ");
     table_value_is_exact(out, map, schema, EXACT_TABLE);
@@ -331,12 +164,12 @@ static void put_update_sums(struct buf *out, const struct map *map, const char *
     if (map->def->sql_expires != NULL) {
         buf_printf(out, "%s = t.%s, ", map->def->sql_expires, map->def->sql_expires);
     }
-    put_version_and_bumps(out, map->def);
-    end_list(out);
+    statement_version_and_bumps(out, map->def);
+    statement_end_list(out);
     buf_printf(out, "\nFROM ");
-    put_sent_rows(out, map, false, INTEGERS_INT8);
+    statement_sent_rows(out, map, false, INTEGERS_INT8);
     buf_printf(out, " AS r WHERE ");
-    put_key_matches(out, map);
+    statement_key_matches(out, map);
     buf_printf(out, "\nRETURNING r.n, ");
     table_value_is_exact(out, map, schema, EXACT_INT8);
     buf_printf(out, " AS exact)");
@@ -394,11 +227,11 @@ static void put_insert_begin(struct buf *out, const struct map *map, const char 
         put_filled(out, &values, def, def->sql_zeroed[i], "0");
     }
     put_filled(out, &values, def, def->sql_created, CREATED_AT);
-    end_list(out);
+    statement_end_list(out);
     buf_printf(out, ") OVERRIDING SYSTEM VALUE\nSELECT ");
     buf_append(out, values.data, values.len);
     buf_deinit(&values);
-    end_list(out);
+    statement_end_list(out);
 }
 
 /* Append a query that inserts rows of `missing`: with @with_identities the rows that have a value for each
@@ -429,7 +262,7 @@ static void put_refuse_taken(struct buf *out, const struct map *map, const char 
         " UNION ALL SELECT n FROM r WHERE CASE WHEN m & %" PRIu64
         " = 0 OR NOT n = ANY (SELECT n FROM done) THEN false WHEN EXISTS (SELECT FROM %s AS t WHERE ",
         CHANGED_NEW, map->def->sql_table);
-    put_live_row_matches(out, map);
+    statement_live_row_matches(out, map);
     if (map->kind->row_type == VALUE_STRING) {
         buf_printf(out, " AND coalesce(t.%s IS NOT NULL, false)", map->fields[map->n_keys].def->sql_column);
     }
@@ -480,7 +313,7 @@ static void put_keep_skipped(struct buf *out, const struct map *map, const char 
         table_value_is_exact(out, map, schema, EXACT_TABLE);
     }
     buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
-    put_live_row_matches(out, map);
+    statement_live_row_matches(out, map);
     buf_printf(out, ") THEN false");
 }
 
@@ -489,7 +322,7 @@ static void put_keep_spared(struct buf *out, const struct map *map)
 {
     if (map->def->sql_deleted != NULL) {
         buf_printf(out, " WHEN EXISTS (SELECT FROM %s AS t WHERE ", map->def->sql_table);
-        put_key_matches(out, map);
+        statement_key_matches(out, map);
         buf_printf(out, " AND coalesce(t.%s IS NOT NULL AND ", map->def->sql_deleted);
         put_is_spared(out, map->def);
         buf_printf(out, ", false) OFFSET 0) THEN false");
@@ -510,7 +343,7 @@ static void put_refuse_skipped_sums(struct buf *out, const struct map *map, cons
         " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false"
         " WHEN EXISTS (SELECT FROM %s AS t WHERE ",
         map->def->table_oid, TABLE_WRITE_ADDS, map->def->sql_table);
-    put_live_row_matches(out, map);
+    statement_live_row_matches(out, map);
     buf_printf(out,
         " FOR NO KEY UPDATE) THEN %s.map_refuse_row('" SQLSTATE_SWALLOWED
         "', 'a trigger skipped the update that adds to the counters of this row') END",
@@ -528,7 +361,7 @@ static void put_unwritten(struct buf *out, const struct map *map, const char *sc
     buf_printf(out, " WHEN ");
     table_value_is_unchanged(out, map, schema);
     buf_printf(out, " THEN '' ELSE 'skipped' END FROM %s AS t WHERE ", map->def->sql_table);
-    put_key_matches(out, map);
+    statement_key_matches(out, map);
     buf_printf(out,
         " FOR NO KEY UPDATE), CASE WHEN m & %" PRIu64 " = 0 THEN 'deleted' END) AS reason FROM r"
         " WHERE " SOME_ROWS_NOT_DONE " AND NOT n = ANY (SELECT n FROM done)%s)",
@@ -541,7 +374,7 @@ static void put_update_result(struct buf *out, const struct map *map, const char
     if (map->def->records_drops) {
         put_unwritten(out, map, schema, inserts);
     }
-    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    statement_result_begin(out, map->def->time_zone, EXACT_ROWS);
     put_refuse_skipped_sums(out, map, schema);
     if (map->def->records_drops) {
         buf_printf(out,
@@ -556,10 +389,10 @@ static void put_update_result(struct buf *out, const struct map *map, const char
 char *table_write_update_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, false, INTEGERS_TEXT);
+    statement_rows(out, map, false, INTEGERS_TEXT);
     put_update(out, map, schema);
     put_update_result(out, map, schema, false);
-    return put_result_end(out);
+    return statement_result_end(out);
 }
 
 /* Whether rows without a value for an identity column need a second INSERT, which omits the column, so that
@@ -611,13 +444,13 @@ static void put_exact_inserts(struct buf *out, const struct map *map, const char
 char *table_write_insert_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, false, INTEGERS_TEXT);
+    statement_rows(out, map, false, INTEGERS_TEXT);
     buf_printf(out, ",\nmissing AS (SELECT * FROM r WHERE CASE");
     put_refuse_upper_case(out, map, schema);
     put_insert_missing(out, map, schema);
-    put_result_begin(out, map->def->time_zone, "");
+    statement_result_begin(out, map->def->time_zone, "");
     put_exact_inserts(out, map, schema);
-    return put_result_end(out);
+    return statement_result_end(out);
 }
 
 /* Append the queries that insert the rows which `done` has not found, if they are to be inserted. */
@@ -639,21 +472,21 @@ static void put_insert_not_done(struct buf *out, const struct map *map, const ch
 char *table_write_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, false, INTEGERS_TEXT);
+    statement_rows(out, map, false, INTEGERS_TEXT);
     put_update(out, map, schema);
     put_insert_not_done(out, map, schema);
     put_update_result(out, map, schema, true);
     put_refuse_taken(out, map, schema);
     buf_printf(out, " UNION ALL ");
     put_exact_inserts(out, map, schema);
-    return put_result_end(out);
+    return statement_result_end(out);
 }
 
 /* Only `done` reads the integers as such. The other queries run if rows are missing, and see the usual r. */
 char *table_write_sums_sql(const struct map *map, const char *schema, bool creates)
 {
     struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, false, INTEGERS_INT8_TO_TEXT);
+    statement_rows(out, map, false, INTEGERS_INT8_TO_TEXT);
     put_update_sums(out, map, schema);
     if (creates) {
         put_insert_not_done(out, map, schema);
@@ -663,7 +496,7 @@ char *table_write_sums_sql(const struct map *map, const char *schema, bool creat
         buf_printf(out, " UNION ALL ");
         put_exact_inserts(out, map, schema);
     }
-    return put_result_end(out);
+    return statement_result_end(out);
 }
 
 /* ---- Events ---- */
@@ -678,13 +511,13 @@ char *table_write_append_sql(const struct map *map, const char *schema)
     struct buf sql = {0}, *out = &sql;
     buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($%u::%s[]) AS e", map->n_fields + 1,
         table_write_stamp_type(map) == PG_OID_INT8 ? "int8" : "timestamptz");
-    put_field_arrays(out, map, map->n_fields, 1, INTEGERS_TEXT);
+    statement_field_arrays(out, map, map->n_fields, 1, INTEGERS_TEXT);
     buf_printf(out, ", generate_series(1, cardinality($%u)) AS n),\nmade AS (", map->n_fields + 1);
     put_insert_begin(out, map, schema, false);
     if (!skips_duplicates && !def->may_skip_inserts) {
         buf_printf(out, " FROM r)");
-        put_result_begin(out, def->time_zone, "SELECT 0 WHERE false");
-        return put_result_end(out);
+        statement_result_begin(out, def->time_zone, "SELECT 0 WHERE false");
+        return statement_result_end(out);
     }
     buf_printf(out, " FROM r WHERE set_config('wbcache.event', r.n::text, true) IS NOT NULL");
     if (skips_duplicates) {
@@ -695,89 +528,10 @@ char *table_write_append_sql(const struct map *map, const char *schema)
         "\nunwritten AS (SELECT *, '%s' AS reason FROM r"
         " WHERE (SELECT count(*) FROM made) < cardinality($%u) AND NOT n = ANY (SELECT n FROM made))",
         skips_duplicates ? "duplicate" : "skipped", map->n_fields + 1);
-    put_result_begin(out, def->time_zone, "");
+    statement_result_begin(out, def->time_zone, "");
     buf_printf(out, "SELECT %d FROM unwritten WHERE reason = 'duplicate'", TABLE_WRITE_DUPLICATE);
     if (def->records_drops) {
         table_drop_sql(out, map, schema, false);
     }
-    return put_result_end(out);
-}
-
-/* ---- Deletes ---- */
-
-char *table_write_delete_sql(const struct map *map, const char *schema)
-{
-    const Wbmap__Map *def = map->def;
-    struct buf sql = {0}, *out = &sql;
-    put_rows(out, map, true, INTEGERS_TEXT);
-    if (def->sql_deleted == NULL) {
-        buf_printf(out, ",\ndone AS (DELETE FROM %s AS t USING r WHERE ", def->sql_table);
-    } else {
-        buf_printf(out, ",\ndone AS (UPDATE %s AS t SET ", def->sql_table);
-        put_version_and_bumps(out, def);
-        buf_printf(out, "%s = pg_catalog.now() FROM r WHERE ", def->sql_deleted);
-    }
-    put_live_row_matches(out, map);
-    /* A delete for expiry (r.e is not NULL) applies only if the row has expired in the table as well. Without
-     * an expiry column, it never applies. */
-    buf_printf(out, " AND coalesce(r.e IS NULL");
-    if (def->sql_expires != NULL) {
-        buf_printf(out, " OR ");
-        table_sql_expires_before(out, def, "r.e");
-    }
-    if (def->sql_deleted == NULL) {
-        buf_printf(out, ", false) RETURNING r.n, true AS exact)");
-    } else {
-        buf_printf(out, ", false) RETURNING r.n, t.%s IS NOT NULL AS exact)", def->sql_deleted);
-    }
-    buf_printf(out,
-        ",\nunwritten AS (SELECT *, 'skipped' AS reason FROM r WHERE " SOME_ROWS_NOT_DONE
-        " AND CASE WHEN e IS NULL AND NOT n = ANY (SELECT n FROM done)"
-        " THEN EXISTS (SELECT FROM %s AS t WHERE ",
-        def->sql_table);
-    put_live_row_matches(out, map);
-    buf_printf(out, " FOR NO KEY UPDATE) END)");
-    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
-    if (def->records_drops) {
-        table_drop_sql(out, map, schema, true);
-    }
-    buf_printf(out,
-        " UNION ALL SELECT n FROM r WHERE CASE WHEN NOT n = ANY (SELECT n FROM done)"
-        " THEN NOT EXISTS (SELECT FROM %s AS t WHERE ",
-        def->sql_table);
-    put_live_row_matches(out, map);
-    buf_printf(out, " OFFSET 0) END");
-    return put_result_end(out);
-}
-
-/* ---- Probes ---- */
-
-/* Append a statement up to the WHERE clause that chooses among rows with their first @n fields. */
-static void put_probe_begin(struct buf *out, const struct map *map, uint32_t n)
-{
-    buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n");
-    put_field_arrays(out, map, n, 2, INTEGERS_TEXT);
-    buf_printf(out, ")");
-    put_result_begin(out, NULL, "SELECT n FROM r");
-}
-
-char *table_write_orphans_sql(const struct map *map)
-{
-    struct buf sql = {0}, *out = &sql;
-    put_probe_begin(out, map, map->kind->appended ? map->n_fields : map->n_keys);
-    buf_printf(out, " WHERE %s", map->def->sql_is_orphan);
-    return put_result_end(out);
-}
-
-char *table_write_lock_sql(const struct map *map, bool deletes)
-{
-    struct buf sql = {0}, *out = &sql;
-    put_probe_begin(out, map, map->n_keys);
-    buf_printf(out, " WHERE CASE WHEN EXISTS (SELECT FROM %s AS t WHERE ", map->def->sql_table);
-    put_key_matches(out, map);
-    buf_printf(out, " FOR %s SKIP LOCKED) THEN false ELSE EXISTS (SELECT FROM %s AS t WHERE ",
-        deletes ? "UPDATE" : "NO KEY UPDATE", map->def->sql_table);
-    put_key_matches(out, map);
-    buf_printf(out, " OFFSET 0) END");
-    return put_result_end(out);
+    return statement_result_end(out);
 }
