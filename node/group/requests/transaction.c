@@ -200,18 +200,124 @@ static bool key_is_member(const struct map *map, struct bytes key)
     return map_split_member_key(map, key, &collection, &member);
 }
 
-/* A whole value that comes without an expiry must not clear one that the column's DEFAULT has given. */
-static bool write_keeps_expiry(
-    const struct map *map, uint64_t expires_at_ms, const struct transaction_change *change)
+/* A write on its way through transaction_update. It owns `value`; NULL deletes the key. */
+struct update {
+    struct bytes key;
+    uint8_t type;
+    struct value *value;
+    uint64_t expires_at_ms;
+    const struct transaction_change *change;
+};
+
+/* Check what holds for any key, and give a large value its form. False: the value has been released. */
+static bool update_check_value(struct transaction *t, const struct map *map, struct update *u)
 {
-    return map != NULL && map->def->expires_by_default && expires_at_ms == 0 &&
-           !transaction_change_is_partial(change);
+    if (key_is_inner(u->key)) {
+        value_unref(u->value);
+        transaction_refuse(t, "keys of this form hold the parts of large values");
+        return false;
+    }
+    if (u->value == NULL) {
+        return true;
+    }
+    if (u->type == VALUE_STRING && !transaction_check_string(t, u->key, u->value->len)) {
+        value_unref(u->value);
+        return false;
+    }
+    if (u->type != VALUE_STRING && (u->value = large_shape(t, map, u->key, u->type, u->value)) == NULL) {
+        return false;
+    }
+    if (u->type > VALUE_HASH && t->context->state.level < LEVEL_VALUE_TYPES) {
+        value_unref(u->value);
+        transaction_refuse(t, "sets, sorted sets and lists need feature level 5: see `wbclient status`");
+        return false;
+    }
+    transaction_add_work(t, u->value->len);
+    return true;
+}
+
+static bool update_deletes(const struct transaction *t, const struct update *u)
+{
+    return u->value == NULL || (u->expires_at_ms != 0 && u->expires_at_ms <= t->stamp_ms);
+}
+
+/* Put @u into the write set. A value that has already expired becomes a delete. */
+static struct transaction_write *update_store(struct transaction *t, struct update *u)
+{
+    bool put = u->value != NULL;
+    if (update_deletes(t, u)) {
+        value_unref(u->value);
+        *u = (struct update){.key = u->key, .type = VALUE_STRING, .change = u->change};
+    } else if (u->expires_at_ms > OPERATION_EXPIRES_AT_MAX_MS) {
+        u->expires_at_ms = OPERATION_EXPIRES_AT_MAX_MS;
+    }
+    struct transaction_write *w = write_set_put(&t->writes, u->key, u->value, u->type, u->expires_at_ms);
+    w->put = w->put || put;
+    w->partial = transaction_change_is_partial(u->change);
+    w->blind = false;
+    return w;
+}
+
+static bool update_unmapped_key(struct transaction *t, struct update *u)
+{
+    if (!update_check_value(t, NULL, u)) {
+        return false;
+    }
+    bool deletes = update_deletes(t, u);
+    if (!deletes && !transaction_check_unmapped(t, u->key)) {
+        value_unref(u->value);
+        return false;
+    }
+    uint64_t changed_columns = !deletes && transaction_creates_key(t, u->key) ? CHANGED_NEW : 0;
+    struct sums sums;
+    sums.counters = 0;
+    transaction_join_changes(t, update_store(t, u), changed_columns, &sums);
+    return true;
+}
+
+static bool update_mapped_row(struct transaction *t, const struct map *map, struct update *u)
+{
+    static const struct transaction_change value_only = {.whole = true};
+    /* A whole value that comes without an expiry must not clear one that the column's DEFAULT has given. */
+    if (u->value != NULL && map->def->expires_by_default && u->expires_at_ms == 0 &&
+        !transaction_change_is_partial(u->change)) {
+        struct transaction_value old;
+        transaction_get(t, u->key, &old);
+        u->expires_at_ms = old.expires_at_ms;
+        u->change = &value_only;
+    }
+    if (!update_check_value(t, map, u)) {
+        return false;
+    }
+    struct sums sums;
+    sums.counters = 0;
+    struct row_write row = {.map = map,
+        .key = u->key,
+        .change = u->change,
+        .type = u->type,
+        .sets_expiry = u->expires_at_ms != 0 && (u->change == NULL || u->change->expiry),
+        .value = u->value,
+        .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
+        .arena = &t->writes.arena,
+        .sums = &sums};
+    if (!transaction_check_row(t, &row)) {
+        return false;
+    }
+    if (u->change != NULL && u->change->increment.data != NULL) {
+        t->context->incremented_fields[map->index] |= row.changed_columns & map->field_bits;
+    }
+    u->value = row.value;
+    struct transaction_write *w = update_store(t, u);
+    uint64_t changed_columns = u->value != NULL ? row.changed_columns : CHANGED_DELETED;
+    w->made = w->made || (row.absent && (changed_columns & CHANGED_MADE) != 0);
+    w->blind = row.blind && u->value != NULL;
+    transaction_join_changes(t, w, changed_columns, &sums);
+    return !map_allows(map, MAP_USE_MEMBERS) || transaction_follow_member(t, map, u->key, u->value);
 }
 
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change)
 {
-    static const struct transaction_change value_only = {.whole = true};
     CHECK(!request_is_read_only(t->request));
     const struct map *map = transaction_map(t, key);
     if (map_allows(map, MAP_USE_MEMBERS) && !(map_has_member_fields(map) && key_is_member(map, key))) {
@@ -220,79 +326,8 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         transaction_get(t, key, &old);
         return transaction_update_collection(t, map, key, old.value, &to, change);
     }
-    if (value != NULL && write_keeps_expiry(map, expires_at_ms, change)) {
-        struct transaction_value old;
-        transaction_get(t, key, &old);
-        expires_at_ms = old.expires_at_ms;
-        change = &value_only;
-    }
-    if (key_is_inner(key)) {
-        value_unref(value);
-        transaction_refuse(t, "keys of this form hold the parts of large values");
-        return false;
-    }
-    if (value != NULL && type == VALUE_STRING && !transaction_check_string(t, key, value->len)) {
-        value_unref(value);
-        return false;
-    }
-    if (value != NULL && type != VALUE_STRING && (value = large_shape(t, map, key, type, value)) == NULL) {
-        return false;
-    }
-    if (value != NULL && type > VALUE_HASH && t->context->state.level < LEVEL_VALUE_TYPES) {
-        value_unref(value);
-        transaction_refuse(t, "sets, sorted sets and lists need feature level 5: see `wbclient status`");
-        return false;
-    }
-    bool put = value != NULL, absent = false, blind = false;
-    uint64_t changed_columns = 0;
-    if (put) {
-        transaction_add_work(t, value->len);
-    }
-    struct sums sums;
-    sums.counters = 0;
-    if (map != NULL) {
-        struct row_write row = {.map = map,
-            .key = key,
-            .change = change,
-            .type = type,
-            .sets_expiry = expires_at_ms != 0 && (change == NULL || change->expiry),
-            .value = value,
-            .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
-            .arena = &t->writes.arena,
-            .sums = &sums};
-        if (!transaction_check_row(t, &row)) {
-            return false;
-        }
-        if (change != NULL && change->increment.data != NULL) {
-            t->context->incremented_fields[map->index] |= row.changed_columns & map->field_bits;
-        }
-        value = row.value;
-        changed_columns = row.changed_columns;
-        absent = row.absent;
-        blind = row.blind;
-    }
-    if (expires_at_ms > OPERATION_EXPIRES_AT_MAX_MS) {
-        expires_at_ms = OPERATION_EXPIRES_AT_MAX_MS;
-    }
-    if (!put || (expires_at_ms != 0 && expires_at_ms <= t->stamp_ms)) {
-        value_unref(value);
-        value = NULL;
-        type = VALUE_STRING;
-        expires_at_ms = 0;
-        changed_columns = map != NULL ? CHANGED_DELETED : 0;
-    } else if (map == NULL && !transaction_check_unmapped(t, key)) {
-        value_unref(value);
-        return false;
-    } else if (map == NULL && transaction_creates_key(t, key)) {
-        changed_columns = CHANGED_NEW;
-    }
-    struct transaction_write *w = write_set_put(&t->writes, key, value, type, expires_at_ms);
-    w->put = w->put || put;
-    w->partial = transaction_change_is_partial(change);
-    w->made = w->made || (absent && (changed_columns & CHANGED_MADE) != 0);
-    w->blind = blind && value != NULL;
-    transaction_join_changes(t, w, changed_columns, &sums);
-    return !map_allows(map, MAP_USE_MEMBERS) || transaction_follow_member(t, map, key, value);
+    struct update u = {key, type, value, expires_at_ms, change};
+    return map != NULL ? update_mapped_row(t, map, &u) : update_unmapped_key(t, &u);
 }
 
 bool transaction_has_value(const struct transaction *t, struct bytes key)
