@@ -9,10 +9,11 @@ add_custom_command(OUTPUT redis_command_names.c COMMAND redis_names redis_comman
 wb_program(wbclient batch.c command_line.c commands.c lines.c main.c maps.c output.c pipe.c redis_probe.c
            repl.c session.c tls.c
            admin/advice.c admin/brief.c admin/flush.c admin/node.c admin/node_view.c admin/node_wait.c
-           admin/quarantine.c admin/recover.c admin/scale.c admin/scale_check.c admin/status.c
+           admin/quarantine.c admin/quarantine_drop.c admin/quarantine_retry.c admin/refused_list.c
+           admin/recover.c admin/scale.c admin/scale_check.c admin/status.c
            admin/begin_again.c
            admin/status_json.c admin/upgrade.c admin/verify.c
-           from_redis/copy_keys.c from_redis/copy_prune.c from_redis/import_redis.c from_redis/source.c
+           from_redis/mirror_keys.c from_redis/mirror_prune.c from_redis/import_redis.c from_redis/source.c
            from_redis/source_link.c redis_command_names.c
            keys/commands_hash.c keys/commands_key.c keys/commands_many.c keys/key_status.c
            top/page.c top/sample.c top/screen.c top/tables.c top/text.c top/top.c

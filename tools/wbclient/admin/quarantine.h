@@ -4,18 +4,8 @@
 
 #include <jansson.h>
 
-#include "proto/base/bytes.h"
-#include "rpc/client/wbcache.h"
+#include "tools/wbclient/admin/refused_list.h"
 
-/* What the library tells of a row beside its struct wbcache_quarantined. */
-struct quarantine_details {
-    struct bytes sums, at_least, at_most; /* lists of fields; may be empty */
-    bool to_discard;
-};
-
-/* The result is valid as long as @row. */
-struct quarantine_details quarantine_details(
-    const struct wbcache *cache, const struct wbcache_quarantined *row);
 /* Print PostgreSQL's error, the retries and the @details of @row, but not its key or value. */
 void quarantine_print(const struct wbcache_quarantined *row, const struct quarantine_details *details);
 /* All of @row as a JSON object, which the caller releases. */

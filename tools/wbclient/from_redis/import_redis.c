@@ -1,4 +1,4 @@
-/* The options of `import --from`, its steps, and its report. source.h finds the servers, copy.h reads their
+/* The options of `import --from`, its steps, and its report. source.h finds the servers, mirror.h reads their
  * keys, and import_writer.h writes them. */
 #include "tools/wbclient/from_redis/import_redis.h"
 
@@ -15,7 +15,7 @@
 #include "proto/key_database.h"
 #include "proto/login.h"
 #include "tools/wbclient/args.h"
-#include "tools/wbclient/from_redis/copy.h"
+#include "tools/wbclient/from_redis/mirror.h"
 #include "tools/wbclient/output.h"
 
 /* The build makes this from the nodes' table of commands (node/redis_port/commands/redis_names.c). Each row
@@ -28,7 +28,7 @@ struct redis_import {
     struct tls_files tls_files;
     struct source source;
     struct import_writer writer;
-    struct copy copy;
+    struct mirror mirror;
     bool source_written;
 };
 
@@ -143,18 +143,18 @@ static int redis_parse_words(struct redis_import *im, const struct bytes *args, 
 static const char *redis_check_options(struct redis_import *im)
 {
     const struct source_access *a = &im->source.access;
-    struct copy *copy = &im->copy;
+    struct mirror *mirror = &im->mirror;
     uint64_t into;
-    copy->match = bytes_from_text(im->match != NULL ? im->match : "*");
-    copy->into = SOURCE_ALL_DATABASES;
+    mirror->match = bytes_from_text(im->match != NULL ? im->match : "*");
+    mirror->into = SOURCE_ALL_DATABASES;
     if (im->into != NULL) {
         if (!args_number(bytes_from_text(im->into), KEY_DATABASES - 1, &into) ||
             a->url.database == SOURCE_ALL_DATABASES) {
             return "--into takes a number from 0 to 15, and needs a URL with a database: redis://HOST/20";
         }
-        copy->into = (int)into;
+        mirror->into = (int)into;
     }
-    const char *match = (const char *)copy->match.data;
+    const char *match = (const char *)mirror->match.data;
     if (im->writer.prune && strcmp(match + strcspn(match, "*?[\\"), "*") != 0) {
         return "with --prune, --match takes only a prefix and a star, such as 'cart:*'";
     }
@@ -251,19 +251,19 @@ static bool redis_run_steps(struct redis_import *im)
         import_writer_learn_cluster(w, 0);
     }
     if (w->stopped_at != 0 || !source_survey(&im->source) || (im->writer.prune && !redis_may_prune(im)) ||
-        !copy_keys(&im->copy)) {
+        !mirror_keys(&im->mirror)) {
         return false;
     }
     import_writer_run(w);
     if (w->stopped_at != 0 || !source_confirm(&im->source, &im->source_written)) {
         return false;
     }
-    if (im->writer.prune && im->copy.seen == 0) {
+    if (im->writer.prune && im->mirror.seen == 0) {
         import_writer_stop(w, 0, WBCACHE_INVALID,
             "the source has no such key, so --prune would delete all: check the URL and --match");
         return false;
     }
-    return !im->writer.prune || copy_prune(&im->copy);
+    return !im->writer.prune || mirror_prune(&im->mirror);
 }
 
 static void redis_run(struct redis_import *im)
@@ -321,7 +321,7 @@ static void redis_print_notes(const struct redis_import *im)
     for (size_t i = 0; i < im->source.n_servers; i++) {
         const struct source_server *server = &im->source.servers[i];
         for (size_t k = 0; k < server->n_databases; k++) {
-            if (!copy_includes(&im->copy, server->databases[k].number)) {
+            if (!mirror_includes(&im->mirror, server->databases[k].number)) {
                 left_out += server->databases[k].keys;
             }
         }
@@ -373,7 +373,7 @@ int import_redis(struct session *s, const struct bytes *args, size_t n)
     struct redis_import *im = xcalloc(1, sizeof *im);
     struct import_writer *w = &im->writer;
     im->s = im->source.access.s = s;
-    im->copy = (struct copy){.source = &im->source, .writer = w};
+    im->mirror = (struct mirror){.source = &im->source, .writer = w};
     import_writer_init(w, s);
     int result = redis_parse_words(im, args, n);
     if (result == EXIT_DONE) {

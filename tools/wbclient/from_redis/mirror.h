@@ -1,13 +1,13 @@
 /* Makes the cluster's keys those of a source. A function that returns false has set source->access.problem,
  * unless the writer has stopped. A shell. */
-#ifndef WB_TOOLS_WBCLIENT_COPY_H
-#define WB_TOOLS_WBCLIENT_COPY_H
+#ifndef WB_TOOLS_WBCLIENT_MIRROR_H
+#define WB_TOOLS_WBCLIENT_MIRROR_H
 
 #include "tools/wbclient/from_redis/source.h"
 #include "tools/wbclient/transfer/import_writer.h"
 
 /* To begin, zero it and set the fields above "results". */
-struct copy {
+struct mirror {
     struct source *source;
     struct import_writer *writer;
     struct bytes match; /* a pattern of Redis' SCAN */
@@ -17,16 +17,16 @@ struct copy {
 };
 
 /* Whether the URL asks for the source's @database. */
-static inline bool copy_includes(const struct copy *copy, int database)
+static inline bool mirror_includes(const struct mirror *mirror, int database)
 {
-    int wanted = copy->source->access.url.database;
+    int wanted = mirror->source->access.url.database;
     return wanted == SOURCE_ALL_DATABASES || wanted == database;
 }
 
-/* copy_keys.c: give each key of the source to the writer, or report it there. */
-bool copy_keys(struct copy *copy);
-/* copy_prune.c: delete the keys that an import could have written, but that the source does not have.
+/* mirror_keys.c: give each key of the source to the writer, or report it there. */
+bool mirror_keys(struct mirror *mirror);
+/* mirror_prune.c: delete the keys that an import could have written, but that the source does not have.
  * `match` must be a prefix followed by '*'. */
-bool copy_prune(struct copy *copy);
+bool mirror_prune(struct mirror *mirror);
 
 #endif

@@ -13,7 +13,7 @@
 #include "proto/key_database.h"
 #include "proto/scores.h"
 #include "tools/wbclient/args.h"
-#include "tools/wbclient/from_redis/copy.h"
+#include "tools/wbclient/from_redis/mirror.h"
 
 enum {
     SCAN_KEYS = 500,
@@ -37,7 +37,7 @@ struct scanned_key {
 
 /* The reading of one database of one server. */
 struct reading {
-    struct copy *copy;
+    struct mirror *mirror;
     struct import_writer *w;
     struct source_server *server;
     struct source_link *link;
@@ -55,7 +55,7 @@ enum key_end { KEY_DONE, KEY_CHANGED, KEY_FAILED };
 
 static int reading_target(const struct reading *r)
 {
-    return r->copy->into != SOURCE_ALL_DATABASES ? r->copy->into : r->database->number;
+    return r->mirror->into != SOURCE_ALL_DATABASES ? r->mirror->into : r->database->number;
 }
 
 /* The name of the source's key @name in the cluster; valid until the next call. */
@@ -501,7 +501,7 @@ static bool reading_copy_step(struct reading *r, const redisReply *names)
             keys[n++].name = name;
         }
     }
-    r->copy->seen += names->elements;
+    r->mirror->seen += names->elements;
     bool good = pipeline_learn_sizes(r, keys, n);
     for (size_t at = 0, step; good && at < n; at += step) {
         step = n - at;
@@ -532,7 +532,7 @@ static bool reading_copy_database(struct reading *r)
                 reading_probe(r, "MEMORY USAGE wbclient-probe", &r->has_usage) &&
                 reading_probe(r, "PEXPIRETIME wbclient-probe", &r->has_expiretime);
     for (bool more = good; more; more = good && strcmp(cursor, "0") != 0) {
-        struct bytes match = r->copy->match;
+        struct bytes match = r->mirror->match;
         source_link_send(r->link, "SCAN %s MATCH %b COUNT %d", cursor, match.data, match.len, SCAN_KEYS);
         redisReply *reply = source_link_receive(r->link);
         const redisReply *names = reply != NULL ? reply_scanned(reply, cursor) : NULL;
@@ -546,13 +546,13 @@ static bool reading_copy_database(struct reading *r)
     return good;
 }
 
-static uint64_t copy_count_keys(const struct copy *copy)
+static uint64_t mirror_count_keys(const struct mirror *mirror)
 {
     uint64_t keys = 0;
-    for (size_t i = 0; i < copy->source->n_servers; i++) {
-        const struct source_server *server = &copy->source->servers[i];
+    for (size_t i = 0; i < mirror->source->n_servers; i++) {
+        const struct source_server *server = &mirror->source->servers[i];
         for (size_t k = 0; k < server->n_databases; k++) {
-            if (copy_includes(copy, server->databases[k].number)) {
+            if (mirror_includes(mirror, server->databases[k].number)) {
                 keys += server->databases[k].keys;
             }
         }
@@ -560,18 +560,18 @@ static uint64_t copy_count_keys(const struct copy *copy)
     return keys;
 }
 
-bool copy_keys(struct copy *copy)
+bool mirror_keys(struct mirror *mirror)
 {
-    struct reading r = {.copy = copy, .w = copy->writer};
+    struct reading r = {.mirror = mirror, .w = mirror->writer};
     snprintf(r.progress, sizeof r.progress, "%s, of at most %.26s", r.w->dry_run ? "checked" : "imported",
-        human_count(copy_count_keys(copy)).s);
+        human_count(mirror_count_keys(mirror)).s);
     bool good = true;
-    for (size_t i = 0; good && i < copy->source->n_servers; i++) {
-        r.server = &copy->source->servers[i];
+    for (size_t i = 0; good && i < mirror->source->n_servers; i++) {
+        r.server = &mirror->source->servers[i];
         r.link = &r.server->link;
         for (size_t k = 0; good && k < r.server->n_databases; k++) {
             r.database = &r.server->databases[k];
-            good = !copy_includes(copy, r.database->number) || reading_copy_database(&r);
+            good = !mirror_includes(mirror, r.database->number) || reading_copy_database(&r);
         }
         source_link_close(r.link);
     }

@@ -6,7 +6,7 @@
 #include "proto/fields.h"
 #include "proto/key_database.h"
 #include "proto/slot.h"
-#include "tools/wbclient/from_redis/copy.h"
+#include "tools/wbclient/from_redis/mirror.h"
 
 /* A key of the cluster, and where the source would have it. */
 struct suspect {
@@ -25,28 +25,30 @@ static int suspect_compare(const void *left, const void *right)
 }
 
 /* False: the import could not have written @stored. */
-static bool suspect_init(struct suspect *suspect, const struct copy *copy, struct bytes stored)
+static bool suspect_init(struct suspect *suspect, const struct mirror *mirror, struct bytes stored)
 {
     int database = (int)key_database(stored);
-    if (copy->into != SOURCE_ALL_DATABASES) {
-        if (database != copy->into) {
+    if (mirror->into != SOURCE_ALL_DATABASES) {
+        if (database != mirror->into) {
             return false;
         }
-        database = copy->source->access.url.database;
+        database = mirror->source->access.url.database;
     }
     struct bytes name = key_without_database(stored);
-    *suspect = (struct suspect){
-        .stored = stored, .name = name, .server = copy->source->owners[slot_of(name)], .database = database};
-    return copy_includes(copy, database) && import_writer_map_of(copy->writer, stored) == NULL &&
-           bytes_begin_with(name, bytes_of(copy->match.data, copy->match.len - 1));
+    *suspect = (struct suspect){.stored = stored,
+        .name = name,
+        .server = mirror->source->owners[slot_of(name)],
+        .database = database};
+    return mirror_includes(mirror, database) && import_writer_map_of(mirror->writer, stored) == NULL &&
+           bytes_begin_with(name, bytes_of(mirror->match.data, mirror->match.len - 1));
 }
 
 /* The @n @suspects are of one server and database. */
-static bool prune_ask(struct copy *copy, const struct suspect *suspects, size_t n)
+static bool prune_ask(struct mirror *mirror, const struct suspect *suspects, size_t n)
 {
-    struct source_server *server = &copy->source->servers[suspects->server];
+    struct source_server *server = &mirror->source->servers[suspects->server];
     bool has_database = source_select(server, suspects->database);
-    if (!has_database && copy->source->access.code != WBCACHE_NOT_FOUND) {
+    if (!has_database && mirror->source->access.code != WBCACHE_NOT_FOUND) {
         return false;
     }
     for (size_t i = 0; has_database && i < n; i++) {
@@ -61,14 +63,14 @@ static bool prune_ask(struct copy *copy, const struct suspect *suspects, size_t 
             }
         }
         if (exists == NULL || exists->integer == 0) {
-            import_writer_delete(copy->writer, suspects[i].stored);
+            import_writer_delete(mirror->writer, suspects[i].stored);
         }
         freeReplyObject(exists);
     }
     return true;
 }
 
-static bool prune_step(struct copy *copy, const struct wbcache_scan *scan)
+static bool prune_step(struct mirror *mirror, const struct wbcache_scan *scan)
 {
     struct buf keys = {0}; /* a copy: the library's keys are valid only until its next call */
     fields_begin(&keys);
@@ -80,7 +82,7 @@ static bool prune_step(struct copy *copy, const struct wbcache_scan *scan)
     size_t n = 0;
     struct field key;
     for (size_t at = 0; fields_next(buf_bytes(&keys), &at, &key);) {
-        if (suspect_init(&suspects[n], copy, key.name)) {
+        if (suspect_init(&suspects[n], mirror, key.name)) {
             n++;
         }
     }
@@ -90,16 +92,16 @@ static bool prune_step(struct copy *copy, const struct wbcache_scan *scan)
         while (end < n && suspect_compare(&suspects[begin], &suspects[end]) == 0) {
             end++;
         }
-        good = prune_ask(copy, suspects + begin, end - begin);
+        good = prune_ask(mirror, suspects + begin, end - begin);
     }
     free(suspects);
     buf_deinit(&keys);
     return good;
 }
 
-bool copy_prune(struct copy *copy)
+bool mirror_prune(struct mirror *mirror)
 {
-    struct import_writer *w = copy->writer;
+    struct import_writer *w = mirror->writer;
     struct wbcache_scan scan = {0};
     bool good = true;
     for (uint64_t compared = 0; good && !scan.done; compared += scan.n) {
@@ -108,7 +110,7 @@ bool copy_prune(struct copy *copy)
             import_writer_stop(w, 0, code, wbcache_errmsg(w->s->cache));
             return false;
         }
-        good = prune_step(copy, &scan) && w->stopped_at == 0;
+        good = prune_step(mirror, &scan) && w->stopped_at == 0;
         session_progress(w->s, compared, "compared with the source");
     }
     return good;
