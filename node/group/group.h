@@ -82,7 +82,7 @@ struct group_config {
     unsigned entry_target_bytes; /* target size of a log entry; 0: LIMIT_ENTRY_TARGET_BYTES */
     unsigned gather_ms;          /* the longest group-commit delay (commit_delay.h); 0: none */
     unsigned entries_in_flight;  /* log entries that may be proposed and not applied; 0: the default */
-    unsigned change_bytes_min;   /* smaller values are always logged whole; 0: VALUE_LARGE_BYTES */
+    unsigned change_bytes_min;   /* smaller values are always logged whole; 0: VALUE_TRAILER_FROM_BYTES */
     /* Limits that a leader sets for all replicas through the log. */
     uint64_t sessions_max; /* see sessions.h; 0: set none of these limits */
     uint64_t session_bytes_max;

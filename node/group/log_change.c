@@ -7,8 +7,9 @@
 void log_changes_init(
     struct log_changes *c, const struct state *state, const struct overlay *overlay, unsigned bytes_min)
 {
-    *c = (struct log_changes){
-        .state = state, .overlay = overlay, .bytes_min = bytes_min != 0 ? bytes_min : VALUE_LARGE_BYTES};
+    *c = (struct log_changes){.state = state,
+        .overlay = overlay,
+        .bytes_min = bytes_min != 0 ? bytes_min : VALUE_TRAILER_FROM_BYTES};
 }
 
 void log_changes_note_proposed(struct log_changes *c, const Wblog__Entry *entry, uint64_t index)

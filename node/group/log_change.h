@@ -27,7 +27,7 @@ struct log_changes {
     uint64_t unqueued_unsafe_index, all_unsafe_index;
 };
 
-/* @bytes_min 0: VALUE_LARGE_BYTES. */
+/* @bytes_min 0: VALUE_TRAILER_FROM_BYTES. */
 void log_changes_init(
     struct log_changes *c, const struct state *state, const struct overlay *overlay, unsigned bytes_min);
 /* Call this when the log has accepted @entry as @index. */

@@ -248,9 +248,9 @@ struct group_request {
         bool answered;        /* its answer is computed, and waits for writes to apply or for the lease */
         bool lease_proved;    /* a barrier that was proposed after its evaluation has applied */
         bool in_quarantine;   /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
-        /* How often it has waited for a tree or for buckets, and begun a copy. Eviction could undo that for
-         * ever. So from LARGE_TRIES_MAX on, a wait gets no more time, and a copy is refused. */
-        uint8_t large_waits, large_copies;
+        /* How often it has waited for a tree or for buckets, and staged a value. Eviction could undo that for
+         * ever. So from LARGE_TRIES_MAX on, a wait gets no more time, and staging is refused. */
+        uint8_t large_waits, stagings;
         uint32_t keys_counted; /* as hits or loads of their tables */
         uint32_t writes_made;  /* see transaction_writes_made */
         uint64_t insert_index; /* of a delete that has waited for the insert of its row: see cascade_wait.h */

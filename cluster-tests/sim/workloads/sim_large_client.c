@@ -184,7 +184,7 @@ static void on_large_request_done(struct group_request *r)
     transaction_draft_destroy(client->draft);
     if (r->status == STATUS_OK) {
         sim_large_check_answer(client);
-    } else if (r->status == STATUS_TOO_BIG && r->progress.large_copies == LARGE_TRIES_MAX &&
+    } else if (r->status == STATUS_TOO_BIG && r->progress.stagings == LARGE_TRIES_MAX &&
                (client->large->evict_permille > 0 || sim->group_memory_bytes != UINT64_MAX)) {
         sim_trace(sim, "%s: its copies were evicted again and again", client->keys[0].data);
     } else if (r->status == STATUS_INTERNAL || r->status == STATUS_TOO_BIG || r->status == STATUS_INVALID ||

@@ -20,7 +20,7 @@ void collections_init(struct collections *cs, struct loads *loads, uint64_t hash
     list_init(&cs->all);
     list_init(&cs->ready);
     list_init(&cs->wanted);
-    list_init(&cs->copies);
+    list_init(&cs->staged);
     list_init(&cs->changed);
     list_init(&cs->dropped);
 }
@@ -128,20 +128,20 @@ static void collection_set_owner(struct collection *c, struct bytes key)
 }
 
 struct collection *collections_add_large(
-    struct collections *cs, const struct large_head *head, struct bytes owner, struct value *copied)
+    struct collections *cs, const struct large_head *head, struct bytes owner, struct value *staged)
 {
     struct inner_key room;
     struct collection *c = collections_add(cs, NULL, inner_key_make(INNER_TREE, head->id, 0, &room));
-    struct value *tree = copied != NULL ? copied : value_create_empty_tree(head->type);
+    struct value *tree = staged != NULL ? staged : value_create_empty_tree(head->type);
     value_trees(tree)->id = head->id;
     value_trees(tree)->serial = head->serial;
     collection_assign(cs, c, tree);
     c->large = xmalloc(sizeof *c->large);
-    *c->large = (struct collection_large){.head = *head, .is_copy = copied != NULL};
+    *c->large = (struct collection_large){.head = *head, .is_staged = staged != NULL};
     collection_set_owner(c, owner);
-    list_init(&c->large->copy_link);
-    if (copied != NULL) {
-        list_push_back(&cs->copies, &c->large->copy_link);
+    list_init(&c->large->staged_link);
+    if (staged != NULL) {
+        list_push_back(&cs->staged, &c->large->staged_link);
     }
     list_push_back(&cs->wanted, &c->link);
     return c;
@@ -232,7 +232,7 @@ void collection_drop(struct collections *cs, struct collection *c)
         collection_free_load(cs, c);
     }
     if (c->large != NULL) {
-        list_remove(&c->large->copy_link);
+        list_remove(&c->large->staged_link);
     }
     collection_count_bytes(cs, c, 0);
     collection_forget_before(c);
@@ -254,7 +254,7 @@ void collections_drop_copies_of_rows(struct collections *cs)
 {
     list_for_each (it, next, &cs->all) {
         struct collection *c = list_entry(it, struct collection, all);
-        if (c->large == NULL || c->large->is_copy || c->state != COLLECTION_READY) {
+        if (c->large == NULL || c->large->is_staged || c->state != COLLECTION_READY) {
             collection_drop(cs, c);
         }
     }
@@ -363,8 +363,8 @@ void collections_on_written(
     }
     CHECK(c->state == COLLECTION_READY);
     if (c->large != NULL) {
-        c->large->is_copy = false;
-        list_remove(&c->large->copy_link);
+        c->large->is_staged = false;
+        list_remove(&c->large->staged_link);
         c->large->was_written = true;
     }
     if (list_empty(&c->changed)) {

@@ -39,12 +39,12 @@ struct collection_load {
 };
 
 struct collection_large {
-    struct large_head head; /* at the time when the collection was added */
-    bool is_copy;           /* its buckets are written from its tree, and it has no head yet */
-    struct list copy_link;  /* in collections.copies, while is_copy */
-    bool was_written;       /* since the collection was added */
-    uint64_t request;       /* of a copy: the number of the request that has begun it */
-    struct buf owner;       /* the key that had its head last, or is to get it */
+    struct large_head head;  /* at the time when the collection was added */
+    bool is_staged;          /* its buckets are written from its tree, and it has no head yet */
+    struct list staged_link; /* in collections.staged, while is_staged */
+    bool was_written;        /* since the collection was added */
+    uint64_t request;        /* if staged: the number of the request that has begun it */
+    struct buf owner;        /* the key that had its head last, or is to get it */
 };
 
 struct collection {
@@ -88,7 +88,7 @@ struct collections {
     struct list all;
     struct list ready;           /* the least recently used first */
     struct list wanted;          /* large values on which no step works yet */
-    struct list copies;          /* of collection_large.copy_link */
+    struct list staged;          /* of collection_large.staged_link */
     struct list changed;         /* by the open log entry */
     struct list dropped;         /* their values are being freed */
     uint64_t bytes, ready_bytes; /* of all collections; of those that are not being loaded */
@@ -107,10 +107,10 @@ struct collection *collections_find_of_row(
     const struct collections *cs, const struct maps *maps, struct bytes key, struct bytes *member);
 /* Add an empty collection in COLLECTION_PAGING. */
 struct collection *collections_add(struct collections *cs, const struct map *map, struct bytes key);
-/* The same for the large value with @head in the key @owner. Takes over the reference to @copied, the tree of
- * a copy; NULL: the tree is to be assembled. */
+/* The same for the large value with @head in the key @owner. Takes over the reference to @staged, the tree of
+ * a staged value; NULL: the tree is to be assembled. */
 struct collection *collections_add_large(
-    struct collections *cs, const struct large_head *head, struct bytes owner, struct value *copied);
+    struct collections *cs, const struct large_head *head, struct bytes owner, struct value *staged);
 struct collection *collections_find_large(const struct collections *cs, struct large_id id);
 /* The collection that has the whole value of @head, or NULL. */
 struct collection *collections_find_tree(const struct collections *cs, const struct large_head *head);

@@ -6,8 +6,8 @@
 
 enum {
     PASS_PAUSE_MS = 5000,
-    ANCHOR_PAUSE_MS = 10, /* so many large values cost the database little */
-    COPY_KEPT_MS = 60000, /* for the next try of the command that has timed out */
+    ANCHOR_PAUSE_MS = 10,   /* so many large values cost the database little */
+    STAGED_KEPT_MS = 60000, /* for the next try of the command that has timed out */
 };
 
 void large_sweep_need(struct large_sweep *s, uint64_t index)
@@ -20,11 +20,11 @@ void large_sweep_need(struct large_sweep *s, uint64_t index)
 
 /* ---- One anchor ---- */
 
-/* Is the value @id a copy that is being written, or that a command may still claim? */
-static bool copy_is_in_use(const struct group_context *g, struct large_id id)
+/* Is @id a staged value that is being written, or that a command may still claim? */
+static bool staged_value_is_in_use(const struct group_context *g, struct large_id id)
 {
     const struct collection *c = collections_find_large(&g->collections, id);
-    return c != NULL && c->large->is_copy && (c->load != NULL || g->now_ms < c->used_ms + COPY_KEPT_MS);
+    return c != NULL && c->large->is_staged && (c->load != NULL || g->now_ms < c->used_ms + STAGED_KEPT_MS);
 }
 
 /* Can @owner still get its head back? Dropping a refused write shows the row that PostgreSQL has, and
@@ -65,7 +65,7 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
     s->has_more = false;
     transaction_get(t, s->key, &stored);
     if (g->state.withheld > 0 || g->state.rewound_stamp_ms != s->rewound_stamp_ms || stored.value == NULL ||
-        !large_anchor_decode(value_bytes(stored.value), &anchor) || copy_is_in_use(g, id) ||
+        !large_anchor_decode(value_bytes(stored.value), &anchor) || staged_value_is_in_use(g, id) ||
         !head_is_gone(t, anchor.owner, id)) {
         return STATUS_OK;
     }

@@ -31,7 +31,7 @@ struct tree_step {
     struct list link;              /* in large_trees.steps */
     struct collection *collection; /* NULL: dropped */
     struct large_head head;
-    bool copies;
+    bool stages;
     bool in_memory;          /* the database is away: the buckets in memory may still be all that there are */
     bool mends;              /* the last step of a value that is not whole */
     uint32_t members_before; /* in the tree, before this step */
@@ -140,7 +140,7 @@ static enum status assemble_buckets(struct tree_step *step, struct transaction *
     return STATUS_OK;
 }
 
-static enum status copy_buckets(struct tree_step *step, struct transaction *t)
+static enum status stage_buckets(struct tree_step *step, struct transaction *t)
 {
     const struct large_head *head = &step->head;
     if (step->end == head->end) {
@@ -167,7 +167,7 @@ static enum status evaluate_tree_step(struct group_request *r, struct transactio
     if (step->collection == NULL) {
         return STATUS_CONDITION_FAILED;
     }
-    return step->copies ? copy_buckets(step, t) : assemble_buckets(step, t);
+    return step->stages ? stage_buckets(step, t) : assemble_buckets(step, t);
 }
 
 /* ---- From step to step ---- */
@@ -198,7 +198,7 @@ static void submit_tree_step(struct large_trees *l, struct tree_step *step)
     step->first = step->end - step->last > most ? step->end - most : step->last;
     step->r.n = 1;
     step->members_before = value_count(step->collection->value);
-    if (!step->copies && !step->in_memory && step->first < step->end) {
+    if (!step->stages && !step->in_memory && step->first < step->end) {
         const uint32_t ahead = STEPS_READ_AHEAD * most;
         step->keys[step->r.n++] = inner_key_make(INNER_BUCKET, step->head.id, step->end - 1, &step->room);
         large_load_buckets(
@@ -216,7 +216,7 @@ static void begin_tree_steps(struct large_trees *l, struct collection *c)
     struct tree_step *step = xcalloc(1, sizeof *step);
     step->collection = c;
     step->head = c->large->head;
-    step->copies = c->large->is_copy;
+    step->stages = c->large->is_staged;
     step->first = step->head.end;
     step->last = step->head.first;
     step->keys[0] = bytes_of(step->owner, c->large->owner.len);
@@ -228,7 +228,7 @@ static void begin_tree_steps(struct large_trees *l, struct collection *c)
         .conn_id = ++l->last_conn_id,
         .patience_ms = STEP_TIMEOUT_MS,
         .keys = step->keys,
-        .transaction = {.evaluate = evaluate_tree_step, .blind = step->copies ? blind : NULL},
+        .transaction = {.evaluate = evaluate_tree_step, .blind = step->stages ? blind : NULL},
         .done = tree_step_done,
         .renewed = tree_step_renewed};
     c->load->slot = &step->collection;
@@ -264,7 +264,7 @@ static enum status handle_incomplete_tree(struct group_context *g, struct tree_s
 static enum status next_tree_step(struct group_context *g, struct tree_step *step)
 {
     struct collection *c = step->collection;
-    if (step->r.status == STATUS_DATABASE_DOWN && !step->copies && !step->in_memory && !step->mends) {
+    if (step->r.status == STATUS_DATABASE_DOWN && !step->stages && !step->in_memory && !step->mends) {
         step->in_memory = true;
         step->first = step->end;
         return STATUS_AGAIN;
@@ -275,7 +275,7 @@ static enum status next_tree_step(struct group_context *g, struct tree_step *ste
     collection_replace(&g->collections, c, value_ref(step->repaired != NULL ? step->repaired : c->value));
     value_unref(step->repaired);
     step->repaired = NULL;
-    const bool has_checksum = !step->copies && !step->head.is_old;
+    const bool has_checksum = !step->stages && !step->head.is_old;
     if (has_checksum) {
         step->checksum += large_buckets_checksum(&step->head, step->first, step->end, c->value);
     }
@@ -297,7 +297,7 @@ static void touch_tree(struct group_context *g, struct large_id id)
     }
 }
 
-/* The first request that waits for @c will need its other trees and copies, too. Keep them from eviction. */
+/* The first request that waits for @c will need its other trees and staged values, too. Keep them from eviction. */
 static void touch_trees_of_waiter(struct group_context *g, const struct collection *c)
 {
     const struct load *load = loads_find(&g->loads, c->key);
@@ -312,10 +312,10 @@ static void touch_trees_of_waiter(struct group_context *g, const struct collecti
             touch_tree(g, head.id);
         }
     }
-    list_for_each (it, next, &g->collections.copies) {
-        const struct collection_large *copy = list_entry(it, struct collection_large, copy_link);
-        if (copy->request == r->progress.number) {
-            touch_tree(g, copy->head.id);
+    list_for_each (it, next, &g->collections.staged) {
+        const struct collection_large *staged = list_entry(it, struct collection_large, staged_link);
+        if (staged->request == r->progress.number) {
+            touch_tree(g, staged->head.id);
         }
     }
 }

@@ -118,7 +118,7 @@ static void resolve_members(struct transaction *t, struct bytes key, struct tran
             large_read_head(t, out->type, out->value, &head) ? large_find_tree(t, &head) : NULL;
         out->type = value_type_seen(out->type);
         out->value = c != NULL ? c->value : NULL;
-    } else if (t->work > MUCH_WORK_BYTES && out->type != VALUE_STRING && value_is_large(out->value) &&
+    } else if (t->work > MUCH_WORK_BYTES && out->type != VALUE_STRING && value_has_trailer(out->value) &&
                transaction_map(t, key) == NULL) {
         view_as_tree(t, key, out);
     }

@@ -3,8 +3,8 @@
  * gets a new id, and all its buckets are written.
  *
  * If those are many, or a transaction changes too many for one log entry, the tree is written beforehand, as
- * a *copy* that has no head yet (collections/large_trees.h). The transaction then runs again, and writes only
- * the buckets in which its new result differs from the copy. */
+ * a *staged* value that has no head yet (collections/large_trees.h). The transaction then runs again, and writes only
+ * the buckets in which its new result differs from the staged value. */
 #include "node/group/requests/large_write.h"
 
 #include <stdlib.h>
@@ -22,9 +22,9 @@ enum {
     SPLITS_MAX = 2048,
     NEW_BUCKETS_MAX = LIMIT_TRANSACTION_KEYS / 2,
     /* Of a value that derives from a stored one, and of one whose computation would have to be repeated. */
-    LINES_WITHOUT_COPY = 2,
-    NEW_LINES_WITHOUT_COPY = 8,
-    LINE_BYTES_PER_CHANGE = 32, /* so 32,768 buckets may change without a copy */
+    LINES_UNSTAGED = 2,
+    NEW_LINES_UNSTAGED = 8,
+    LINE_BYTES_PER_CHANGE = 32, /* so 32,768 buckets may change without staging */
     BUCKET_WORK_BYTES = 2048,   /* see transaction_work */
 };
 
@@ -137,7 +137,7 @@ struct large_write {
     struct large_head base; /* what is stored; `serial` is 0 if nothing is */
     const struct value *base_tree;
     uint32_t last_changed; /* 1 + the number of the bucket that write_bucket_of_key has had last */
-    bool on_copy;          /* `base` is a copy, which no head has named yet */
+    bool on_staged;        /* `base` is a staged value, which no head has named yet */
     bool anchored;         /* the anchor is known to be that of `base` in `key` */
 };
 
@@ -216,7 +216,7 @@ static void write_bucket_of_key(void *data, double key)
     w->head.checksum += large_buckets_checksum(&w->head, number, number + 1, w->tree) -
                         large_buckets_checksum(&w->head, number, number + 1, w->base_tree);
     large_write_bucket(
-        w->t, &w->head, number, w->tree, w->on_copy || number < w->base.first || number >= w->base.end);
+        w->t, &w->head, number, w->tree, w->on_staged || number < w->base.first || number >= w->base.end);
 }
 
 /* Replace the buckets that w->base has, and w->head has not, by their parts. */
@@ -306,14 +306,14 @@ static void write_changed_buckets(struct large_write *w)
     }
 }
 
-/* The copy for w->key that this request has begun. Else one that may serve as well, as after a timeout. */
-static struct collection *find_copy(const struct large_write *w)
+/* The staged value for w->key that this request has begun. Else one that may serve as well, as after a timeout. */
+static struct collection *find_staged(const struct large_write *w)
 {
     struct collection *found = NULL;
     const struct collections *collections = &w->t->context->collections;
-    list_for_each (it, next, &collections->copies) {
-        struct collection *c =
-            collections_find_large(collections, list_entry(it, struct collection_large, copy_link)->head.id);
+    list_for_each (it, next, &collections->staged) {
+        struct collection *c = collections_find_large(
+            collections, list_entry(it, struct collection_large, staged_link)->head.id);
         if (c->large->head.type != w->head.type || !bytes_equal(collection_owner(c), w->key)) {
             continue;
         }
@@ -328,32 +328,32 @@ static struct collection *find_copy(const struct large_write *w)
     return found;
 }
 
-/* Build on a finished copy of w->tree. False: the transaction must wait, or is refused. */
-static bool build_on_copy(struct large_write *w)
+/* Build on a finished staged value of w->tree. False: the transaction must wait, or is refused. */
+static bool build_on_staged(struct large_write *w)
 {
     struct transaction *t = w->t;
     struct request_progress *progress = &t->request->progress;
     transaction_add_work(t, value_flat_bytes(w->tree));
-    struct collection *copy = find_copy(w);
-    if (copy == NULL && progress->large_copies >= LARGE_TRIES_MAX) {
-        transaction_refuse_size(t, "the command or transaction has copied too many large values",
+    struct collection *staged = find_staged(w);
+    if (staged == NULL && progress->stagings >= LARGE_TRIES_MAX) {
+        transaction_refuse_size(t, "the command or transaction has staged too many large values",
             LARGE_TRIES_MAX + 1, LARGE_TRIES_MAX, ": they must fit into limits.memory_max together");
         return false;
     }
-    if (copy == NULL) {
+    if (staged == NULL) {
         begin_new_value(w, LARGE_BUCKETS_MAX);
-        copy = collections_add_large(&t->context->collections, &w->head, w->key, value_ref(w->tree));
-        copy->large->request = progress->number;
-        progress->large_copies++;
+        staged = collections_add_large(&t->context->collections, &w->head, w->key, value_ref(w->tree));
+        staged->large->request = progress->number;
+        progress->stagings++;
     }
-    if (copy->state != COLLECTION_READY) {
-        large_await_tree(t, copy->large->head.id);
+    if (staged->state != COLLECTION_READY) {
+        large_await_tree(t, staged->large->head.id);
         return false;
     }
-    w->base = copy->large->head;
-    w->base_tree = copy->value;
+    w->base = staged->large->head;
+    w->base_tree = staged->value;
     w->anchored = false;
-    w->on_copy = true;
+    w->on_staged = true;
     return true;
 }
 
@@ -361,7 +361,7 @@ static bool build_on_copy(struct large_write *w)
 static bool write_buckets(struct large_write *w)
 {
     struct transaction *t = w->t;
-    const uint64_t lines = w->head.serial != 0 ? LINES_WITHOUT_COPY : NEW_LINES_WITHOUT_COPY;
+    const uint64_t lines = w->head.serial != 0 ? LINES_UNSTAGED : NEW_LINES_UNSTAGED;
     if (w->base.serial != 0) {
         const struct collection *stored = large_find_tree(t, &w->base);
         if (stored == NULL) {
@@ -375,7 +375,7 @@ static bool write_buckets(struct large_write *w)
         write_changed_buckets(w);
     } else if (value_flat_bytes(w->tree) <= lines * t->context->collections.line_bytes) {
         write_all_buckets(w);
-    } else if (build_on_copy(w)) {
+    } else if (build_on_staged(w)) {
         write_changed_buckets(w);
     } else {
         return false;

@@ -96,7 +96,7 @@ TEST(only_large_values_at_level_3_become_changes)
     begin(&f, LEVEL_STATE_CHECKS, LARGE_BYTES);
     assert_appends(&f, 2, "w w");
     fixture_deinit(&f);
-    begin(&f, LEVEL_LOG_CHANGES, VALUE_LARGE_BYTES - 2);
+    begin(&f, LEVEL_LOG_CHANGES, VALUE_TRAILER_FROM_BYTES - 2);
     assert_appends(&f, 2, "wc");
     fixture_deinit(&f);
 }

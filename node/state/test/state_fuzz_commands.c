@@ -90,7 +90,7 @@ static uint64_t choose_session(struct maker *m)
 /* A text that fits into its entry, one that does not, or a large one (value.h). */
 static struct bytes choose_text(struct maker *m)
 {
-    static const size_t lens[] = {1, 0, 20, STATE_INSIDE_BYTES_MAX + 1, VALUE_LARGE_BYTES + 1};
+    static const size_t lens[] = {1, 0, 20, STATE_INSIDE_BYTES_MAX + 1, VALUE_TRAILER_FROM_BYTES + 1};
     uint8_t choice = choose(m);
     size_t len = lens[choice % (sizeof lens / sizeof lens[0])];
     return bytes_of(memset(arena_alloc(m->arena, len + 1), 'a' + choice % 26, len), len);

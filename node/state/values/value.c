@@ -13,7 +13,7 @@
 size_t value_alloc_bytes(size_t len)
 {
     enum { STEPS_LOG2 = 6 }; /* 64 sizes between two powers of two: at most 1.6 % is unused */
-    if (len < VALUE_LARGE_BYTES) {
+    if (len < VALUE_TRAILER_FROM_BYTES) {
         return sizeof(struct value) + len;
     }
     size_t step = (size_t)1 << (63 - __builtin_clzll(len) - STEPS_LOG2);
@@ -30,7 +30,7 @@ static struct value *value_alloc(size_t len)
     CHECK(len <= UINT32_MAX);
     struct value *v = xmalloc(value_alloc_bytes(len));
     *v = (struct value){.refs = 1, .len = (uint32_t)len};
-    if (value_is_large(v)) {
+    if (value_has_trailer(v)) {
         *value_trailer(v) = (struct value_trailer){0};
     }
     return v;
@@ -78,7 +78,8 @@ uint32_t value_count(const struct value *v)
 
 void value_embed(void *record, size_t offset, struct bytes content)
 {
-    CHECK(offset % VALUE_ALIGN == 0 && offset / VALUE_ALIGN <= UINT8_MAX && content.len < VALUE_LARGE_BYTES);
+    CHECK(offset % VALUE_ALIGN == 0 && offset / VALUE_ALIGN <= UINT8_MAX &&
+          content.len < VALUE_TRAILER_FROM_BYTES);
     struct value *v = (void *)((uint8_t *)record + offset);
     *v = (struct value){.refs = 1, .offset = (uint8_t)(offset / VALUE_ALIGN), .len = (uint32_t)content.len};
     if (content.len > 0) {
@@ -112,7 +113,7 @@ void value_unref(struct value *v)
     if (v->is_tree) {
         tree_release(&value_trees(v)->by_hash, SIZE_MAX);
         tree_release(&value_trees(v)->by_score, SIZE_MAX);
-    } else if (value_is_large(v)) {
+    } else if (value_has_trailer(v)) {
         free(value_trailer(v)->index);
     }
     free(v);
@@ -149,7 +150,7 @@ static bool splices_fit_in_place(const struct value *v, const struct splice *spl
             return false;
         }
     }
-    return value_is_large(v) &&
+    return value_has_trailer(v) &&
            value_alloc_bytes(spliced_len(v->len, splices, n)) == value_alloc_bytes(v->len);
 }
 

@@ -85,16 +85,16 @@ struct value *value_create_spliced(struct bytes old, const struct splice *splice
  * and return a second reference to it. So the caller must replace @old by the result. */
 struct value *value_splice(struct value *old, const struct splice *splices, size_t n);
 
-/* A large value has a little room to grow, and behind that a trailer for value_hash.c. */
-enum { VALUE_LARGE_BYTES = 1024 };
+/* From this length on, a value has a little room to grow, and behind that a trailer for value_hash.c. */
+enum { VALUE_TRAILER_FROM_BYTES = 1024 };
 struct value_trailer {
     struct hash_index *index; /* owned, one allocation; NULL: none */
     /* Counts reads, to decide when an index is worth building. */
     uint32_t reads;
 };
-static inline bool value_is_large(const struct value *v)
+static inline bool value_has_trailer(const struct value *v)
 {
-    return v != NULL && v->len >= VALUE_LARGE_BYTES;
+    return v != NULL && v->len >= VALUE_TRAILER_FROM_BYTES;
 }
 struct value_trailer *value_trailer(struct value *v);
 /* The size of the allocation for a value of @len bytes. */

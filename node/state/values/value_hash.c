@@ -1,4 +1,4 @@
-/* The index of a large hash divides the fields, in their order, into blocks. A block has the offset of its
+/* The index of a long hash divides the fields, in their order, into blocks. A block has the offset of its
  * first field, that field's rank, and a tag for each field: 16 bits of the hash of its name. A search
  * compares all tags, with vector instructions, and walks only the blocks with a match.
  *
@@ -63,10 +63,10 @@ static uint32_t hash_index_extend(struct hash_index *index, struct bytes hash, s
 
 static const struct hash_index *hash_index_of(struct value *hash)
 {
-    return value_is_large(hash) ? value_trailer(hash)->index : NULL;
+    return value_has_trailer(hash) ? value_trailer(hash)->index : NULL;
 }
 
-/* Give the large @hash an index, if it has enough fields. */
+/* Give the long @hash an index, if it has enough fields. */
 static void hash_index_build(struct value *hash)
 {
     uint32_t count = fields_count(value_bytes(hash));
@@ -180,7 +180,7 @@ static struct bytes hash_bytes(const struct value *hash)
 /* Count a read of @hash, and build its index after a few reads. Returns whether @hash has an index. */
 static bool hash_prepare_read(struct value *hash)
 {
-    if (value_is_large(hash) && value_trailer(hash)->reads++ == WALKS_BEFORE_INDEX) {
+    if (value_has_trailer(hash) && value_trailer(hash)->reads++ == WALKS_BEFORE_INDEX) {
         hash_index_build(hash);
     }
     return hash_index_of(hash) != NULL;
@@ -276,7 +276,7 @@ size_t value_hash_field_start(struct value *hash, size_t from, size_t at)
 
 void value_hash_prepare_write(struct value *hash, uint32_t n)
 {
-    if (value_is_large(hash) && n <= NAMES_MAX) {
+    if (value_has_trailer(hash) && n <= NAMES_MAX) {
         hash_index_build(hash);
     }
 }
@@ -291,14 +291,14 @@ struct value *value_hash_splice(struct value *old, const struct splice *splices,
         old != NULL ? value_bytes(old) : bytes_of(no_fields, sizeof no_fields), splices, n);
     store_le32(hash->data, count);
     const struct hash_index *before = hash_index_of(old);
-    if (before != NULL && value_is_large(hash) && n <= (size_t)2 * NAMES_MAX &&
+    if (before != NULL && value_has_trailer(hash) && n <= (size_t)2 * NAMES_MAX &&
         before->n * BLOCK_TAGS < (size_t)3 * count) {
         value_trailer(hash)->index = hash_index_spliced(before, value_bytes(hash), splices, n);
     }
     return hash;
 }
 
-/* What one call does to a large hash. */
+/* What one call does to a long hash. */
 struct hash_edit {
     struct splice splices[NAMES_MAX]; /* by offset */
     size_t n;
@@ -336,14 +336,14 @@ struct value *value_hash_set(struct value *hash, const struct field *fields, uin
         return hash_tree_set(hash, fields, n, added);
     }
     struct located same;
-    if (hash != NULL && !value_is_large(hash) && n == 1 && locate_field(hash, fields->name, &same) &&
+    if (hash != NULL && !value_has_trailer(hash) && n == 1 && locate_field(hash, fields->name, &same) &&
         same.field.value.len == fields->value.len) { /* as for most increments */
         *added = 0;
         struct splice splice = {same.end - fields->value.len, fields->value.len, fields->value};
         return value_create_spliced(value_bytes(hash), &splice, 1);
     }
     struct buf encoded = {0};
-    if (!value_is_large(hash) || n > NAMES_MAX) {
+    if (!value_has_trailer(hash) || n > NAMES_MAX) {
         *added = fields_set(hash_bytes(hash), fields, n, &encoded);
         return hash_take_buf(&encoded);
     }
@@ -382,7 +382,7 @@ struct value *value_hash_remove(struct value *hash, const struct bytes *names, u
     if (value_is_tree(hash)) {
         return hash_tree_remove(hash, names, n, removed);
     }
-    if (!value_is_large(hash) || n > NAMES_MAX) {
+    if (!value_has_trailer(hash) || n > NAMES_MAX) {
         struct buf encoded = {0};
         *removed = fields_remove(hash_bytes(hash), names, n, &encoded);
         return hash_take_buf(&encoded);

@@ -1,4 +1,4 @@
-/* Find, set and remove the fields of a hash, in both forms (value_form.h). In a large flat hash, an index
+/* Find, set and remove the fields of a hash, in both forms (value_form.h). In a long flat hash, an index
  * spares the walk over all fields. In all functions, @hash NULL is a hash without fields. Pure. */
 #ifndef WB_NODE_VALUE_HASH_H
 #define WB_NODE_VALUE_HASH_H
