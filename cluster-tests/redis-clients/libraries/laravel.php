@@ -11,7 +11,7 @@ $owner = (string) getmypid();
 while ($line = fgets(STDIN)) {
     [$command, $key] = explode(' ', trim($line));
     try {
-        // New for each request, as in a web server. An old one may crash: see docs/concepts/ports.md.
+        // New for each request, as in a web server. An old one may crash: see docs/concepts/cluster-port.md.
         $redis = new RedisManager(null, 'phpredis', ['clusters' => ['default' => $nodes]]);
         $cache = new Repository(new RedisStore($redis));
         $yes = match ($command) {
