@@ -1,72 +1,49 @@
 """The parts of compare-sql that saturate nothing: the cost at fixed rates, and the time of an answer."""
-import argparse
-import json
 import os
 import random
 import re
-import shutil
-import socket
-import statistics
 import sys
 import tempfile
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
-from comparing import (BUILD, ROOT, Failure, checked, cluster, leader_port, new_cluster, postgres_seconds,
-                       print_table, run, sql, wait_until, wbclient)
+from .clusters import leader_port, move_nodes, new_cluster, wbclient
+from .loads import FIRST_ID, pgbench, pgbench_latency, wbbench
+from .options import Options
+from .postgres import checked, configure, database, map_tables, postgres_seconds, sql
+from .processes import BUILD, Failure, ROOT, run
+from .tables import medians, print_table
+from .valkey import call, connect
 
 ROWS, ZIPF = 10_000, 1.05
-FIRST_ID = 10**12  # wbbench pads the number of a key to 12 digits
 RATES = {1: (100,), 8: (30, 100, 1000), 64: ()}  # writes a second, by the number of tables
 SLOW_SYNC_US = 2000
 
 
-def create_tables(folder: Path, tables: int) -> None:
-    """Pairs of a mapped and a plain table, each with a script for pgbench."""
-    wbclient("upgrade", "go", "--timeout", "60")
-    statements = []
-    for i in range(tables):
-        for name in (f"cached{i}", f"direct{i}"):
-            statements += [f"CREATE TABLE {name} (id bigint PRIMARY KEY, n bigint NOT NULL DEFAULT 0)",
-                           f"INSERT INTO {name} SELECT {FIRST_ID} + generate_series(0, {ROWS - 1})"]
-        statements.append(f"SELECT wb.map('t{i}:<id>', 'cached{i}', adds => '{{n}}')")
-        (folder / f"{i}.sql").write_text(f"\\set id {FIRST_ID} + random_zipfian(0, {ROWS - 1}, {ZIPF})\n"
-                                         f"UPDATE direct{i} SET n = n + 1 WHERE id = :id;\n")
-    sql("BEGIN", *statements, "COMMIT", "VACUUM ANALYZE", "CHECKPOINT")
-    wait_until("the mappings", lambda: sql("SELECT bool_and(acquired) FROM wb.maps") == "t")
-
-
-def pgbench(folder: Path, *words: object, settings: str = "") -> None:
-    scripts = (f"--file={path}" for path in folder.glob("*.sql"))
-    run("env", f"PGOPTIONS={settings}", "pgbench", "-n", "-M", "prepared", *scripts, *words,
-        os.environ["WBCACHE_DATABASE"])
-
-
-def medians(columns: Iterable[Iterable[float]]) -> list[float]:
-    return [statistics.median(column) for column in columns]
+def create_tables(tables: int) -> None:
+    """Pairs of a mapped and a plain table."""
+    for name in (f"{kind}{i}" for i in range(tables) for kind in ("cached", "direct")):
+        sql(f"CREATE TABLE {name} (id bigint PRIMARY KEY, n bigint NOT NULL DEFAULT 0)",
+            f"INSERT INTO {name} SELECT {FIRST_ID} + generate_series(0, {ROWS - 1})")
+    map_tables(*(f"'t{i}:<id>', 'cached{i}', adds => '{{n}}'" for i in range(tables)))
+    sql("VACUUM ANALYZE", "CHECKPOINT")
 
 
 # ---- the cost at a fixed rate ----
 
 def send_to_cache(commands: list[str], rate: int, step: int) -> None:
     """Send `step` commands at a time, and wait for the flush."""
-    host, port = leader_port().split(":")
-    begin = time.monotonic()
-    with socket.create_connection((host, int(port))) as connection, connection.makefile("rb") as replies:
+    with connect(leader_port()) as connection:
+        begin = time.monotonic()
         for at in range(0, len(commands), step):
             time.sleep(max(0, begin + at / rate - time.monotonic()))
-            lines = commands[at:at + step]
-            connection.sendall("".join(f"{line}\r\n" for line in lines).encode())
-            for line in lines:
-                if (reply := replies.readline()).startswith(b"$"):
-                    replies.readline()
-                elif not reply.startswith((b"+", b":")):
-                    raise Failure(f"{line} failed: {reply!r}")
+            if errors := call(connection, *commands[at:at + step]):
+                raise Failure(f"a write failed: {errors[0]!r}")
     wbclient("flush")
 
 
@@ -82,34 +59,37 @@ def postgres_cost(work: Callable[[], object]) -> float:
     return postgres_seconds() - before
 
 
-def everyday_costs(folder: Path, tables: int, seconds: int) -> Iterator[tuple[str, float]]:
+def everyday_costs(tables: int, seconds: int) -> Iterator[tuple[str, float]]:
+    scripts = [f"\\set id {FIRST_ID} + random_zipfian(0, {ROWS - 1}, {ZIPF})\n"
+               f"UPDATE direct{i} SET n = n + 1 WHERE id = :id;\n" for i in range(tables)]
     total = "SELECT " + " + ".join(f"(SELECT sum(n) FROM cached{i})" for i in range(tables))
     increment_through_cache("WB.ADD", tables, 100, 2)  # prepares the statements
     time.sleep(seconds / 2)  # the watch comes to rest after three seconds
     idle = postgres_cost(lambda: time.sleep(seconds))
     yield "idle, % of a core", idle * 100 / seconds
     for rate in RATES[tables]:
-        alone = postgres_cost(lambda: pgbench(folder, "-c", 4, "-R", rate, "-t", rate * seconds // 4)) - idle
+        alone = postgres_cost(lambda: pgbench(scripts, "-c", 4, "-R", rate, "-t", rate * seconds // 4)) - idle
         for command in ("WB.ADD", "HINCRBY"):
-            with checked(total, [rate * seconds]):
+            with checked(total) as acknowledged:
+                acknowledged.append(rate * seconds)
                 cost = postgres_cost(lambda: increment_through_cache(command, tables, rate, seconds))
             yield f"{rate:,} {command} a second", cost / alone
 
 
-def everyday(options: argparse.Namespace) -> None:
+def everyday(options: Options) -> None:
     """PostgreSQL's processor time for increments at fixed rates, as a ratio to that of
 plain UPDATEs; and when idle. Each run takes five times --seconds"""
     programs = {"cost": None} | ({"old": options.baseline} if options.baseline else {})
     costs: dict[tuple[int, str], dict[str, list[float]]] = defaultdict(lambda: defaultdict(list))
     for tables in [*RATES] * options.rounds:
         for name, wbnode in programs.items():
-            with new_cluster(0, [] if wbnode else options.set, options.groups, wbnode) as folder:
-                create_tables(folder, tables)
-                for load, cost in everyday_costs(folder, tables, 5 * options.seconds):
+            with new_cluster(0, [] if wbnode else options.set, options.groups, wbnode):
+                create_tables(tables)
+                for load, cost in everyday_costs(tables, 5 * options.seconds):
                     print(f"  {tables} tables, {load}, {name}: {cost:.2f}", file=sys.stderr)
                     costs[tables, load][name].append(cost)
     print_table(["tables", "load", *programs],
-                ([str(tables), load, *medians(by_program.values())]
+                ([str(tables), load, *medians(zip(*by_program.values()))]
                  for (tables, load), by_program in costs.items()))
 
 
@@ -139,15 +119,14 @@ ADVISED_LOADS = {
 }
 
 
-def savings(folder: Path, load: AdvisedLoad, seconds: int, idle: float) -> tuple[float, float, str]:
+def savings(load: AdvisedLoad, seconds: int, idle: float) -> tuple[float, float, str]:
     """The predicted and the measured saving in ms a second, and the verdict."""
-    (folder / "0.sql").write_text(f"\\set id random(1, {load.rows})\n{load.statement};\n")
+    scripts = [f"\\set id random(1, {load.rows})\n{load.statement};\n"]
     rate = load.rate // load.per_statement
     with ThreadPoolExecutor() as pool:  # a run of its own, so that the adviser's cost is not measured
-        running = pool.submit(pgbench, folder, "-c", 4, "-R", rate, "-T", seconds + 3)
+        running = pool.submit(pgbench, scripts, "-c", 4, "-R", rate, "-T", seconds + 3)
         time.sleep(2)
-        report = run("psql", "-XAt", "-v", f"seconds={seconds}", "-f", ROOT / "tools/advise.sql",
-                     os.environ["WBCACHE_DATABASE"])
+        report = run("psql", "-XAt", "-v", f"seconds={seconds}", "-f", ROOT / "tools/advise.sql", database())
         running.result()
     line = re.findall(r"(?m)^public\.direct.*", report)[0]
     *_, saves, if_read, verdict = line.split("|")
@@ -155,7 +134,7 @@ def savings(folder: Path, load: AdvisedLoad, seconds: int, idle: float) -> tuple
         raise Failure(f"advise.sql could not judge: {line}")
     predicted = float(if_read if "HINCRBY" in load.command else saves)
     predicted -= float(re.findall(r"own (\d+)", report)[0])
-    alone = postgres_cost(lambda: pgbench(folder, "-c", 4, "-R", rate, "-t", rate * seconds // 4)) - idle
+    alone = postgres_cost(lambda: pgbench(scripts, "-c", 4, "-R", rate, "-t", rate * seconds // 4)) - idle
     times = (datetime.fromtimestamp(time.time() + i / load.rate) for i in range(load.rate * seconds))
     commands = [load.command.format(id=random.randint(1, load.rows), time=at.isoformat()) for at in times]
     cached = postgres_cost(lambda: send_to_cache(commands, load.rate, load.per_statement))
@@ -163,68 +142,52 @@ def savings(folder: Path, load: AdvisedLoad, seconds: int, idle: float) -> tuple
     return predicted, (alone - cached) * 1000 / seconds, verdict
 
 
-def advice(options: argparse.Namespace) -> None:
+def advice(options: Options) -> None:
     """the saving that tools/advise.sql predicts, and the measured one; 4 minutes a round"""
     seconds = max(10, 5 * options.seconds)
     results = defaultdict(list)
     for _ in range(options.rounds):
-        with new_cluster(0, options.set, options.groups) as folder:
-            wbclient("upgrade", "go", "--timeout", "60")
+        with new_cluster(0, options.set, options.groups):
             for table in ("cached", "direct"):
                 sql(f"CREATE TABLE {table} (id int PRIMARY KEY, n bigint DEFAULT 0, seen timestamptz)",
                     f"INSERT INTO {table} SELECT generate_series(1, {ADVISED_ROWS}), 0, '2000-01-01'",
                     f"CREATE TABLE {table}_log (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, usr int)")
-            sql("SELECT wb.map('row:<id>', 'cached', adds => '{n}', highest => '{seen}')",
-                "SELECT wb.map('log', 'cached_log', appends => '{usr}')", "VACUUM ANALYZE")
-            wait_until("the mappings", lambda: sql("SELECT bool_and(acquired) FROM wb.maps") == "t")
+            map_tables("'row:<id>', 'cached', adds => '{n}', highest => '{seen}'",
+                       "'log', 'cached_log', appends => '{usr}'")
+            sql("VACUUM ANALYZE")
             time.sleep(seconds)  # the nodes come to rest
             idle = postgres_cost(lambda: time.sleep(seconds))
             for name, load in ADVISED_LOADS.items():
-                results[name].append(savings(folder, load, seconds, idle))
+                results[name].append(savings(load, seconds, idle))
     print_table(["load", "writes a second", "predicted", "measured", "verdict"],
                 ([name, f"{ADVISED_LOADS[name].rate:,}",
-                  *(f"{ms:.1f}" for ms in medians(zip(*(one[:2] for one in rounds)))),
+                  *(f"{ms:.1f}" for ms in medians(one[:2] for one in rounds)),
                   "; ".join(sorted({one[2] for one in rounds}))] for name, rounds in results.items()))
 
 
 # ---- the time of an answer ----
 
-def sql_latency(folder: Path, clients: int, seconds: int, settings: str) -> tuple[float, float]:
-    with tempfile.TemporaryDirectory() as logs:
-        pgbench(folder, "-c", clients, "-T", seconds, "-l", "--log-prefix", f"{logs}/log", settings=settings)
-        times = sorted(int(line.split()[2]) / 1000
-                       for log in Path(logs).iterdir() for line in log.read_text().splitlines())
-    return times[len(times) // 2], times[len(times) * 99 // 100]
-
-
 def cache_latency(clients: int, seconds: int) -> tuple[float, float]:
-    report = json.loads(run(BUILD / "wbbench", "redis", "--servers", leader_port(), "--json", "--fill",
-                            "--send", "HINCRBY <key> n 1", "--key-prefix", "t0:1", "--keys", 1000,
-                            "--clients", clients, "--seconds", seconds))
+    report = wbbench("redis", "--servers", leader_port(), "--fill", "--send", "HINCRBY <key> n 1",
+                     "--key-prefix", "t0:1", "--keys", 1000, "--clients", clients, "--seconds", seconds)
     wbclient("flush")
     return report["operations"]["p50_ms"], report["operations"]["p99_ms"]
 
 
 def latencies(folder: Path, memory: str, delay_us: int,
               seconds: int) -> Iterator[tuple[str, int, float, float]]:
-    (folder / "0.sql").write_text(f"\\set id {FIRST_ID} + random(0, 999)\n"
-                                  "UPDATE direct0 SET n = n + 1 WHERE id = :id;\n")
-    # PostgreSQL waits for commit_delay before each sync of a commit, which others may then share.
-    sql(f"ALTER SYSTEM SET commit_delay = {delay_us}", "ALTER SYSTEM SET commit_siblings = 0",
-        "SELECT pg_reload_conf()")
+    script = f"\\set id {FIRST_ID} + random(0, 999)\nUPDATE direct0 SET n = n + 1 WHERE id = :id;\n"
+    configure(commit_delay=delay_us)  # the wait before each sync of a commit, which others may then share
     for clients in (1, 8):
-        yield "UPDATE", clients, *sql_latency(folder, clients, seconds, "")
-        yield "UPDATE, async", clients, *sql_latency(folder, clients, seconds, "-c synchronous_commit=off")
+        for name, settings in (("UPDATE", ""), ("UPDATE, async", "-c synchronous_commit=off")):
+            yield name, clients, *pgbench_latency(script, "-c", clients, "-T", seconds, settings=settings)
         yield "HINCRBY, on disk", clients, *cache_latency(clients, seconds)
-    cluster(folder, "stop")
-    for data in list(folder.glob("cluster/node-?")):
-        data.symlink_to(shutil.move(data, memory))
-    cluster(folder, "start", "--wbnode", BUILD / "wbnode")
+    move_nodes(folder, memory)
     for clients in (1, 8):
         yield "HINCRBY, in memory", clients, *cache_latency(clients, seconds)
 
 
-def latency(options: argparse.Namespace) -> None:
+def latency(options: Options) -> None:
     """p50 and p99 of 1 and 8 clients, with the data folders on disk and in memory; also
 with syncs that take 2 ms longer. Needs the target wbnode_slow_disk"""
     slow_node = BUILD / "cluster-tests/harness/wbnode_slow_disk"
@@ -235,11 +198,11 @@ with syncs that take 2 ms longer. Needs the target wbnode_slow_disk"""
     for delay_us in [0, SLOW_SYNC_US] * options.rounds:
         with (tempfile.TemporaryDirectory(dir="/dev/shm") as memory,
               new_cluster(0, options.set, options.groups, slow_node if delay_us else None) as folder):
-            create_tables(folder, 1)
+            create_tables(1)
             for name, clients, p50, p99 in latencies(folder, memory, delay_us, options.seconds):
                 print(f"  {clients} clients, {name}: {p50:.2f} ms", file=sys.stderr)
                 peer = [p50, 1, p99, 1] if name == "UPDATE" else times[delay_us, clients, "UPDATE"][-1]
                 times[delay_us, clients, name].append([p50, p50 / peer[0], p99, p99 / peer[2]])
     print_table(["sync", "clients", "by", "p50 ms", "ratio", "p99 ms", "ratio"],
-                ([f"+{key[0] // 1000} ms", str(key[1]), key[2], *medians(zip(*times[key]))]
+                ([f"+{key[0] // 1000} ms", str(key[1]), key[2], *medians(times[key])]
                  for key in sorted(times, key=lambda key: key[:2])))
