@@ -137,7 +137,7 @@ BEGIN
         PERFORM wb.map_refuse('appends has at most 56 columns: leave some out, or gather them in a jsonb');
     ELSIF m.roles && merges
           AND (SELECT count(*) FROM unnest(m.roles) AS r WHERE r = 'fields' OR r = ANY (merges)) > 56 THEN
-        PERFORM wb.map_refuse('fields and adds have at most 56 columns together: name the others in reads');
+        PERFORM wb.map_refuse('a mapping writes at most 56 columns: name the others in reads');
     END IF;
     PERFORM wb.map_check_arguments(m);
     m.roles := ARRAY(SELECT CASE WHEN role = ANY (merges) OR role = 'appends' THEN 'fields' ELSE role END
