@@ -209,8 +209,8 @@ static void forget_batch(struct state *s, struct state_batch *b)
 __typeof__(state_apply_rewind) __real_state_apply_rewind, __wrap_state_apply_rewind;
 bool __wrap_state_apply_rewind(struct state *s, uint64_t last_batch)
 {
-    if (active == SIM_REWIND_FORGETS && last_batch != s->last_batch) {
-        list_for_each (link, tmp, &s->batches) {
+    if (active == SIM_REWIND_FORGETS && last_batch != s->flush.last_batch) {
+        list_for_each (link, tmp, &s->flush.batches) {
             forget_batch(s, list_entry(link, struct state_batch, link));
         }
     }
@@ -222,7 +222,7 @@ __typeof__(state_apply_begin) __real_state_apply_begin, __wrap_state_apply_begin
 void __wrap_state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms)
 {
     __real_state_apply_begin(s, index, stamp_ms);
-    if (active == SIM_TRIMS_AWAY && s->retention_set) {
+    if (active == SIM_TRIMS_AWAY && s->retained.has_limits) {
         state_trim(s);
     }
 }
@@ -473,7 +473,7 @@ void __wrap_state_additions_store(struct state *s, struct state_row *row)
         if (active == SIM_BATCHES_MERGED && a->stored_in != 0) {
             a->stored_in = state_entry_batch(row->entry)->id;
             list_remove(&a->stored);
-            list_push_back(&s->additions, &a->stored);
+            list_push_back(&s->retained.additions, &a->stored);
         }
     }
 }
@@ -677,7 +677,7 @@ void __wrap_group_report(const struct group *group, struct group_report *out)
 __typeof__(state_may_split) __real_state_may_split, __wrap_state_may_split;
 bool __wrap_state_may_split(const struct state *s, uint32_t group, uint32_t child)
 {
-    if (active == SIM_SPLITS_DIRTY && s->batch_count == 0) {
+    if (active == SIM_SPLITS_DIRTY && s->flush.batch_count == 0) {
         return s->claimed && child == state_next_child(s, group);
     }
     return __real_state_may_split(s, group, child);

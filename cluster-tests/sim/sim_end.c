@@ -48,7 +48,7 @@ bool sim_leader_is_informed(const struct sim_replica *s)
     const struct fake_content *content = &sim->db.content;
     return g->state.applied_index == sim->history.groups[s->index].newest && g->state.maps != NULL &&
            g->state.maps->generation == content->table.catalog.generation &&
-           g->state.last_batch == content->fences[s->index].last_batch && g->loads.n == 0 &&
+           g->state.flush.last_batch == content->fences[s->index].last_batch && g->loads.n == 0 &&
            list_empty(&g->loads.invalidated) && invalidation->n == 0 && !invalidation->sweeping &&
            !invalidation->sweep_later && g->changed_members.bytes == 0;
 }
@@ -83,7 +83,7 @@ static bool quarantine_copy_matches(const struct sim *sim, uint32_t group, const
         }
         n++;
     }
-    return n == state->quarantined;
+    return n == state->quarantine.n;
 }
 
 /* Compare the fence row with the group's state. Returns what differs, or NULL. */
@@ -93,13 +93,13 @@ static const char *find_disagreement(const struct sim *sim, uint32_t group, cons
     if (!fence->present) {
         return "the fence row";
     }
-    if (fence->last_batch != state->last_batch) {
+    if (fence->last_batch != state->flush.last_batch) {
         return "the last batch";
     }
-    if (fence->quarantined != state->quarantined || !quarantine_copy_matches(sim, group, state)) {
+    if (fence->quarantined != state->quarantine.n || !quarantine_copy_matches(sim, group, state)) {
         return "the quarantine";
     }
-    if (fence->lost != state->lost) {
+    if (fence->lost != state->lost.rows) {
         return "what was lost";
     }
     return fence->recovering                             ? "recovering"
@@ -117,7 +117,7 @@ static bool group_settled(struct sim *sim, uint32_t group)
     }
     const struct state *state = group_state(leader->group);
     if (!state->claimed || state->level != level_max() || state_unflushed_entries(state) != 0 ||
-        state->batch_count != 0 || !sim_operators_settings_are_default(state) ||
+        state->flush.batch_count != 0 || !sim_operators_settings_are_default(state) ||
         find_disagreement(sim, group, state) != NULL) {
         return false;
     }

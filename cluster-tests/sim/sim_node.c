@@ -222,10 +222,10 @@ static void trace_entry(const struct sim_replica *s, uint64_t index, const Wblog
             "group %u: at %llu %s %llu; last %llu, F %llu, %llu queued, %u in flight, %llu in quarantine, "
             "%llu aside, %llu lost",
             s->index, (unsigned long long)index, what, (unsigned long long)batch,
-            (unsigned long long)state->last_batch, (unsigned long long)state_flushed_index(state),
-            (unsigned long long)state->queued_entries, state->batch_count,
-            (unsigned long long)state->quarantined, (unsigned long long)state->aside_entries,
-            (unsigned long long)state->lost);
+            (unsigned long long)state->flush.last_batch, (unsigned long long)state_flushed_index(state),
+            (unsigned long long)state->flush.queued, state->flush.batch_count,
+            (unsigned long long)state->quarantine.n, (unsigned long long)state->aside.n,
+            (unsigned long long)state->lost.rows);
     }
 }
 
@@ -287,7 +287,7 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
         state_check_invariants(group_state(s->group));
         sessions_check(&group_state(s->group)->sessions);
     }
-    uint32_t in_flight = group_state(s->group)->batch_count;
+    uint32_t in_flight = group_state(s->group)->flush.batch_count;
     sim->result->deep_pipelines += in_flight > 1;
     if (sim->config->changing_age && !group_state(s->group)->control.has_age_ms) {
         struct group_info info;
@@ -465,19 +465,19 @@ static void evict_entries(struct sim_replica *s)
 {
     struct sim *sim = s->node->sim;
     const struct state *state = group_state(s->group);
-    uint64_t entries = state->entries + state->absences, most = sim->group_memory_bytes;
+    uint64_t entries = state->keys.entries + state->keys.absences, most = sim->group_memory_bytes;
     if (sim_chance(&sim->clock, sim->evict_permille)) {
         group_evict(s->group, sim_between(&sim->clock, 1, 2 * group_memory(s->group)));
     }
     for (unsigned calls = 0; group_memory(s->group) > most && calls < EVICT_CALLS_MAX; calls++) {
         group_evict(s->group, group_memory(s->group) - most);
     }
-    sim->result->evicted += entries - (state->entries + state->absences);
-    if (group_memory(s->group) > most && state->clean_bytes > 0) {
+    sim->result->evicted += entries - (state->keys.entries + state->keys.absences);
+    if (group_memory(s->group) > most && state->memory.clean_bytes > 0) {
         sim_history_fail(&sim->history,
             "node %u group %u: it has %llu bytes, %llu of them clean, and may have %llu", s->node->index,
-            s->index, (unsigned long long)group_memory(s->group), (unsigned long long)state->clean_bytes,
-            (unsigned long long)most);
+            s->index, (unsigned long long)group_memory(s->group),
+            (unsigned long long)state->memory.clean_bytes, (unsigned long long)most);
     }
 }
 

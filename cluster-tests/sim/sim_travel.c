@@ -190,7 +190,7 @@ void sim_travel_check_commit(struct sim *sim, uint32_t group)
     }
     const struct sim_replica *leader = sim_ready_leader(sim, group);
     if (s->n > 0 && !s->abandoned_return && leader != NULL &&
-        (group_state(leader->group)->lost_causes & LOSS_RETURNED) != 0) {
+        (group_state(leader->group)->lost.causes & LOSS_RETURNED) != 0) {
         sim_history_fail(&sim->history, "group %u counts a loss for a database that it has left", group);
     }
 }

@@ -190,8 +190,8 @@ static void propose_limits(struct group *group)
         return;
     }
     if (s->sessions.limits_set && s->sessions.sessions_max == c->sessions_max &&
-        s->sessions.bytes_max == c->session_bytes_max && s->retention_set &&
-        s->retention_ms == c->retention_ms && s->retention_bytes == c->retention_bytes) {
+        s->sessions.bytes_max == c->session_bytes_max && s->retained.has_limits &&
+        s->retained.max_ms == c->retention_ms && s->retained.max_bytes == c->retention_bytes) {
         return;
     }
     Wblog__Limits limits = WBLOG__LIMITS__INIT;
@@ -554,8 +554,8 @@ uint64_t group_memory(const struct group *group)
 {
     enum { LOAD_BYTES = 256 };
     const struct group_context *g = &group->context;
-    return g->state.bytes + g->state.sessions.bytes + g->overlay.bytes + (uint64_t)g->loads.n * LOAD_BYTES +
-           g->collections.bytes + g->changed_members.bytes;
+    return g->state.memory.bytes + g->state.sessions.bytes + g->overlay.bytes +
+           (uint64_t)g->loads.n * LOAD_BYTES + g->collections.bytes + g->changed_members.bytes;
 }
 
 void group_count_memory(struct group *group)
@@ -563,8 +563,8 @@ void group_count_memory(struct group *group)
     if (group->host != NULL) {
         group->host->memory -= group->memory_counted;
         const struct state *s = &group->context.state;
-        group->memory_counted =
-            group_memory(group) + pool_spare_bytes(s->rows) + pool_spare_bytes(s->small_additions);
+        group->memory_counted = group_memory(group) + pool_spare_bytes(s->memory.rows) +
+                                pool_spare_bytes(s->memory.small_additions);
         group->host->memory += group->memory_counted;
     }
 }
@@ -590,7 +590,7 @@ void group_evict(struct group *group, uint64_t bytes)
     enum { UNUSED_MS = 60000, IDLE_MS = 1000 };
     struct state *s = &group->context.state;
     bytes = evict_idle_collections(group, bytes, UNUSED_MS, 0);
-    bytes = evict_idle_collections(group, bytes, IDLE_MS, s->clean_bytes);
+    bytes = evict_idle_collections(group, bytes, IDLE_MS, s->memory.clean_bytes);
     group->evicted += state_evict(s, bytes);
     group_count_memory(group);
 }
@@ -625,11 +625,12 @@ bool group_finish_requests(struct group *group, bool give_up)
  * are written again and again take no more of them. */
 static uint64_t retention_reach_ms(const struct state *s, uint64_t stamp_ms)
 {
-    uint64_t since_cut_ms = stamp_ms > s->cut_stamp_ms ? stamp_ms - s->cut_stamp_ms : 0;
-    if (s->retention_bytes == 0) {
+    uint64_t since_cut_ms = stamp_ms > s->retained.cut_stamp_ms ? stamp_ms - s->retained.cut_stamp_ms : 0;
+    if (s->retained.max_bytes == 0) {
         return 0;
     }
-    return s->cut_stamp_ms != 0 && since_cut_ms < s->retention_ms ? since_cut_ms : s->retention_ms;
+    return s->retained.cut_stamp_ms != 0 && since_cut_ms < s->retained.max_ms ? since_cut_ms
+                                                                              : s->retained.max_ms;
 }
 
 void group_info(const struct group *group, uint64_t now_ms, struct group_info *out)
@@ -647,13 +648,13 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .claimed = s->claimed,
         .applied_index = s->applied_index,
         .flushed_index = state_flushed_index(s),
-        .last_batch = s->last_batch,
+        .last_batch = s->flush.last_batch,
         .dirty_entries = state_unflushed_entries(s),
-        .dirty_bytes = s->dirty_bytes,
+        .dirty_bytes = s->flush.dirty_bytes,
         .oldest_dirty_ms = oldest == 0 || stamp < oldest ? 0 : stamp - oldest,
-        .batches_in_flight = s->batch_count,
-        .entries = s->entries,
-        .bytes = s->bytes + g->collections.bytes,
+        .batches_in_flight = s->flush.batch_count,
+        .entries = s->keys.entries,
+        .bytes = s->memory.bytes + g->collections.bytes,
         .flush_state = flush_session_state_name(g->flush.state),
         .flush_error = error->message,
         .flush_error_class = "",
@@ -662,18 +663,18 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .rows_per_second = s->control.has_rows_per_second ? s->control.rows_per_second : 0,
         .paused = s->control.paused,
         .recovering = state_recovering(s),
-        .quarantined = s->quarantined,
-        .quarantined_to_discard = s->quarantined_to_discard,
+        .quarantined = s->quarantine.n,
+        .quarantined_to_discard = s->quarantine.to_discard,
         .discarded_orphans = s->discarded.orphans,
         .discarded_duplicates = s->discarded.duplicates,
-        .retained = s->retained,
-        .retained_bytes = s->retained_bytes,
-        .retained_batches = s->flushed_count,
-        .retention_ms = s->retention_ms,
+        .retained = s->retained.n,
+        .retained_bytes = s->retained.bytes,
+        .retained_batches = s->retained.n_batches,
+        .retention_ms = s->retained.max_ms,
         .retention_covers_ms = retention_reach_ms(s, stamp),
-        .rewinds = s->rewinds,
-        .lost = s->lost,
-        .lost_ms = s->lost == 0 || stamp < s->lost_stamp_ms ? 0 : stamp - s->lost_stamp_ms,
+        .rewinds = s->rewinds.n,
+        .lost = s->lost.rows,
+        .lost_ms = s->lost.rows == 0 || stamp < s->lost.stamp_ms ? 0 : stamp - s->lost.stamp_ms,
         .fresh_as_of_us = g->leader_ready ? g->flush.published_us : 0,
         .rows_flushed = group->flush.rows_flushed,
         .batches_flushed = group->flush.batches_flushed,
@@ -687,13 +688,13 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .epoch = g->flush.epoch,
         .evicted = group->evicted,
         .expired = group->entry.expired,
-        .expiring = s->expiring_n,
+        .expiring = s->keys.expiring_n,
         .sessions = s->sessions.count,
         .session_results = s->sessions.result_count,
         .session_bytes = s->sessions.bytes,
-        .clean_bytes = s->clean_bytes,
+        .clean_bytes = s->memory.clean_bytes,
         .collection_bytes = g->collections.ready_bytes,
-        .set_aside = s->aside_entries,
+        .set_aside = s->aside.n,
         .clock_ahead_ms = stamp_ahead_ms(&g->stamps, now_ms, wall_ms),
         .key_filter = g->siblings != NULL && g->siblings->filter.covers[g->config.group],
         .incremented_fields = g->incremented_fields,

@@ -209,7 +209,7 @@ static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
     if (batch != NULL && g->leader_ready) {
         count_rows_written(g, batch);
     }
-    g->state.database_clock_us = flushed->clock_us;
+    g->state.flush.database_clock_us = flushed->clock_us;
     if (state_apply_flushed(&g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact))) {
         g->state.discarded.duplicates += flushed->duplicates;
         flush_driver_on_flushed(&group->flush, rows);
@@ -567,7 +567,7 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
         apply_control(&g->state, entry->flush_control);
         break;
     case WBLOG__ENTRY__COMMAND_LOSS_ACKNOWLEDGED:
-        effect = g->state.lost > 0;
+        effect = g->state.lost.rows > 0;
         state_apply_loss_acknowledged(&g->state, entry->loss_acknowledged->rows);
         break;
     case WBLOG__ENTRY__COMMAND_FORGET:

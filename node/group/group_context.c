@@ -210,8 +210,8 @@ bool group_over_budget(const struct group_context *g, uint64_t bytes, uint64_t e
     const struct state *s = &g->state;
     /* A quarantined key that is being retried is also in a batch, and counts once. */
     uint64_t dirty_entries =
-        state_unflushed_entries(s) + s->quarantined - state_retried(s) + g->overlay.newest_writes.links;
-    return s->dirty_bytes + g->overlay.bytes + bytes > g->config.dirty_bytes_max ||
+        state_unflushed_entries(s) + s->quarantine.n - state_retried(s) + g->overlay.newest_writes.links;
+    return s->flush.dirty_bytes + g->overlay.bytes + bytes > g->config.dirty_bytes_max ||
            dirty_entries + entries > g->config.dirty_entries_max;
 }
 
@@ -343,10 +343,10 @@ bool group_table_is_away(const struct group_context *g, const struct map *map)
 
 bool group_table_exceeds_share(const struct group_context *g, const struct map *map, size_t row_bytes)
 {
-    uint64_t rows = g->state.quarantined_rows[map->index] + g->state.waiting_rows[map->index];
+    uint64_t rows = g->state.quarantine.of_map[map->index] + g->state.aside.waiting_rows[map->index];
     uint64_t bytes_max = g->config.dirty_bytes_max / TABLE_SHARE_DIVISOR;
     return rows > g->config.dirty_entries_max / TABLE_SHARE_DIVISOR ||
-           (rows * row_bytes > bytes_max && g->state.dirty_bytes > bytes_max);
+           (rows * row_bytes > bytes_max && g->state.flush.dirty_bytes > bytes_max);
 }
 
 bool group_table_is_full(const struct group_context *g, const struct map *map, size_t row_bytes)

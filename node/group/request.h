@@ -255,7 +255,7 @@ struct group_request {
         uint32_t writes_made;  /* see transaction_writes_made */
         uint64_t insert_index; /* of a delete that has waited for the insert of its row: see cascade_wait.h */
         uint64_t flush_index;  /* WAIT_FLUSH: the flushed index that it waits for */
-        uint64_t quarantine_changes; /* state.quarantine_changes when `in_quarantine` was set */
+        uint64_t quarantine_changes; /* state.quarantine.changes when `in_quarantine` was set */
         struct large_id awaited_tree;
         uint32_t awaited_first, awaited_end; /* unless equal: it needs only these buckets of that tree */
     } progress;

@@ -129,7 +129,7 @@ static json_t *shown_quarantine(const struct overview *o, const struct overview_
     json_t *out = json_array();
     for (uint32_t g = 0; g < o->group_count; g++) { /* only groups that this node holds have rows */
         unsigned looks = OVERVIEW_QUARANTINE_LOOKS / o->group_count;
-        list_for_each (it, next, &o->states[g]->quarantine) {
+        list_for_each (it, next, &o->states[g]->quarantine.rows) {
             const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
             if (looks-- == 0 || json_array_size(out) == OVERVIEW_QUARANTINE_ROWS) {
                 break;

@@ -312,10 +312,10 @@ static void node_group_on_apply(void *data, uint64_t index, struct bytes entry)
     }
     group_on_apply(g->group, index, entry, replayed ? 0 : clock_boot_ms());
     const struct state *s = group_state(g->group);
-    if (s->incomplete.index == index && !replayed) {
+    if (s->lost.incomplete.index == index && !replayed) {
         node_log_incomplete(g);
     }
-    const struct state_batch *begun = s->newest_batch == index ? state_batch_find(s, index) : NULL;
+    const struct state_batch *begun = s->flush.newest_batch == index ? state_batch_find(s, index) : NULL;
     if (begun != NULL && (begun->bytes >= LONG_BATCH_BYTES || begun->rows >= LONG_BATCH_ROWS) && !replayed) {
         node_group_announce_work(data);
     }

@@ -317,7 +317,7 @@ Wbrpc__UpgradeStatus *node_pack_upgrade_status(const struct node *n, struct aren
 
 /* Log what has changed in @g since the last call. */
 void node_log_events(struct node_group *g, uint64_t now_ms);
-/* Log state.incomplete, whose entry has just applied. */
+/* Log state.lost.incomplete, whose entry has just applied. */
 void node_log_incomplete(const struct node_group *g);
 
 /* ---- node_status.c ---- */

@@ -20,12 +20,12 @@ enum { ASIDE_FIRST_EVENT_MS = 5000, ASIDE_EVENT_MS = 60000 };
 
 static void log_rewind(const struct node *n, const struct node_group *g, const struct state *now)
 {
-    if (now->rewinds > g->logged.rewinds) {
+    if (now->rewinds.n > g->logged.rewinds) {
         log_warn(n->logger, "database-back-in-time",
             "group=%" PRIu32 " last_batch=%" PRIu64 " write_again=%" PRIu64
             " detail=\"the database is older than what was written to it: what memory kept is written "
             "again\"",
-            g->index, now->last_batch, now->queued_entries);
+            g->index, now->flush.last_batch, now->flush.queued);
     }
     if (g->logged.recovering && !state_recovering(now)) {
         log_info(n->logger, "database-recovered", "group=%" PRIu32 " flushed=%" PRIu64, g->index,
@@ -37,12 +37,12 @@ static void log_rewind(const struct node *n, const struct node_group *g, const s
  * line. */
 static void log_loss(const struct node *n, const struct node_group *g, const struct state *now)
 {
-    if (now->lost > g->logged.lost) {
+    if (now->lost.rows > g->logged.lost) {
         struct buf causes = {0};
         loss_explain(state_loss_causes(now), &causes);
         log_error(n->logger, "rows-lost",
             "group=%" PRIu32 " at_most=%" PRIu64 " detail=\"%.*s `wbclient status` says what to do.\"",
-            g->index, now->lost, (int)causes.len, (const char *)causes.data);
+            g->index, now->lost.rows, (int)causes.len, (const char *)causes.data);
         buf_deinit(&causes);
     }
 }
@@ -51,20 +51,20 @@ void node_log_incomplete(const struct node_group *g)
 {
     const struct state *s = group_state(g->group);
     char key[SLOW_LOG_KEY_TEXT_BYTES];
-    slow_log_encode_key(bytes_of(s->incomplete.key, s->incomplete.key_len), key);
+    slow_log_encode_key(bytes_of(s->lost.incomplete.key, s->lost.incomplete.key_len), key);
     log_error(g->node->logger, "value-incomplete",
         "group=%" PRIu32 " key=\"%s\" detail=\"this value has lost members: see wb.dropped\"", g->index, key);
 }
 
 static uint64_t count_rows_to_repair(const struct state *s)
 {
-    return s->quarantined - s->quarantined_to_discard;
+    return s->quarantine.n - s->quarantine.to_discard;
 }
 
 /* Of the rows that do not wait to be discarded, the one that was refused last. There must be one. */
 static const struct state_quarantine *newest_row_to_repair(const struct state *s)
 {
-    const struct list *it = s->quarantine.prev;
+    const struct list *it = s->quarantine.rows.prev;
     while (list_entry(it, struct state_quarantine, link)->discardable) {
         it = it->prev;
     }
@@ -111,17 +111,17 @@ static void log_discards(const struct node *n, struct node_group *g, const struc
 
 static void log_aside(const struct node *n, struct node_group *g, const struct state *now, uint64_t now_ms)
 {
-    if (now->aside_entries == 0) {
+    if (now->aside.n == 0) {
         g->logged.aside_at_ms = 0;
     } else if (g->logged.aside_at_ms == 0) {
         g->logged.aside_at_ms = now_ms + ASIDE_FIRST_EVENT_MS;
     } else if (now_ms >= g->logged.aside_at_ms) {
-        const struct state_row *row = list_entry(now->aside.next, struct state_aside, link)->pin->row;
+        const struct state_row *row = list_entry(now->aside.all.next, struct state_aside, link)->pin->row;
         log_warn(n->logger, "rows-set-aside",
             "group=%" PRIu32 " rows=%" PRIu64
             " table=\"%s\" detail=\"they wait for locks of others (see pg_locks), or for "
             "another group: `wbclient status` says which\"",
-            g->index, now->aside_entries, row != NULL ? row->map->def->sql_table : "entry");
+            g->index, now->aside.n, row != NULL ? row->map->def->sql_table : "entry");
         g->logged.aside_at_ms = now_ms + ASIDE_EVENT_MS;
     }
 }
@@ -205,8 +205,8 @@ void node_log_events(struct node_group *g, uint64_t now_ms)
         g->logged.quarantined = count_rows_to_repair(now);
         g->logged.discarded = count_discarded(now);
     }
-    g->logged.rewinds = now->rewinds;
-    g->logged.lost = now->lost;
+    g->logged.rewinds = now->rewinds.n;
+    g->logged.lost = now->lost.rows;
     g->logged.recovering = state_recovering(now);
     bool flushes = group_flushes(g->group);
     if (flushes && !g->logged.flushes && n->loader != NULL) {

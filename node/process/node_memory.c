@@ -141,7 +141,7 @@ void node_release_memory(struct node *n, uint64_t now_ms)
         struct group_info info;
         group_info(n->groups[i].group, 0, &info);
         writes += info.writes_applied;
-        pinned += state_unflushed_entries(s) + s->retained;
+        pinned += state_unflushed_entries(s) + s->retained.n;
     }
     if (pinned == 0 && writes == q->writes) {
         q->seconds++;

@@ -79,9 +79,10 @@ static void fill_incremented(
 
 static void fill_incomplete_key(const struct state *s, struct arena *arena, Wbrpc__GroupStatus *out)
 {
-    if ((s->lost_causes & LOSS_INCOMPLETE) != 0) {
+    if ((s->lost.causes & LOSS_INCOMPLETE) != 0) {
         out->incomplete_key = arena_alloc(arena, SLOW_LOG_KEY_TEXT_BYTES);
-        slow_log_encode_key(bytes_of(s->incomplete.key, s->incomplete.key_len), out->incomplete_key);
+        slow_log_encode_key(
+            bytes_of(s->lost.incomplete.key, s->lost.incomplete.key_len), out->incomplete_key);
     }
 }
 
@@ -155,8 +156,8 @@ static void fill_scaling_status(const struct node_group *g, Wbrpc__GroupStatus *
 
 static bool quarantine_lacks_discards(const struct state *s)
 {
-    const struct list *it = s->quarantine.next;
-    for (unsigned n = 0; n < REFUSALS_EXAMINED && it != &s->quarantine; n++, it = it->next) {
+    const struct list *it = s->quarantine.rows.next;
+    for (unsigned n = 0; n < REFUSALS_EXAMINED && it != &s->quarantine.rows; n++, it = it->next) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
         if (!q->discardable && state_entry_present(q->entry) && state_entry_row(q->entry) != NULL &&
             (strcmp(q->sqlstate, SQLSTATE_ORPHAN) == 0 || strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0)) {

@@ -80,7 +80,7 @@ static Wbrpc__TableStatus *pack_table_status(
 static struct budget_use budget_use_of(const struct node_group *g)
 {
     const struct state *s = group_state(g->group);
-    return (struct budget_use){s->dirty_bytes, state_unflushed_entries(s) + s->quarantined};
+    return (struct budget_use){s->flush.dirty_bytes, state_unflushed_entries(s) + s->quarantine.n};
 }
 
 /* How long it takes from @now to @most, if it took @ms from @before to @now. */

@@ -189,10 +189,10 @@ static const struct state_quarantine *find_key_refusal(const struct state *s, st
     if (map == NULL) {
         return state_next_refusal(s, key, NULL);
     }
-    if (s->quarantined_rows[map->index] == 0) {
+    if (s->quarantine.of_map[map->index] == 0) {
         return NULL;
     }
-    for (const struct list *it = s->quarantine.next; it != &s->quarantine; it = it->next) {
+    for (const struct list *it = s->quarantine.rows.next; it != &s->quarantine.rows; it = it->next) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
         if (row_belongs_to(map, state_entry_key(q->entry), key)) {
             return q;
@@ -206,7 +206,8 @@ static bool stream_is_retained(const struct state *s, const struct map *map, str
 {
     enum { ROWS_MAX = 100000 };
     unsigned rows = 0;
-    for (struct list *at = s->flushed.prev; at != &s->flushed && rows++ < ROWS_MAX; at = at->prev) {
+    for (struct list *at = s->retained.batches.prev; at != &s->retained.batches && rows++ < ROWS_MAX;
+        at = at->prev) {
         list_for_each (it, next, &list_entry(at, struct retained_batch, link)->places) {
             if (row_belongs_to(map, state_entry_key(state_retained_entry(it)), key)) {
                 return true;
@@ -221,7 +222,7 @@ static bool stream_is_retained(const struct state *s, const struct map *map, str
  * retained: a rewind writes such rows again. */
 static bool key_may_be_lost(const struct state *s, struct bytes key)
 {
-    if (s->lost == 0) {
+    if (s->lost.rows == 0) {
         return false;
     }
     if (maps_find_stream(s->maps, key) != NULL) {

@@ -62,8 +62,8 @@ static void reset_submit_request(struct reset *reset)
 static void reset_drop_quarantined(struct reset *reset, const struct state *s)
 {
     reset_begin_request(reset, ADMIN_QUARANTINE_DROP);
-    for (const struct list *it = s->quarantine.next;
-        it != &s->quarantine && reset->admin.n < ADMIN_DROP_KEYS_MAX; it = it->next) {
+    for (const struct list *it = s->quarantine.rows.next;
+        it != &s->quarantine.rows && reset->admin.n < ADMIN_DROP_KEYS_MAX; it = it->next) {
         reset_add_key(reset, list_entry(it, const struct state_quarantine, link)->entry);
     }
     reset_submit_request(reset);
@@ -79,7 +79,7 @@ static void reset_forget_copies(struct reset *reset, const struct state *s)
 /* Has PostgreSQL taken or refused every write, also in the retries that were asked for? */
 static bool all_writes_are_tried(const struct state *s)
 {
-    for (const struct list *it = s->quarantine.next; it != &s->quarantine; it = it->next) {
+    for (const struct list *it = s->quarantine.rows.next; it != &s->quarantine.rows; it = it->next) {
         if (list_entry(it, const struct state_quarantine, link)->retry_now) {
             return false;
         }
@@ -92,7 +92,7 @@ static void reset_wait_for_flush(struct reset *reset, const struct state *s)
     struct redis_walk *w = &reset->walk;
     uint64_t timeout_ms = w->d.context->config.request_timeout_ms;
     uint64_t waited_ms = w->d.context->now_ms - reset->started_ms;
-    bool is_stuck = (s->aside_entries > 0 || s->control.paused) && waited_ms >= timeout_ms;
+    bool is_stuck = (s->aside.n > 0 || s->control.paused) && waited_ms >= timeout_ms;
     if (is_stuck || (reset->flush_waits >= RESET_WAITS_MIN && waited_ms >= RESET_TIMEOUTS_MAX * timeout_ms)) {
         redis_walk_refuse(w,
             "ERR the cache was not reset, because writes stay unflushed: end the transactions that lock "
@@ -108,12 +108,12 @@ static void reset_step(struct redis_walk *w)
     const struct state *s = group_state(reset_group(reset));
     if (reset->flush_waits == 0 || !all_writes_are_tried(s)) {
         reset_wait_for_flush(reset, s);
-    } else if (s->quarantined > 0 && !reset->has_retried) {
+    } else if (s->quarantine.n > 0 && !reset->has_retried) {
         reset_begin_request(reset, ADMIN_QUARANTINE_RETRY);
         reset_submit_request(reset);
-    } else if (s->quarantined > 0) {
+    } else if (s->quarantine.n > 0) {
         reset_drop_quarantined(reset, s); /* which makes records for wb.dropped, to be flushed */
-    } else if (!reset->scanned_all || s->retained > 0) { /* a reload may have changed a version meanwhile */
+    } else if (!reset->scanned_all || s->retained.n > 0) { /* a reload may have changed a version meanwhile */
         reset_forget_copies(reset, s);
     } else {
         group_invalidate_all(reset_group(reset)); /* for collections, and loads that are under way */
@@ -144,7 +144,7 @@ static void reset_result(struct redis_walk *w)
         reset->scanned_all = reset->cursor == 0;
     } else if (reset->admin.kind == ADMIN_QUARANTINE_RETRY) {
         reset->has_retried = true;
-    } else if (reset->admin.total > 0 && group_state(reset_group(reset))->quarantined > 0) {
+    } else if (reset->admin.total > 0 && group_state(reset_group(reset))->quarantine.n > 0) {
         reset_drop_quarantined(reset, group_state(reset_group(reset)));
         return;
     }

@@ -12,9 +12,9 @@ enum { ALL_DATABASES = KEY_DATABASES };
 static uint64_t mean_expiry_ms(const struct state *s, unsigned database)
 {
     enum { SAMPLES_MAX = 128 };
-    uint64_t n = s->expiring_n < SAMPLES_MAX ? s->expiring_n : SAMPLES_MAX, sum = 0, found = 0;
+    uint64_t n = s->keys.expiring_n < SAMPLES_MAX ? s->keys.expiring_n : SAMPLES_MAX, sum = 0, found = 0;
     for (uint64_t i = 0; i < n; i++) {
-        const struct state_entry *e = s->expiring[(2 * i + 1) * s->expiring_n / (2 * n)];
+        const struct state_entry *e = s->keys.expiring[(2 * i + 1) * s->keys.expiring_n / (2 * n)];
         if (database == ALL_DATABASES || state_entry_database(e) == database) {
             sum += state_entry_expires_at_ms(e);
             found++;
@@ -30,9 +30,9 @@ static void view_database(void *data, unsigned database, struct redis_view_datab
     *out = (struct redis_view_database){0};
     for (uint32_t i = 0; i < view->context->map.groups; i++) {
         const struct state *s = group_state(redis_group_at(view->context, i));
-        uint64_t expiring = s->expiring_in[database];
+        uint64_t expiring = s->keys.expiring_in[database];
         uint64_t mean_ms = expiring > 0 ? mean_expiry_ms(s, database) : 0;
-        out->keys += s->listed_in[database];
+        out->keys += s->keys.listed_in[database];
         out->expiring += expiring;
         if (mean_ms != 0) {
             sum_ms += (double)mean_ms * (double)expiring;
@@ -187,7 +187,7 @@ static unsigned shown_database(const struct redis_view *view, bool all)
 
 static uint64_t keys_in_database(const struct state *s, unsigned database)
 {
-    return database == ALL_DATABASES ? state_listed_keys(s) : s->listed_in[database];
+    return database == ALL_DATABASES ? state_listed_keys(s) : s->keys.listed_in[database];
 }
 
 static uint64_t scan_keys(void *data, uint64_t cursor, uint32_t looks, bool all,

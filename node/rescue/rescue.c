@@ -45,7 +45,7 @@ struct rescue {
      * rows_flushed. */
     uint64_t written_before;
     uint64_t records_before, given_up; /* state.records_made before the flush, and by it */
-    uint64_t lost;                     /* see state.lost */
+    uint64_t lost;                     /* see state.lost.rows */
     uint32_t lost_causes;
     bool any_log;
     uint64_t complete_ms; /* PostgreSQL has every write that was acknowledged before this time */
@@ -219,7 +219,7 @@ static void rescue_report_log(struct rescue *r, const struct rescue_log *log)
             log->verdict == RESCUE_BEHIND ? rescue_behind_reason : foreign_reason);
     } else if (log->verdict >= RESCUE_FITS) {
         complete_ms = log->complete_ms > complete_ms ? log->complete_ms : complete_ms;
-        list_for_each (it, next, &state->batches) {
+        list_for_each (it, next, &state->flush.batches) {
             const struct state_batch *batch = list_entry(it, struct state_batch, link);
             if (batch->id <= fence->last_batch) {
                 r->written_before += batch->rows;
@@ -229,7 +229,7 @@ static void rescue_report_log(struct rescue *r, const struct rescue_log *log)
             printf(
                 " %s for %" PRIu64 " of them, which are not written.", rescue_behind_reason, log->undecided);
         }
-        if (fence->last_batch < state->last_batch) {
+        if (fence->last_batch < state->flush.last_batch) {
             printf(" PostgreSQL has gone back in time: retained keys are written, too.");
         }
     }

@@ -190,7 +190,7 @@ uint64_t rescue_file_add_dirty_keys(FILE *out, const struct state *state, const 
 {
     struct dirty_keys keys = {.out = out, .reason = reason};
     /* A key in a batch can also be in one of the other lists, and is then visited there. */
-    list_for_each (it, next, &state->batches) {
+    list_for_each (it, next, &state->flush.batches) {
         list_for_each (place, next_place, &list_entry(it, struct state_batch, link)->places) {
             const struct state_entry *e = state_batch_entry(place);
             if (!state_entry_queued(e) && state_entry_quarantine(e) == NULL && !state_entry_waiting(e)) {
@@ -198,13 +198,13 @@ uint64_t rescue_file_add_dirty_keys(FILE *out, const struct state *state, const 
             }
         }
     }
-    list_for_each (it, next, &state->queue) {
+    list_for_each (it, next, &state->flush.queue) {
         file_visit_key(&keys, state_queue_entry(it));
     }
-    list_for_each (it, next, &state->waiting) {
+    list_for_each (it, next, &state->aside.waiting) {
         file_visit_key(&keys, list_entry(it, struct state_aside, waiting)->pin->entry);
     }
-    list_for_each (it, next, &state->quarantine) {
+    list_for_each (it, next, &state->quarantine.rows) {
         const struct state_entry *e = list_entry(it, struct state_quarantine, link)->entry;
         if (!state_entry_queued(e)) { /* a key that was written during its retry was visited in the queue */
             file_visit_key(&keys, e);

@@ -42,8 +42,9 @@ struct flush_totals {
 static bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey)
 {
     const struct state *state = group_state(log->group);
-    return log->verdict >= RESCUE_FITS && (state_unflushed_entries(state) + state->quarantined > 0 ||
-                                              state->last_batch != survey->groups[log->index].last_batch);
+    return log->verdict >= RESCUE_FITS &&
+           (state_unflushed_entries(state) + state->quarantine.n > 0 ||
+               state->flush.last_batch != survey->groups[log->index].last_batch);
 }
 
 static void add_group_totals(struct rescue_flush *f, uint32_t i, uint64_t now_ms, struct flush_totals *t)
@@ -67,11 +68,11 @@ static void add_group_totals(struct rescue_flush *f, uint32_t i, uint64_t now_ms
     if (!f->settled[i]) {
         t->unsettled++;
     }
-    t->unflushed += info.dirty_entries + info.batches_in_flight + state->withheld;
-    t->set_aside += state->waiting_entries;
+    t->unflushed += info.dirty_entries + info.batches_in_flight + state->quarantine.withheld;
+    t->set_aside += state->aside.n_waiting;
     t->written += info.rows_flushed;
     t->quarantined += info.quarantined;
-    list_for_each (it, next, &state->quarantine) {
+    list_for_each (it, next, &state->quarantine.rows) {
         if (list_entry(it, struct state_quarantine, link)->retry_now) {
             t->untried++;
         }

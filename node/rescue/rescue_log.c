@@ -293,13 +293,13 @@ static bool rescue_apply(void *data, uint64_t index, struct bytes command)
  * earlier batches, too. */
 static bool state_has_flushed(const struct state *state, uint64_t batch)
 {
-    list_for_each (it, next, &state->flushed) {
+    list_for_each (it, next, &state->retained.batches) {
         uint64_t id = list_entry(it, struct retained_batch, link)->id;
-        if (batch == id || (batch < id && it == state->flushed.next)) {
+        if (batch == id || (batch < id && it == state->retained.batches.next)) {
             return true;
         }
     }
-    return batch == state->last_batch;
+    return batch == state->flush.last_batch;
 }
 
 /* Does the database's last batch belong to this log? An equal id is not enough for a batch in flight: its

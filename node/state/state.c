@@ -15,10 +15,12 @@
 
 /* The list heads in struct state. A list's elements point back at its head, so state_move cannot just copy
  * it. */
-static const size_t list_offsets[] = {offsetof(struct state, queue), offsetof(struct state, batches),
-    offsetof(struct state, absent), offsetof(struct state, quarantine), offsetof(struct state, aside),
-    offsetof(struct state, waiting), offsetof(struct state, flushed), offsetof(struct state, reloads),
-    offsetof(struct state, rewrites), offsetof(struct state, remakes), offsetof(struct state, additions),
+static const size_t list_offsets[] = {offsetof(struct state, flush.queue),
+    offsetof(struct state, flush.batches), offsetof(struct state, keys.absent),
+    offsetof(struct state, quarantine.rows), offsetof(struct state, aside.all),
+    offsetof(struct state, aside.waiting), offsetof(struct state, retained.batches),
+    offsetof(struct state, reloads), offsetof(struct state, rewinds.rewrites),
+    offsetof(struct state, rewinds.remakes), offsetof(struct state, retained.additions),
     offsetof(struct state, sibling_rows)};
 enum { STATE_LISTS = sizeof list_offsets / sizeof list_offsets[0] };
 
@@ -40,29 +42,29 @@ void state_init(struct state *s, uint64_t hash_seed)
     state_init_lists(s);
     sessions_init(&s->sessions);
     s->sessions.hash_seed = hash_seed;
-    s->evict = evict_create();
-    s->pins = pool_create(sizeof(struct state_pin));
-    s->rows = pool_create(sizeof(struct state_row));
-    s->small_additions = pool_create(sizeof(struct state_addition) + STATE_SMALL_SUMS_BYTES);
+    s->memory.evict = evict_create();
+    s->memory.pins = pool_create(sizeof(struct state_pin));
+    s->memory.rows = pool_create(sizeof(struct state_row));
+    s->memory.small_additions = pool_create(sizeof(struct state_addition) + STATE_SMALL_SUMS_BYTES);
     s->table = state_table_create(hash_seed);
-    s->bytes = state_table_bytes(s->table) + evict_bytes(s->evict);
+    s->memory.bytes = state_table_bytes(s->table) + evict_bytes(s->memory.evict);
 }
 
 void state_deinit(struct state *s)
 {
     sessions_deinit(&s->sessions);
-    evict_destroy(s->evict);
-    free(s->expiring);
+    evict_destroy(s->memory.evict);
+    free(s->keys.expiring);
     state_entries_free_all(s);
     state_collections_free_all(s);
-    pool_release(s->pins);
-    pool_release(s->rows);
-    pool_release(s->small_additions);
+    pool_release(s->memory.pins);
+    pool_release(s->memory.rows);
+    pool_release(s->memory.small_additions);
     for (size_t i = 0; i < STATE_ENTRY_SIZES; i++) {
-        pool_release(s->entry_pools[i]);
+        pool_release(s->memory.entry_pools[i]);
     }
     state_table_destroy(s->table);
-    list_for_each (link, tmp, &s->batches) {
+    list_for_each (link, tmp, &s->flush.batches) {
         free(list_entry(link, struct state_batch, link));
     }
     state_flushed_free_all(s);
@@ -203,9 +205,9 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
         state_row_attach(s, e);
     }
     if (state_entry_quarantine(e) != NULL) {
-        s->quarantine_changes++; /* the value in quarantine has changed */
+        s->quarantine.changes++; /* the value in quarantine has changed */
         if (state_entry_quarantine(e)->withheld) {
-            s->incomplete.repaired_index = s->applied_index;
+            s->lost.incomplete.repaired_index = s->applied_index;
             state_quarantine_leave(s, e);
         }
     }
@@ -297,7 +299,7 @@ uint64_t state_session_index(const struct state *s, uint64_t id)
 
 /* ---- Clean copies and absences ----
  *
- * They are local to this replica. Whenever no function of state.h is running, state.evict holds exactly the
+ * They are local to this replica. Whenever no function of state.h is running, state.memory.evict holds exactly the
  * entries that have a value and are neither dirty nor retained. Absences are evicted last, the oldest
  * first. */
 
@@ -306,20 +308,20 @@ void state_clean_enter(struct state *s, struct state_entry *e)
     CHECK(state_entry_clean(e));
     state_unpin(s, e);
     uint64_t bytes = state_entry_bytes(e);
-    s->bytes -= evict_bytes(s->evict);
-    evict_add(s->evict, e, bytes);
-    s->bytes += evict_bytes(s->evict);
-    s->clean_bytes += bytes;
+    s->memory.bytes -= evict_bytes(s->memory.evict);
+    evict_add(s->memory.evict, e, bytes);
+    s->memory.bytes += evict_bytes(s->memory.evict);
+    s->memory.clean_bytes += bytes;
 }
 
 void state_clean_leave(struct state *s, struct state_entry *e)
 {
     CHECK(state_entry_clean(e));
     uint64_t bytes = state_entry_bytes(e);
-    s->bytes -= evict_bytes(s->evict);
-    evict_remove(s->evict, e, bytes);
-    s->bytes += evict_bytes(s->evict);
-    s->clean_bytes -= bytes;
+    s->memory.bytes -= evict_bytes(s->memory.evict);
+    evict_remove(s->memory.evict, e, bytes);
+    s->memory.bytes += evict_bytes(s->memory.evict);
+    s->memory.clean_bytes -= bytes;
 }
 
 void state_put_clean(struct state *s, struct bytes key, uint8_t type, struct value *value, uint64_t version,
@@ -341,14 +343,14 @@ void state_put_clean(struct state *s, struct bytes key, uint8_t type, struct val
 
 static struct state_entry *oldest_absence(const struct state *s)
 {
-    return list_entry(s->absent.next, struct state_entry, link);
+    return list_entry(s->keys.absent.next, struct state_entry, link);
 }
 
 void state_put_absent(struct state *s, struct bytes key)
 {
     if (state_find(s, key) == NULL) {
         state_add_absence(s, key);
-        if (s->absences > STATE_ABSENCES_MAX) {
+        if (s->keys.absences > STATE_ABSENCES_MAX) {
             state_drop(s, oldest_absence(s));
         }
     }
@@ -362,22 +364,22 @@ void state_forget(struct state *s, struct state_entry *e)
 /* Choose the next entry to evict. Choosing can change the memory that the policy itself takes. */
 static struct state_entry *evict_next(struct state *s)
 {
-    s->bytes -= evict_bytes(s->evict);
-    struct state_entry *e = evict_choose(s->evict, state_entry_bytes);
-    s->bytes += evict_bytes(s->evict);
+    s->memory.bytes -= evict_bytes(s->memory.evict);
+    struct state_entry *e = evict_choose(s->memory.evict, state_entry_bytes);
+    s->memory.bytes += evict_bytes(s->memory.evict);
     return e;
 }
 
 uint64_t state_evict(struct state *s, uint64_t bytes)
 {
     uint64_t evicted = 0;
-    /* Count the entries' own memory, not state.bytes: the table may shrink, or grow for a moment, while it is
+    /* Count the entries' own memory, not state.memory.bytes: the table may shrink, or grow for a moment, while it is
      * resized. So the work of a call is bounded by @bytes. */
     uint64_t freed = 0;
     while (freed < bytes) {
         struct state_entry *e = evict_next(s);
         if (e == NULL) {
-            if (list_empty(&s->absent)) {
+            if (list_empty(&s->keys.absent)) {
                 break;
             }
             e = oldest_absence(s);

@@ -39,7 +39,7 @@
 /* A batch in flight: rows that are on their way to PostgreSQL, in one database transaction. Its id is the log
  * index of its FlushBegin. */
 struct state_batch {
-    struct list link; /* in state.batches */
+    struct list link; /* in state.flush.batches */
     uint64_t id;
     uint64_t term;      /* of its FlushBegin; 0 below level 6 */
     struct list places; /* of state_pin.batched.link, in the queue's order */
@@ -51,7 +51,7 @@ struct state_batch {
 
 /* A flushed batch, remembered in case the database goes back to a time before it. */
 struct retained_batch {
-    struct list link; /* in state.flushed, by id */
+    struct list link; /* in state.retained.batches, by id */
     uint64_t id;
     uint64_t first_dirty; /* of its oldest row: every write with a lower index is in earlier batches */
     uint64_t dirty_stamp_ms;
@@ -70,7 +70,7 @@ struct retained_batch {
 
 /* Why a key is in quarantine. */
 struct state_quarantine {
-    struct list link; /* in state.quarantine, the oldest first */
+    struct list link; /* in state.quarantine.rows, the oldest first */
     struct state_entry *entry;
     uint64_t first_dirty; /* index of its oldest write that the database does not have */
     uint64_t dirty_stamp_ms;
@@ -118,24 +118,8 @@ struct state_slots {
     struct slot_range range; /* follows from `group` and `groups` */
 };
 
-struct state {
-    uint64_t applied_index; /* of the last command applied */
-    uint64_t stamp_ms;      /* the log timestamp of that command; never decreases */
-    uint32_t level;         /* see level.h */
-    /* An operator keeps the level from rising. */
-    bool level_held;
-    uint64_t log_hash;             /* of all commands since LEVEL_STATE_CHECKS came into force */
-    struct cluster_nodes *members; /* the list of nodes: only in group 0, and NULL until it first changes */
-    /* genesis */
-    bool born;     /* the Genesis entry has applied */
-    bool claimed;  /* the Claimed entry has applied: the database has this cluster's fence rows */
-    bool unproven; /* the group was recovered, and waits for a second Claimed: see state_recovery.h */
-    uint8_t cluster_id[CLUSTER_ID_BYTES];
-    uint32_t group_count; /* at the cluster's birth */
-    uint64_t version_base;
-    struct state_slots slots;
-    bool has_foreign; /* local: clean copies of the child's keys may be left; see state_drop_outdated */
-    /* the flush */
+/* The dirty keys on their way to the database. */
+struct state_flush {
     uint64_t last_batch;      /* the newest batch known to be in the database; 0 at first */
     uint64_t newest_batch;    /* the newest batch ever begun */
     uint64_t steady_from;     /* local: the index at which a row last left its batch without being written */
@@ -145,95 +129,144 @@ struct state {
     uint32_t recent_at;
     struct list queue;   /* of state_pin.queued.link, by first_dirty */
     struct list batches; /* of state_batch, in flight, oldest first */
-    uint64_t queued_entries;
-    uint64_t tied; /* queued entries that must be flushed together with other keys */
-    uint64_t batched_entries;
-    uint64_t dirty_bytes; /* keys and values of dirty entries, each counted once, and their additions */
     uint32_t batch_count;
-    struct state_control control;
-    /* quarantine */
-    struct list quarantine; /* of state_quarantine, the oldest first */
-    uint64_t quarantined;
-    uint64_t withheld;           /* those with state_quarantine.withheld */
-    uint64_t quarantine_changes; /* local: changes whenever the quarantine may have changed */
-    /* keys that are set aside: see state_aside.h */
-    struct list aside;   /* of state_aside.link, by first_dirty */
-    struct list waiting; /* of state_aside.waiting, in the order in which they began to wait */
-    uint64_t aside_entries, waiting_entries;
-    uint32_t waiting_rows[STATE_TABLES]; /* waiting entries of each table */
+    uint64_t queued, batched; /* entries */
+    uint64_t tied;            /* queued entries that must be flushed together with other keys */
+    uint64_t dirty_bytes;     /* keys and values of dirty entries, each counted once, and their additions */
     struct table_places {
         uint64_t n;        /* places of the table's keys in the queue and in batches */
         uint64_t since_ms; /* the lowest log timestamp of a place since `n` was last 0 */
-    } table_places[STATE_TABLES];
-    /* retention */
-    bool retention_set; /* the log has set the two limits below */
-    uint64_t retention_ms, retention_bytes;
-    struct list flushed; /* of retained_batch, by id */
-    uint32_t flushed_count;
-    /* Where in `flushed` trimming continues: earlier records have no keys left. NULL: at the first. */
+    } tables[STATE_TABLES];
+    uint64_t database_clock_us; /* the database's clock in the Flushed entry that is being applied */
+};
+
+/* The keys whose rows the database refuses. */
+struct state_refused {
+    struct list rows; /* of state_quarantine, the oldest first */
+    uint64_t n;
+    uint32_t of_map[MAPS_MAX];
+    uint64_t withheld;   /* those with state_quarantine.withheld */
+    uint64_t to_discard; /* local: those with state_quarantine.discardable */
+    uint64_t changes;    /* local: changes whenever the quarantine may have changed */
+};
+
+/* The keys that are set aside: see state_aside.h. */
+struct state_set_aside {
+    struct list all;     /* of state_aside.link, by first_dirty */
+    struct list waiting; /* of state_aside.waiting, in the order in which they began to wait */
+    uint64_t n, n_waiting;
+    uint32_t waiting_rows[STATE_TABLES]; /* waiting entries of each table */
+};
+
+/* What was flushed, and is kept in case the database goes back in time. */
+struct state_retention {
+    bool has_limits; /* the log has set the next two */
+    uint64_t max_ms, max_bytes;
+    struct list batches; /* of retained_batch, by id */
+    uint32_t n_batches;
+    /* Where in `batches` trimming continues: earlier records have no keys left. NULL: at the first. */
     struct retained_batch *trimming;
-    uint64_t retained;       /* entries */
-    uint64_t retained_bytes; /* their keys and values, plus STATE_RETAINED_BYTES each; and stored additions */
-    struct list additions;   /* of state_addition.stored, by stored_in: see state_additions.h */
-    uint64_t stored_additions;
+    uint64_t n;            /* entries */
+    uint64_t bytes;        /* their keys and values, plus STATE_RETAINED_BYTES each; and stored additions */
+    struct list additions; /* of state_addition.stored, by stored_in: see state_additions.h */
+    uint64_t n_additions;
     uint64_t cut_stamp_ms; /* local: the stamp of the last record that was trimmed, by age or for memory */
-    /* How far the flush had come before a rewind. The group is recovering until the flushed index is here
-     * again. */
+};
+
+/* How the database has gone back in time. */
+struct state_rewinds {
+    uint64_t n;
+    uint64_t stamp_ms; /* from level 5 on: log timestamp of the last rewind */
+    /* How far the flush had come before it. The group is recovering until the flushed index is here again. */
     uint64_t recover_index;
-    uint64_t rewinds;          /* how often the database went back in time */
-    uint64_t rewound_stamp_ms; /* from level 5 on: log timestamp of the last rewind */
-    struct timeline timeline;  /* from level 5 on */
-    struct servers servers;    /* from level 6 on */
-    struct id_marks id_marks;  /* from level 7 on */
-    /* An upper bound of the rows that rewinds could not write again. An operator's acknowledgement lowers
-     * it. */
-    uint64_t lost;
-    uint64_t lost_stamp_ms;
-    uint32_t lost_causes; /* from level 6 on: bits of enum loss_cause */
+    struct list rewrites, remakes; /* of state_row.undone, in no order: see state_order.h */
+};
+
+struct state_loss {
+    /* An upper bound of the rows that rewinds could not write again. An acknowledgement lowers it. */
+    uint64_t rows;
+    uint64_t stamp_ms;
+    uint32_t causes; /* from level 6 on: bits of enum loss_cause */
     struct {
         uint8_t key[LIMIT_KEY_BYTES];
         uint32_t key_len;
         uint64_t index;          /* local: of its log entry */
         uint64_t repaired_index; /* of the last write to a withheld key */
     } incomplete;                /* with LOSS_INCOMPLETE: the last value that lacked members */
-    struct {
-        uint64_t orphans, duplicates;
-    } discarded;           /* from level 6 on: the rows that the `discards` of mappings have given up */
-    uint64_t records_made; /* local: by state_give_up */
-    struct sessions sessions;
-    unsigned doubt_epoch : DOUBT_EPOCH_BITS; /* local: changes when a new leader doubts all copies */
-    /* mapped tables: see state_rows.h */
-    struct maps *maps;
-    uint32_t quarantined_rows[MAPS_MAX];   /* quarantined keys of each mapping */
-    uint64_t quarantined_to_discard;       /* local: those with state_quarantine.discardable */
-    unsigned maps_epoch : MAPS_EPOCH_BITS; /* local: changes when clean copies become outdated */
-    struct list reloads;                   /* local: of state_row.reload; rows that a leader should load */
-    struct list rewrites, remakes;         /* of state_row.undone, in no order: see state_order.h */
-    struct hash_table collections;         /* local: private to state_collections.c, like the next */
-    struct list sibling_rows;
-    uint64_t database_clock_us; /* the database's clock in the Flushed entry that is being applied */
-    /* local: the entries that expire, as a binary heap with the earliest first */
-    struct state_entry **expiring;
+};
+
+/* Local: the counts of the keys in state.table, and other ways to them. */
+struct state_keys {
+    uint64_t entries;              /* present keys and tombstones, not absences */
+    uint64_t present;              /* entries that have a value */
+    uint64_t unlisted;             /* present entries whose mapping leaves them out of listings */
+    uint64_t absences;             /* at most STATE_ABSENCES_MAX */
+    struct list absent;            /* of absences' link, oldest first */
+    struct state_entry **expiring; /* a binary heap with the earliest first */
     uint32_t expiring_n, expiring_cap;
-    struct state_drops drops; /* local */
-    struct evict *evict;
-    uint64_t clean_bytes; /* part of `bytes`: what state_evict could free by evicting clean entries */
-    /* the table */
-    uint64_t entries;   /* present keys and tombstones, not absences */
-    uint64_t present;   /* entries that have a value */
-    uint64_t unlisted;  /* present entries whose mapping leaves them out of listings */
-    uint64_t absences;  /* at most STATE_ABSENCES_MAX */
-    struct list absent; /* of absences' link, oldest first */
-    /* local: state_listed_keys and expiring_n, for each key_database */
+    /* state_listed_keys and expiring_n, for each key_database */
     uint64_t listed_in[KEY_DATABASES], expiring_in[KEY_DATABASES];
+};
+
+/* Local. */
+struct state_memory {
     /* Estimate of all memory in use: entries, values, pins, buckets, batches, the heap of expiries,
      * the eviction policy. Without the sessions, which count their own, and without the room in entry_pools,
      * which state_entries_compact bounds, and in `rows` and `small_additions`, which the node adds. */
     uint64_t bytes;
-    struct state_table *table;
+    uint64_t clean_bytes; /* part of `bytes`: what state_evict could free by evicting clean entries */
+    struct evict *evict;
     struct pool *pins, *rows, *small_additions;
     struct pool *entry_pools[STATE_ENTRY_SIZES]; /* by size in units of POOL_ALIGN; NULL: none yet */
-    struct snapshot_writer *writer;              /* local: of the snapshot that is being taken; NULL: none */
+};
+
+struct state {
+    /* the log */
+    uint64_t applied_index; /* of the last command applied */
+    uint64_t stamp_ms;      /* the log timestamp of that command; never decreases */
+    uint32_t level;         /* see level.h */
+    bool level_held;        /* an operator keeps the level from rising */
+    uint64_t log_hash;      /* of all commands since LEVEL_STATE_CHECKS came into force */
+    struct sessions sessions;
+    struct snapshot_writer *writer; /* local: of the snapshot that is being taken; NULL: none */
+    /* the group in its cluster */
+    bool born;     /* the Genesis entry has applied */
+    bool claimed;  /* the Claimed entry has applied: the database has this cluster's fence rows */
+    bool unproven; /* the group was recovered, and waits for a second Claimed: see state_recovery.h */
+    uint8_t cluster_id[CLUSTER_ID_BYTES];
+    uint32_t group_count; /* at the cluster's birth */
+    uint64_t version_base;
+    struct cluster_nodes *members; /* the list of nodes: only in group 0, and NULL until it first changes */
+    struct state_slots slots;
+    /* the keys */
+    struct state_table *table;
+    struct state_keys keys;
+    struct state_memory memory;
+    struct state_drops drops; /* local */
+    bool has_foreign; /* local: clean copies of the child's keys may be left; see state_drop_outdated */
+    unsigned doubt_epoch : DOUBT_EPOCH_BITS; /* local: changes when a new leader doubts all copies */
+    /* the way to the database */
+    struct state_control control;
+    struct state_flush flush;
+    struct state_refused quarantine;
+    struct state_set_aside aside;
+    struct {
+        uint64_t orphans, duplicates;
+    } discarded;           /* from level 6 on: the rows that the `discards` of mappings have given up */
+    uint64_t records_made; /* local: by state_give_up */
+    /* the database's past */
+    struct state_retention retained;
+    struct state_rewinds rewinds;
+    struct state_loss lost;
+    struct timeline timeline; /* from level 5 on */
+    struct servers servers;   /* from level 6 on */
+    struct id_marks id_marks; /* from level 7 on */
+    /* mapped tables: see state_rows.h */
+    struct maps *maps;
+    unsigned maps_epoch : MAPS_EPOCH_BITS; /* local: changes when clean copies become outdated */
+    struct list reloads;                   /* local: of state_row.reload; rows that a leader should load */
+    struct hash_table collections;         /* local: private to state_collections.c, like the next */
+    struct list sibling_rows;
 };
 
 /* The version of the write at position @ordinal in the log entry @index. Versions are unique and rise with
@@ -255,7 +288,7 @@ static inline uint32_t state_groups_known(const struct state *s)
     return s->slots.groups != 0 ? s->slots.groups : s->group_count;
 }
 
-/* The overhead of a retained entry, as retained_bytes counts it. It is a fixed number and not a sizeof,
+/* The overhead of a retained entry, as retained.bytes counts it. It is a fixed number and not a sizeof,
  * because all replicas must agree on it. */
 enum { STATE_RETAINED_BYTES = 256 };
 /* At most this many flushed batches are remembered. Beyond that, the two oldest records are merged. */
@@ -274,7 +307,7 @@ void state_fetch(const struct state *s, const struct bytes *keys, uint32_t n);
 /* Find the entry of @key, including tombstones and absences. NULL: nothing is known about the key in
  * memory. */
 struct state_entry *state_find(const struct state *s, struct bytes key);
-/* Memory that a clean key without expiry takes, with or without a value, as state.bytes counts it. */
+/* Memory that a clean key without expiry takes, with or without a value, as state.memory.bytes counts it. */
 uint64_t state_memory_of_key(size_t key_len, bool has_value, size_t value_len);
 
 /* ---- Applying the log. @index and @stamp_ms are those of the log entry. ---- */
@@ -358,9 +391,9 @@ bool state_apply_discard(struct state *s, struct bytes key, uint64_t version);
  * in which that field was changed. */
 bool state_apply_quarantine_drop_field(
     struct state *s, struct bytes key, uint64_t version, struct bytes name);
-/* The database's last batch is @last_batch, not state.last_batch: it went back in time. Make dirty again what
+/* The database's last batch is @last_batch, not state.flush.last_batch: it went back in time. Make dirty again what
  * later batches wrote, and abort the batches in flight. Returns false, and changes nothing, if @last_batch is
- * state.last_batch, or newer than any batch ever begun. */
+ * state.flush.last_batch, or newer than any batch ever begun. */
 bool state_apply_rewind(struct state *s, uint64_t last_batch);
 /* If that rewind would go beyond the retention: the oldest index whose writes it may lose. Else 0. */
 uint64_t state_rewind_loses_from(const struct state *s, uint64_t last_batch);
@@ -371,7 +404,7 @@ void state_apply_loss_acknowledged(struct state *s, uint64_t rows);
 void state_apply_servers(struct state *s, struct bytes encoded);
 void state_apply_retention(struct state *s, uint64_t retention_ms, uint64_t retention_bytes);
 /* The leader has reached the database, whose last batch is @last_batch. End the retention of at most
- * @rows_max keys that are too old. Ignored unless @last_batch is state.last_batch. */
+ * @rows_max keys that are too old. Ignored unless @last_batch is state.flush.last_batch. */
 void state_apply_trim(struct state *s, uint64_t last_batch, uint32_t rows_max);
 /* Forget the copy of @key, even a retained one. Returns false, and changes nothing, if the key is dirty or
  * its version is not @version. An absence has version 0; a tombstone has the version of its delete. */
@@ -404,7 +437,7 @@ uint64_t state_passed_index(const struct state *s);
  * twice. */
 static inline uint64_t state_unflushed_entries(const struct state *s)
 {
-    return s->queued_entries + s->batched_entries + s->waiting_entries;
+    return s->flush.queued + s->flush.batched + s->aside.n_waiting;
 }
 /* Does PostgreSQL have all writes but those in quarantine, and is no batch in flight? */
 bool state_is_flushed(const struct state *s);
@@ -426,7 +459,7 @@ struct state_batch *state_batch_find(const struct state *s, uint64_t id);
 /* How many keys in memory state_scan visits. */
 static inline uint64_t state_listed_keys(const struct state *s)
 {
-    return s->present - s->unlisted;
+    return s->keys.present - s->keys.unlisted;
 }
 /* The entry that expires first, whether that time has passed or not; NULL: none expires. */
 struct state_entry *state_next_expiring(const struct state *s);

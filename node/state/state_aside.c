@@ -21,7 +21,7 @@ struct state_aside *state_aside_enter(
 {
     CHECK(e->pin->aside == NULL && e->pin->quarantine == NULL);
     if (!state_entry_dirty(e)) {
-        s->dirty_bytes += state_entry_weight(e);
+        s->flush.dirty_bytes += state_entry_weight(e);
     }
     struct state_aside *a = e->pin->aside = xmalloc(sizeof *a);
     *a = (struct state_aside){.pin = e->pin,
@@ -29,14 +29,14 @@ struct state_aside *state_aside_enter(
         .dirty_stamp_ms = dirty_stamp_ms,
         .slot = slot_of(state_entry_key(e))};
     list_init(&a->waiting);
-    struct list *before = &s->aside; /* search from the end, where a new mark usually belongs */
-    while (before->prev != &s->aside &&
+    struct list *before = &s->aside.all; /* search from the end, where a new mark usually belongs */
+    while (before->prev != &s->aside.all &&
            list_entry(before->prev, struct state_aside, link)->first_dirty > first_dirty) {
         before = before->prev;
     }
     list_insert_before(&a->link, before);
-    s->aside_entries++;
-    s->bytes += STATE_ASIDE_BYTES;
+    s->aside.n++;
+    s->memory.bytes += STATE_ASIDE_BYTES;
     return a;
 }
 
@@ -47,16 +47,16 @@ void state_aside_leave(struct state *s, struct state_entry *e)
         list_remove(&e->pin->aside->link);
         free(e->pin->aside);
         e->pin->aside = NULL;
-        s->aside_entries--;
-        s->bytes -= STATE_ASIDE_BYTES;
+        s->aside.n--;
+        s->memory.bytes -= STATE_ASIDE_BYTES;
     }
 }
 
 void state_aside_wait(struct state *s, struct state_aside *a)
 {
-    list_push_back(&s->waiting, &a->waiting);
-    s->waiting_entries++;
-    s->waiting_rows[state_entry_table(a->pin->entry)]++;
+    list_push_back(&s->aside.waiting, &a->waiting);
+    s->aside.n_waiting++;
+    s->aside.waiting_rows[state_entry_table(a->pin->entry)]++;
 }
 
 /* ---- Resuming ---- */
@@ -66,10 +66,10 @@ static uint16_t aside_slot_of_ties(const struct state_aside *a)
     return a->pin->spans_slots ? SEVERAL_SLOTS : a->slot;
 }
 
-/* The mark at @link in state.waiting, if it is tied and has this @index and @slot; else NULL. */
+/* The mark at @link in state.aside.waiting, if it is tied and has this @index and @slot; else NULL. */
 static struct state_aside *aside_tied_at(struct state *s, struct list *link, uint64_t index, uint16_t slot)
 {
-    struct state_aside *a = link == &s->waiting ? NULL : list_entry(link, struct state_aside, waiting);
+    struct state_aside *a = link == &s->aside.waiting ? NULL : list_entry(link, struct state_aside, waiting);
     return a != NULL && a->tied && a->index == index && aside_slot_of_ties(a) == slot ? a : NULL;
 }
 
@@ -77,8 +77,8 @@ static void aside_enqueue(struct state *s, struct state_aside *a)
 {
     struct state_entry *e = a->pin->entry;
     list_remove(&a->waiting);
-    s->waiting_entries--;
-    s->waiting_rows[state_entry_table(e)]--;
+    s->aside.n_waiting--;
+    s->aside.waiting_rows[state_entry_table(e)]--;
     if (!state_entry_queued(e)) {
         state_enqueue(s, e, s->applied_index, s->stamp_ms);
     }
@@ -112,8 +112,8 @@ void state_aside_resume(struct state *s, struct state_entry *e)
 
 void state_aside_resume_all(struct state *s)
 {
-    while (!list_empty(&s->waiting)) {
-        aside_enqueue(s, list_entry(s->waiting.next, struct state_aside, waiting));
+    while (!list_empty(&s->aside.waiting)) {
+        aside_enqueue(s, list_entry(s->aside.waiting.next, struct state_aside, waiting));
     }
 }
 
@@ -279,7 +279,7 @@ static uint64_t *oldest_writes_by_slot(const struct state *s, const struct state
         return NULL;
     }
     uint64_t *oldest = xcalloc(SLOT_COUNT, sizeof *oldest);
-    for (struct list *link = s->aside.prev; link != &s->aside; link = link->prev) {
+    for (struct list *link = s->aside.all.prev; link != &s->aside.all; link = link->prev) {
         const struct state_aside *a = list_entry(link, struct state_aside, link);
         if (a->pin->batch != b && state_entry_fears_cascade(a->pin->entry)) {
             oldest[a->slot] = a->first_dirty;
@@ -299,7 +299,7 @@ static uint8_t *waiting_events_by_slot(const struct state *s, const struct state
         return NULL;
     }
     uint8_t *waiting = xcalloc(SLOT_COUNT, sizeof *waiting);
-    list_for_each (link, tmp, &s->aside) {
+    list_for_each (link, tmp, &s->aside.all) {
         struct state_aside *a = list_entry(link, struct state_aside, link);
         if (!list_empty(&a->waiting) && waiting[a->slot] >= (a->tied ? TIED_EVENTS : UNTIED_EVENTS)) {
             continue; /* nothing new: the list can be long, so do not fetch the entry */
@@ -343,13 +343,13 @@ static bool add_later_events(struct candidate *rows, uint32_t n, enum slot_event
     return more;
 }
 
-/* Move the leaving rows among @rows, which are of one slot, from their batch to state.waiting. */
+/* Move the leaving rows among @rows, which are of one slot, from their batch to state.aside.waiting. */
 static void set_slot_aside(struct state *s, struct candidate *rows, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
         if (rows[i].leaves) {
             struct state_aside *a = rows[i].entry->pin->aside;
-            a->index = s->steady_from = s->applied_index;
+            a->index = s->flush.steady_from = s->applied_index;
             a->tied = rows[i].tied;
             state_batch_leave(s, rows[i].entry);
             state_large_undo(s, rows[i].entry);

@@ -20,14 +20,15 @@
 /* The mark of a key that was set aside. The key keeps it until its row is flushed or goes to the
  * quarantine. */
 struct state_aside {
-    struct list link;    /* in state.aside */
-    struct list waiting; /* in state.waiting, or empty. Keys that are tied to each other are neighbours. */
+    struct list link; /* in state.aside.all */
+    /* in state.aside.waiting, or empty. Keys that are tied to each other are neighbours. */
+    struct list waiting;
     struct state_pin *pin;
     uint64_t first_dirty; /* index of its oldest write that the database does not have */
     uint64_t dirty_stamp_ms;
     uint64_t index; /* of the log entry that last set it aside, or resumed it */
     uint16_t slot;
-    /* Resume it together with its tied neighbours in state.waiting that have the same index, and either the
+    /* Resume it together with its tied neighbours in state.aside.waiting that have the same index, and either the
      * same slot or, like it, state_pin.spans_slots. */
     bool tied;
     bool behind; /* only during state_aside_select: an older event of its slot waits outside the batch */

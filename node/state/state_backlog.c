@@ -8,8 +8,8 @@ enum { ASIDE_EXAMINED_MAX = 1000 };
 static void find_aside_stamps(const struct state *s, uint64_t stamps_ms[STATE_TABLES])
 {
     uint64_t last_ms = 0;
-    const struct list *it = s->aside.next;
-    for (unsigned n = 0; n < ASIDE_EXAMINED_MAX && it != &s->aside; n++, it = it->next) {
+    const struct list *it = s->aside.all.next;
+    for (unsigned n = 0; n < ASIDE_EXAMINED_MAX && it != &s->aside.all; n++, it = it->next) {
         const struct state_aside *a = list_entry(it, struct state_aside, link);
         last_ms = a->dirty_stamp_ms;
         if (stamps_ms[state_entry_table(a->pin->entry)] == 0) {
@@ -17,7 +17,7 @@ static void find_aside_stamps(const struct state *s, uint64_t stamps_ms[STATE_TA
         }
     }
     for (uint32_t table = 0; table < STATE_TABLES; table++) {
-        if (stamps_ms[table] == 0 && s->waiting_rows[table] > 0) {
+        if (stamps_ms[table] == 0 && s->aside.waiting_rows[table] > 0) {
             stamps_ms[table] = last_ms;
         }
     }
@@ -33,8 +33,8 @@ static void backlog_note_stamp(struct table_backlog *sum, uint64_t stamp_ms, uin
 static void backlog_add_table(const struct state *s, uint32_t table, uint64_t aside_stamp_ms,
     uint64_t now_stamp_ms, struct table_backlog *sum)
 {
-    const struct table_places *places = &s->table_places[table];
-    sum->dirty_keys += places->n + s->waiting_rows[table];
+    const struct table_places *places = &s->flush.tables[table];
+    sum->dirty_keys += places->n + s->aside.waiting_rows[table];
     if (places->n > 0) {
         uint64_t head_ms = state_oldest_place_stamp_ms(s);
         backlog_note_stamp(sum, places->since_ms > head_ms ? places->since_ms : head_ms, now_stamp_ms);
@@ -53,7 +53,7 @@ void state_add_backlogs(const struct state *s, uint64_t oldest_dirty_ms, const s
     find_aside_stamps(s, aside_ms);
     backlog_add_table(
         s, STATE_TABLE_ENTRY, aside_ms[STATE_TABLE_ENTRY], now_stamp_ms, &sums[STATE_TABLE_ENTRY]);
-    sums[STATE_TABLE_ENTRY].quarantined += s->quarantined;
+    sums[STATE_TABLE_ENTRY].quarantined += s->quarantine.n;
     for (uint32_t table = 0; table < maps_count(s->maps); table++) {
         struct table_backlog *sum = &sums[STATE_TABLE_ENTRY]; /* if @maps has ended the mapping */
         for (uint32_t i = 0; i < maps_count(maps); i++) {
@@ -62,7 +62,7 @@ void state_add_backlogs(const struct state *s, uint64_t oldest_dirty_ms, const s
             }
         }
         backlog_add_table(s, table, aside_ms[table], now_stamp_ms, sum);
-        sums[STATE_TABLE_ENTRY].quarantined -= s->quarantined_rows[table];
-        sum->quarantined += s->quarantined_rows[table];
+        sums[STATE_TABLE_ENTRY].quarantined -= s->quarantine.of_map[table];
+        sum->quarantined += s->quarantine.of_map[table];
     }
 }

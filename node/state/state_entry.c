@@ -46,7 +46,7 @@ size_t state_entry_size(const struct state_entry *e)
 static struct state_entry *entry_alloc(struct state *s, size_t size)
 {
     CHECK(size <= STATE_ENTRY_BYTES_MAX);
-    struct pool **pool = &s->entry_pools[size / POOL_ALIGN];
+    struct pool **pool = &s->memory.entry_pools[size / POOL_ALIGN];
     if (*pool == NULL) {
         *pool = pool_create(size);
     }
@@ -81,29 +81,30 @@ enum { HEAP_CAP_MIN = 64 };
 
 uint64_t state_expiring_bytes(const struct state *s)
 {
-    return s->expiring_cap == 0 ? 0 : state_alloc_bytes(s->expiring_cap * sizeof s->expiring[0]);
+    return s->keys.expiring_cap == 0 ? 0
+                                     : state_alloc_bytes(s->keys.expiring_cap * sizeof s->keys.expiring[0]);
 }
 
 /* For a large array, realloc remaps its pages and copies nothing. */
 static void heap_resize(struct state *s, uint32_t cap)
 {
-    s->bytes -= state_expiring_bytes(s);
-    s->expiring = xrealloc(s->expiring, cap * sizeof s->expiring[0]);
-    s->expiring_cap = cap;
-    s->bytes += state_expiring_bytes(s);
+    s->memory.bytes -= state_expiring_bytes(s);
+    s->keys.expiring = xrealloc(s->keys.expiring, cap * sizeof s->keys.expiring[0]);
+    s->keys.expiring_cap = cap;
+    s->memory.bytes += state_expiring_bytes(s);
 }
 
 static void heap_free(struct state *s)
 {
-    s->bytes -= state_expiring_bytes(s);
-    free(s->expiring);
-    s->expiring = NULL;
-    s->expiring_cap = 0;
+    s->memory.bytes -= state_expiring_bytes(s);
+    free(s->keys.expiring);
+    s->keys.expiring = NULL;
+    s->keys.expiring_cap = 0;
 }
 
 static void heap_set(struct state *s, uint32_t at, struct state_entry *e)
 {
-    s->expiring[at] = e;
+    s->keys.expiring[at] = e;
     entry_expiry_part(e)->place = at;
 }
 
@@ -112,23 +113,23 @@ static void heap_sift(struct state *s, uint32_t at, struct state_entry *e)
 {
     while (at > 0) {
         uint32_t parent = (at - 1) / 2;
-        if (state_entry_expires_at_ms(s->expiring[parent]) <= state_entry_expires_at_ms(e)) {
+        if (state_entry_expires_at_ms(s->keys.expiring[parent]) <= state_entry_expires_at_ms(e)) {
             break;
         }
-        heap_set(s, at, s->expiring[parent]);
+        heap_set(s, at, s->keys.expiring[parent]);
         at = parent;
     }
     for (;;) {
         uint64_t child = 2 * (uint64_t)at + 1;
-        if (child + 1 < s->expiring_n && state_entry_expires_at_ms(s->expiring[child + 1]) <
-                                             state_entry_expires_at_ms(s->expiring[child])) {
+        if (child + 1 < s->keys.expiring_n && state_entry_expires_at_ms(s->keys.expiring[child + 1]) <
+                                                  state_entry_expires_at_ms(s->keys.expiring[child])) {
             child++;
         }
-        if (child >= s->expiring_n ||
-            state_entry_expires_at_ms(s->expiring[child]) >= state_entry_expires_at_ms(e)) {
+        if (child >= s->keys.expiring_n ||
+            state_entry_expires_at_ms(s->keys.expiring[child]) >= state_entry_expires_at_ms(e)) {
             break;
         }
-        heap_set(s, at, s->expiring[child]);
+        heap_set(s, at, s->keys.expiring[child]);
         at = (uint32_t)child;
     }
     heap_set(s, at, e);
@@ -136,26 +137,26 @@ static void heap_sift(struct state *s, uint32_t at, struct state_entry *e)
 
 static void heap_add(struct state *s, struct state_entry *e)
 {
-    if (s->expiring_n == s->expiring_cap) {
-        CHECK(s->expiring_cap <= UINT32_MAX / 2);
-        heap_resize(s, s->expiring_cap == 0 ? HEAP_CAP_MIN : 2 * s->expiring_cap);
+    if (s->keys.expiring_n == s->keys.expiring_cap) {
+        CHECK(s->keys.expiring_cap <= UINT32_MAX / 2);
+        heap_resize(s, s->keys.expiring_cap == 0 ? HEAP_CAP_MIN : 2 * s->keys.expiring_cap);
     }
-    s->expiring_n++;
-    heap_sift(s, s->expiring_n - 1, e);
+    s->keys.expiring_n++;
+    heap_sift(s, s->keys.expiring_n - 1, e);
 }
 
 static void heap_remove(struct state *s, struct state_entry *e)
 {
     uint32_t at = entry_expiry_part(e)->place;
-    struct state_entry *last = s->expiring[--s->expiring_n];
+    struct state_entry *last = s->keys.expiring[--s->keys.expiring_n];
     if (last != e) {
         heap_sift(s, at, last);
     }
-    if (s->expiring_n == 0) {
+    if (s->keys.expiring_n == 0) {
         heap_free(s);
-    } else if (s->expiring_cap > HEAP_CAP_MIN && s->expiring_n <= s->expiring_cap / 4) {
+    } else if (s->keys.expiring_cap > HEAP_CAP_MIN && s->keys.expiring_n <= s->keys.expiring_cap / 4) {
         /* Halving leaves the array half full, so the next resize is far off in both directions. */
-        heap_resize(s, s->expiring_cap / 2);
+        heap_resize(s, s->keys.expiring_cap / 2);
     }
 }
 
@@ -163,7 +164,7 @@ static void entry_clear_expiry(struct state *s, struct state_entry *e)
 {
     if (e->expires) {
         heap_remove(s, e);
-        s->expiring_in[state_entry_database(e)]--;
+        s->keys.expiring_in[state_entry_database(e)]--;
         e->expires = false;
     }
 }
@@ -177,13 +178,13 @@ static void entry_set_expiry(struct state *s, struct state_entry *e, uint64_t ex
     } else {
         e->expires = true;
         heap_add(s, e);
-        s->expiring_in[state_entry_database(e)]++;
+        s->keys.expiring_in[state_entry_database(e)]++;
     }
 }
 
 struct state_entry *state_next_expiring(const struct state *s)
 {
-    return s->expiring_n > 0 ? s->expiring[0] : NULL;
+    return s->keys.expiring_n > 0 ? s->keys.expiring[0] : NULL;
 }
 
 /* ---- Pins ---- */
@@ -191,9 +192,9 @@ struct state_entry *state_next_expiring(const struct state *s)
 void state_pin(struct state *s, struct state_entry *e)
 {
     CHECK(!e->pinned && list_empty(&e->link));
-    s->bytes -= pool_bytes(s->pins);
-    struct state_pin *pin = pool_alloc(s->pins);
-    s->bytes += pool_bytes(s->pins);
+    s->memory.bytes -= pool_bytes(s->memory.pins);
+    struct state_pin *pin = pool_alloc(s->memory.pins);
+    s->memory.bytes += pool_bytes(s->memory.pins);
     *pin = (struct state_pin){.mark = pin->mark, .entry = e};
     list_init(&pin->queued.link);
     list_init(&pin->batched.link);
@@ -209,13 +210,13 @@ void state_unpin(struct state *s, struct state_entry *e)
     }
     state_row_detach(s, e);
     for (int i = 0; i < STATE_AHEAD; i++) {
-        if (s->recent[i] == e->pin) {
-            s->recent[i] = NULL;
+        if (s->flush.recent[i] == e->pin) {
+            s->flush.recent[i] = NULL;
         }
     }
-    s->bytes -= pool_bytes(s->pins);
+    s->memory.bytes -= pool_bytes(s->memory.pins);
     pool_free(e->pin);
-    s->bytes += pool_bytes(s->pins);
+    s->memory.bytes += pool_bytes(s->memory.pins);
     e->pinned = false;
     list_init(&e->link);
 }
@@ -233,16 +234,16 @@ static struct state_entry *entry_create(struct state *s, struct bytes key, size_
     }
     list_init(&e->link);
     state_classify(s, e);
-    s->bytes -= state_table_bytes(s->table);
+    s->memory.bytes -= state_table_bytes(s->table);
     state_table_insert(s->table, e);
-    s->bytes += state_table_bytes(s->table) + state_entry_bytes(e);
+    s->memory.bytes += state_table_bytes(s->table) + state_entry_bytes(e);
     return e;
 }
 
 struct state_entry *state_add(
     struct state *s, struct bytes key, const struct value *value, uint64_t expires_at_ms)
 {
-    s->entries++;
+    s->keys.entries++;
     return entry_create(s, key, entry_size_with(key.len, value, expires_at_ms));
 }
 
@@ -250,8 +251,8 @@ void state_add_absence(struct state *s, struct bytes key)
 {
     struct state_entry *e = entry_create(s, key, entry_size_with(key.len, NULL, 0));
     e->absent = true;
-    list_push_back(&s->absent, &e->link);
-    s->absences++;
+    list_push_back(&s->keys.absent, &e->link);
+    s->keys.absences++;
 }
 
 /* Free @e, whose value is @value. If the value is inside the entry, the allocation lives until the value's
@@ -272,23 +273,23 @@ static void entry_drop(struct state *s, struct state_entry *e)
         state_clean_leave(s, e);
     }
     state_unpin(s, e);     /* a tombstone may still have its pin */
-    list_remove(&e->link); /* an absence is in state.absent */
-    s->bytes -= state_table_bytes(s->table) + state_entry_bytes(e);
+    list_remove(&e->link); /* an absence is in state.keys.absent */
+    s->memory.bytes -= state_table_bytes(s->table) + state_entry_bytes(e);
     state_table_remove(s->table, e);
-    s->bytes += state_table_bytes(s->table);
+    s->memory.bytes += state_table_bytes(s->table);
     entry_clear_expiry(s, e);
     if (e->absent) {
-        s->absences--;
+        s->keys.absences--;
     } else {
-        s->entries--;
+        s->keys.entries--;
     }
     if (e->has_value) {
-        s->present--;
+        s->keys.present--;
     }
     if (e->has_value && e->unlisted) {
-        s->unlisted--;
+        s->keys.unlisted--;
     } else if (e->has_value) {
-        s->listed_in[state_entry_database(e)]--;
+        s->keys.listed_in[state_entry_database(e)]--;
     }
     entry_release(e, value);
 }
@@ -326,9 +327,9 @@ bool state_entries_free_some(struct state *s, uint32_t n)
 {
     /* Begin with the newest keys of the queue, which lie at the end of the heap. If they were freed last,
      * malloc would return the memory of all keys to the system in one call. */
-    for (; n > 0 && !list_empty(&s->queue); n--) {
-        struct state_entry *e = state_queue_entry(s->queue.prev);
-        list_remove(s->queue.prev);
+    for (; n > 0 && !list_empty(&s->flush.queue); n--) {
+        struct state_entry *e = state_queue_entry(s->flush.queue.prev);
+        list_remove(s->flush.queue.prev);
         state_table_remove(s->table, e);
         entry_destroy(NULL, e);
     }
@@ -356,7 +357,7 @@ static struct state_entry *entry_move(struct state *s, struct state_entry *old, 
     e->mark = mark;
     state_table_replace(s->table, old, e);
     if (e->expires) {
-        s->expiring[entry_expiry_part(e)->place] = e;
+        s->keys.expiring[entry_expiry_part(e)->place] = e;
     }
     if (!e->pinned) {
         list_insert_before(&e->link, &old->link);
@@ -413,8 +414,8 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     if (e->absent) {
         e->absent = false;
         list_remove(&e->link);
-        s->absences--;
-        s->entries++;
+        s->keys.absences--;
+        s->keys.entries++;
     }
     if (e->maps_epoch != s->maps_epoch) {
         state_classify(s, e);
@@ -427,25 +428,25 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     uint64_t longer = (uint64_t)(value != NULL ? value->len : 0) - state_entry_value_len(e);
     uint64_t appeared = (uint64_t)(value != NULL) - e->has_value;
     if (state_entry_dirty(e)) {
-        s->dirty_bytes += longer;
+        s->flush.dirty_bytes += longer;
     }
     if (state_entry_flushed(e) != NULL) {
-        s->retained_bytes += longer;
+        s->retained.bytes += longer;
     }
-    s->present += appeared;
+    s->keys.present += appeared;
     if (e->unlisted) {
-        s->unlisted += appeared;
+        s->keys.unlisted += appeared;
     } else {
-        s->listed_in[state_entry_database(e)] += appeared;
+        s->keys.listed_in[state_entry_database(e)] += appeared;
     }
     e->maybe_changed = false;
     e->doubt_epoch = s->doubt_epoch;
     e->loaded = false;
     e->type = type;
     e->version = version;
-    s->bytes -= state_entry_bytes(e);
+    s->memory.bytes -= state_entry_bytes(e);
     e = entry_set_content(s, e, value, value != NULL ? expires_at_ms : 0); /* a tombstone does not expire */
-    s->bytes += state_entry_bytes(e);
+    s->memory.bytes += state_entry_bytes(e);
     return e;
 }
 
@@ -476,7 +477,7 @@ void state_entries_compact(struct state *s)
     enum { MOVES_ENOUGH = 2048 };
     uint32_t moves = 0;
     for (size_t i = 0; i < STATE_ENTRY_SIZES; i++) {
-        struct pool *pool = s->entry_pools[i];
+        struct pool *pool = s->memory.entry_pools[i];
         while (pool != NULL && moves < MOVES_ENOUGH && pool_is_sparse(pool)) {
             moves += pool_empty_block(pool, entry_relocate, s);
         }

@@ -25,7 +25,7 @@ enum { STATE_AHEAD = 8 };
 
 /* One key's place in the queue or in a batch. */
 struct dirty_place {
-    struct list link;        /* in state.queue or state_batch.places */
+    struct list link;        /* in state.flush.queue or state_batch.places */
     uint64_t first_dirty;    /* index of its oldest write that PostgreSQL lacks; 0: not in a list */
     uint64_t dirty_stamp_ms; /* log timestamp of that write */
 };
@@ -79,7 +79,7 @@ struct state_entry {
     uint32_t hash;
     union {
         struct state_pin *pin; /* if `pinned`; owned */
-        struct list link;      /* unless `pinned`: in a queue of evict.c, or in state.absent */
+        struct list link;      /* unless `pinned`: in a queue of evict.c, or in state.keys.absent */
     };
     uint64_t version;                   /* 0 when absent */
     struct state_entry *next_in_bucket; /* private to state_table.c */
@@ -95,7 +95,7 @@ struct state_entry {
 
 struct __attribute__((packed, may_alias)) entry_expiry {
     uint64_t at_ms;
-    uint32_t place; /* its index in state.expiring */
+    uint32_t place; /* its index in state.keys.expiring */
 };
 
 struct __attribute__((packed, may_alias)) entry_outside {
@@ -221,7 +221,7 @@ static inline bool state_entry_evictable(const struct state_entry *e)
     return !state_entry_dirty(e) && state_entry_flushed(e) == NULL;
 }
 
-/* The entry of a link in state.queue, in state_batch.places, and in retained_batch.places. */
+/* The entry of a link in state.flush.queue, in state_batch.places, and in retained_batch.places. */
 static inline struct state_entry *state_queue_entry(struct list *link)
 {
     return list_entry(link, struct state_pin, queued.link)->entry;

@@ -21,12 +21,12 @@ static struct retained_batch *record_of(struct list *link)
 static void record_free(struct state *s, struct retained_batch *f)
 {
     CHECK(list_empty(&f->places));
-    if (s->trimming == f) {
-        s->trimming = NULL;
+    if (s->retained.trimming == f) {
+        s->retained.trimming = NULL;
     }
     list_remove(&f->link);
-    s->flushed_count--;
-    s->bytes -= STATE_FLUSHED_BYTES;
+    s->retained.n_batches--;
+    s->memory.bytes -= STATE_FLUSHED_BYTES;
     free(f);
 }
 
@@ -35,10 +35,10 @@ void state_count_lost(struct state *s, uint64_t n, uint32_t causes)
     if (n == 0) {
         return;
     }
-    s->lost += n;
-    s->lost_stamp_ms = s->stamp_ms;
+    s->lost.rows += n;
+    s->lost.stamp_ms = s->stamp_ms;
     if (s->level >= LEVEL_LOSS_CAUSES) {
-        s->lost_causes |= causes;
+        s->lost.causes |= causes;
     }
 }
 
@@ -54,7 +54,7 @@ void state_count_trimmed(const struct state *s, struct retained_batch *f, uint64
 /* Merge the two oldest records into one, which has the id of the newer and the rows of both. */
 static void records_merge_oldest(struct state *s)
 {
-    struct retained_batch *oldest = record_of(s->flushed.next), *next = record_of(oldest->link.next);
+    struct retained_batch *oldest = record_of(s->retained.batches.next), *next = record_of(oldest->link.next);
     list_for_each (link, tmp, &next->places) {
         struct state_entry *e = state_retained_entry(link);
         e->pin->flushed = oldest;
@@ -84,8 +84,8 @@ static void records_merge_oldest(struct state *s)
         oldest->first_dirty = next->first_dirty;
         oldest->dirty_stamp_ms = next->dirty_stamp_ms;
     }
-    if (s->trimming == next) {
-        s->trimming = oldest;
+    if (s->retained.trimming == next) {
+        s->retained.trimming = oldest;
     }
     record_free(s, next);
 }
@@ -99,9 +99,9 @@ struct retained_batch *state_flushed_add(
     f->dirty_stamp_ms = dirty_stamp_ms;
     f->stamp_ms = stamp_ms;
     list_init(&f->places);
-    list_push_back(&s->flushed, &f->link);
-    s->flushed_count++;
-    s->bytes += STATE_FLUSHED_BYTES;
+    list_push_back(&s->retained.batches, &f->link);
+    s->retained.n_batches++;
+    s->memory.bytes += STATE_FLUSHED_BYTES;
     return f;
 }
 
@@ -112,8 +112,8 @@ void state_retain(struct state *s, struct retained_batch *f, struct state_entry 
     }
     e->pin->flushed = f;
     list_push_back(&f->places, &e->pin->retained);
-    s->retained++;
-    s->retained_bytes += state_entry_weight(e) + STATE_RETAINED_BYTES;
+    s->retained.n++;
+    s->retained.bytes += state_entry_weight(e) + STATE_RETAINED_BYTES;
 }
 
 void state_unretain(struct state *s, struct state_entry *e)
@@ -122,8 +122,8 @@ void state_unretain(struct state *s, struct state_entry *e)
     list_remove(&e->pin->retained);
     e->pin->flushed = NULL;
     e->maybe_changed = false;
-    s->retained--;
-    s->retained_bytes -= state_entry_weight(e) + STATE_RETAINED_BYTES;
+    s->retained.n--;
+    s->retained.bytes -= state_entry_weight(e) + STATE_RETAINED_BYTES;
 }
 
 void state_unretain_lost(struct state *s, struct state_entry *e)
@@ -137,9 +137,9 @@ void state_unretain_lost(struct state *s, struct state_entry *e)
 
 void state_flushed_count_trimmed(struct state *s, uint64_t batch)
 {
-    struct list *link = s->flushed.prev;
-    CHECK(link != &s->flushed);
-    while (link->prev != &s->flushed && record_of(link->prev)->id >= batch) {
+    struct list *link = s->retained.batches.prev;
+    CHECK(link != &s->retained.batches);
+    while (link->prev != &s->retained.batches && record_of(link->prev)->id >= batch) {
         link = link->prev;
     }
     state_count_trimmed(s, record_of(link), 1, LOSS_DROPPED);
@@ -147,12 +147,12 @@ void state_flushed_count_trimmed(struct state *s, uint64_t batch)
 
 static bool record_expired(const struct state *s, const struct retained_batch *f, uint64_t stamp_ms)
 {
-    return stamp_ms > f->stamp_ms && stamp_ms - f->stamp_ms > s->retention_ms;
+    return stamp_ms > f->stamp_ms && stamp_ms - f->stamp_ms > s->retained.max_ms;
 }
 
 static uint64_t retained_items(const struct state *s)
 {
-    return s->retained + s->stored_additions;
+    return s->retained.n + s->retained.n_additions;
 }
 
 /* Does @f retain neither keys nor additions? All earlier records must be empty. */
@@ -166,8 +166,8 @@ static bool record_is_empty(const struct state *s, const struct retained_batch *
 static void record_trim(struct state *s, struct retained_batch *f, uint64_t retained_min)
 {
     while (!record_is_empty(s, f) && retained_items(s) > retained_min &&
-           (record_expired(s, f, s->stamp_ms) || s->retained_bytes > s->retention_bytes)) {
-        s->cut_stamp_ms = f->stamp_ms;
+           (record_expired(s, f, s->stamp_ms) || s->retained.bytes > s->retained.max_bytes)) {
+        s->retained.cut_stamp_ms = f->stamp_ms;
         if (list_empty(&f->places)) {
             state_count_trimmed(s, f, state_additions_trim_batch(s), LOSS_RETENTION);
             continue;
@@ -207,15 +207,15 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
 /* The record at which trimming continues. All records before it have no keys. */
 static struct list *trimming_link(const struct state *s)
 {
-    return s->trimming != NULL ? &s->trimming->link : s->flushed.next;
+    return s->retained.trimming != NULL ? &s->retained.trimming->link : s->retained.batches.next;
 }
 
 static void records_trim(struct state *s, uint64_t retained_min)
 {
-    for (struct list *link = trimming_link(s); link != &s->flushed; link = link->next) {
-        s->trimming = record_of(link);
-        record_trim(s, s->trimming, retained_min);
-        if (!record_is_empty(s, s->trimming)) {
+    for (struct list *link = trimming_link(s); link != &s->retained.batches; link = link->next) {
+        s->retained.trimming = record_of(link);
+        record_trim(s, s->retained.trimming, retained_min);
+        if (!record_is_empty(s, s->retained.trimming)) {
             break;
         }
     }
@@ -223,7 +223,7 @@ static void records_trim(struct state *s, uint64_t retained_min)
 
 void state_trim(struct state *s)
 {
-    while (s->flushed_count > STATE_FLUSHED_MAX) {
+    while (s->retained.n_batches > STATE_FLUSHED_MAX) {
         records_merge_oldest(s);
     }
     records_trim(s, 0);
@@ -231,14 +231,14 @@ void state_trim(struct state *s)
 
 void state_apply_trim(struct state *s, uint64_t last_batch, uint32_t rows_max)
 {
-    if (last_batch == s->last_batch) {
+    if (last_batch == s->flush.last_batch) {
         records_trim(s, retained_items(s) > rows_max ? retained_items(s) - rows_max : 0);
     }
 }
 
 bool state_trim_due(const struct state *s, uint64_t stamp_ms)
 {
-    for (struct list *link = trimming_link(s); link != &s->flushed; link = link->next) {
+    for (struct list *link = trimming_link(s); link != &s->retained.batches; link = link->next) {
         if (!record_is_empty(s, record_of(link))) {
             return record_expired(s, record_of(link), stamp_ms);
         }
@@ -251,7 +251,7 @@ bool state_trim_due(const struct state *s, uint64_t stamp_ms)
 static bool records_after(struct state *s, uint64_t batch, struct dirty_place *oldest)
 {
     bool any = false;
-    for (struct list *link = s->flushed.prev; link != &s->flushed; link = link->prev) {
+    for (struct list *link = s->retained.batches.prev; link != &s->retained.batches; link = link->prev) {
         const struct retained_batch *f = record_of(link);
         if (f->id <= batch) {
             break;
@@ -301,7 +301,7 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
         if (state_entry_queued(e)) {
             state_unqueue(s, e);
         }
-        state_enqueue_before(s, e, s->queue.next, to->oldest.first_dirty, to->oldest.dirty_stamp_ms);
+        state_enqueue_before(s, e, s->flush.queue.next, to->oldest.first_dirty, to->oldest.dirty_stamp_ms);
         if (tied) {
             state_tie(s, e);
         }
@@ -312,14 +312,14 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
  * have had older values of any of these keys, and no record says of which keys. */
 static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
 {
-    list_for_each (link, tmp, &s->aside) {
+    list_for_each (link, tmp, &s->aside.all) {
         struct state_aside *a = list_entry(link, struct state_aside, link);
         if (a->first_dirty > oldest->first_dirty) {
             a->first_dirty = oldest->first_dirty;
             a->dirty_stamp_ms = oldest->dirty_stamp_ms;
         }
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
         state_row_rewound(s, q->entry, false);
         if (q->first_dirty > oldest->first_dirty) {
@@ -327,7 +327,7 @@ static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
             q->dirty_stamp_ms = oldest->dirty_stamp_ms;
         }
     }
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
         state_row_rewound(s, e, false);
         if (e->pin->queued.first_dirty <= oldest->first_dirty) {
@@ -344,16 +344,16 @@ static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
  * newer database back. Then the database has the older undone batches again, too. */
 static void records_rewind(struct state *s, const struct rewind *to)
 {
-    struct list *link = s->flushed.prev;
-    for (; link != &s->flushed && record_of(link)->id > to->batch; link = link->prev) {
+    struct list *link = s->retained.batches.prev;
+    for (; link != &s->retained.batches && record_of(link)->id > to->batch; link = link->prev) {
         if (!record_of(link)->undone) {
             record_undo(s, record_of(link), to);
         }
     }
-    if (link == &s->flushed || !record_of(link)->undone) {
+    if (link == &s->retained.batches || !record_of(link)->undone) {
         return;
     }
-    for (; link != &s->flushed; link = link->prev) {
+    for (; link != &s->retained.batches; link = link->prev) {
         record_of(link)->undone = false;
     }
 }
@@ -366,29 +366,29 @@ static void rows_rewind(struct state *s, uint64_t last_batch)
     state_aside_resume_all(s);
     struct rewind to = {.batch = last_batch};
     bool any = records_after(s, last_batch, &to.oldest);
-    if (any && !list_empty(&s->queue) &&
-        state_queue_entry(s->queue.next)->pin->queued.first_dirty < to.oldest.first_dirty) {
-        to.oldest = state_queue_entry(s->queue.next)->pin->queued; /* the queue must stay sorted */
+    if (any && !list_empty(&s->flush.queue) &&
+        state_queue_entry(s->flush.queue.next)->pin->queued.first_dirty < to.oldest.first_dirty) {
+        to.oldest = state_queue_entry(s->flush.queue.next)->pin->queued; /* the queue must stay sorted */
     }
     records_rewind(s, &to);
     if (any) {
         dirty_backdate(s, &to.oldest);
     }
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         entry_rewound(s, state_queue_entry(link), &to, false);
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         entry_rewound(s, list_entry(link, struct state_quarantine, link)->entry, &to, false);
     }
-    if (last_batch < s->last_batch) {
-        s->rewinds++;
-        s->recover_index = before > s->recover_index ? before : s->recover_index;
+    if (last_batch < s->flush.last_batch) {
+        s->rewinds.n++;
+        s->rewinds.recover_index = before > s->rewinds.recover_index ? before : s->rewinds.recover_index;
     }
     if (s->level >= LEVEL_TIMELINES) {
-        s->rewound_stamp_ms = s->stamp_ms;
-        timeline_fork(&s->timeline, s->newest_batch, last_batch);
+        s->rewinds.stamp_ms = s->stamp_ms;
+        timeline_fork(&s->timeline, s->flush.newest_batch, last_batch);
     }
-    s->last_batch = last_batch;
+    s->flush.last_batch = last_batch;
 }
 
 /* Update retained_batch.ancestor for a database whose last batch is @batch. Returns whether @batch is an
@@ -396,7 +396,8 @@ static void rows_rewind(struct state *s, uint64_t last_batch)
 static bool records_rewind_ancestors(struct state *s, uint64_t batch)
 {
     bool is_ancestor = false;
-    for (struct list *link = s->flushed.prev; link != &s->flushed && !is_ancestor; link = link->prev) {
+    for (struct list *link = s->retained.batches.prev; link != &s->retained.batches && !is_ancestor;
+        link = link->prev) {
         is_ancestor = record_of(link)->id == batch && record_of(link)->ancestor;
         record_of(link)->ancestor = is_ancestor;
     }
@@ -406,26 +407,28 @@ static bool records_rewind_ancestors(struct state *s, uint64_t batch)
 /* Put an empty record for @batch before the oldest record, which has merged that batch with later ones. */
 static struct retained_batch *records_add_first(struct state *s, uint64_t batch)
 {
-    const struct retained_batch *merged = record_of(s->flushed.next);
-    s->trimming = state_flushed_add(s, batch, merged->first_dirty, merged->dirty_stamp_ms, merged->stamp_ms);
-    list_remove(&s->trimming->link);
-    list_push_front(&s->flushed, &s->trimming->link);
-    return s->trimming;
+    const struct retained_batch *merged = record_of(s->retained.batches.next);
+    s->retained.trimming =
+        state_flushed_add(s, batch, merged->first_dirty, merged->dirty_stamp_ms, merged->stamp_ms);
+    list_remove(&s->retained.trimming->link);
+    list_push_front(&s->retained.batches, &s->retained.trimming->link);
+    return s->retained.trimming;
 }
 
 /* Decide the additions of all dirty rows, after rows_rewind. */
 static void additions_rewind(struct state *s)
 {
-    bool is_ancestor = records_rewind_ancestors(s, s->last_batch);
-    list_for_each (link, tmp, &s->queue) {
+    bool is_ancestor = records_rewind_ancestors(s, s->flush.last_batch);
+    list_for_each (link, tmp, &s->flush.queue) {
         if (state_entry_row(state_queue_entry(link)) != NULL) {
-            state_additions_rewind(s, state_entry_row(state_queue_entry(link)), s->last_batch, is_ancestor);
+            state_additions_rewind(
+                s, state_entry_row(state_queue_entry(link)), s->flush.last_batch, is_ancestor);
         }
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         struct state_row *row = state_entry_row(list_entry(link, struct state_quarantine, link)->entry);
         if (row != NULL) {
-            state_additions_rewind(s, row, s->last_batch, is_ancestor);
+            state_additions_rewind(s, row, s->flush.last_batch, is_ancestor);
         }
     }
     if (!is_ancestor && s->level >= LEVEL_ADDITIONS_FOLLOW_FORKS) {
@@ -433,8 +436,8 @@ static void additions_rewind(struct state *s)
     }
     /* The rewind may have undone a merged record whose earlier additions stay stored. They need a record that
      * is not undone, to be counted in when they are trimmed. */
-    if (s->stored_additions > 0 && record_of(s->flushed.next)->id > s->last_batch) {
-        records_add_first(s, s->last_batch);
+    if (s->retained.n_additions > 0 && record_of(s->retained.batches.next)->id > s->flush.last_batch) {
+        records_add_first(s, s->flush.last_batch);
     }
 }
 
@@ -442,7 +445,8 @@ static void additions_rewind(struct state *s)
  * get a record of their own if the database still has all of them. */
 static void records_spare_old_rows(struct state *s, uint64_t batch)
 {
-    struct retained_batch *merged = list_empty(&s->flushed) ? NULL : record_of(s->flushed.next);
+    struct retained_batch *merged =
+        list_empty(&s->retained.batches) ? NULL : record_of(s->retained.batches.next);
     if (merged == NULL || merged->trimmed_until == 0 || merged->trimmed_until > batch ||
         merged->id <= batch) {
         return;
@@ -459,12 +463,12 @@ static void records_spare_old_rows(struct state *s, uint64_t batch)
  * a batch in a merged record that is not known. */
 static bool batch_was_aborted(const struct state *s, uint64_t batch)
 {
-    for (struct list *link = s->flushed.prev; link != &s->flushed; link = link->prev) {
+    for (struct list *link = s->retained.batches.prev; link != &s->retained.batches; link = link->prev) {
         if (record_of(link)->id <= batch) {
             return record_of(link)->id < batch;
         }
     }
-    return batch > 0 && s->flushed_count < STATE_FLUSHED_MAX;
+    return batch > 0 && s->retained.n_batches < STATE_FLUSHED_MAX;
 }
 
 /* Was the row of @e inserted or deleted lately? */
@@ -479,12 +483,12 @@ static bool entry_has_changed_life(const struct state_entry *e)
  * row than it expects. */
 static void rows_count_doubtful(struct state *s)
 {
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         if (entry_has_changed_life(state_queue_entry(link))) {
             state_count_lost(s, 1, LOSS_RETURNED);
         }
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         if (entry_has_changed_life(list_entry(link, struct state_quarantine, link)->entry)) {
             state_count_lost(s, 1, LOSS_RETURNED);
         }
@@ -497,28 +501,28 @@ uint64_t state_rewind_loses_from(const struct state *s, uint64_t last_batch)
 {
     uint64_t from = s->applied_index;
     bool loses = false;
-    struct list *link = s->flushed.prev;
-    for (; link != &s->flushed && record_of(link)->id > last_batch; link = link->prev) {
+    struct list *link = s->retained.batches.prev;
+    for (; link != &s->retained.batches && record_of(link)->id > last_batch; link = link->prev) {
         const struct retained_batch *f = record_of(link);
         from = f->first_dirty < from ? f->first_dirty : from;
         loses = loses || (!f->undone && (f->trimmed_causes & LOSS_RETENTION) != 0 &&
                              (f->trimmed_until == 0 || f->trimmed_until > last_batch));
     }
     const bool returns =
-        link != &s->flushed && (!record_of(link)->ancestor || record_of(link)->id != last_batch);
-    return loses || (returns && s->lost > 0) ? from : 0;
+        link != &s->retained.batches && (!record_of(link)->ancestor || record_of(link)->id != last_batch);
+    return loses || (returns && s->lost.rows > 0) ? from : 0;
 }
 
 bool state_apply_rewind(struct state *s, uint64_t last_batch)
 {
-    if (last_batch == s->last_batch || last_batch > s->newest_batch) {
+    if (last_batch == s->flush.last_batch || last_batch > s->flush.newest_batch) {
         return false;
     }
     const bool may_lack_buckets = state_rewind_loses_from(s, last_batch) != 0;
     /* After a rewind, the database may be replaced by one that has only some of the undone batches. Move
      * forward to the newest of them first, so that the others are undone again, and the group recovers. That
      * step names no real database, so additions ignore it. Below level 5 it is a log entry of its own. */
-    if (s->level >= LEVEL_PARTIAL_RETURNS && last_batch > s->last_batch &&
+    if (s->level >= LEVEL_PARTIAL_RETURNS && last_batch > s->flush.last_batch &&
         last_batch < state_newest_flushed(s)) {
         rows_rewind(s, state_newest_flushed(s));
     }
@@ -537,12 +541,12 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
 
 uint64_t state_newest_flushed(const struct state *s)
 {
-    return list_empty(&s->flushed) ? 0 : record_of(s->flushed.prev)->id;
+    return list_empty(&s->retained.batches) ? 0 : record_of(s->retained.batches.prev)->id;
 }
 
 bool state_recovering(const struct state *s)
 {
-    return state_flushed_index(s) < s->recover_index || s->withheld > 0;
+    return state_flushed_index(s) < s->rewinds.recover_index || s->quarantine.withheld > 0;
 }
 
 void state_apply_control(struct state *s, const struct state_control *control)
@@ -552,10 +556,10 @@ void state_apply_control(struct state *s, const struct state_control *control)
 
 void state_apply_loss_acknowledged(struct state *s, uint64_t rows)
 {
-    s->lost -= rows < s->lost ? rows : s->lost;
-    if (s->lost == 0) {
-        s->lost_stamp_ms = 0;
-        s->lost_causes = 0;
+    s->lost.rows -= rows < s->lost.rows ? rows : s->lost.rows;
+    if (s->lost.rows == 0) {
+        s->lost.stamp_ms = 0;
+        s->lost.causes = 0;
     }
 }
 
@@ -566,9 +570,9 @@ void state_apply_servers(struct state *s, struct bytes encoded)
 
 void state_apply_retention(struct state *s, uint64_t retention_ms, uint64_t retention_bytes)
 {
-    s->retention_set = true;
-    s->retention_ms = retention_ms;
-    s->retention_bytes = retention_bytes;
+    s->retained.has_limits = true;
+    s->retained.max_ms = retention_ms;
+    s->retained.max_bytes = retention_bytes;
 }
 
 bool state_apply_forget(struct state *s, struct bytes key, uint64_t version)
@@ -589,8 +593,8 @@ bool state_apply_forget(struct state *s, struct bytes key, uint64_t version)
 
 void state_flushed_free_all(struct state *s)
 {
-    list_for_each (link, tmp, &s->flushed) {
+    list_for_each (link, tmp, &s->retained.batches) {
         free(record_of(link));
     }
-    list_init(&s->flushed);
+    list_init(&s->retained.batches);
 }

@@ -20,14 +20,14 @@ static inline uint64_t state_alloc_bytes(uint64_t size)
     return size + STATE_ALLOC_BYTES;
 }
 
-/* Memory of @e and its value, as state.bytes counts it. A value with other references is counted in full. */
+/* Memory of @e and its value, as state.memory.bytes counts it. A value with other references is counted in full. */
 uint64_t state_entry_bytes(const struct state_entry *e);
 /* Key and value of @e, as dirty_bytes and a batch's bytes count it. */
 static inline uint64_t state_entry_weight(const struct state_entry *e)
 {
     return (uint64_t)e->key_len + state_entry_value_len(e);
 }
-/* Memory of a batch in flight, as state.bytes counts it. */
+/* Memory of a batch in flight, as state.memory.bytes counts it. */
 enum { STATE_BATCH_BYTES = sizeof(struct state_batch) + STATE_ALLOC_BYTES };
 
 /* Move all of @from to the uninitialised @to. */
@@ -63,7 +63,7 @@ void state_tie(struct state *s, struct state_entry *e);
 /* Remove @e from the queue. If @e is then no longer dirty, the caller must put it into another list, or call
  * state_release_if_clean. */
 void state_unqueue(struct state *s, struct state_entry *e);
-/* Count state.table_places anew. No batch may be in flight. */
+/* Count state.flush.tables anew. No batch may be in flight. */
 void state_recount_places(struct state *s);
 /* Like state_oldest_dirty_stamp_ms, without the keys that are set aside; state.stamp_ms if there is none. */
 uint64_t state_oldest_place_stamp_ms(const struct state *s);
@@ -111,7 +111,7 @@ static inline bool state_slots_have(const struct state_slots *slots, struct byte
 struct state_quarantine *state_quarantine_enter(struct state *s, struct state_entry *e, uint64_t first_dirty,
     uint64_t dirty_stamp_ms, const char *sqlstate, struct bytes message);
 void state_quarantine_leave(struct state *s, struct state_entry *e);
-/* Count state.quarantined_rows and state.quarantined_to_discard anew. */
+/* Count state.quarantine.of_map and state.quarantine.to_discard anew. */
 void state_quarantine_recount(struct state *s);
 /* For state_quarantine.discardable. */
 bool state_refusal_is_discardable(const struct state *s, const struct state_quarantine *q);
@@ -123,7 +123,7 @@ bool state_quarantine_drop_fields(
     struct state *s, struct state_entry *e, uint64_t fields, enum drop_reason reason);
 /* Free @e, which is queued or in quarantine, and in no batch. Call state_give_up first. */
 void state_forget_dirty(struct state *s, struct state_entry *e);
-/* Memory of @q, as state.bytes counts it. */
+/* Memory of @q, as state.memory.bytes counts it. */
 uint64_t state_quarantine_bytes(const struct state_quarantine *q);
 /* Take @e out of its batch of retries, because its row must wait. That counts as an attempt, and @e stays in
  * quarantine with its old error. */
@@ -136,7 +136,7 @@ struct state_aside *state_aside_enter(
     struct state *s, struct state_entry *e, uint64_t first_dirty, uint64_t dirty_stamp_ms);
 /* Free the struct state_aside of @e, if it has one. @e must be in a batch, or queued. */
 void state_aside_leave(struct state *s, struct state_entry *e);
-/* Append @a to state.waiting. Its entry is not in a batch. */
+/* Append @a to state.aside.waiting. Its entry is not in a batch. */
 void state_aside_wait(struct state *s, struct state_aside *a);
 /* If @e is waiting, queue it together with the keys that are tied to it. */
 void state_aside_resume(struct state *s, struct state_entry *e);
@@ -175,9 +175,9 @@ void state_order_refused(struct state *s, struct state_row *row);
 void state_order_trimmed(struct state_row *row);
 /* The database went back in time, and its last batch is @batch. @undone: it lacks the last flush of @row. */
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone);
-/* Put @row into state.remakes, state.rewrites or neither, as its flags say. */
+/* Put @row into state.rewinds.remakes, state.rewinds.rewrites or neither, as its flags say. */
 void state_order_list(struct state *s, struct state_row *row);
-/* Clear row->past, and take @row out of state.remakes or state.rewrites. */
+/* Clear row->past, and take @row out of state.rewinds.remakes or state.rewinds.rewrites. */
 void state_order_forget(struct state_row *row);
 
 /* ---- state_flushed.c ---- */
@@ -189,7 +189,7 @@ struct retained_batch *state_flushed_add(
 void state_retain(struct state *s, struct retained_batch *f, struct state_entry *e);
 /* End the retention of @e. If it is not dirty, call state_release_if_clean afterwards, or drop it. */
 void state_unretain(struct state *s, struct state_entry *e);
-/* Count @n rows in state.lost. @causes: bits of enum loss_cause. */
+/* Count @n rows in state.lost.rows. @causes: bits of enum loss_cause. */
 void state_count_lost(struct state *s, uint64_t n, uint32_t causes);
 /* Count @n rows in retained_batch.trimmed of @f. */
 void state_count_trimmed(const struct state *s, struct retained_batch *f, uint64_t n, enum loss_cause cause);
@@ -229,7 +229,7 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact);
 void state_row_rewound(const struct state *s, struct state_entry *e, bool undone);
 
 /* ---- state_additions.c ---- */
-/* Memory of @a, as state.bytes counts it. */
+/* Memory of @a, as state.memory.bytes counts it. */
 uint64_t state_addition_bytes(const struct state_addition *a);
 struct state_addition *state_addition_append(
     struct state *s, struct state_row *row, struct bytes sums, uint64_t first_sent, uint64_t stored_in);
@@ -260,10 +260,10 @@ bool state_field_change_keeps(struct field_change change, const struct sum *due)
 /* Move the sums of @row to their new fields. @changes are indexed by the positions of the old bits. */
 void state_additions_convert(
     struct state *s, struct state_row *row, const struct field_change changes[SUMS_BITS]);
-/* Restore the order of state.additions, after additions were converted or stored out of order. */
+/* Restore the order of state.retained.additions, after additions were converted or stored out of order. */
 void state_additions_sort(struct state *s);
 
-/* Memory of the heap of expiries, as state.bytes counts it. */
+/* Memory of the heap of expiries, as state.memory.bytes counts it. */
 uint64_t state_expiring_bytes(const struct state *s);
 
 #endif

@@ -33,7 +33,7 @@ static bool entry_may_hide_members(const struct state_entry *e)
 
 bool state_large_needs_order(const struct state *s, uint32_t rows)
 {
-    for (struct list *link = s->queue.next; link != &s->queue && rows-- > 0; link = link->next) {
+    for (struct list *link = s->flush.queue.next; link != &s->flush.queue && rows-- > 0; link = link->next) {
         if (entry_may_hide_members(state_queue_entry(link))) {
             return s->level >= LEVEL_WHOLE_VALUES;
         }
@@ -69,7 +69,7 @@ static void take_from_queue(struct state_entry *e, const struct dirty_place *old
 static void take_keys(
     struct state *s, struct slot_order *slots, const struct dirty_place *oldest, struct list *to)
 {
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
         if (e->has_value && e->type != VALUE_STRING && !e->mapped && !entry_is_part(e) &&
             e->pin->queued.first_dirty <= slot_order_of(slots, e)->keys_upto) {
@@ -83,7 +83,7 @@ static void take_keys(
 static void take_new_parts(
     struct state *s, struct slot_order *slots, const struct dirty_place *oldest, struct list *to)
 {
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
         if (e->has_value && e->pin->created && entry_is_part(e) &&
             e->pin->queued.first_dirty <= slot_order_of(slots, e)->parts_upto) {
@@ -99,14 +99,14 @@ void state_large_order_queue(struct state *s, uint32_t rows)
     }
     CHECK(s->writer == NULL && "see state_flush_begin_reorders");
     struct slot_order *slots = xcalloc(SLOT_COUNT, sizeof *slots);
-    for (struct list *link = s->queue.next; link != &s->queue && rows-- > 0; link = link->next) {
+    for (struct list *link = s->flush.queue.next; link != &s->flush.queue && rows-- > 0; link = link->next) {
         const struct state_entry *e = state_queue_entry(link);
         if (entry_may_hide_members(e)) {
             raise_index(&slot_order_of(slots, e)->keys_upto,
                 e->has_value ? e->pin->queued.first_dirty : state_entry_written(s, e));
         }
     }
-    const struct dirty_place oldest = state_queue_entry(s->queue.next)->pin->queued;
+    const struct dirty_place oldest = state_queue_entry(s->flush.queue.next)->pin->queued;
     struct list keys, ordered;
     list_init(&keys);
     list_init(&ordered);
@@ -114,9 +114,9 @@ void state_large_order_queue(struct state *s, uint32_t rows)
     if (!list_empty(&keys)) {
         take_new_parts(s, slots, &oldest, &ordered);
         list_splice_back(&ordered, &keys);
-        list_splice_back(&ordered, &s->queue);
-        list_splice_back(&s->queue, &ordered);
-        s->reordered_index = s->applied_index;
+        list_splice_back(&ordered, &s->flush.queue);
+        list_splice_back(&s->flush.queue, &ordered);
+        s->flush.reordered_index = s->applied_index;
     }
     free(slots);
 }
@@ -155,11 +155,11 @@ void state_large_withhold(struct state *s)
     if (s->level < LEVEL_WHOLE_VALUES) {
         return;
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         const struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
         withhold_entry(s, q->entry, q->first_dirty, q->dirty_stamp_ms);
     }
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
         withhold_entry(s, e, e->pin->queued.first_dirty, e->pin->queued.dirty_stamp_ms);
     }
@@ -167,7 +167,7 @@ void state_large_withhold(struct state *s)
 
 const struct state_entry *state_large_withheld_head(const struct state *s)
 {
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         const struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
         if (q->withheld && !entry_is_part(q->entry)) {
             return q->entry;
@@ -181,7 +181,7 @@ static void give_up_parts(
     struct state *s, struct dropped_write w, struct large_id id, state_forgotten_fn *forgotten, void *data)
 {
     w.detail = NULL;
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         struct state_entry *e = list_entry(link, struct state_quarantine, link)->entry;
         const struct bytes key = state_entry_key(e);
         if (!state_entry_withheld(e) || !key_is_part(key) || !large_id_equal(inner_key_id(key), id)) {
@@ -219,12 +219,12 @@ void state_apply_incomplete(struct state *s, struct bytes key, uint64_t version,
     }
     state_add_record(s, &w, s->applied_index);
     state_count_lost(s, 1, LOSS_INCOMPLETE);
-    CHECK(key.len <= sizeof s->incomplete.key);
+    CHECK(key.len <= sizeof s->lost.incomplete.key);
     if (key.len > 0) {
-        memcpy(s->incomplete.key, key.data, key.len);
+        memcpy(s->lost.incomplete.key, key.data, key.len);
     }
-    s->incomplete.key_len = (uint32_t)key.len;
-    s->incomplete.index = s->applied_index;
+    s->lost.incomplete.key_len = (uint32_t)key.len;
+    s->lost.incomplete.index = s->applied_index;
 }
 
 void state_apply_release(struct state *s, state_forgotten_fn *forgotten, void *data)
@@ -232,7 +232,7 @@ void state_apply_release(struct state *s, state_forgotten_fn *forgotten, void *d
     if (state_large_withheld_head(s) != NULL) {
         return;
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         struct state_entry *e = list_entry(link, struct state_quarantine, link)->entry;
         if (state_entry_withheld(e)) {
             forgotten(data, state_entry_key(e));
@@ -243,7 +243,7 @@ void state_apply_release(struct state *s, state_forgotten_fn *forgotten, void *d
 
 bool state_large_may_be_salvaged(const struct state *s, const struct state_entry *e)
 {
-    return (s->lost_causes & LOSS_INCOMPLETE) != 0 && e->type != VALUE_STRING &&
+    return (s->lost.causes & LOSS_INCOMPLETE) != 0 && e->type != VALUE_STRING &&
            large_flat_bytes(e->type, state_entry_value(e)) > LIMIT_VALUE_BYTES / 2 &&
-           state_entry_written(s, e) <= s->incomplete.repaired_index;
+           state_entry_written(s, e) <= s->lost.incomplete.repaired_index;
 }

@@ -34,13 +34,13 @@ static struct progress_place name_oldest_write(const struct state_entry *e)
 static uint64_t hash_of_basis(const struct state *s)
 {
     const struct timeline *t = &s->timeline;
-    const uint64_t words[] = {s->rewinds, s->rewound_stamp_ms, t->n, t->n > 0 ? t->newest[t->n - 1] : 0,
+    const uint64_t words[] = {s->rewinds.n, s->rewinds.stamp_ms, t->n, t->n > 0 ? t->newest[t->n - 1] : 0,
         t->n > 0 ? t->resumed[t->n - 1] : 0, maps_generation(s->maps), s->slots.index};
     uint8_t encoded[sizeof words];
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         store_le64(encoded + i * sizeof *words, words[i]);
     }
-    return bytes_hash(bytes_of(encoded, sizeof encoded), 0) ^ s->reordered_index;
+    return bytes_hash(bytes_of(encoded, sizeof encoded), 0) ^ s->flush.reordered_index;
 }
 
 /* Returns whether more keys may be added. */
@@ -54,23 +54,23 @@ static bool add_skipped(struct progress *p, const struct state_entry *e)
 
 void state_progress_make(const struct state *s, const struct state_batch *b, struct progress *out)
 {
-    CHECK(b->link.next == &s->batches);
+    CHECK(b->link.next == &s->flush.batches);
     *out = (struct progress){.batch = b->id,
         .term = b->term,
         .rows = b->rows,
         .basis = hash_of_basis(s),
-        .steady_from = s->steady_from,
+        .steady_from = s->flush.steady_from,
         .next.first_dirty = s->applied_index + 1};
-    if (!list_empty(&s->queue)) {
-        const struct state_entry *head = state_queue_entry(s->queue.next);
+    if (!list_empty(&s->flush.queue)) {
+        const struct state_entry *head = state_queue_entry(s->flush.queue.next);
         out->next = name_place(head, &head->pin->queued);
     }
-    list_for_each (link, tmp, &s->aside) {
+    list_for_each (link, tmp, &s->aside.all) {
         if (!add_skipped(out, list_entry(link, struct state_aside, link)->pin->entry)) {
             return;
         }
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         if (!add_skipped(out, list_entry(link, struct state_quarantine, link)->entry)) {
             return;
         }
@@ -110,7 +110,7 @@ static bool places_equal(struct progress_place a, struct progress_place b)
 
 static void find_next_place(struct judgement *j)
 {
-    list_for_each (link, tmp, &j->state->batches) {
+    list_for_each (link, tmp, &j->state->flush.batches) {
         const struct state_batch *b = list_entry(link, struct state_batch, link);
         list_for_each (place, tmp_place, &b->places) {
             const struct state_entry *e = state_batch_entry(place);
@@ -119,7 +119,7 @@ static void find_next_place(struct judgement *j)
             }
         }
     }
-    list_for_each (place, tmp, &j->state->queue) {
+    list_for_each (place, tmp, &j->state->flush.queue) {
         const struct state_entry *e = state_queue_entry(place);
         if (places_equal(name_place(e, &e->pin->queued), j->record->next)) {
             j->next = place;
@@ -208,7 +208,7 @@ static void judge_key(struct judgement *j, const struct state_entry *e, enum pla
 /* Judge the keys that are in a batch, and not queued. */
 static void judge_batches(struct judgement *j)
 {
-    list_for_each (link, tmp, &j->state->batches) {
+    list_for_each (link, tmp, &j->state->flush.batches) {
         const struct state_batch *b = list_entry(link, struct state_batch, link);
         list_for_each (place, tmp_place, &b->places) {
             const struct state_entry *e = state_batch_entry(place);
@@ -226,17 +226,17 @@ static void judge_keys(struct judgement *j, const struct state *s, const struct 
     CHECK(state_progress_fits(s, p));
     const struct state_batch *own = state_batch_find(s, p->batch);
     *j = (struct judgement){.state = s, .record = p, .own = own != NULL && own->term == p->term ? own : NULL};
-    j->keys = xcalloc(state_unflushed_entries(s) + s->quarantined + 1, sizeof *j->keys);
+    j->keys = xcalloc(state_unflushed_entries(s) + s->quarantine.n + 1, sizeof *j->keys);
     find_next_place(j);
     judge_batches(j);
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         const struct state_entry *e = state_queue_entry(link);
         judge_key(j, e, judge_place(j, &e->pin->queued));
     }
-    list_for_each (link, tmp, &s->waiting) {
+    list_for_each (link, tmp, &s->aside.waiting) {
         judge_key(j, list_entry(link, struct state_aside, waiting)->pin->entry, PLACE_TAKEN);
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         const struct state_entry *e = list_entry(link, struct state_quarantine, link)->entry;
         if (state_entry_batch(e) == NULL) {
             judge_key(j, e, PLACE_TAKEN);
@@ -247,7 +247,7 @@ static void judge_keys(struct judgement *j, const struct state *s, const struct 
 bool state_progress_fits(const struct state *s, const struct progress *p)
 {
     return s->level >= LEVEL_FLUSH_PROGRESS && p->batch > 1 && p->batch > state_newest_flushed(s) &&
-           p->batch > s->last_batch && p->basis == hash_of_basis(s);
+           p->batch > s->flush.last_batch && p->basis == hash_of_basis(s);
 }
 
 void state_progress_visit_undecided(const struct state *s, const struct progress *p,
@@ -304,7 +304,7 @@ static void drop_outdated_key(struct state *s, struct state_entry *e)
  * these batches must not find that it is still to be done. */
 static void drop_what_batches_outdate(struct state *s)
 {
-    list_for_each (link, tmp, &s->flushed) {
+    list_for_each (link, tmp, &s->retained.batches) {
         list_for_each (place, tmp_place, &list_entry(link, struct retained_batch, link)->places) {
             if (!state_entry_dirty(state_retained_entry(place))) {
                 drop_outdated_key(s, state_retained_entry(place));
@@ -322,18 +322,18 @@ void state_apply_progress(struct state *s, const struct progress *p)
     struct judgement j;
     judge_keys(&j, s, p);
     bool lacks_batches = j.own == NULL;
-    s->database_clock_us = s->stamp_ms * 1000; /* the best guess of when these batches were committed */
-    list_for_each (link, tmp, &s->batches) {
+    s->flush.database_clock_us = s->stamp_ms * 1000; /* the best guess of when these batches were committed */
+    list_for_each (link, tmp, &s->flush.batches) {
         store_done_rows(s, &j, list_entry(link, struct state_batch, link));
     }
     if (state_newest_flushed(s) != p->batch) {
         state_flushed_add(s, p->batch, 1, 0, s->stamp_ms)->ancestor = true;
     }
-    struct retained_batch *newest = list_entry(s->flushed.prev, struct retained_batch, link);
-    s->last_batch = p->batch;
+    struct retained_batch *newest = list_entry(s->retained.batches.prev, struct retained_batch, link);
+    s->flush.last_batch = p->batch;
     /* The queue loses keys from its middle, so later records must not fit other copies of this log. */
-    s->rewound_stamp_ms = s->stamp_ms > s->rewound_stamp_ms ? s->stamp_ms : s->rewound_stamp_ms + 1;
-    s->newest_batch = p->batch > s->newest_batch ? p->batch : s->newest_batch;
+    s->rewinds.stamp_ms = s->stamp_ms > s->rewinds.stamp_ms ? s->stamp_ms : s->rewinds.stamp_ms + 1;
+    s->flush.newest_batch = p->batch > s->flush.newest_batch ? p->batch : s->flush.newest_batch;
     state_apply_flush_abort(s, 0);
     state_aside_resume_all(s);
     for (size_t i = 0; i < j.n; i++) {

@@ -20,19 +20,19 @@ uint64_t state_quarantine_bytes(const struct state_quarantine *q)
 static void quarantine_count(struct state *s, struct state_quarantine *q)
 {
     if (state_entry_row(q->entry) != NULL) {
-        s->quarantined_rows[q->entry->pin->row->map->index]++;
+        s->quarantine.of_map[q->entry->pin->row->map->index]++;
     }
     q->discardable = state_refusal_is_discardable(s, q);
     if (q->discardable) {
-        s->quarantined_to_discard++;
+        s->quarantine.to_discard++;
     }
 }
 
 void state_quarantine_recount(struct state *s)
 {
-    memset(s->quarantined_rows, 0, sizeof s->quarantined_rows);
-    s->quarantined_to_discard = 0;
-    list_for_each (link, tmp, &s->quarantine) {
+    memset(s->quarantine.of_map, 0, sizeof s->quarantine.of_map);
+    s->quarantine.to_discard = 0;
+    list_for_each (link, tmp, &s->quarantine.rows) {
         quarantine_count(s, list_entry(link, struct state_quarantine, link));
     }
 }
@@ -54,16 +54,16 @@ struct state_quarantine *state_quarantine_enter(struct state *s, struct state_en
         memcpy(q->message, message.data, len);
     }
     if (!state_entry_dirty(e)) {
-        s->dirty_bytes += state_entry_weight(e);
+        s->flush.dirty_bytes += state_entry_weight(e);
     }
     e->pin->quarantine = q;
-    list_push_back(&s->quarantine, &q->link);
-    s->quarantined++;
+    list_push_back(&s->quarantine.rows, &q->link);
+    s->quarantine.n++;
     q->withheld = strcmp(q->sqlstate, SQLSTATE_WITHHELD) == 0 && strcmp(q->message, STATE_WITHHELD_TEXT) == 0;
-    s->withheld += q->withheld;
+    s->quarantine.withheld += q->withheld;
     quarantine_count(s, q);
-    s->quarantine_changes++;
-    s->bytes += state_quarantine_bytes(q);
+    s->quarantine.changes++;
+    s->memory.bytes += state_quarantine_bytes(q);
     return q;
 }
 
@@ -71,16 +71,16 @@ void state_quarantine_leave(struct state *s, struct state_entry *e)
 {
     struct state_quarantine *q = state_entry_quarantine(e);
     CHECK(q != NULL);
-    s->bytes -= state_quarantine_bytes(q);
-    s->quarantined--;
-    s->withheld -= q->withheld;
+    s->memory.bytes -= state_quarantine_bytes(q);
+    s->quarantine.n--;
+    s->quarantine.withheld -= q->withheld;
     if (state_entry_row(e) != NULL) {
-        s->quarantined_rows[e->pin->row->map->index]--;
+        s->quarantine.of_map[e->pin->row->map->index]--;
     }
     if (q->discardable) {
-        s->quarantined_to_discard--;
+        s->quarantine.to_discard--;
     }
-    s->quarantine_changes++;
+    s->quarantine.changes++;
     list_remove(&q->link);
     if (q->holder != NULL) {
         *q->holder = NULL;
@@ -88,7 +88,7 @@ void state_quarantine_leave(struct state *s, struct state_entry *e)
     e->pin->quarantine = NULL;
     free(q);
     if (!state_entry_dirty(e)) {
-        s->dirty_bytes -= state_entry_weight(e);
+        s->flush.dirty_bytes -= state_entry_weight(e);
     }
 }
 
@@ -99,7 +99,7 @@ bool state_apply_quarantine(
     if (e == NULL || state_entry_batch(e) == NULL || e->pin->batch->id != batch) {
         return false;
     }
-    s->steady_from = s->applied_index;
+    s->flush.steady_from = s->applied_index;
     bool written_since = state_entry_queued(e);
     struct dirty_place place = e->pin->batched;
     uint32_t attempts = 1;
@@ -139,13 +139,13 @@ bool state_apply_quarantine(
 void state_quarantine_postpone(struct state *s, struct state_entry *e)
 {
     struct state_quarantine *q = e->pin->quarantine;
-    s->steady_from = s->applied_index;
+    s->flush.steady_from = s->applied_index;
     q->refused_stamp_ms = s->stamp_ms;
     q->attempts++;
     q->postponed = true;
     list_remove(&q->link);
-    list_push_back(&s->quarantine, &q->link);
-    s->quarantine_changes++;
+    list_push_back(&s->quarantine.rows, &q->link);
+    s->quarantine.changes++;
     state_batch_leave(s, e);
     if (state_entry_queued(e)) {
         state_unqueue(s, e);
@@ -266,8 +266,8 @@ const struct state_quarantine *state_next_refusal(
     if (e != NULL && (!state_entry_is_head(e) || !large_head_decode(e->type, state_entry_value(e), &head))) {
         return NULL;
     }
-    for (const struct list *it = after == own ? s->quarantine.next : after->link.next; it != &s->quarantine;
-        it = it->next) {
+    for (const struct list *it = after == own ? s->quarantine.rows.next : after->link.next;
+        it != &s->quarantine.rows; it = it->next) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
         const struct bytes part = state_entry_key(q->entry), owner = state_large_owner(s, part);
         const bool may_own = key_is_part(owner) ? slot_of(part) == slot_of(key) : bytes_equal(owner, key);

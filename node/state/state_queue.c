@@ -34,7 +34,7 @@ static void place_leave(struct dirty_place *place)
 
 static void table_add_place(struct state *s, const struct state_entry *e, uint64_t dirty_stamp_ms)
 {
-    struct table_places *places = &s->table_places[state_entry_table(e)];
+    struct table_places *places = &s->flush.tables[state_entry_table(e)];
     if (places->n++ == 0 || dirty_stamp_ms < places->since_ms) {
         places->since_ms = dirty_stamp_ms;
     }
@@ -42,8 +42,8 @@ static void table_add_place(struct state *s, const struct state_entry *e, uint64
 
 void state_recount_places(struct state *s)
 {
-    memset(s->table_places, 0, sizeof s->table_places);
-    list_for_each (link, tmp, &s->queue) {
+    memset(s->flush.tables, 0, sizeof s->flush.tables);
+    list_for_each (link, tmp, &s->flush.queue) {
         const struct state_entry *e = state_queue_entry(link);
         table_add_place(s, e, e->pin->queued.dirty_stamp_ms);
     }
@@ -52,7 +52,7 @@ void state_recount_places(struct state *s)
 /* Make @pin the prefetch target of the pin that was queued STATE_AHEAD steps earlier. */
 static void recent_push(struct state *s, struct state_pin *pin)
 {
-    struct state_pin **place = &s->recent[s->recent_at++ % STATE_AHEAD];
+    struct state_pin **place = &s->flush.recent[s->flush.recent_at++ % STATE_AHEAD];
     if (*place != NULL) {
         (*place)->pin_ahead = (uintptr_t)pin;
         (*place)->entry_ahead = (uintptr_t)pin->entry;
@@ -66,18 +66,18 @@ void state_enqueue_before(struct state *s, struct state_entry *e, struct list *p
     uint64_t dirty_stamp_ms)
 {
     if (!state_entry_dirty(e)) {
-        s->dirty_bytes += state_entry_weight(e);
+        s->flush.dirty_bytes += state_entry_weight(e);
     }
     place_set(&e->pin->queued, first_dirty, dirty_stamp_ms);
     e->maybe_changed = false;
     list_insert_before(&e->pin->queued.link, position);
-    s->queued_entries++;
+    s->flush.queued++;
     table_add_place(s, e, dirty_stamp_ms);
 }
 
 void state_enqueue(struct state *s, struct state_entry *e, uint64_t first_dirty, uint64_t dirty_stamp_ms)
 {
-    state_enqueue_before(s, e, &s->queue, first_dirty, dirty_stamp_ms);
+    state_enqueue_before(s, e, &s->flush.queue, first_dirty, dirty_stamp_ms);
     recent_push(s, e->pin);
 }
 
@@ -85,7 +85,7 @@ void state_tie(struct state *s, struct state_entry *e)
 {
     if (!e->tied) {
         e->tied = true;
-        s->tied++;
+        s->flush.tied++;
     }
 }
 
@@ -95,14 +95,14 @@ void state_unqueue(struct state *s, struct state_entry *e)
         snapshot_writer_pass(s->writer, e);
     }
     place_leave(&e->pin->queued);
-    s->queued_entries--;
-    s->table_places[state_entry_table(e)].n--;
+    s->flush.queued--;
+    s->flush.tables[state_entry_table(e)].n--;
     if (e->tied) {
         e->tied = false;
-        s->tied--;
+        s->flush.tied--;
     }
     if (!state_entry_dirty(e)) {
-        s->dirty_bytes -= state_entry_weight(e);
+        s->flush.dirty_bytes -= state_entry_weight(e);
     }
 }
 
@@ -111,9 +111,9 @@ struct state_batch *state_batch_add(struct state *s, uint64_t id)
     struct state_batch *b = xcalloc(1, sizeof *b);
     b->id = id;
     list_init(&b->places);
-    list_push_back(&s->batches, &b->link);
-    s->batch_count++;
-    s->bytes += STATE_BATCH_BYTES;
+    list_push_back(&s->flush.batches, &b->link);
+    s->flush.batch_count++;
+    s->memory.bytes += STATE_BATCH_BYTES;
     return b;
 }
 
@@ -121,7 +121,7 @@ void state_batch_push(struct state *s, struct state_batch *b, struct state_entry
     uint64_t dirty_stamp_ms)
 {
     if (!state_entry_dirty(e)) {
-        s->dirty_bytes += state_entry_weight(e);
+        s->flush.dirty_bytes += state_entry_weight(e);
     }
     if (list_empty(&b->places) || first_dirty < b->first_dirty) {
         b->first_dirty = first_dirty;
@@ -136,7 +136,7 @@ void state_batch_push(struct state *s, struct state_batch *b, struct state_entry
     e->pin->batch = b;
     b->rows++;
     b->bytes += state_entry_weight(e);
-    s->batched_entries++;
+    s->flush.batched++;
     table_add_place(s, e, dirty_stamp_ms);
 }
 
@@ -151,10 +151,10 @@ void state_batch_leave(struct state *s, struct state_entry *e)
     }
     e->pin->batch->rows--;
     e->pin->batch = NULL;
-    s->batched_entries--;
-    s->table_places[state_entry_table(e)].n--;
+    s->flush.batched--;
+    s->flush.tables[state_entry_table(e)].n--;
     if (!state_entry_dirty(e)) {
-        s->dirty_bytes -= state_entry_weight(e);
+        s->flush.dirty_bytes -= state_entry_weight(e);
     }
 }
 
@@ -162,19 +162,19 @@ static void batch_free(struct state *s, struct state_batch *b)
 {
     CHECK(list_empty(&b->places) && b->rows == 0);
     list_remove(&b->link);
-    s->batch_count--;
-    s->bytes -= STATE_BATCH_BYTES;
+    s->flush.batch_count--;
+    s->memory.bytes -= STATE_BATCH_BYTES;
     free(b);
 }
 
 static struct state_batch *first_batch(const struct state *s)
 {
-    return list_empty(&s->batches) ? NULL : list_entry(s->batches.next, struct state_batch, link);
+    return list_empty(&s->flush.batches) ? NULL : list_entry(s->flush.batches.next, struct state_batch, link);
 }
 
 static struct state_batch *last_batch(const struct state *s)
 {
-    return list_empty(&s->batches) ? NULL : list_entry(s->batches.prev, struct state_batch, link);
+    return list_empty(&s->flush.batches) ? NULL : list_entry(s->flush.batches.prev, struct state_batch, link);
 }
 
 uint64_t state_entry_reach(const struct state *s, const struct state_entry *e)
@@ -201,7 +201,7 @@ static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t by
 {
     uint32_t rows = 0, whole = 0;
     uint64_t bytes = 0, reach = 0, times = whole_limit_factor(s);
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         const struct state_entry *e = state_queue_entry(link);
         state_entry_fetch_ahead(e);
         if (e->pin->queued.first_dirty > reach) {
@@ -225,9 +225,9 @@ static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t by
 static struct state_batch *begin_batch(struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
     struct state_batch *newest = last_batch(s);
-    CHECK(s->applied_index > s->last_batch && (newest == NULL || s->applied_index > newest->id));
+    CHECK(s->applied_index > s->flush.last_batch && (newest == NULL || s->applied_index > newest->id));
     struct state_batch *b = NULL;
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
         state_entry_fetch_ahead(e);
         /* A key can be in only one batch at a time, so this batch ends here. */
@@ -253,7 +253,7 @@ static struct state_batch *begin_batch(struct state *s, uint32_t rows_max, uint6
         }
     }
     if (b != NULL) {
-        s->newest_batch = b->id;
+        s->flush.newest_batch = b->id;
     }
     state_rows_begin_flush(s, b);
     return b;
@@ -267,10 +267,10 @@ struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_m
 
 struct state_batch *state_apply_flush_begin(struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
-    if (s->tied == 0 || rows_max == 0) {
+    if (s->flush.tied == 0 || rows_max == 0) {
         return begin_batch(s, rows_max, bytes_max);
     }
-    if (!list_empty(&s->batches)) {
+    if (!list_empty(&s->flush.batches)) {
         return begin_batch(
             s, 0, 0); /* a transaction may have a key in a batch in flight: wait for that batch */
     }
@@ -285,7 +285,7 @@ bool state_flush_begin_reorders(const struct state *s, uint32_t rows_max, uint64
     if (cut) {
         return state_large_needs_order(s, rows_max);
     }
-    return s->tied > 0 && whole_rows(s, rows_max, bytes_max) == 0 &&
+    return s->flush.tied > 0 && whole_rows(s, rows_max, bytes_max) == 0 &&
            state_large_needs_order(s, whole_limit_factor(s) * STATE_WHOLE_ROWS_MAX);
 }
 
@@ -301,7 +301,7 @@ struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes 
         if (b == NULL) {
             b = state_batch_add(s, s->applied_index);
             b->retry = true;
-            s->newest_batch = b->id;
+            s->flush.newest_batch = b->id;
         }
         e->pin->quarantine->retry_now = false;
         state_batch_push(s, b, e, e->pin->quarantine->first_dirty, e->pin->quarantine->dirty_stamp_ms);
@@ -335,7 +335,7 @@ void state_batch_store(struct state *s, struct retained_batch *f, struct state_e
 bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact)
 {
     struct state_batch *b = first_batch(s);
-    if (b == NULL || b->id != batch || predecessor != s->last_batch) {
+    if (b == NULL || b->id != batch || predecessor != s->flush.last_batch) {
         return false;
     }
     struct retained_batch *f = state_flushed_add(s, b->id, b->first_dirty, b->dirty_stamp_ms, s->stamp_ms);
@@ -347,7 +347,7 @@ bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor, 
         state_entry_fetch_ahead(e);
         state_batch_store(s, f, e, state_row_is_exact(exact, place++));
     }
-    s->last_batch = batch;
+    s->flush.last_batch = batch;
     batch_free(s, b);
     state_trim(s);
     return true;
@@ -357,7 +357,7 @@ bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor, 
  * just leave the batch. */
 static void abort_batch(struct state *s, struct state_batch *b)
 {
-    s->steady_from = s->applied_index;
+    s->flush.steady_from = s->applied_index;
     while (!list_empty(&b->places)) {
         struct state_entry *e = state_batch_entry(b->places.prev);
         struct dirty_place place = e->pin->batched;
@@ -368,7 +368,7 @@ static void abort_batch(struct state *s, struct state_batch *b)
         state_batch_leave(s, e);
         state_large_undo(s, e);
         if (e->pin->quarantine == NULL) {
-            state_enqueue_before(s, e, s->queue.next, place.first_dirty, place.dirty_stamp_ms);
+            state_enqueue_before(s, e, s->flush.queue.next, place.first_dirty, place.dirty_stamp_ms);
             if (tied) {
                 state_tie(s, e);
             }
@@ -391,13 +391,13 @@ bool state_apply_flush_abort(struct state *s, uint64_t from_batch)
 
 static const struct dirty_place *oldest_queued(const struct state *s)
 {
-    return list_empty(&s->queue) ? NULL : &state_queue_entry(s->queue.next)->pin->queued;
+    return list_empty(&s->flush.queue) ? NULL : &state_queue_entry(s->flush.queue.next)->pin->queued;
 }
 
 /* The oldest unflushed write in the batches and the queue, or NULL. Batches of retries do not count. */
 static const struct dirty_place *oldest_place(const struct state *s)
 {
-    list_for_each (link, tmp, &s->batches) {
+    list_for_each (link, tmp, &s->flush.batches) {
         const struct state_batch *b = list_entry(link, struct state_batch, link);
         if (!b->retry && !list_empty(&b->places)) {
             return &state_batch_entry(b->places.next)->pin->batched;
@@ -408,7 +408,7 @@ static const struct dirty_place *oldest_place(const struct state *s)
 
 static const struct state_aside *oldest_aside(const struct state *s)
 {
-    return list_empty(&s->aside) ? NULL : list_entry(s->aside.next, struct state_aside, link);
+    return list_empty(&s->aside.all) ? NULL : list_entry(s->aside.all.next, struct state_aside, link);
 }
 
 /* Lower @index to just before the oldest unflushed write of @aside (may be NULL). */
@@ -432,7 +432,7 @@ uint64_t state_flushed_index_after_batches(const struct state *s)
 {
     const struct dirty_place *oldest = oldest_queued(s);
     uint64_t index = oldest != NULL ? oldest->first_dirty - 1 : s->applied_index;
-    list_for_each (link, tmp, &s->aside) {
+    list_for_each (link, tmp, &s->aside.all) {
         const struct state_aside *aside = list_entry(link, struct state_aside, link);
         if (aside->pin->batch == NULL) {
             return index_below(index, aside);
@@ -444,7 +444,7 @@ uint64_t state_flushed_index_after_batches(const struct state *s)
 uint64_t state_retried(const struct state *s)
 {
     uint64_t n = 0;
-    list_for_each (link, tmp, &s->batches) {
+    list_for_each (link, tmp, &s->flush.batches) {
         const struct state_batch *b = list_entry(link, struct state_batch, link);
         if (b->retry) {
             n += b->rows;
@@ -471,7 +471,7 @@ uint64_t state_oldest_dirty_stamp_ms(const struct state *s)
 
 struct state_batch *state_batch_find(const struct state *s, uint64_t id)
 {
-    list_for_each (link, tmp, &s->batches) {
+    list_for_each (link, tmp, &s->flush.batches) {
         struct state_batch *b = list_entry(link, struct state_batch, link);
         if (b->id == id) {
             return b;
@@ -482,5 +482,5 @@ struct state_batch *state_batch_find(const struct state *s, uint64_t id)
 
 bool state_is_flushed(const struct state *s)
 {
-    return s->queued_entries == 0 && s->batch_count == 0 && s->aside_entries == 0;
+    return s->flush.queued == 0 && s->flush.batch_count == 0 && s->aside.n == 0;
 }

@@ -23,10 +23,10 @@ static void init_without_keys(struct state *empty, const struct state *s)
     empty->level_held = s->level_held;
     empty->control = s->control;
     empty->servers = s->servers;
-    empty->lost = s->lost;
-    empty->lost_stamp_ms = s->lost_stamp_ms;
-    empty->lost_causes = s->lost_causes;
-    empty->incomplete = s->incomplete;
+    empty->lost.rows = s->lost.rows;
+    empty->lost.stamp_ms = s->lost.stamp_ms;
+    empty->lost.causes = s->lost.causes;
+    empty->lost.incomplete = s->lost.incomplete;
 }
 
 static void put_with_members(
@@ -64,14 +64,14 @@ void state_snapshot_recovered(
 
 bool state_is_outrun(const struct state *s, uint64_t last_batch)
 {
-    return s->unproven && last_batch > s->newest_batch && last_batch < s->applied_index;
+    return s->unproven && last_batch > s->flush.newest_batch && last_batch < s->applied_index;
 }
 
 void state_snapshot_outrun(const struct state *s, uint64_t last_batch, struct buf *out)
 {
     struct state empty;
     init_without_keys(&empty, s);
-    empty.last_batch = empty.newest_batch = last_batch;
+    empty.flush.last_batch = empty.flush.newest_batch = last_batch;
     /* One record stands for all earlier batches. If the database goes back to before it, a loss is reported,
      * although its size is not known. */
     if (last_batch > 1) {
@@ -97,7 +97,8 @@ bool state_may_have_lost(const struct state *s, uint64_t index)
         return true;
     }
     /* A rewind loses only writes that were in a batch by then. Other losses have no known place. */
-    return s->lost > 0 && (t->n == 0 || (s->lost_causes & LOSS_MAPPING) != 0 || index <= t->newest[t->n - 1]);
+    return s->lost.rows > 0 &&
+           (t->n == 0 || (s->lost.causes & LOSS_MAPPING) != 0 || index <= t->newest[t->n - 1]);
 }
 
 /* A recovered group may not know the rows of earlier batches. And a batch that is undone for the second time
@@ -112,10 +113,11 @@ static bool rewinds_may_have_missed_rows(const struct state *s)
         }
     }
     /* Without a recorded rewind, the loss may be one that a recovery has carried over. */
-    return (s->rewinds > 1 && s->rewinds > t->n) || (t->n == 0 && may_span_recovery(0, s->applied_index));
+    return (s->rewinds.n > 1 && s->rewinds.n > t->n) || (t->n == 0 && may_span_recovery(0, s->applied_index));
 }
 
 uint32_t state_loss_causes(const struct state *s)
 {
-    return s->lost > 0 && rewinds_may_have_missed_rows(s) ? s->lost_causes | LOSS_UNCOUNTED : s->lost_causes;
+    return s->lost.rows > 0 && rewinds_may_have_missed_rows(s) ? s->lost.causes | LOSS_UNCOUNTED
+                                                               : s->lost.causes;
 }

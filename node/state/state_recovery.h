@@ -27,7 +27,7 @@ void state_snapshot_outrun(const struct state *s, uint64_t last_batch, struct bu
 /* May the write at @index be lost, although the flush has passed it? A loss of rows counts until an operator
  * acknowledges it; a recovery counts for ever. */
 bool state_may_have_lost(const struct state *s, uint64_t index);
-/* state.lost_causes, with LOSS_UNCOUNTED if state.lost is no upper bound. */
+/* state.lost.causes, with LOSS_UNCOUNTED if state.lost.rows is no upper bound. */
 uint32_t state_loss_causes(const struct state *s);
 
 #endif

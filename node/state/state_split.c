@@ -37,7 +37,7 @@ bool state_may_split(const struct state *s, uint32_t group, uint32_t child)
 /* What both sides of a split rest on. A batch in flight would be answered to the parent alone. */
 static void assert_splittable(const struct state *s, uint32_t group, uint32_t child)
 {
-    CHECK(s->claimed && s->batch_count == 0);
+    CHECK(s->claimed && s->flush.batch_count == 0);
     CHECK(child < LIMIT_GROUPS && child == state_next_child(s, group));
 }
 
@@ -48,8 +48,8 @@ void state_snapshot_child(const struct state *s, uint32_t child, struct buf *out
     scalars.slots = state_slots_of(s, child, child + 1, s->applied_index);
     scalars.members = NULL;
     scalars.level_held = false;
-    scalars.lost = scalars.lost_stamp_ms = 0;
-    scalars.lost_causes = 0;
+    scalars.lost.rows = scalars.lost.stamp_ms = 0;
+    scalars.lost.causes = 0;
     scalars.discarded.orphans = scalars.discarded.duplicates = 0;
     /* The id of an event is its timestamp and the leader's term. The child's terms begin again, so its
      * timestamps must be later than all of the parent. */
@@ -82,13 +82,13 @@ void state_apply_split(struct state *s, uint32_t group, uint32_t child)
     CHECK(s->slots.range.first == whole.first && s->slots.range.end == given.first &&
           given.end == whole.end && "each slot stays with exactly one side");
     s->has_foreign = true;
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         struct state_entry *e = list_entry(link, struct state_quarantine, link)->entry;
         if (!state_slots_have(&s->slots, state_entry_key(e))) {
             hand_over_entry(s, e);
         }
     }
-    list_for_each (record, next_record, &s->flushed) {
+    list_for_each (record, next_record, &s->retained.batches) {
         list_for_each (link, tmp, &list_entry(record, struct retained_batch, link)->places) {
             struct state_entry *e = state_retained_entry(link);
             state_entry_fetch_ahead(e);

@@ -167,7 +167,7 @@ void sim_collections_applied(const struct sim_replica *s, const Wblog__Entry *en
         c->sim->result->members_dropped++;
         sim_trace(c->sim, "%s: dropped from the quarantine", c->row_keys[row].chars);
     }
-    for (unsigned id = 0; id < COLLECTIONS && group_state(s->group)->lost > 0; id++) {
+    for (unsigned id = 0; id < COLLECTIONS && group_state(s->group)->lost.rows > 0; id++) {
         if (c->facts[id].group == s->index) {
             c->facts[id].predictable = 0;
         }

@@ -308,7 +308,7 @@ void sim_counters_check_commit(struct sim *sim, const struct fake_commit *commit
 static const char *find_unsettled_key(struct sim_counters *c, unsigned id)
 {
     const struct sim_replica *leader = sim_ready_leader(c->sim, c->logs[id].group);
-    if (leader == NULL || group_state(leader->group)->quarantined > 0) {
+    if (leader == NULL || group_state(leader->group)->quarantine.n > 0) {
         return "is in a group without a leader, or with rows in quarantine";
     }
     if (counter_is_stream(id)) {

@@ -360,7 +360,7 @@ static void note_flushed_batch(
     struct sim_history *h, uint32_t group, const Wblog__Entry *entry, const struct state *state)
 {
     struct sim_group_history *g = &h->groups[group];
-    if (state->last_batch == g->last_batch) {
+    if (state->flush.last_batch == g->last_batch) {
         return; /* the entry was ignored */
     }
     g->batch_stamp_ms = state->stamp_ms;
@@ -387,12 +387,12 @@ static bool each_was_written_once(const struct sim_history *h, uint32_t group)
 static void check_forgotten(struct sim_history *h, const struct sim_key *key, const struct state *state)
 {
     const struct sim_group_history *g = &h->groups[key->group];
-    if (h->retention_is_by_time && state->retention_set && key->batch_stamp_ms != 0 &&
-        key->batch_stamp_ms + state->retention_ms >= g->batch_stamp_ms) {
+    if (h->retention_is_by_time && state->retained.has_limits && key->batch_stamp_ms != 0 &&
+        key->batch_stamp_ms + state->retained.max_ms >= g->batch_stamp_ms) {
         sim_history_fail(h,
             "%s: the database went back, and it is not written again, though it was flushed at %" PRIu64
             ", the last batch at %" PRIu64 ", and %" PRIu64 " ms are remembered",
-            key->name, key->batch_stamp_ms, g->batch_stamp_ms, state->retention_ms);
+            key->name, key->batch_stamp_ms, g->batch_stamp_ms, state->retained.max_ms);
     }
 }
 
@@ -401,7 +401,7 @@ static const struct sim_record *find_forgotten(const struct sim_key *key, const 
 {
     const struct state_entry *e = state_find(state, bytes_from_text(key->name));
     const struct sim_record *r = sim_history_newest_before(key, UINT64_MAX);
-    bool forgotten = key->batch > state->last_batch && (e == NULL || !state_entry_dirty(e));
+    bool forgotten = key->batch > state->flush.last_batch && (e == NULL || !state_entry_dirty(e));
     return forgotten && r != NULL && r->version > key->counted && r->version > key->excused ? r : NULL;
 }
 
@@ -442,7 +442,7 @@ static void check_losses(struct sim_history *h, uint32_t group, const struct sta
         sim_history_fail(h,
             "group %" PRIu32 ": the database went back to batch %" PRIu64 "; %" PRIu64
             " rows are counted as lost, but %" PRIu64 " are",
-            group, state->last_batch, counted, gone);
+            group, state->flush.last_batch, counted, gone);
     }
     g->lost_unchecked = counted > gone ? counted - gone : 0;
     note_counted(h, group, state);
@@ -461,15 +461,16 @@ static void handle_rewind(struct sim_history *h, uint32_t group, const struct st
         sim_history_fail(h,
             "group %" PRIu32 ": the log says that the database is at batch %" PRIu64
             " after all, but it never went back",
-            group, state->last_batch);
+            group, state->flush.last_batch);
     }
-    g->lost_unchecked += state->lost - g->lost;
-    g->check_losses_later = fence == NULL || !fake_fence_has(fence, state->last_batch);
+    g->lost_unchecked += state->lost.rows - g->lost;
+    g->check_losses_later = fence == NULL || !fake_fence_has(fence, state->flush.last_batch);
     if (g->check_losses_later) {
         note_counted(h, group, state);
     } else {
         /* After the first rewind some rows were written twice. */
-        check_losses(h, group, state, !g->rewound && !h->has_table && fence->last_batch == state->last_batch);
+        check_losses(
+            h, group, state, !g->rewound && !h->has_table && fence->last_batch == state->flush.last_batch);
     }
     g->rewound = true;
 }
@@ -481,7 +482,7 @@ void sim_history_check_late_losses(struct sim_history *h, uint32_t group, const 
         return;
     }
     const struct fake_fence *fence = group_fence(h, group);
-    if (fence != NULL && fake_fence_has(fence, state->last_batch)) {
+    if (fence != NULL && fake_fence_has(fence, state->flush.last_batch)) {
         check_losses(h, group, state, false);
     }
 }
@@ -492,7 +493,7 @@ static void check_flushed_index(
 {
     struct sim_group_history *g = &h->groups[group];
     uint64_t flushed_index = state_flushed_index(state);
-    if (flushed_index < g->flushed_index && state->rewinds == g->rewinds) {
+    if (flushed_index < g->flushed_index && state->rewinds.n == g->rewinds) {
         sim_history_fail(h,
             "group %" PRIu32 ": the flushed index went back from %" PRIu64 " to %" PRIu64 " at %" PRIu64,
             group, g->flushed_index, flushed_index, index);
@@ -527,15 +528,16 @@ void sim_history_check_database(struct sim_history *h, uint32_t group, uint64_t 
         if (entry->flush_begin->cut) {
             note_cut_batch(h, group, index, state);
         }
-    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND && state->last_batch != g->last_batch) {
+    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND &&
+               state->flush.last_batch != g->last_batch) {
         handle_rewind(h, group, state);
     }
     check_flushed_index(h, group, index, state);
-    g->last_batch = state->last_batch;
-    g->rewinds = state->rewinds;
-    g->lost = state->lost;
+    g->last_batch = state->flush.last_batch;
+    g->rewinds = state->rewinds.n;
+    g->lost = state->lost.rows;
     sim_history_check_late_losses(h, group, state);
-    if (fence == NULL || fake_fence_has(fence, state->last_batch)) {
+    if (fence == NULL || fake_fence_has(fence, state->flush.last_batch)) {
         check_keys(h, group, state);
     }
 }

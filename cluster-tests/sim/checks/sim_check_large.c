@@ -276,10 +276,10 @@ static void note_flush_command(struct sim_large *l, const struct sim_replica *s,
         sim_whole_note_batch(l, s->index, state);
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_SET_ASIDE) {
         for (struct whole_batch *b = l->whole.batches; b < l->whole.batches + WHOLE_BATCHES; b++) {
-            b->has_refusals = b->has_refusals || (b->group == s->index && b->id > state->last_batch);
+            b->has_refusals = b->has_refusals || (b->group == s->index && b->id > state->flush.last_batch);
         }
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND) {
-        l->sim->result->values_withheld += state->withheld > 0;
+        l->sim->result->values_withheld += state->quarantine.withheld > 0;
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_INCOMPLETE) {
         l->sim->result->values_given_up += entry->incomplete->version != 0;
         if (l->lost == 0 || (entry->incomplete->version == 0 && !l->whole.was_torn)) {
@@ -299,7 +299,7 @@ void sim_large_applied(const struct sim_replica *s, const Wblog__Entry *entry)
         note_flush_command(l, s, entry);
     }
     for (unsigned key = 0; l != NULL && key < LARGE_KEYS; key++) {
-        if (state->lost > 0 && sim_group_of(l->sim, large_key(key)) == s->index) {
+        if (state->lost.rows > 0 && sim_group_of(l->sim, large_key(key)) == s->index) {
             l->lost |= 1U << key;
         }
         for (size_t i = 0; i < n && (written >> key & 1) == 0; i++) {

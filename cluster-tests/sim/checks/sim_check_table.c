@@ -288,8 +288,8 @@ void sim_table_check_state(
     uint64_t index = state->applied_index;
     if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND) {
         t->rewound[group] = index;
-        t->lossy[group] = t->lossy[group] || state->lost > 0;
-        t->doubtful[group] = t->doubtful[group] || (state->lost_causes & LOSS_RETURNED) != 0;
+        t->lossy[group] = t->lossy[group] || state->lost.rows > 0;
+        t->doubtful[group] = t->doubtful[group] || (state->lost.causes & LOSS_RETURNED) != 0;
         sim_table_excuse_losses(t, group);
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_MAPS) {
         sim_trace(
@@ -322,7 +322,8 @@ void sim_table_check_state(
             sim_trace(t->sim, "user:%u: at %" PRIu64 " dropped", id, index);
             row->excused = index;
         }
-        if (!row->in_quarantine && fake_fence_has(&t->sim->db.content.fences[group], state->last_batch)) {
+        if (!row->in_quarantine &&
+            fake_fence_has(&t->sim->db.content.fences[group], state->flush.last_batch)) {
             check_flushed(t, id, state_flushed_index(state));
         }
     }

@@ -49,10 +49,10 @@ void sim_whole_note_batch(struct sim_large *l, uint32_t group, const struct stat
     *b = (struct whole_batch){.group = group,
         .id = s->applied_index,
         .flushed_index = state_flushed_index(s),
-        .has_refusals = s->quarantined > s->withheld || s->aside_entries > 0,
+        .has_refusals = s->quarantine.n > s->quarantine.withheld || s->aside.n > 0,
         .is_old = s->level < LEVEL_WHOLE_VALUES,
         .recovers = state_recovering(s)};
-    list_for_each (it, next, &s->queue) {
+    list_for_each (it, next, &s->flush.queue) {
         for (unsigned key = 0; key < LARGE_KEYS; key++) {
             b->unflushed |=
                 (unsigned)(slot_of(state_entry_key(state_queue_entry(it))) == slot_of(large_key(key))) << key;

@@ -499,12 +499,12 @@ static uint64_t mix_retained_batch(uint64_t hash, const struct retained_batch *b
  * whole run, and so does a difference in one: it is enough to hash them now and then. */
 static uint64_t hash_replica_state(const struct sim_history *h, const struct state *state)
 {
-    if (state->flushed_count < RETAINED_FEW || state->applied_index % WHOLE_HASH_EVERY == 0) {
+    if (state->retained.n_batches < RETAINED_FEW || state->applied_index % WHOLE_HASH_EVERY == 0) {
         return state_hash(state);
     }
-    struct list *flushed = (struct list *)(uintptr_t)&state->flushed, saved = *flushed;
+    struct list *flushed = (struct list *)(uintptr_t)&state->retained.batches, saved = *flushed;
     list_init(flushed); /* hidden from state_hash */
-    uint64_t hash = mix(state_hash(state), state->flushed_count);
+    uint64_t hash = mix(state_hash(state), state->retained.n_batches);
     *flushed = saved;
     for (unsigned k = 0; k < h->n_keys; k++) {
         const struct state_entry *e = state_find(state, bytes_from_text(h->keys[k].name));

@@ -283,7 +283,7 @@ static const char *find_unsettled_in_group(struct sim *sim, uint32_t group)
         return "a group has no leader";
     }
     const struct state *state = group_state(leader->group);
-    if (state->unproven || state_unflushed_entries(state) != 0 || state->batch_count != 0) {
+    if (state->unproven || state_unflushed_entries(state) != 0 || state->flush.batch_count != 0) {
         return "a group does not serve or flush";
     }
     if (group_groups_known(leader->group) > count_groups(sim)) {

@@ -129,7 +129,7 @@ static void flushed(struct story *s, uint64_t batch)
     next_entry(s);
     Wblog__Flushed what = WBLOG__FLUSHED__INIT;
     what.batch = batch;
-    what.predecessor = s->state.last_batch;
+    what.predecessor = s->state.flush.last_batch;
     assert_true(state_apply_flushed(&s->state, batch, what.predecessor, bytes_of(NULL, 0)));
     Wblog__Entry entry = WBLOG__ENTRY__INIT;
     entry.command_case = WBLOG__ENTRY__COMMAND_FLUSHED;
@@ -293,7 +293,7 @@ static void rewind_forgetfully(struct story *s, uint64_t lost)
     struct state_entry *e = state_find(&s->state, bytes_from_text("key0"));
     assert_true(state_apply_forget(&s->state, bytes_from_text("key0"), e->version));
     assert_true(state_apply_rewind(&s->state, 0));
-    s->state.lost = lost;
+    s->state.lost.rows = lost;
     see_rewind(s, 0);
 }
 
@@ -357,7 +357,7 @@ TEST(a_row_of_two_batches_may_be_counted_although_it_is_there)
     fake_fence_advance(fence(&s), first);
     sim_history_database_replaced(&s.history, versions);
     rewind_to(&s, first);
-    assert_int_equal(s.state.lost, 1);
+    assert_int_equal(s.state.lost.rows, 1);
     assert_passes(&s);
 }
 
@@ -382,8 +382,8 @@ TEST(a_row_that_was_counted_before_it_was_lost_is_not_counted_again)
         sim_history_database_replaced(&s.history, versions);
         next_entry(&s);
         assert_true(state_apply_rewind(&s.state, first));
-        assert_int_equal(s.state.lost, 1);
-        s.state.lost = counted;
+        assert_int_equal(s.state.lost.rows, 1);
+        s.state.lost.rows = counted;
         see_rewind(&s, first);
 
         travel(&s, 0);
@@ -451,7 +451,7 @@ TEST(a_write_skipped_by_a_rewind_is_caught)
     flush_one(&s);
     travel(&s, 0);
     next_entry(&s);
-    s.state.last_batch = 0; /* without making anything dirty */
+    s.state.flush.last_batch = 0; /* without making anything dirty */
     see_rewind(&s, 0);
     assert_true(s.history.failed);
     end(&s);

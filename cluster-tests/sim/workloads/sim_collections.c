@@ -194,7 +194,7 @@ static void drop_refused_member(struct sim_collections *c)
     if (s == NULL || !sim_node_runs(s->node) || s->node->process.paused) {
         return;
     }
-    const struct list *quarantine = &group_state(s->group)->quarantine;
+    const struct list *quarantine = &group_state(s->group)->quarantine.rows;
     if (!list_empty(quarantine)) {
         int row = member_row_id(
             state_entry_key(list_entry(quarantine->next, struct state_quarantine, link)->entry));
@@ -366,7 +366,7 @@ const char *sim_collections_find_unsettled(struct sim *sim)
     }
     for (unsigned id = 0; id < COLLECTIONS; id++) {
         const struct sim_replica *leader = sim_ready_leader(sim, c->facts[id].group);
-        if (leader == NULL || group_state(leader->group)->quarantined > 0) {
+        if (leader == NULL || group_state(leader->group)->quarantine.n > 0) {
             return "a group has no leader, or members in quarantine,";
         }
         if (maps_generation(group_state(leader->group)->maps) != c->generation) {

@@ -139,13 +139,13 @@ static struct counter_command *command_of_event(struct sim_counters *c, const st
 
 static void note_delayed_rows(struct sim_counters *c, const struct state *state)
 {
-    list_for_each (it, next, &state->aside) {
+    list_for_each (it, next, &state->aside.all) {
         const struct state_entry *e = list_entry(it, struct state_aside, link)->pin->entry;
         if (state_entry_is_event(e)) {
             command_of_event(c, e)->was_aside = true;
         }
     }
-    list_for_each (it, next, &state->quarantine) {
+    list_for_each (it, next, &state->quarantine.rows) {
         const struct state_entry *e = list_entry(it, struct state_quarantine, link)->entry;
         c->logs[counter_id(state_entry_key(e))].was_quarantined = true;
         if (state_entry_is_event(e)) {
@@ -221,7 +221,7 @@ void sim_counters_split(const struct sim_replica *parent, uint32_t child)
         c->clients[i].sessions[child] = c->clients[i].sessions[parent->index]; /* a retry keeps its session */
     }
     c->doubted[child] = c->doubted[parent->index];
-    c->lost_before[child] = c->lost_before[parent->index] + group_state(parent->group)->lost;
+    c->lost_before[child] = c->lost_before[parent->index] + group_state(parent->group)->lost.rows;
 }
 
 /* ---- The run ---- */

@@ -22,7 +22,7 @@ void sim_filter_start(struct sim *sim)
 static bool database_fits_state(const struct sim *sim, uint32_t group, const struct state *state)
 {
     uint64_t batch = sim->db.content.fences[group].last_batch;
-    return batch == state->last_batch || state_batch_find(state, batch) != NULL;
+    return batch == state->flush.last_batch || state_batch_find(state, batch) != NULL;
 }
 
 void sim_filter_check(struct sim_node *n)

@@ -203,7 +203,7 @@ const char *sim_large_find_unsettled(struct sim *sim)
         const uint32_t group = sim_group_of(sim, large_key(i));
         const struct sim_replica *leader = sim_ready_leader(sim, group);
         const struct fake_row *row = fake_db_find(&sim->db, large_key(i));
-        if (leader == NULL || group_state(leader->group)->quarantined > 0) {
+        if (leader == NULL || group_state(leader->group)->quarantine.n > 0) {
             return "a group has no leader, or rows in quarantine,";
         }
         /* After a loss the leader may have a newer copy than the row, and that copy decides. */

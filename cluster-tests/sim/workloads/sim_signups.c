@@ -212,7 +212,7 @@ bool sim_signups_are_settled(struct sim *sim)
     }
     for (uint32_t g = 0; sim->signups != NULL && g < sim->n_groups; g++) {
         const struct sim_replica *leader = sim_ready_leader(sim, g);
-        if (leader == NULL || group_state(leader->group)->quarantined > 0) {
+        if (leader == NULL || group_state(leader->group)->quarantine.n > 0) {
             return false;
         }
     }

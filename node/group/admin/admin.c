@@ -235,7 +235,7 @@ static void eval_quarantine_list(struct admin *ad, struct group_request *r)
     if (l.count > ADMIN_LIST_COUNT_MAX) {
         l.count = ADMIN_LIST_COUNT_MAX;
     }
-    a->total = g->state.quarantined;
+    a->total = g->state.quarantine.n;
     a->results = xcalloc((size_t)l.count + 1, sizeof *a->results);
     for (uint32_t i = 0; i < a->n; i++) {
         const struct state_quarantine *q = state_next_refusal(&g->state, a->keys[i], NULL);
@@ -244,7 +244,7 @@ static void eval_quarantine_list(struct admin *ad, struct group_request *r)
         }
     }
     if (a->n == 0) {
-        list_for_each (it, next, &g->state.quarantine) {
+        list_for_each (it, next, &g->state.quarantine.rows) {
             if (!listing_add(ad, &l, list_entry(it, struct state_quarantine, link))) {
                 break;
             }
@@ -269,7 +269,7 @@ static void eval_quarantine_retry(struct admin *ad, struct group_request *r)
     quarantine_retries_review(ad->retries);
     if (a->n == 0) {
         quarantine_retries_force(ad->retries);
-        a->total += g->state.quarantined;
+        a->total += g->state.quarantine.n;
     }
     request_finish(r, STATUS_OK, NULL);
 }
@@ -544,8 +544,8 @@ static bool propose_control(struct admin *ad, struct group_request *r)
 static bool propose_acknowledge(struct group_context *g, struct group_request *r)
 {
     Wblog__LossAcknowledged acknowledged = WBLOG__LOSS_ACKNOWLEDGED__INIT;
-    acknowledged.rows = g->state.lost;
-    r->admin->acknowledged = g->state.lost;
+    acknowledged.rows = g->state.lost.rows;
+    r->admin->acknowledged = g->state.lost.rows;
     Wblog__Entry *entry = LOG_COMMAND(LOSS_ACKNOWLEDGED, loss_acknowledged, &acknowledged);
     return admin_propose(g, r, entry, LOG_ESSENTIAL);
 }
@@ -574,7 +574,7 @@ static void eval_control(struct admin *ad, struct group_request *r)
         return;
     }
     if ((change && !propose_control(ad, r)) ||
-        (a->acknowledge_loss && g->state.lost != 0 && !propose_acknowledge(g, r))) {
+        (a->acknowledge_loss && g->state.lost.rows != 0 && !propose_acknowledge(g, r))) {
         return;
     }
     report_control(g, a);

@@ -37,7 +37,7 @@ static enum split_obstacle find_obstacle(const struct group_context *g)
     if (state_recovering(&g->state)) {
         return SPLIT_RECOVERING;
     }
-    return g->state.aside_entries > 0 ? SPLIT_ROWS_LOCKED : SPLIT_POSSIBLE;
+    return g->state.aside.n > 0 ? SPLIT_ROWS_LOCKED : SPLIT_POSSIBLE;
 }
 
 enum split_obstacle splitter_obstacle(const struct splitter *s)

@@ -123,7 +123,7 @@ static void check_large_value(struct collector *c, const struct state_entry *e)
     struct collections *collections = &c->g->collections;
     struct large_head head;
     if (state_entry_is_head(e) && large_head_decode(e->type, state_entry_value(e), &head) &&
-        c->g->state.withheld == 0 && head.flat_bytes <= collections_tree_bytes_max(collections) &&
+        c->g->state.quarantine.withheld == 0 && head.flat_bytes <= collections_tree_bytes_max(collections) &&
         collections_find_large(collections, head.id) == NULL) {
         collections_add_large(collections, &head, state_entry_key(e), NULL);
         c->a->verify->assembles = true;
@@ -223,9 +223,9 @@ static void load_next_keys(struct verifier *vf, struct group_request *r)
         return;
     }
     v->maps_changes = g->maps_changes;
-    v->last_batch = g->state.last_batch;
+    v->last_batch = g->state.flush.last_batch;
     v->applied_index = g->state.applied_index;
-    v->rewinds = g->state.rewinds;
+    v->rewinds = g->state.rewinds.n;
     a->token = VERIFY_TOKEN | ++vf->last_token;
     request_move(r, REQUEST_WAIT_ADMIN, &vf->queue->admin);
     database_load_keys(g, a->token, v->map, keys, n);
@@ -413,7 +413,7 @@ static void compare_loaded_keys(
 {
     struct verify *v = a->verify;
     uint64_t stamp_ms = group_stamp(g);
-    bool rewound = g->state.rewinds != v->rewinds;
+    bool rewound = g->state.rewinds.n != v->rewinds;
     size_t n;
     struct row_reply *row_reply = sort_answer(result, &n);
     uint32_t end = v->finished + v->loading;

@@ -192,7 +192,7 @@ static void send_page_query(struct collection_loads *l, struct page_queue *queue
     struct page_query *q = xmalloc(sizeof *q);
     *q = (struct page_query){.queue = queue,
         .token = COLLECTION_TOKEN | ++l->last_token,
-        .last_batch = g->state.last_batch,
+        .last_batch = g->state.flush.last_batch,
         .maps_changes = g->maps_changes,
         .rows_max = first->load->rows_max != 0 ? first->load->rows_max
                                                : rows_of_page(g, first->map, first->load->pages)};

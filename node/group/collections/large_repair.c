@@ -54,7 +54,7 @@ void large_repair_deinit(struct large_repair *p)
 /* Was the last request submitted for the withheld @head, as it and the database are now? */
 static bool repair_is_for(const struct large_repair *p, const struct state_entry *head)
 {
-    return head->version == p->version && p->rewinds == p->queue->context->state.rewinds &&
+    return head->version == p->version && p->rewinds == p->queue->context->state.rewinds.n &&
            (p->salvage != NULL) == state_large_parts_given_up(head);
 }
 
@@ -92,7 +92,7 @@ static void submit_repair(struct large_repair *p, const struct state_entry *head
         p->salvage = state_large_parts_given_up(head) ? large_salvage_create(p->key, head) : NULL;
     }
     p->version = head->version;
-    p->rewinds = p->queue->context->state.rewinds;
+    p->rewinds = p->queue->context->state.rewinds.n;
     p->r = (struct group_request){.op = GROUP_TRANSACTION,
         .own = true,
         .conn_id = GROUP_OWN_CONN_ID - 1,
@@ -129,7 +129,7 @@ void large_repair_turn(struct large_repair *p)
     if (p->state == REPAIR_WRITING) {
         return;
     }
-    if (g->state.withheld == 0 || !group_serves(g)) {
+    if (g->state.quarantine.withheld == 0 || !group_serves(g)) {
         if (p->salvage != NULL) {
             large_repair_deinit(p);
         }

@@ -21,7 +21,7 @@ struct large_repair {
     struct bytes key;              /* in `room` */
     uint64_t version;              /* of its head */
     struct large_salvage *salvage; /* for that head; may be NULL */
-    uint64_t rewinds;              /* state.rewinds when `r` was submitted */
+    uint64_t rewinds;              /* state.rewinds.n when `r` was submitted */
     uint64_t due_ms;
     uint64_t written_index; /* no head has been withheld since this index; 0: not known */
     uint8_t room[LIMIT_KEY_BYTES];

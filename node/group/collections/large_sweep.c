@@ -64,9 +64,9 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
     struct large_anchor anchor;
     s->has_more = false;
     transaction_get(t, s->key, &stored);
-    if (g->state.withheld > 0 || g->state.rewound_stamp_ms != s->rewound_stamp_ms || stored.value == NULL ||
-        !large_anchor_decode(value_bytes(stored.value), &anchor) || staged_value_is_in_use(g, id) ||
-        !head_is_gone(t, anchor.owner, id)) {
+    if (g->state.quarantine.withheld > 0 || g->state.rewinds.stamp_ms != s->rewound_stamp_ms ||
+        stored.value == NULL || !large_anchor_decode(value_bytes(stored.value), &anchor) ||
+        staged_value_is_in_use(g, id) || !head_is_gone(t, anchor.owner, id)) {
         return STATUS_OK;
     }
     struct collection *c = collections_find_large(&g->collections, id);
@@ -149,7 +149,7 @@ static void list_parts(struct large_sweep *s, const struct load_range *range)
     struct flush_identity id;
     CHECK(group_claimed_identity(g, &id));
     s->state = SWEEP_LISTING;
-    s->last_batch = g->state.last_batch;
+    s->last_batch = g->state.flush.last_batch;
     g->env.loader->list(g->env.loader_data, SWEEP_TOKEN, &id, range);
 }
 
@@ -165,14 +165,14 @@ static void list_anchors(struct large_sweep *s)
         .rows_max = SWEEP_PAGE_ANCHORS};
     if (s->state == SWEEP_RESTING) {
         /* The quarantine may hold an anchor. */
-        s->flushed_index = g->state.quarantined == 0 ? state_flushed_index(&g->state) : 0;
+        s->flushed_index = g->state.quarantine.n == 0 ? state_flushed_index(&g->state) : 0;
         s->found = 0;
     } else {
         range.first = inner_key_make(
             INNER_ANCHOR, inner_key_id(bytes_of(s->page[s->n - 1].data, INNER_KEY_BYTES)), 1, &first);
     }
     s->second_walk = false;
-    s->rewound_stamp_ms = g->state.rewound_stamp_ms;
+    s->rewound_stamp_ms = g->state.rewinds.stamp_ms;
     list_parts(s, &range);
 }
 
@@ -180,7 +180,7 @@ static void list_anchors(struct large_sweep *s)
 static bool take_refused_buckets(struct large_sweep *s, struct large_id id)
 {
     s->n_buckets = 0;
-    list_for_each (it, next, &s->context->state.quarantine) {
+    list_for_each (it, next, &s->context->state.quarantine.rows) {
         const struct state_entry *e = list_entry(it, struct state_quarantine, link)->entry;
         const struct bytes key = state_entry_key(e);
         if (e->has_value && key_is_inner_of(key, INNER_BUCKET) && large_id_equal(inner_key_id(key), id) &&
@@ -240,7 +240,7 @@ static void continue_second_walk(struct large_sweep *s)
         submit_sweep_step(s);
     } else if (s->owner_state == OWNER_KNOWN) {
         s->state = SWEEP_LISTING;
-        s->last_batch = s->context->state.last_batch;
+        s->last_batch = s->context->state.flush.last_batch;
         database_load_keys(s->context, SWEEP_TOKEN, NULL, &s->owner, 1);
     } else {
         list_buckets(s);

@@ -29,7 +29,7 @@ struct large_sweep {
     uint64_t dead;    /* a bit for each anchor of the page that the second walk has yet to visit */
     bool second_walk; /* it needs the flush to have reached awaited_index */
     uint64_t awaited_index;
-    uint64_t rewound_stamp_ms;            /* state.rewound_stamp_ms when the page was listed */
+    uint64_t rewound_stamp_ms;            /* state.rewinds.stamp_ms when the page was listed */
     uint32_t buckets[SWEEP_STEP_BUCKETS]; /* the numbers that the next step deletes */
     uint32_t n_buckets, next_bucket;
     struct group_request r;

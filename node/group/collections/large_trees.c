@@ -243,7 +243,7 @@ static enum status handle_incomplete_tree(struct group_context *g, struct tree_s
     if (step->in_memory) {
         return STATUS_DATABASE_DOWN;
     }
-    if (g->state.withheld > 0) {
+    if (g->state.quarantine.withheld > 0) {
         return STATUS_CORRUPT;
     }
     if (step->head.is_old && step->head.type != VALUE_LIST && step->last > 1) {

@@ -45,15 +45,15 @@ uint64_t aside_expected_batch(const struct state *s)
 {
     /* While a group writes rows again after a rewind, expect its batches in flight in the database, too. Such
      * a batch may have committed just before a second rewind, and would still count as flushed. */
-    bool rewrites = !list_empty(&s->rewrites) || !list_empty(&s->remakes);
-    return rewrites ? s->newest_batch : s->last_batch;
+    bool rewrites = !list_empty(&s->rewinds.rewrites) || !list_empty(&s->rewinds.remakes);
+    return rewrites ? s->flush.newest_batch : s->flush.last_batch;
 }
 
 uint64_t aside_settled_in(const struct group_context *g)
 {
     /* Without the lease, a newer leader may have flushed batches that this one does not miss. */
     bool settled = g->leader_ready && (g->flush.state == FLUSH_ACTIVE || g->flush.state == FLUSH_RESTING) &&
-                   list_empty(&g->state.rewrites) && list_empty(&g->state.remakes) &&
+                   list_empty(&g->state.rewinds.rewrites) && list_empty(&g->state.rewinds.remakes) &&
                    g->env.lease_valid(g->env.data);
     return settled ? g->flush.incarnation : 0;
 }
@@ -80,8 +80,8 @@ static struct aside_known expected_batch_of(const struct group_context *g, uint3
     if (other != NULL &&
         (other->leader_ready || other->env.keeps_up == NULL || other->env.keeps_up(other->env.data))) {
         const struct state *s = &other->state;
-        return (struct aside_known){
-            .batch = aside_expected_batch(s), .in_flight = s->batch_count > 0 ? s->newest_batch : 0};
+        return (struct aside_known){.batch = aside_expected_batch(s),
+            .in_flight = s->flush.batch_count > 0 ? s->flush.newest_batch : 0};
     }
     return (struct aside_known){.batch = last_heard_of(g, i).last_batch, .outdated = true};
 }
@@ -194,7 +194,7 @@ static void add_order_of(const struct aside *a, uint32_t i, struct state_order *
     if (!current && !has_settled(g, i)) {
         *order = (struct state_order){0};
     } else if (other != NULL) {
-        state_order_add(&other->state, !list_empty(&g->state.remakes), order);
+        state_order_add(&other->state, !list_empty(&g->state.rewinds.remakes), order);
     } else if (report != NULL) {
         order->rewrites_us =
             report->rewrites_us < order->rewrites_us ? report->rewrites_us : order->rewrites_us;
@@ -223,7 +223,7 @@ static struct state_order find_rewrite_order(const struct aside *a)
 bool aside_awaits_other(const struct aside *a, uint32_t *other)
 {
     const struct group_context *g = a->context;
-    if (!g->leader_ready || g->state.aside_entries == 0 || !state_order_matters(&g->state)) {
+    if (!g->leader_ready || g->state.aside.n == 0 || !state_order_matters(&g->state)) {
         return false;
     }
     *other = find_unaware_group(a);
@@ -278,7 +278,7 @@ static uint32_t count_due_keys(struct aside *a, uint32_t i)
 {
     struct group_context *g = a->context;
     struct aside_table *table = &a->tables[i];
-    uint32_t waiting = g->state.waiting_rows[i];
+    uint32_t waiting = g->state.aside.waiting_rows[i];
     bool progress = waiting < table->waited && !table->locked;
     table->waited = 0;
     if (waiting == 0) {
@@ -319,13 +319,13 @@ static void propose_resume(struct aside *a, struct resumed_keys *r)
 {
     struct group_context *g = a->context;
     r->resume.keys = xmalloc((r->rows + r->events) * sizeof *r->resume.keys);
-    list_for_each (it, next, &g->state.waiting) {
+    list_for_each (it, next, &g->state.aside.waiting) {
         if (r->rows == 0 || r->bytes >= RESUME_BYTES_MAX) {
             break;
         }
         take_key_if_due(r, list_entry(it, struct state_aside, waiting)->pin->entry, false);
     }
-    list_for_each (it, next, &g->state.aside) {
+    list_for_each (it, next, &g->state.aside.all) {
         const struct state_entry *e = list_entry(it, struct state_aside, link)->pin->entry;
         if (r->events == 0 || r->bytes >= RESUME_BYTES_MAX) {
             break;
@@ -348,7 +348,7 @@ void aside_turn(struct aside *a, const struct flush_view *view)
 {
     struct group_context *g = a->context;
     /* Go on for quarantined keys, too: their retries also wait for the other groups' rewrites. */
-    if (g->state.aside_entries == 0 && g->state.quarantined == 0) {
+    if (g->state.aside.n == 0 && g->state.quarantine.n == 0) {
         return;
     }
     if (state_order_matters(&g->state) && find_unaware_group(a) != NO_GROUP) {

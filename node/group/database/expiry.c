@@ -85,14 +85,14 @@ static void expire_heap_top(struct open_entry *entry, uint64_t stamp_ms)
     unsigned n = 1;
     for (unsigned examined = 0; n > 0 && examined < EXPIRE_KEYS_MAX; examined++) {
         uint32_t at = todo[--n];
-        if (state_entry_expires_at_ms(s->expiring[at]) > stamp_ms) {
+        if (state_entry_expires_at_ms(s->keys.expiring[at]) > stamp_ms) {
             continue;
         }
-        if (!expire_entry(entry, s->expiring[at], stamp_ms)) {
+        if (!expire_entry(entry, s->keys.expiring[at], stamp_ms)) {
             return;
         }
         for (uint32_t child = 2 * at + 2; child > 2 * at; child--) {
-            if (child < s->expiring_n && n < HEAP_DEPTH_MAX) {
+            if (child < s->keys.expiring_n && n < HEAP_DEPTH_MAX) {
                 todo[n++] = child;
             }
         }

@@ -240,14 +240,14 @@ static void make_flush_view(struct flush_driver *d, uint64_t awaited_index, stru
     *view = (struct flush_view){.born = s->born,
         .claimed = s->claimed,
         .unproven = s->unproven,
-        .last_batch = s->last_batch,
-        .newest_batch = s->newest_batch,
+        .last_batch = s->flush.last_batch,
+        .newest_batch = s->flush.newest_batch,
         .newest_flushed = state_newest_flushed(s),
         .maps = s->maps,
         .level = s->level,
         .applied_index = s->applied_index,
         .flushed_index = state_flushed_index(s),
-        .quarantine_changes = s->quarantine_changes,
+        .quarantine_changes = s->quarantine.changes,
         .servers = g->siblings != NULL ? &g->siblings->servers : NULL,
         .logged_servers = &s->servers,
         .id_marks = state_guards_ids(s, g->flush.maps) ? &s->id_marks : NULL,
@@ -259,7 +259,7 @@ static void make_flush_view(struct flush_driver *d, uint64_t awaited_index, stru
         view->identity.groups_known = state_groups_known(s);
         view->identity.version_base = s->version_base;
     }
-    list_for_each (it, next, &s->batches) {
+    list_for_each (it, next, &s->flush.batches) {
         if (view->n_in_flight < FLUSH_IN_FLIGHT_MAX) {
             view->in_flight[view->n_in_flight++] = list_entry(it, struct state_batch, link)->id;
         }
@@ -352,7 +352,7 @@ void flush_driver_on_flushed(struct flush_driver *d, uint32_t rows)
     }
     d->rows_flushed += rows;
     d->batches_flushed++;
-    if (d->context->state.batch_count == 0) {
+    if (d->context->state.flush.batch_count == 0) {
         sent_batch_deinit(&d->batch);
     }
 }

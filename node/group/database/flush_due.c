@@ -52,7 +52,7 @@ static bool flush_can_begin_batch(const struct group_context *g, const struct fl
     if (s->pacing.begin_pending || s->isolation.batch != 0) {
         return false; /* a batch is about to begin, or the bad rows of one are being searched */
     }
-    if (view->n_in_flight > 0 && g->state.tied > 0) {
+    if (view->n_in_flight > 0 && g->state.flush.tied > 0) {
         return false; /* the rows of a transaction wait for the earlier batches */
     }
     return view->n_in_flight < s->settings.in_flight;
@@ -75,7 +75,7 @@ static void count_queue_front(
     uint32_t table_rows = 0;
     const uint32_t usual_rows_max = table_rows_allowed(g, FLUSH_LOCKED_MS);
     uint32_t table_rows_max = usual_rows_max;
-    list_for_each (it, next, &g->state.queue) {
+    list_for_each (it, next, &g->state.flush.queue) {
         const struct state_entry *e = state_queue_entry(it);
         const struct dirty_place *place = &state_entry_pin(e)->queued;
         state_entry_fetch_ahead(e);
@@ -120,7 +120,7 @@ static void count_queue_front(
 struct flush_demand flush_due_demand(const struct group_context *g, uint64_t urgent_index)
 {
     return (struct flush_demand){.upto_index = urgent_index,
-        .dirty_bytes = g->state.dirty_bytes,
+        .dirty_bytes = g->state.flush.dirty_bytes,
         .dirty_bytes_max = g->config.dirty_bytes_max,
         .dirty_entries = state_unflushed_entries(&g->state),
         .dirty_entries_max = g->config.dirty_entries_max};
@@ -137,11 +137,11 @@ void flush_due_count(struct flush_due *d, uint64_t urgent_index, struct flush_vi
         return;
     }
     d->counted_ms = g->now_ms;
-    if (g->state.quarantined > 0 && quarantine_retries_due(d->retries)) {
+    if (g->state.quarantine.n > 0 && quarantine_retries_due(d->retries)) {
         view->retries_due = 1;
     }
     uint32_t rows_max = g->flush.settings.batch_rows;
-    if (!list_empty(&g->state.queue)) {
+    if (!list_empty(&g->state.flush.queue)) {
         rows_max = rows_within_rate(d, rows_max);
     }
     if (rows_max == 0) {

@@ -20,9 +20,9 @@ struct flush_heartbeat heartbeat_make(struct group_context *g)
     uint64_t flushed_index = state_flushed_index_after_batches(s);
     return (struct flush_heartbeat){
         .fresh_as_of_us = flush_session_fresh(&g->flush, flushed_index),
-        .quarantined = s->quarantined - state_retried(s),
-        .lost = s->lost,
-        .recovering = flushed_index < s->recover_index || s->withheld > 0,
+        .quarantined = s->quarantine.n - state_retried(s),
+        .lost = s->lost.rows,
+        .recovering = flushed_index < s->rewinds.recover_index || s->quarantine.withheld > 0,
     };
 }
 
@@ -61,12 +61,12 @@ static void copy_additions(const struct state_entry *e, struct flush_quarantined
 static struct flush_quarantine copy_quarantine(struct group_context *g, struct arena *arena)
 {
     const struct state *s = &g->state;
-    uint64_t room = s->quarantined < FLUSH_QUARANTINE_ROWS_MAX ? s->quarantined : FLUSH_QUARANTINE_ROWS_MAX;
+    uint64_t room = s->quarantine.n < FLUSH_QUARANTINE_ROWS_MAX ? s->quarantine.n : FLUSH_QUARANTINE_ROWS_MAX;
     struct flush_quarantined *rows = arena_alloc(arena, (room + 1) * sizeof *rows);
     uint32_t n = 0;
     struct write_set named;
     write_set_init(&named, g->config.hash_seed);
-    list_for_each (it, next, &s->quarantine) {
+    list_for_each (it, next, &s->quarantine.rows) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
         const struct state_entry *e = q->entry;
         if (n == room) {
@@ -113,7 +113,7 @@ static struct flush_shared *collect_resting_groups(struct group_context *g)
         }
         group_wake(other);
         if (flush_session_join(&other->flush, &g->flush, heartbeat_make(other),
-                other->state.quarantine_changes, &shared->rows[shared->n])) {
+                other->state.quarantine.changes, &shared->rows[shared->n])) {
             shared->n++;
         }
     }
@@ -126,7 +126,7 @@ void heartbeat_send_if_due(struct group_context *g, const struct flush_view *vie
     if (!finishes_batch && !flush_session_heartbeat_due(&g->flush, view)) {
         return;
     }
-    uint64_t changes = g->state.quarantine_changes;
+    uint64_t changes = g->state.quarantine.changes;
     struct flush_heartbeat heartbeat =
         finishes_batch ? heartbeat_make_for_batch(g, g->flush.isolation.batch) : heartbeat_make(g);
     if (!finishes_batch) {
@@ -136,7 +136,7 @@ void heartbeat_send_if_due(struct group_context *g, const struct flush_view *vie
     struct arena arena;
     arena_init(&arena);
     if (flush_session_copy_outdated(&g->flush, changes) &&
-        (g->state.quarantined <= SMALL_COPY_ROWS || g->now_ms >= g->flush.heartbeat.copy_after_ms)) {
+        (g->state.quarantine.n <= SMALL_COPY_ROWS || g->now_ms >= g->flush.heartbeat.copy_after_ms)) {
         copy = copy_quarantine(g, &arena);
         with_copy = &copy;
     }
@@ -154,12 +154,12 @@ void heartbeat_send_if_due(struct group_context *g, const struct flush_view *vie
 static void propose_trim(struct group_context *g)
 {
     const struct state *s = &g->state;
-    if (s->level < LEVEL_IDLE_TRIM || s->queued_entries + s->batched_entries > 0 ||
+    if (s->level < LEVEL_IDLE_TRIM || s->flush.queued + s->flush.batched > 0 ||
         !state_trim_due(s, group_stamp(g))) {
         return;
     }
     Wblog__Trim trim = WBLOG__TRIM__INIT;
-    trim.last_batch = s->last_batch;
+    trim.last_batch = s->flush.last_batch;
     trim.rows_max = TRIM_ROWS_MAX;
     (void)group_propose(g, LOG_COMMAND(TRIM, trim, &trim), LOG_ESSENTIAL, NULL);
 }

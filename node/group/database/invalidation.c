@@ -82,7 +82,7 @@ static void retry_if_row_was_missing(struct group_context *g, struct state_quara
 {
     if (q != NULL && g->leader_ready && strcmp(q->sqlstate, SQLSTATE_MISSING) == 0) {
         q->retry_now = true;
-        g->state.quarantine_changes++;
+        g->state.quarantine.changes++;
     }
 }
 
@@ -205,7 +205,7 @@ static void sweep_add(struct invalidation *inv, bool one_table, uint64_t map_id,
     group_wake(g);
     loads_invalidate_all(&g->loads, node_heard_ms(g));
     sweep_begin(inv, heard_ms);
-    if (g->state.batch_count > 0) {
+    if (g->state.flush.batch_count > 0) {
         sweep_after_flush(inv);
     }
 }
@@ -225,7 +225,7 @@ static bool sweep_for_dirty_rows(struct invalidation *inv)
 {
     struct group_context *g = inv->context;
     if (!g->leader_ready || node_heard_ms(g) == 0 || maps_count(g->state.maps) == 0 ||
-        state_unflushed_entries(&g->state) + g->state.quarantined == 0) {
+        state_unflushed_entries(&g->state) + g->state.quarantine.n == 0) {
         return false;
     }
     sweep_add(inv, false, 0, HEARD_UNKNOWN_MS);
@@ -371,8 +371,8 @@ void invalidation_on_outdated(struct invalidation *inv)
 {
     inv->drops_outdated = true;
     inv->outdated_cursor = 0;
-    if (inv->rewinds != inv->context->state.rewinds) {
-        inv->rewinds = inv->context->state.rewinds;
+    if (inv->rewinds != inv->context->state.rewinds.n) {
+        inv->rewinds = inv->context->state.rewinds.n;
         sweep_for_dirty_rows(inv); /* retained copies are dirty again, with columns of the lost time */
     }
 }

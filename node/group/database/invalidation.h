@@ -38,7 +38,7 @@ struct invalidation {
     /* A sweep of its own drops the outdated copies. */
     bool drops_outdated;
     uint64_t outdated_cursor;
-    uint64_t rewinds; /* state.rewinds when that sweep began */
+    uint64_t rewinds; /* state.rewinds.n when that sweep began */
 };
 
 void invalidation_deinit(struct invalidation *inv);

@@ -144,7 +144,7 @@ static void page_ask(struct key_scan *s, struct group_context *g)
     struct flush_identity id;
     CHECK(group_claimed_identity(g, &id));
     for (uint32_t i = 0; i < s->groups->n; i++) {
-        s->page.batch_min[i] = s->groups->all[i]->state.last_batch;
+        s->page.batch_min[i] = s->groups->all[i]->state.flush.last_batch;
     }
     s->asking = true;
     s->asked_ms = s->groups->now_ms;
@@ -215,7 +215,7 @@ static enum page_verdict page_check(const struct key_scan *s)
         }
         if (batch > state->applied_index) {
             verdict = PAGE_IS_AHEAD;
-        } else if (batch > state->last_batch && state_batch_find(state, batch) == NULL) {
+        } else if (batch > state->flush.last_batch && state_batch_find(state, batch) == NULL) {
             return PAGE_UNUSABLE; /* a database that was abandoned in a rewind */
         }
     }

@@ -14,7 +14,7 @@
 /* The page that was asked for last. */
 struct key_page {
     bool answered;                       /* and not yet checked */
-    uint64_t batch_min[LIMIT_GROUPS];    /* state.last_batch when the page was asked for */
+    uint64_t batch_min[LIMIT_GROUPS];    /* state.flush.last_batch when the page was asked for */
     uint64_t last_batches[LIMIT_GROUPS]; /* of the database */
     uint32_t n, kept;                    /* its keys, and those of groups that the node holds */
     struct buf next_first;               /* where the following page begins */

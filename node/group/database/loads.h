@@ -51,8 +51,9 @@ struct load_wait {
 struct load_batch {
     struct list link; /* in loads.sent */
     uint64_t token;
-    uint64_t last_batch;   /* state.last_batch at the time of sending; the database must have that batch */
-    uint64_t rewinds;      /* state.rewinds at the time of sending */
+    /* state.flush.last_batch at the time of sending; the database must have that batch */
+    uint64_t last_batch;
+    uint64_t rewinds;      /* state.rewinds.n at the time of sending */
     uint32_t maps_changes; /* group_context.maps_changes at the time of sending */
     const struct map *map; /* of all its keys, or NULL; valid as long as the mappings have not changed */
     struct list loads;

@@ -95,7 +95,7 @@ static void retry_on_refusal(struct quarantine_retries *rs, struct state_quarant
 /* Schedule the rows that were refused since the last call. They are at the end of the quarantine's list. */
 static void retry_note_refusals(struct quarantine_retries *rs)
 {
-    struct list *head = &rs->context->state.quarantine, *link = head->prev;
+    struct list *head = &rs->context->state.quarantine.rows, *link = head->prev;
     for (; link != head; link = link->prev) {
         const struct retry *r = retry_of(list_entry(link, struct state_quarantine, link));
         if (r != NULL && r->attempts == r->q->attempts) {
@@ -117,7 +117,7 @@ static void retry_note_refusals(struct quarantine_retries *rs)
 static void retry_sweep(struct quarantine_retries *rs)
 {
     struct retry_plan *plan = rs->plan;
-    bool needed = plan->outdated || plan->changes != rs->context->state.quarantine_changes ||
+    bool needed = plan->outdated || plan->changes != rs->context->state.quarantine.changes ||
                   rs->context->now_ms >= plan->next_ms;
     if (plan->unswept == 0 && !needed) {
         group_wake_at(rs->context, plan->next_ms);
@@ -129,7 +129,7 @@ static void retry_sweep(struct quarantine_retries *rs)
     }
     if (plan->unswept == 0) {
         plan->unswept = plan->n_rows;
-        plan->changes = rs->context->state.quarantine_changes;
+        plan->changes = rs->context->state.quarantine.changes;
         plan->outdated = false;
         plan->next_ms = UINT64_MAX;
     }
@@ -190,14 +190,14 @@ void quarantine_retries_review(struct quarantine_retries *rs)
         return;
     }
     rs->plan->outdated = true;
-    if (rs->context->state.quarantined == 0 || rs->plan->maps_changes != rs->context->maps_changes) {
+    if (rs->context->state.quarantine.n == 0 || rs->plan->maps_changes != rs->context->maps_changes) {
         quarantine_retries_end(rs);
     }
 }
 
 void quarantine_retries_force(struct quarantine_retries *rs)
 {
-    list_for_each (it, next, &rs->context->state.quarantine) {
+    list_for_each (it, next, &rs->context->state.quarantine.rows) {
         struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
         q->retry_now = !q->withheld;
     }

@@ -103,8 +103,8 @@ static void load_batch_send(struct read_through *t, struct load_batch *batch)
     struct group_context *g = t->context;
     struct bytes keys[LOAD_KEYS_MAX];
     uint32_t n = 0;
-    batch->last_batch = g->state.last_batch;
-    batch->rewinds = g->state.rewinds;
+    batch->last_batch = g->state.flush.last_batch;
+    batch->rewinds = g->state.rewinds.n;
     batch->maps_changes = g->maps_changes;
     if (batch->map != NULL &&
         !batch->map->kind->read_back) { /* the loads began under other mappings; nothing reads this table */
@@ -265,11 +265,11 @@ static void store_loaded_rows(
 static bool load_batch_fits_state(
     const struct group_context *g, const struct load_batch *batch, uint64_t last_batch)
 {
-    if (batch->rewinds != g->state.rewinds) {
+    if (batch->rewinds != g->state.rewinds.n) {
         return false;
     }
     return !g->leader_ready || batch->map == NULL || batch->map->sum_bits == 0 ||
-           last_batch <= g->state.last_batch || state_batch_find(&g->state, last_batch) != NULL;
+           last_batch <= g->state.flush.last_batch || state_batch_find(&g->state, last_batch) != NULL;
 }
 
 /* ---- Events of the loader ---- */

@@ -52,7 +52,7 @@ struct retry_plan {
     struct list given_up; /* rows to discard */
     bool fresh;           /* its refusals are older than the plan, and may be outdated */
 
-    uint64_t changes;     /* state.quarantine_changes when the sweep began */
+    uint64_t changes;     /* state.quarantine.changes when the sweep began */
     bool outdated;        /* another sweep is needed */
     uint64_t unswept;     /* rows that the sweep has yet to visit */
     uint64_t sweep_at_ms; /* when the sweep may go on */

@@ -69,7 +69,7 @@ static bool table_refuses_all(
     const struct quarantine_retries *rs, const struct retry_table *table, const struct state_quarantine *q)
 {
     return table != NULL && strcmp(table->sqlstate, q->sqlstate) == 0 && table->refusals >= REFUSALS_MIN &&
-           rs->context->state.quarantined_rows[state_entry_row(q->entry)->map->index] > RETRY_ROWS_MAX;
+           rs->context->state.quarantine.of_map[state_entry_row(q->entry)->map->index] > RETRY_ROWS_MAX;
 }
 
 /* Has @q sums? Then a write since its refusal is most likely one more increment, which mends nothing. */
@@ -101,7 +101,7 @@ static uint64_t retry_pause_ms(
         /* A row's first refusal may only mean that its whole batch was given up, so it is tried soon. Later
          * attempts are spread at random, so that one or two rows of the table are due per minimum pause (1 s
          * by default). That is enough to notice a repair soon. */
-        uint64_t rows = rs->context->state.quarantined_rows[state_entry_row(q->entry)->map->index];
+        uint64_t rows = rs->context->state.quarantine.of_map[state_entry_row(q->entry)->map->index];
         *in_sample = true;
         return q->attempts == 1 ? SOON_MS
                                 : bytes_hash(state_entry_key(q->entry), q->refused_stamp_ms) %

@@ -77,9 +77,9 @@ void budget_wait_turn(struct budget_wait *w)
 {
     const struct group_context *g = w->order->context;
     struct list *waiting = &w->order->queue->over_budget;
-    bool moved = w->last_batch != g->state.last_batch || w->term != g->term;
+    bool moved = w->last_batch != g->state.flush.last_batch || w->term != g->term;
     if (moved) {
-        w->last_batch = g->state.last_batch;
+        w->last_batch = g->state.flush.last_batch;
         w->term = g->term;
         w->moved_ms = g->now_ms;
     }

@@ -233,11 +233,11 @@ static bool refuse_if_table_is_full(struct transaction *t, const struct transact
 {
     const struct state *s = &t->context->state;
     struct group_request *r = t->request;
-    const struct map *map = s->quarantined + s->waiting_entries == 0 ? NULL : maps_find(s->maps, w->key);
+    const struct map *map = s->quarantine.n + s->aside.n_waiting == 0 ? NULL : maps_find(s->maps, w->key);
     if (map == NULL || !group_table_is_full(t->context, map, w->key.len + write_value_bytes(w))) {
         return false;
     }
-    if (s->waiting_rows[map->index] > s->quarantined_rows[map->index]) {
+    if (s->aside.waiting_rows[map->index] > s->quarantine.of_map[map->index]) {
         group_explain_refusal(
             r, "too many rows of %s wait for locks that others hold: see pg_locks", map->def->sql_table);
     } else {
@@ -289,7 +289,7 @@ static bool stop_if_over_budget(struct evaluator *e, struct transaction *t)
     /* Withheld rows may have taken the whole budget, and leave only through large_repair.h. */
     const struct state *s = &t->context->state;
     if (more_bytes + more_entries == 0 ||
-        (s->withheld > 0 && t->request->own &&
+        (s->quarantine.withheld > 0 && t->request->own &&
             (t->request->patience_ms == 0 || state_unflushed_entries(s) == 0))) {
         return false;
     }

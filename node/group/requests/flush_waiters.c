@@ -69,7 +69,7 @@ static struct bytes update_written_key(
 static const struct state_quarantine *request_find_refused(
     const struct state *s, const struct group_request *r, bool *retried)
 {
-    if (r->op != GROUP_UPDATE || s->quarantined == 0) {
+    if (r->op != GROUP_UPDATE || s->quarantine.n == 0) {
         return NULL;
     }
     const struct state_quarantine *refused = NULL;
@@ -112,14 +112,14 @@ static bool request_waits_for_aside(const struct state *s, const struct group_re
 static void answer_flush_waiter(const struct state *s, struct group_request *r)
 {
     struct request_progress *p = &r->progress;
-    bool nothing_new = p->in_quarantine && p->quarantine_changes == s->quarantine_changes;
-    if (nothing_new || s->withheld > 0 || request_waits_for_aside(s, r)) {
+    bool nothing_new = p->in_quarantine && p->quarantine_changes == s->quarantine.changes;
+    if (nothing_new || s->quarantine.withheld > 0 || request_waits_for_aside(s, r)) {
         return;
     }
     bool retried = false;
     const struct state_quarantine *refused = request_find_refused(s, r, &retried);
     p->in_quarantine = retried;
-    p->quarantine_changes = s->quarantine_changes;
+    p->quarantine_changes = s->quarantine.changes;
     if (retried) {
         return;
     }

@@ -21,7 +21,7 @@ void large_await_tree(struct transaction *t, struct large_id id)
 
 bool large_await_repair(struct transaction *t)
 {
-    if (t->context->state.withheld == 0 || t->request->own) {
+    if (t->context->state.quarantine.withheld == 0 || t->request->own) {
         return false;
     }
     large_await_tree(t, (struct large_id){0});
@@ -186,7 +186,7 @@ static bool prefers_buckets(
     const struct group_context *g = t->context;
     return read_trusted_head(t, found, head) && head->type != VALUE_LIST && !t->request->stale &&
            t->reads == NULL && t->request->progress.large_waits < LARGE_TRIES_MAX / 2 &&
-           g->state.withheld == 0 && collections_find_tree(&g->collections, head) == NULL;
+           g->state.quarantine.withheld == 0 && collections_find_tree(&g->collections, head) == NULL;
 }
 
 /* Give @out a tree without members, which lives until the next such read of the value. */

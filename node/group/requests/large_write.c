@@ -494,7 +494,7 @@ void large_writes_finish(struct transaction *t)
             writes[n++] = next;
         }
     }
-    for (uint32_t i = 0; i < n_writes && n > 0 && t->context->state.withheld == 0; i++) {
+    for (uint32_t i = 0; i < n_writes && n > 0 && t->context->state.quarantine.withheld == 0; i++) {
         const struct transaction_write *write = &t->writes.all[i];
         const struct transaction_value *old = &transaction_lookup(t, write->key)->now;
         struct large_head stored;

@@ -460,7 +460,7 @@ bool request_order_wait_for_keys(
         }
         return wait_for_loads(o, r, stamp_ms, only);
     }
-    if (r->progress.awaits_tree && o->context->state.withheld > 0 && !r->own) {
+    if (r->progress.awaits_tree && o->context->state.quarantine.withheld > 0 && !r->own) {
         request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades); /* see large_repair.h */
         return true;
     }

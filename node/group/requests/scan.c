@@ -46,11 +46,11 @@ static struct listing_step listing_step_of(struct group_context *g, const struct
 static void listing_begin(const struct listing_step *step)
 {
     const struct state *s = step->state;
-    bool dirty = state_unflushed_entries(s) + s->quarantined > 0;
+    bool dirty = state_unflushed_entries(s) + s->quarantine.n > 0;
     *step->scan->listing = (struct key_listing){.pass = dirty ? LISTING_MEMORY : LISTING_ROWS,
         .applied_index = s->applied_index,
         .flushed_index = state_flushed_index(s),
-        .rewinds = s->rewinds,
+        .rewinds = s->rewinds.n,
         .maps_changes = step->maps_changes,
         .cursor_epoch = step->cursor_epoch,
         .stamp_ms = step->stamp_ms};
@@ -60,7 +60,7 @@ static void listing_begin(const struct listing_step *step)
  * on, and new mappings move keys to other tables. */
 static bool listing_is_void(const struct group_context *g, const struct key_listing *at)
 {
-    return at->rewinds != g->state.rewinds ||
+    return at->rewinds != g->state.rewinds.n ||
            (at->maps_changes != g->maps_changes && (g->state.maps != NULL || at->table != 0));
 }
 
@@ -181,7 +181,7 @@ static void listing_ask_page(struct scans *s, struct group_request *r, const str
         .last = bytes_of(last, sizeof last),
         .rows_max = page_rows(g, scan)};
     scan->token = LISTING_TOKEN | ++s->last_token;
-    scan->last_batch = g->state.last_batch;
+    scan->last_batch = g->state.flush.last_batch;
     scan->flushed_index = state_flushed_index(&g->state);
     s->pages++;
     request_move(r, REQUEST_WAIT_LOAD, &s->queue->listing);
@@ -225,7 +225,7 @@ static void listing_read_page(
      * memory, and then no longer correct the page's rows. The batch may have deleted rows: if it can hold
      * writes from before the listing, drop the page, and the next step reads it again. The batch may also
      * have extended expiries: so check the rows' expiries against the listing's start, not against now. */
-    bool outdated = page->last_batch < g->state.last_batch;
+    bool outdated = page->last_batch < g->state.flush.last_batch;
     scan->examined = page->n;
     if (listing_is_void(g, at) || (outdated && scan->flushed_index < at->applied_index)) {
         return;

@@ -551,7 +551,7 @@ static void remake_parent(struct world *w, struct call *set)
     settle_batches(f);
     call_init_update(set, "set user:1 name Bo");
     call_submit(f, set);
-    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
     tell(w, 10, 5, NULL, 0);
     fixture_commit(f, UINT32_MAX);
     assert_false(set->done);

@@ -106,7 +106,7 @@ void retain(struct fixture *f, uint64_t ms, uint64_t bytes)
 void quarantine_now(struct fixture *f, const char *key, const char *value)
 {
     struct group_info info;
-    assert_int_equal(group_state(f->group)->queued_entries, 0);
+    assert_int_equal(group_state(f->group)->flush.queued, 0);
     fixture_depose(f);
 
     Wblog__Write write = WBLOG__WRITE__INIT, *write_list = &write;
@@ -144,7 +144,7 @@ void quarantine_now(struct fixture *f, const char *key, const char *value)
 
     Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
     flushed.batch = batch;
-    flushed.predecessor = group_state(f->group)->last_batch;
+    flushed.predecessor = group_state(f->group)->flush.last_batch;
     entry.command_case = WBLOG__ENTRY__COMMAND_FLUSHED;
     entry.flushed = &flushed;
     fixture_apply(f, &entry);
@@ -185,7 +185,7 @@ void flush_now(struct fixture *f)
     assert_int_equal(f->sent_n, before + 1);
     db_committed(f, f->sent[before].id);
     fixture_commit(f, UINT32_MAX);
-    assert_int_equal(group_state(f->group)->queued_entries, 0);
+    assert_int_equal(group_state(f->group)->flush.queued, 0);
 }
 
 void fixture_forget_log(struct fixture *f)

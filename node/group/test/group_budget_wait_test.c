@@ -59,7 +59,7 @@ static void fill_budget(struct fixture *f, uint64_t room)
     char value[100] = {0};
     f->wanted = false;
     set_now(f, "f", memset(value, 'v', sizeof value - 1));
-    f->group->context.config.dirty_bytes_max = f->group->context.state.dirty_bytes + room;
+    f->group->context.config.dirty_bytes_max = f->group->context.state.flush.dirty_bytes + room;
 }
 
 /* Leaves the entry that records the batch in the log. */

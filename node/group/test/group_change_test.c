@@ -75,7 +75,7 @@ static uint64_t begin_batch(struct fixture *f)
 {
     fixture_pass(f, 200);
     fixture_commit(f, UINT32_MAX);
-    return f->group->context.state.newest_batch;
+    return f->group->context.state.flush.newest_batch;
 }
 
 static void propose_flushed(struct fixture *f, uint64_t batch)

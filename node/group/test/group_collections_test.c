@@ -167,7 +167,7 @@ static void answer_numbered(struct fixture *f, uint32_t n)
         snprintf(names[i], NAME_BYTES, "%u", i);
         members[i] = (struct field){bytes_from_text(names[i]), bytes_from_text("1")};
     }
-    answer_page(f, members, n, group_state(f->group)->last_batch);
+    answer_page(f, members, n, group_state(f->group)->flush.last_batch);
     free(names);
     free(members);
 }
@@ -235,11 +235,11 @@ static void follow_flush(struct fixture *f, uint32_t rows)
     fixture_apply(f, LOG_COMMAND(FLUSH_BEGIN, flush_begin, &begin));
     Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
     flushed.batch = f->last_index;
-    flushed.predecessor = group_state(f->group)->last_batch;
+    flushed.predecessor = group_state(f->group)->flush.last_batch;
     flushed.has_exact = true;
     flushed.exact = pb_borrow(bytes_of(exact, (rows + 7) / 8));
     fixture_apply(f, LOG_COMMAND(FLUSHED, flushed, &flushed));
-    assert_int_equal(group_state(f->group)->last_batch, flushed.batch);
+    assert_int_equal(group_state(f->group)->flush.last_batch, flushed.batch);
 }
 
 /* ---- Writes ---- */

@@ -73,7 +73,7 @@ GROUP_TEST(a_long_drop_leaves_space_in_the_log)
     fixture_commit(f, UINT32_MAX);
     assert_int_equal(x.a.total, MANY);
     assert_admin_done(&x, STATUS_OK);
-    assert_int_equal(group_state(f->group)->quarantined, 0);
+    assert_int_equal(group_state(f->group)->quarantine.n, 0);
 }
 
 TEST(a_drop_interrupted_by_the_end_of_leadership_is_unknown)
@@ -268,7 +268,7 @@ static void lose(struct fixture *f, const char *key)
     entry.command_case = WBLOG__ENTRY__COMMAND_REWIND;
     entry.rewind = &rewind;
     fixture_apply(f, &entry);
-    assert_true(group_state(f->group)->lost > 0);
+    assert_true(group_state(f->group)->lost.rows > 0);
     fixture_elect(f, 2, 0);
 }
 
@@ -294,7 +294,7 @@ GROUP_TEST(a_loss_is_acknowledged_with_its_count)
     assert_int_equal(x.a.acknowledged, 1);
     assert_true(x.a.now.paused);
     assert_admin_done(&x, STATUS_OK);
-    assert_int_equal(group_state(f->group)->lost, 0);
+    assert_int_equal(group_state(f->group)->lost.rows, 0);
 }
 
 /* ---- Forgetting ---- */
@@ -410,7 +410,7 @@ GROUP_TEST(any_arguments_get_exactly_one_answer)
         fixture_pass(f, 1);
         fixture_commit(f, UINT32_MAX);
         if (!x.done && some_number(&seed) % 2 == 0) {
-            loader_answer(f, NULL, NULL, group_state(f->group)->last_batch);
+            loader_answer(f, NULL, NULL, group_state(f->group)->flush.last_batch);
         } else if (!x.done) {
             loader_fail(f, "away");
         }

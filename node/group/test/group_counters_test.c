@@ -13,7 +13,7 @@ static const struct state_entry *page(const struct fixture *f)
 
 static uint64_t last_batch(const struct fixture *f)
 {
-    return group_state(f->group)->last_batch;
+    return group_state(f->group)->flush.last_batch;
 }
 
 /* Read page:7, which must be loaded. The database has its @fields, and the batch @batch. */
@@ -198,7 +198,7 @@ TABLES_TEST(a_read_replaces_a_retained_blind_copy, {PAGES})
     assert_sends(f, "page:7 made bare views+=1;");
     settle_batches(f);
     assert_loads_as(f, "views 101", last_batch(f), "id=7 views=101");
-    assert_int_equal(group_state(f->group)->stored_additions, 1);
+    assert_int_equal(group_state(f->group)->retained.n_additions, 1);
 }
 
 TABLES_TEST(a_load_is_repeated_if_the_row_was_flushed_meanwhile, {PAGES})
@@ -474,7 +474,7 @@ TABLES_TEST(additions_that_do_not_fit_are_refused_as_a_whole, {PAGES})
     call_begin(f, &c, "add page:\xff views 1");
     loader_answer_row(f, NULL, 0);
     call_end(f, &c, STATUS_INVALID, "the key looks like a row");
-    assert_int_equal(group_state(f->group)->entries, 0);
+    assert_int_equal(group_state(f->group)->keys.entries, 0);
 }
 
 TABLES_TEST(an_addition_right_after_wb_map_waits_for_the_mapping, {HITS})
@@ -501,7 +501,8 @@ TABLES_TEST(a_new_addition_of_a_dirty_row_needs_room_in_the_dirty_budget, {PAGES
 {
     update_now(f, "add page:7 views 1", STATUS_OK, NULL);
     assert_sends(f, "page:7 made bare views+=1;");
-    f->group->context.config.dirty_bytes_max = group_state(f->group)->dirty_bytes + STATE_ADDITION_BYTES - 1;
+    f->group->context.config.dirty_bytes_max =
+        group_state(f->group)->flush.dirty_bytes + STATE_ADDITION_BYTES - 1;
     update_now(f, "add page:7 views 1", STATUS_OVERLOADED, NULL);
     f->group->context.config.dirty_bytes_max++;
     update_now(f, "add page:7 views 1", STATUS_OK, NULL);

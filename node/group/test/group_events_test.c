@@ -24,7 +24,7 @@ TABLES_TEST(events_are_inserted_in_their_order_and_never_loaded, {VIEWS})
     settle_batches(f);
     fixture_pass(f, 100);
     assert_int_equal(f->loads, 0);
-    assert_int_equal(group_state(f->group)->stored_additions, 3);
+    assert_int_equal(group_state(f->group)->retained.n_additions, 3);
 }
 
 TABLES_TEST(events_do_not_count_as_locked_rows_of_a_batch, {VIEWS})
@@ -47,7 +47,7 @@ TABLES_TEST(a_new_leader_with_a_slow_clock_replaces_no_event, {VIEWS})
     update_now(f, "xadd views:3 usr 1", STATUS_OK, "1000010-1000000");
     lead_anew(f, 2);
     update_now(f, "xadd views:3 usr 2", STATUS_OK, "1000010-2000000");
-    assert_int_equal(group_state(f->group)->queued_entries, 2);
+    assert_int_equal(group_state(f->group)->flush.queued, 2);
 }
 
 TABLES_TEST(the_ids_of_a_full_millisecond_go_on_in_the_next, {VIEWS})
@@ -69,7 +69,7 @@ TABLES_TEST(the_retry_of_an_event_gets_its_first_id, {VIEWS})
         call_submit(f, &c);
         call_end(f, &c, STATUS_OK, "1000010-1000000");
     }
-    assert_int_equal(group_state(f->group)->queued_entries, 1);
+    assert_int_equal(group_state(f->group)->flush.queued, 1);
 }
 
 TABLES_TEST(a_client_that_waits_for_the_flush_learns_that_its_event_is_in_quarantine, {VIEWS})
@@ -126,7 +126,7 @@ TABLES_TEST(events_that_do_not_fit_are_refused, {VIEWS})
     char text[LIMIT_KEY_BYTES];
     snprintf(text, sizeof text, "xadd views:%0*d usr 1", MAP_STREAM_BYTES_MAX - 5, 0);
     update_now(f, text, STATUS_INVALID, "at most 980 bytes");
-    assert_int_equal(group_state(f->group)->entries, 0);
+    assert_int_equal(group_state(f->group)->keys.entries, 0);
 }
 
 TABLES_TEST(an_event_has_at_most_1_mib_of_values, {VIEWS})
@@ -154,7 +154,7 @@ TABLES_TEST(an_event_right_after_wb_map_waits_for_the_mapping, {.prefix = "page:
     fixture_turn(f);
     loader_answer_row(f, NULL, 0);
     call_end(f, &c, STATUS_INVALID, "wb.map needs appends");
-    assert_int_equal(group_state(f->group)->absences, 0);
+    assert_int_equal(group_state(f->group)->keys.absences, 0);
     tables_define(f, (struct test_table[]){{VIEWS}, {0}});
     call_init_update(&c, "xadd views:3 usr 1");
     call_submit(f, &c);

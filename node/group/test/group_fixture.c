@@ -314,7 +314,7 @@ void fixture_init_child(struct fixture *f, const struct fixture *parent)
     f->db_maps = parent->db_maps;
     assert_int_equal(group_on_restore(f->group, buf_bytes(&parent->seed)), STATUS_OK);
     f->last_index = group_state(f->group)->applied_index;
-    fixture_elect(f, 2, group_state(f->group)->last_batch);
+    fixture_elect(f, 2, group_state(f->group)->flush.last_batch);
 }
 
 void fixture_init(struct fixture *f, uint32_t group, bool adopt, bool ready)

@@ -75,7 +75,7 @@ static void refuse_batch(struct fixture *f)
 {
     unsigned before = f->sent_n;
     db_failed(f, FLUSH_ERROR_ROW, "violates check");
-    db_taken(f, group_state(f->group)->last_batch);
+    db_taken(f, group_state(f->group)->flush.last_batch);
     fixture_commit(f, 1); /* ABORT */
     if (f->noting) {
         db_heartbeat_done(f);
@@ -463,7 +463,7 @@ TEST(only_a_begin_with_cut_divides_a_transaction)
         fixture_depose(&f);
         apply_writes(&f, 3, true);
         const struct state *s = group_state(f.group);
-        assert_int_equal(s->tied, 3);
+        assert_int_equal(s->flush.tied, 3);
         Wblog__FlushBegin begin = WBLOG__FLUSH_BEGIN__INIT;
         Wblog__Entry entry = WBLOG__ENTRY__INIT;
         begin.rows_max = 2;
@@ -473,10 +473,10 @@ TEST(only_a_begin_with_cut_divides_a_transaction)
         entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_BEGIN;
         entry.flush_begin = &begin;
         fixture_apply(&f, &entry);
-        assert_int_equal(s->batch_count, 1);
-        assert_int_equal(s->batched_entries, rows[i].rows);
-        assert_int_equal(s->queued_entries, 3 - rows[i].rows);
-        assert_int_equal(s->tied, 3 - rows[i].rows);
+        assert_int_equal(s->flush.batch_count, 1);
+        assert_int_equal(s->flush.batched, rows[i].rows);
+        assert_int_equal(s->flush.queued, 3 - rows[i].rows);
+        assert_int_equal(s->flush.tied, 3 - rows[i].rows);
         fixture_deinit(&f);
     }
 }
@@ -493,10 +493,10 @@ GROUP_TEST(a_transaction_that_takes_too_long_stays_whole)
     fixture_pass(f, 200);
     db_taken(f, 0);
     fixture_commit(f, 1); /* ABORT */
-    assert_int_equal(group_state(f->group)->tied, 16);
+    assert_int_equal(group_state(f->group)->flush.tied, 16);
     fixture_pass(f, 10);
     fixture_commit(f, UINT32_MAX);
     assert_int_equal(f->sent_n, 2);
     assert_int_equal(newest(f)->upserts, 16);
-    assert_int_equal(group_state(f->group)->tied, 0);
+    assert_int_equal(group_state(f->group)->flush.tied, 0);
 }

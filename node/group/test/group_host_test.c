@@ -251,7 +251,7 @@ TEST_WITH(a_group_that_is_not_held_is_empty_refuses_all_and_gets_no_turn, setup,
     set_now(&t->resting, "a", "v");
     uint32_t epoch = group_cursor_epoch(group);
     group_set_held(group, false);
-    assert_true(group_groups_known(group) == 0 && group_state(group)->entries == 0);
+    assert_true(group_groups_known(group) == 0 && group_state(group)->keys.entries == 0);
     assert_int_not_equal(group_cursor_epoch(group), epoch);
     ask_stale(&t->resting, &stale, "a");
     pass(t, 0);

@@ -68,7 +68,7 @@ GROUP_TEST(waiting_for_a_forget_ends_with_the_leadership)
     answer(f, "k", "theirs", 5);
     fixture_depose(f);
     assert_done(&a, STATUS_NOT_LEADER);
-    fixture_elect(f, 2, group_state(f->group)->last_batch); /* while the Forget is in flight */
+    fixture_elect(f, 2, group_state(f->group)->flush.last_batch); /* while the Forget is in flight */
     start_miss(f, &a, "k");
     answer(f, "k", "theirs", 5);
     fixture_commit(f, UINT32_MAX); /* both */
@@ -108,7 +108,7 @@ GROUP_TEST(many_changed_copies_are_forgotten_together)
     }
     fixture_turn(f);
     fixture_commit(f, UINT32_MAX);
-    while (group_state(f->group)->dirty_bytes > 0) { /* ten a batch */
+    while (group_state(f->group)->flush.dirty_bytes > 0) { /* ten a batch */
         fixture_pass(f, 200);
         fixture_commit(f, UINT32_MAX);
         for (; f->sent_n > 0; f->sent_n--) { /* the oldest first */
@@ -136,7 +136,7 @@ GROUP_TEST(many_changed_copies_are_forgotten_together)
     for (int i = 0; i < KEYS; i++) {
         assert_got(&asks[i], NULL);
     }
-    assert_int_equal(group_state(f->group)->retained, 0);
+    assert_int_equal(group_state(f->group)->retained.n, 0);
 }
 
 /* ---- Sweeps ---- */
@@ -206,10 +206,10 @@ GROUP_TEST(a_large_table_is_swept_in_parts)
             assert_got(&asks[k], NULL);
         }
     }
-    assert_int_equal(group_state(f->group)->absences, KEYS);
+    assert_int_equal(group_state(f->group)->keys.absences, KEYS);
     group_invalidate_all(f->group);
     fixture_turn(f);
-    uint64_t left = group_state(f->group)->absences;
+    uint64_t left = group_state(f->group)->keys.absences;
     assert_in_range(left, 1, KEYS - 1);
     /* Some of these are added where the sweep has already been. */
     for (int k = 0; k < AT_ONCE; k++) {
@@ -221,10 +221,10 @@ GROUP_TEST(a_large_table_is_swept_in_parts)
     for (int k = 0; k < AT_ONCE; k++) {
         assert_got(&asks[k], NULL);
     }
-    assert_true(group_state(f->group)->absences > 0);
+    assert_true(group_state(f->group)->keys.absences > 0);
     group_invalidate_all(f->group); /* again, before the first sweep ends */
     run_until_idle(f);
-    assert_int_equal(group_state(f->group)->absences, 0);
+    assert_int_equal(group_state(f->group)->keys.absences, 0);
 }
 
 GROUP_TEST(a_change_during_a_retry_is_noticed)
@@ -250,7 +250,7 @@ GROUP_TEST(a_change_during_a_retry_is_noticed)
     assert_non_null(state_entry_quarantine(entry(f, "k")));
     Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
     flushed.batch = batch(f);
-    flushed.predecessor = group_state(f->group)->last_batch;
+    flushed.predecessor = group_state(f->group)->flush.last_batch;
     wblog__entry__init(&e);
     e.command_case = WBLOG__ENTRY__COMMAND_FLUSHED;
     e.flushed = &flushed;

@@ -129,7 +129,7 @@ TEST(a_retained_copy_that_differs_is_removed_by_the_log)
         answer(&f, "k", rows[i].value, version);
         assert_got(&a, rows[i].value);
         assert_got(&b, rows[i].value);
-        assert_int_equal(group_state(f.group)->retained, 0);
+        assert_int_equal(group_state(f.group)->retained.n, 0);
         assert_in_memory(&f, "k", rows[i].value);
         fixture_deinit(&f);
     }

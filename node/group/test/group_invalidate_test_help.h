@@ -77,7 +77,7 @@ static inline void set_flushed(struct fixture *f, const char *key, const char *v
 static inline void answer(struct fixture *f, const char *key, const char *value, uint64_t version)
 {
     struct load_row row = {.version = version};
-    struct load_result result = {.fence_found = true, .last_batch = group_state(f->group)->last_batch};
+    struct load_result result = {.fence_found = true, .last_batch = group_state(f->group)->flush.last_batch};
     if (value != NULL) {
         row.key = text(key);
         row.value = text(value);

@@ -43,7 +43,7 @@ static void model_load(struct model *m, unsigned i)
 static void happen(struct model *m, enum event event, unsigned i)
 {
     if (event == FLUSH) {
-        while (group_state(m->f.group)->dirty_bytes > 0) {
+        while (group_state(m->f.group)->flush.dirty_bytes > 0) {
             if (m->f.noting) {
                 db_heartbeat_done(&m->f);
             }
@@ -88,7 +88,7 @@ static void step_begin(struct model *m, const char *prefix)
     group_submit(m->f.group, &m->step.r);
     fixture_turn(&m->f);
     m->page = (struct load_result){
-        .rows = m->rows, .fence_found = true, .last_batch = group_state(m->f.group)->last_batch};
+        .rows = m->rows, .fence_found = true, .last_batch = group_state(m->f.group)->flush.last_batch};
     for (unsigned i = 0; i < KEYS && m->page.n < m->f.page_rows; i++) {
         struct bytes key = bytes_from_text(m->names[i]);
         if (m->has_row[i] && bytes_compare(key, buf_bytes(&m->f.load_asked)) >= 0) {
@@ -175,7 +175,7 @@ TEST(key_that_is_evicted_for_the_first_pass_only_is_listed)
         happen(&m, FLUSH, 0);
         happen(&m, EVICT, 1000);
     }
-    assert_int_equal(group_state(m.f.group)->present, 0);
+    assert_int_equal(group_state(m.f.group)->keys.present, 0);
     for (unsigned i = 0; i < KEYS; i++) {
         happen(&m, LOAD, i);
     }

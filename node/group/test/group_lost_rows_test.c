@@ -14,7 +14,7 @@ static void update_loading(struct fixture *f, const char *text, const char *fiel
     call_init_update(&c, text);
     call_submit(f, &c);
     assert_int_equal(f->loads, loads + 1);
-    loader_answer_row(f, fields, group_state(f->group)->last_batch);
+    loader_answer_row(f, fields, group_state(f->group)->flush.last_batch);
     call_end(f, &c, STATUS_OK, NULL);
 }
 
@@ -30,7 +30,7 @@ static void flush_unretained(struct fixture *f, const char *rows)
     retain(f, 0, 0);
     mark_exact(f, assert_sends(f, rows));
     settle_batches(f);
-    assert_int_equal(group_state(f->group)->retained, 0);
+    assert_int_equal(group_state(f->group)->retained.n, 0);
 }
 
 TABLES_TEST(a_write_after_the_rewind_inserts_the_row, {USERS}, {PAGES})
@@ -40,7 +40,7 @@ TABLES_TEST(a_write_after_the_rewind_inserts_the_row, {USERS}, {PAGES})
     flush_unretained(f, "user:1 made name=Ann;page:7 made views+=5;");
     assert_row(f, "user:1", "id=1 name=Ann");
     rewind_group(f, 0);
-    assert_true(group_state(f->group)->lost > 0);
+    assert_true(group_state(f->group)->lost.rows > 0);
     update_loading(f, "set user:1 city Rome", NULL);
     update_loading(f, "incr page:7 views 100", NULL);
     assert_sends(f, "user:1 made city=Rome;page:7 made views+=100;");
@@ -53,7 +53,7 @@ TABLES_TEST(a_delete_after_the_rewind_finds_the_row_that_is_back, {USERS})
     update_loading(f, "del user:1", "name Ann");
     flush_unretained(f, "user:1 deleted;");
     call_begin(f, &c, "get user:1");
-    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
     call_end(f, &c, STATUS_OK, "-");
     rewind_group(f, 0);
     update_loading(f, "del user:1", "name Ann");
@@ -89,7 +89,7 @@ TABLES_TEST(no_write_builds_on_a_copy_while_the_rewind_is_under_way, {USERS})
     call_submit(f, &late);
     unsigned loads = f->loads;
     fixture_commit(f, 2);
-    assert_int_equal(group_state(f->group)->last_batch, 0);
+    assert_int_equal(group_state(f->group)->flush.last_batch, 0);
     assert_int_equal(f->loads, loads + 1);
     loader_answer_row(f, NULL, 0);
     call_end(f, &late, STATUS_OK, NULL);
@@ -102,7 +102,7 @@ TABLES_TEST(a_row_that_was_loaded_before_the_rewind_is_loaded_again, {USERS})
     struct call c;
     update_loading(f, "set user:1 name Ann", NULL);
     flush_unretained(f, "user:1 made name=Ann;");
-    uint64_t lost = group_state(f->group)->last_batch;
+    uint64_t lost = group_state(f->group)->flush.last_batch;
     update_now(f, "set user:1 city Rome", STATUS_OK, NULL);
     call_begin(f, &c, "get user:2");
     rewind_group(f, 0);
@@ -112,6 +112,6 @@ TABLES_TEST(a_row_that_was_loaded_before_the_rewind_is_loaded_again, {USERS})
     loader_answer_row(f, "name Bo", lost);
     assert_false(c.done);
     fixture_pass(f, 20);
-    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
     call_end(f, &c, STATUS_OK, "-");
 }

@@ -48,7 +48,7 @@ static void prove(struct fixture *f, uint64_t fence_batch)
     fixture_commit(f, UINT32_MAX);
     assert_true(group_flushes(f->group));
     assert_false(group_state(f->group)->unproven);
-    assert_int_equal(group_state(f->group)->last_batch, fence_batch);
+    assert_int_equal(group_state(f->group)->flush.last_batch, fence_batch);
     assert_int_equal(maps_count(group_state(f->group)->maps), 1);
     state_check_invariants(group_state(f->group));
 }
@@ -88,15 +88,15 @@ RECOVERY_TEST(a_later_batch_in_the_fence_row_drops_keys_and_sessions)
     fixture_depose(f);
     fixture_elect(f, FLOOR_TERM + 2, FLOOR_INDEX / 4);
     fixture_commit(f, UINT32_MAX);
-    assert_true(group_state(f->group)->lost > 0);
+    assert_true(group_state(f->group)->lost.rows > 0);
     state_check_invariants(group_state(f->group));
 
     /* Nobody has acknowledged that loss, so it outlasts both ways in which a recovery drops the keys. */
-    uint64_t lost = group_state(f->group)->lost;
+    uint64_t lost = group_state(f->group)->lost.rows;
     seed_at_and_lead(f, (struct log_floor){2 * FLOOR_TERM, 2 * FLOOR_INDEX}, false, 1);
-    assert_int_equal(group_state(f->group)->lost, lost);
+    assert_int_equal(group_state(f->group)->lost.rows, lost);
     prove(f, FLOOR_INDEX / 4);
-    assert_int_equal(group_state(f->group)->lost, lost);
+    assert_int_equal(group_state(f->group)->lost.rows, lost);
 }
 
 static void assert_wait(struct fixture *f, uint64_t index, enum status status)
@@ -174,7 +174,7 @@ static void prove_by_record(struct fixture *f, struct progress record)
     fixture_turn(f);
     fixture_commit(f, UINT32_MAX);
     assert_true(group_flushes(f->group));
-    assert_int_equal(group_state(f->group)->last_batch, record.batch);
+    assert_int_equal(group_state(f->group)->flush.last_batch, record.batch);
     state_check_invariants(group_state(f->group));
 }
 

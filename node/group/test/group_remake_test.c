@@ -18,7 +18,7 @@ static void load(struct fixture *f, const char *key, const char *fields)
     char text[32];
     snprintf(text, sizeof text, "get %s", key);
     call_begin(f, &c, text);
-    loader_answer_row(f, fields, group_state(f->group)->last_batch);
+    loader_answer_row(f, fields, group_state(f->group)->flush.last_batch);
     call_end(f, &c, STATUS_OK, NULL);
 }
 
@@ -57,7 +57,7 @@ static void fail_batch(struct fixture *f, enum flush_error_class class)
     flush_batch_deinit(&f->sent[--f->sent_n]);
     db_failed(f, class, "failed");
     fixture_pass(f, 20);
-    db_taken(f, group_state(f->group)->last_batch);
+    db_taken(f, group_state(f->group)->flush.last_batch);
 }
 
 TABLES_TEST(a_delete_and_a_write_are_both_sent_and_only_once, {USERS})
@@ -170,7 +170,7 @@ TABLES_TEST(a_delete_that_a_rewind_cannot_repeat_for_an_insert_of_others_is_coun
     settle_batches(f);
     load(f, "user:1", "name Other");
     rewind_group(f, 0);
-    assert_int_equal(group_state(f->group)->lost, 1);
+    assert_int_equal(group_state(f->group)->lost.rows, 1);
 }
 
 TABLES_TEST(a_replaced_mapping_keeps_the_delete, {USERS})
@@ -214,7 +214,7 @@ static uint64_t set_blindly(struct fixture *f)
     uint64_t stamp_ms = group_state(f->group)->stamp_ms;
     pass_through_snapshot(f);
     fixture_pass(f, 10);
-    db_taken(f, group_state(f->group)->last_batch);
+    db_taken(f, group_state(f->group)->flush.last_batch);
     return stamp_ms;
 }
 
@@ -341,7 +341,7 @@ CASCADE_TEST(a_write_and_its_connection_wait_for_the_delete_which_is_flushed_at_
     fixture_turn(f);
     fixture_commit(f, UINT32_MAX);
     assert_false(child.done); /* the delete was not reported as exact, so user:1 is being loaded */
-    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
     fixture_commit(f, UINT32_MAX);
     call_end(f, &set, STATUS_OK, NULL);
     call_end(f, &child, STATUS_OK, NULL);
@@ -357,14 +357,14 @@ CASCADE_TEST(a_child_does_not_overtake_a_delete_and_a_write_that_wait_for_their_
     submit(f, &child, "set post:1 user 1");
     assert_true(!del.done && !set.done);
     assert_false(child.done);
-    loader_answer_row(f, "name Ann", group_state(f->group)->last_batch);
+    loader_answer_row(f, "name Ann", group_state(f->group)->flush.last_batch);
     fixture_commit(f, UINT32_MAX);
     assert_string_equal(f->sent_rows, "user:1 deleted;");
     assert_false(child.done);
     settle_batches(f);
     fixture_turn(f);
     fixture_commit(f, UINT32_MAX);
-    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
     fixture_commit(f, UINT32_MAX);
     call_end(f, &set, STATUS_OK, NULL);
     call_end(f, &child, STATUS_OK, NULL);
@@ -380,7 +380,7 @@ CASCADE_TEST(a_delete_does_not_overtake_a_child_that_waits_for_its_row)
     update_now(f, "set user:2 name Cy", STATUS_OK, NULL);
     submit(f, &del, "del user:1");
     assert_false(del.done);
-    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
     call_end(f, &del, STATUS_OK, NULL);
     assert_sends(f, "user:2 name=Cy;post:1 made user=1;user:1 deleted;");
 }
@@ -392,7 +392,7 @@ CASCADE_TEST(a_child_does_not_overtake_a_delete_that_waits_for_its_row)
     submit(f, &del, "del user:1");
     submit(f, &child, "set post:1 user 1");
     assert_false(child.done);
-    loader_answer_row(f, "name Ann", group_state(f->group)->last_batch);
+    loader_answer_row(f, "name Ann", group_state(f->group)->flush.last_batch);
     call_end(f, &child, STATUS_OK, NULL);
     assert_sends(f, "user:1 deleted;post:1 made user=1 waits;");
 }
@@ -453,7 +453,7 @@ CASCADE_TEST(a_delete_waits_for_the_insert_of_its_row_so_that_it_reaches_the_chi
     delete_new_parent(f, &del);
     settle_batches(f);
     fixture_turn(f);
-    loader_answer_row(f, "name Bo", group_state(f->group)->last_batch);
+    loader_answer_row(f, "name Bo", group_state(f->group)->flush.last_batch);
     fixture_commit(f, UINT32_MAX);
     fixture_turn(f);
     call_end(f, &del, STATUS_OK, NULL);

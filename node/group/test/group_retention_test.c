@@ -25,7 +25,7 @@ static uint64_t retained_after(struct fixture *f, uint64_t ms, bool database_ans
     fixture_turn(f);
     fixture_commit(f, UINT32_MAX);
     check_invariants(f);
-    return group_state(f->group)->retained;
+    return group_state(f->group)->retained.n;
 }
 
 TEST(retention_ends_only_when_the_database_answers)
@@ -62,7 +62,7 @@ TEST(the_status_tells_how_much_time_the_bytes_of_the_retention_cover)
 {
     struct fixture f;
     init_with_retained_key(&f, LEVEL_IDLE_TRIM);
-    uint64_t whole_ms = group_state(f.group)->retention_ms;
+    uint64_t whole_ms = group_state(f.group)->retained.max_ms;
     for (int i = 0; i < 30; i++) {
         set_large(&f, "busy");
     }

@@ -132,7 +132,7 @@ static void step(struct bench *b, uint64_t ms)
         struct fixture *f = &b->groups[i];
         fixture_pass(f, ms);
         if (f->db_call == DB_TAKE) {
-            db_taken(f, group_state(f->group)->last_batch);
+            db_taken(f, group_state(f->group)->flush.last_batch);
         }
         if (f->noting) {
             db_heartbeat_done(f);
@@ -514,8 +514,8 @@ TEST_WITH(a_rewind_does_not_write_a_dropped_field, setup, teardown)
     f->sent_rows[0] = '\0';
     pass(b, 500);
     assert_null(strstr(f->sent_rows, "f2"));
-    assert_int_equal(group_state(f->group)->rewinds, 1);
-    assert_int_equal(group_state(f->group)->lost, 1);
+    assert_int_equal(group_state(f->group)->rewinds.n, 1);
+    assert_int_equal(group_state(f->group)->lost.rows, 1);
 }
 
 /* ---- Counters ---- */
@@ -565,8 +565,8 @@ static void assert_orphans(struct bench *b, uint64_t discarded, uint64_t waiting
 {
     const struct state *x = group_state(b->groups[0].group), *y = group_state(b->groups[1].group);
     assert_int_equal(x->discarded.orphans + y->discarded.orphans, discarded);
-    assert_int_equal(x->quarantined_to_discard + y->quarantined_to_discard, waiting);
-    assert_int_equal(x->quarantined + y->quarantined, quarantined);
+    assert_int_equal(x->quarantine.to_discard + y->quarantine.to_discard, waiting);
+    assert_int_equal(x->quarantine.n + y->quarantine.n, quarantined);
     state_check_invariants(x);
     state_check_invariants(y);
 }
@@ -599,7 +599,7 @@ TEST_WITH(a_flood_of_orphans_takes_only_its_share_of_the_budget, setup_discards,
         insert(b, id, ROWS_MAX - 1, "");
         if (id % 200 == 0) {
             pass(b, 50);
-            assert_in_range(group_state(b->groups[0].group)->quarantined, 0, SHARE + BATCH_ROWS);
+            assert_in_range(group_state(b->groups[0].group)->quarantine.n, 0, SHARE + BATCH_ROWS);
         }
     }
     pass(b, 32 * SECOND);

@@ -150,8 +150,8 @@ GROUP_TEST(large_writes_wait_for_the_flush_beyond_a_quarter_of_the_budget)
     for (const struct state *s = group_state(f->group); !writes[2].done; fixture_commit(f, UINT32_MAX)) {
         fixture_pass(f, 100);
         fixture_commit(f, UINT32_MAX);
-        assert_true(s->newest_batch > s->last_batch);
-        db_committed(f, s->newest_batch);
+        assert_true(s->flush.newest_batch > s->flush.last_batch);
+        db_committed(f, s->flush.newest_batch);
     }
     assert_int_equal(writes[2].r.status, STATUS_OK);
 }
@@ -161,7 +161,7 @@ GROUP_TEST(a_load_from_before_a_rewind_is_repeated)
     struct ask get;
     ask_get(f, &get, "head", 1);
     fixture_turn(f);
-    f->group->context.state.rewinds++;
+    f->group->context.state.rewinds.n++;
     loader_answer(f, "head", "lost", 0);
     fixture_pass(f, 100);
     assert_false(get.done);

@@ -38,7 +38,7 @@ static void commit_split(struct fixture *f)
 {
     fixture_commit(f, UINT32_MAX);
     assert_int_equal(group_groups_known(f->group), 2);
-    db_taken(f, group_state(f->group)->last_batch);
+    db_taken(f, group_state(f->group)->flush.last_batch);
     state_check_invariants(group_state(f->group));
 }
 
@@ -208,7 +208,7 @@ SPLIT_TEST(foreign_copies_are_never_served_listed_or_expired)
     for (int i = 0; i < 20; i++) {
         fixture_pass(f, 1);
     }
-    assert_true(s->entries == 0 && !s->has_foreign && f->proposals == proposals);
+    assert_true(s->keys.entries == 0 && !s->has_foreign && f->proposals == proposals);
 }
 
 SPLIT_TEST(a_load_in_flight_leaves_no_foreign_copy)
@@ -271,7 +271,7 @@ SPLIT_TEST(a_script_that_finds_a_foreign_key_writes_nothing)
     script.r.transaction.open_keys = true;
     call_submit(f, &script);
     call_end(f, &script, STATUS_NOT_LEADER, NULL);
-    assert_int_equal(group_state(f->group)->queued_entries, 0);
+    assert_int_equal(group_state(f->group)->flush.queued, 0);
 }
 
 TABLES_TEST(a_foreign_collection_is_dropped_and_not_loaded_again,
@@ -403,7 +403,7 @@ TABLES_TEST(the_ids_of_events_rise_in_a_child_whose_terms_begin_again,
     update_now(f, "xadd views:3 path /a", STATUS_OK, "1000010-7000000");
     split_now(f);
     fixture_init_child(&child, f);
-    assert_int_equal(group_state(child.group)->stored_additions, 1);
+    assert_int_equal(group_state(child.group)->retained.n_additions, 1);
     update_now(&child, "xadd views:3 path /b", STATUS_OK, "1000011-2000000");
     fixture_deinit_idle(&child);
 }
@@ -419,11 +419,11 @@ static bool rows_still_wait(struct fixture *f)
     fixture_pass(f, 400);
     fixture_commit(f, UINT32_MAX);
     if (f->db_call == DB_TAKE) {
-        db_taken(f, group_state(f->group)->last_batch);
+        db_taken(f, group_state(f->group)->flush.last_batch);
         fixture_commit(f, UINT32_MAX);
     }
     settle_batches(f);
-    return group_state(f->group)->aside_entries > 0;
+    return group_state(f->group)->aside.n > 0;
 }
 
 /* A group that has split, on a node that does not hold the child. */

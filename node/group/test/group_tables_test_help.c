@@ -17,7 +17,7 @@ void tables_adopt(struct fixture *f)
 {
     db_failed(f, FLUSH_ERROR_MAPS, "the mappings have changed");
     fixture_pass(f, 10);
-    db_taken(f, group_state(f->group)->last_batch);
+    db_taken(f, group_state(f->group)->flush.last_batch);
     fixture_commit(f, UINT32_MAX);
     assert_true(maps_equal(group_state(f->group)->maps, f->db_maps));
 }
@@ -270,7 +270,7 @@ void loader_answer_null(struct fixture *f)
     struct load_row row = {.key = key_of_load(f)};
     deliver_rows(
         f, &(struct load_result){
-               .null_rows = &row, .null_rows_n = 1, .last_batch = group_state(f->group)->last_batch});
+               .null_rows = &row, .null_rows_n = 1, .last_batch = group_state(f->group)->flush.last_batch});
 }
 
 uint64_t assert_sends(struct fixture *f, const char *rows)
@@ -292,5 +292,5 @@ void rewind_group(struct fixture *f, uint64_t batch)
     fixture_pass(f, 10);
     db_taken(f, batch);
     fixture_commit(f, 1);
-    assert_int_equal(group_state(f->group)->last_batch, batch);
+    assert_int_equal(group_state(f->group)->flush.last_batch, batch);
 }

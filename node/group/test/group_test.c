@@ -417,10 +417,10 @@ TEST(a_follower_applies_what_the_leader_applies)
         }
         fixture_commit(&leader, 1);
     }
-    struct list *only_writes = group_state(leader.group)->queue.next;
+    struct list *only_writes = group_state(leader.group)->flush.queue.next;
     assert_non_null(only_writes);
-    assert_int_equal(group_state(leader.group)->queued_entries, group_state(follower.group)->queued_entries);
-    list_for_each (it, next, &((struct state *)(uintptr_t)group_state(leader.group))->queue) {
+    assert_int_equal(group_state(leader.group)->flush.queued, group_state(follower.group)->flush.queued);
+    list_for_each (it, next, &((struct state *)(uintptr_t)group_state(leader.group))->flush.queue) {
         const struct state_entry *e = state_queue_entry(it);
         const struct state_entry *same = state_find(group_state(follower.group), state_entry_key(e));
         assert_non_null(same);

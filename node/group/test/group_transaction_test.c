@@ -174,7 +174,7 @@ static void assert_tied(const struct fixture *f, const char *keys, uint64_t n)
     while (*keys != '\0') {
         assert_true(state_find(group_state(f->group), word(&keys))->tied);
     }
-    assert_int_equal(group_state(f->group)->tied, n);
+    assert_int_equal(group_state(f->group)->flush.tied, n);
 }
 
 TEST(only_writes_of_several_keys_are_tied)
@@ -229,7 +229,7 @@ TEST(a_transaction_over_several_slots_is_set_aside_whole_once_all_nodes_can_do_s
         assert_int_equal(f.sent[0].upserts, 4);
         struct bytes locked = bytes_from_text("a");
         state_apply_set_aside(replica, f.sent[0].id, &locked, 1);
-        assert_int_equal(replica->waiting_rows[STATE_TABLE_ENTRY], 1 + upgraded);
+        assert_int_equal(replica->aside.waiting_rows[STATE_TABLE_ENTRY], 1 + upgraded);
         assert_int_equal(state_entry_waiting(state_find(replica, bytes_from_text("b"))), upgraded);
         fixture_deinit(&f);
     }

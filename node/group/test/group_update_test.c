@@ -270,7 +270,8 @@ GROUP_TEST(each_write_of_a_key_named_twice_has_its_own_version)
     assert_done(&a, STATUS_OK);
     assert_int_equal(results[0].version + 1, results[1].version);
     assert_int_equal(results[1].version, state_find(group_state(f->group), two[1].key)->version);
-    assert_int_equal(group_state(f->group)->tied, 0); /* unlike a Redis transaction, a flush may split it */
+    assert_int_equal(
+        group_state(f->group)->flush.tied, 0); /* unlike a Redis transaction, a flush may split it */
 }
 
 GROUP_TEST(a_refused_condition_needs_no_room_in_the_dirty_budget)

@@ -12,7 +12,7 @@ TEST(dirty_keys_are_counted_and_not_compared)
     store_now(&f, &t, "clean", "v");
     store_now(&f, &t, "pending", "v");
     quarantine_now(&f, "quarantined", "v");
-    t.last_batch = group_state(f.group)->last_batch;
+    t.last_batch = group_state(f.group)->flush.last_batch;
     set_now(&f, "in-flight", "v");
     fixture_pass(&f, 100);
     fixture_commit(&f, UINT32_MAX);

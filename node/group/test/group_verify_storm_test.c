@@ -174,8 +174,8 @@ static void settle(struct storm *s)
         }
     }
     assert_false(s->asking);
-    assert_int_equal(group_state(s->f.group)->queued_entries, 0);
-    assert_int_equal(group_state(s->f.group)->batched_entries, 0);
+    assert_int_equal(group_state(s->f.group)->flush.queued, 0);
+    assert_int_equal(group_state(s->f.group)->flush.batched, 0);
 }
 
 static uint64_t verify_all(struct storm *s)

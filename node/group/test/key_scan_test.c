@@ -148,7 +148,7 @@ static int setup(void **state)
         g->siblings = &w->host.siblings;
         g->state.born = g->state.claimed = true;
         g->state.applied_index = 20;
-        g->state.last_batch = w->last_batches[i] = 10;
+        g->state.flush.last_batch = w->last_batches[i] = 10;
     }
     w->rows = 10;
     return 0;
@@ -212,7 +212,7 @@ TEST_WITH(a_page_counts_only_if_each_group_knows_its_batch, setup, teardown)
         pass(w, 1000);
         assert_false(lacks(w, 0, 99));
     }
-    w->groups[1].state.applied_index = w->groups[1].state.last_batch = not_applied;
+    w->groups[1].state.applied_index = w->groups[1].state.flush.last_batch = not_applied;
     pass(w, 5);
     assert_true(lacks(w, 0, 99));
 }

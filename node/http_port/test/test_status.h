@@ -29,7 +29,7 @@ static inline void test_tell(struct overview *o, uint64_t id, uint64_t now_ms, W
 static inline void test_overview_init(struct overview *o, unsigned n_nodes)
 {
     static struct state empty;
-    list_init(&empty.quarantine);
+    list_init(&empty.quarantine.rows);
     static struct cluster_nodes list;
     for (list.n_nodes = 0; list.n_nodes < n_nodes;) {
         cluster_nodes_insert(&list, list.n_nodes + 1, "a:2", "a:1", NULL);

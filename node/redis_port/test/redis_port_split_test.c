@@ -77,7 +77,7 @@ static void propose_split(struct world *w)
         assert_true(i < 100);
         relay_cluster_commit(&w->c, UINT32_MAX);
         if (f->db_call == DB_TAKE) {
-            db_taken(f, g->state.last_batch);
+            db_taken(f, g->state.flush.last_batch);
         }
         store_batches(f);
         fixture_turn(f);

@@ -126,7 +126,7 @@ static void assert_sends(struct table_bench *t, const char *rows)
     }
     redis_bench_pass(&t->b, 260);
     settle(t);
-    assert_int_equal(state_of(t)->batch_count, 1);
+    assert_int_equal(state_of(t)->flush.batch_count, 1);
     assert_string_equal(t->b.f.sent_rows, rows);
 }
 
@@ -316,7 +316,7 @@ TEST_WITH(a_forbidden_write_refuses_its_whole_transaction, setup, teardown)
     ASK("DEL user:1", "-ERR the key is a row of users, which is mapped with deletes => false");
     ask_loading(t, "HSET user:2 name Bo", NULL,
         "-ERR users has no such row, and is mapped with creates => false\r\n");
-    assert_int_equal(state_of(t)->queued_entries, 0);
+    assert_int_equal(state_of(t)->flush.queued, 0);
 }
 
 TEST_WITH(a_restated_copy_is_used_only_while_the_database_is_away, setup, teardown)
@@ -332,7 +332,7 @@ TEST_WITH(a_restated_copy_is_used_only_while_the_database_is_away, setup, teardo
     assert_reply(call, "$3\r\n007\r\n");
     redis_bench_pass(&t->b, 1000);
     ask_loading(t, "HGET user:1 visits", "visits 7", "$1\r\n7\r\n");
-    assert_int_equal(state_of(t)->retained, 1);
+    assert_int_equal(state_of(t)->retained.n, 1);
 }
 
 TEST_WITH(a_notification_during_a_reload_is_not_lost, setup, teardown)
@@ -444,7 +444,7 @@ TEST_WITH(writes_from_before_a_mapping_reach_the_table_and_deletes_do_not, setup
     remap(t, true);
     load_user(t);
     assert_sends(t, "user:3 made city=Oslo;");
-    assert_int_equal(state_of(t)->quarantined, 2);
+    assert_int_equal(state_of(t)->quarantine.n, 2);
 }
 
 TEST_WITH(a_load_waits_for_the_mappings_of_its_database, setup, teardown)
@@ -470,7 +470,7 @@ TEST_WITH(rows_of_a_broken_mapping_wait_for_its_repair, setup, teardown)
     assert_non_null(strstr(redis_bench_ask(&t->b, t->b.conn, "HLEN user:2"), t->map.broken));
     assert_sends(t, "");
     commit(t, false);
-    assert_int_equal(state_of(t)->quarantined, 1);
+    assert_int_equal(state_of(t)->quarantine.n, 1);
     t->map.broken = NULL;
     remap(t, true);
     assert_sends(t, "user:1 city=Rome;");
@@ -493,7 +493,7 @@ TEST_WITH(refused_rows_of_a_table_leave_room_for_other_keys, setup, teardown)
     redis_bench_send_args(&t->b, t->b.conn, args, 3);
     settle(t);
     assert_sends(t, "");
-    assert_int_equal(group_state(t->b.f.group)->quarantined, 2);
+    assert_int_equal(group_state(t->b.f.group)->quarantine.n, 2);
     args[1] = bytes_from_text("other:1");
     args[2].len = 200 << 10;
     redis_bench_send_args(&t->b, t->b.conn, args, 3);
@@ -563,7 +563,7 @@ TEST_WITH(writes_do_not_follow_a_mapping_to_other_rows, setup, teardown)
     t->fields[0].number = 9;
     remap(t, true);
     assert_sends(t, "");
-    assert_int_equal(state_of(t)->quarantined, 1);
+    assert_int_equal(state_of(t)->quarantine.n, 1);
 }
 
 TEST_WITH(a_write_after_a_delete_names_no_field_that_is_added_later, setup, teardown)

@@ -234,7 +234,7 @@ struct redis_call_of_test *redis_bench_send(struct redis_bench *b, void *conn, c
 
 static void answer_loads(struct fixture *f, unsigned loads_before)
 {
-    uint64_t last_batch = group_state(f->group)->last_batch;
+    uint64_t last_batch = group_state(f->group)->flush.last_batch;
     if (f->loads > loads_before) {
         loader_answer(f, NULL, NULL, last_batch);
     }

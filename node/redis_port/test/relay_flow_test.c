@@ -206,7 +206,7 @@ FLOW_TEST(parked_commands_end_when_their_node_stops)
     assert_true(all_are_done(b));
 }
 
-/* Deliver the frames of node 1 to node 0 without the numbers that release 0.4 lacks. */
+/* Deliver the frames of node 1 to node 0 without the numbers that release 0.3 lacks. */
 static void deliver_as_released_front(struct relay_cluster *c)
 {
     list_for_each (it, next, &c->nodes[1].frames) {

@@ -204,7 +204,7 @@ static void expect_settled(enum rescue_verdict verdict, uint64_t *term)
 {
     struct rescue_log *log = rescue_log_load(".", &config, &survey, 1);
     assert_int_equal(log->verdict, verdict);
-    assert_int_equal(group_state(log->group)->last_batch, survey.groups[0].last_batch);
+    assert_int_equal(group_state(log->group)->flush.last_batch, survey.groups[0].last_batch);
     assert_int_equal(rescue_file_add_dirty_keys(NULL, group_state(log->group), ""), 1);
     assert_int_equal(log->undecided, 1);
     assert_non_null(strstr(log->undecided_lines, "{\"key\":\"twice\",\"value\":\"new\""));
@@ -345,7 +345,7 @@ TEST(a_key_that_is_written_during_its_retry_is_counted_once)
 
     struct rescue_log *log = rescue_log_load(".", &config, &survey, 1);
     const struct state *s = group_state(log->group);
-    assert_true(s->quarantined == 1 && s->queued_entries == 1);
+    assert_true(s->quarantine.n == 1 && s->flush.queued == 1);
     assert_int_equal(rescue_file_add_dirty_keys(NULL, s, NULL), 1);
     rescue_log_destroy(log);
 }

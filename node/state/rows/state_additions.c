@@ -35,14 +35,14 @@ uint64_t state_addition_bytes(const struct state_addition *a)
 
 static uint64_t *addition_budget(struct state *s, const struct state_addition *a)
 {
-    return a->stored_in != 0 ? &s->retained_bytes : &s->dirty_bytes;
+    return a->stored_in != 0 ? &s->retained.bytes : &s->flush.dirty_bytes;
 }
 
 /* Insert an open addition with the encoded @sums before @position, in the list of @row. */
 static struct state_addition *addition_create(
     struct state *s, struct state_row *row, struct list *position, struct bytes sums)
 {
-    struct state_addition *a = sums.len <= STATE_SMALL_SUMS_BYTES ? pool_alloc(s->small_additions)
+    struct state_addition *a = sums.len <= STATE_SMALL_SUMS_BYTES ? pool_alloc(s->memory.small_additions)
                                                                   : xcalloc(1, sizeof *a + sums.len);
     *a = (struct state_addition){.mark = a->mark, .row = row, .len = (uint32_t)sums.len};
     if (sums.len > 0) {
@@ -50,8 +50,8 @@ static struct state_addition *addition_create(
     }
     list_init(&a->stored);
     list_insert_before(&a->link, position);
-    s->dirty_bytes += STATE_ADDITION_BYTES + a->len;
-    s->bytes += state_addition_bytes(a);
+    s->flush.dirty_bytes += STATE_ADDITION_BYTES + a->len;
+    s->memory.bytes += state_addition_bytes(a);
     return a;
 }
 
@@ -61,12 +61,12 @@ static void addition_set_stored(struct state *s, struct state_addition *a, uint6
     *addition_budget(s, a) -= STATE_ADDITION_BYTES + a->len;
     if (a->stored_in != 0) {
         list_remove(&a->stored);
-        s->stored_additions--;
+        s->retained.n_additions--;
     }
     a->stored_in = batch;
     if (a->stored_in != 0) {
-        list_push_back(&s->additions, &a->stored);
-        s->stored_additions++;
+        list_push_back(&s->retained.additions, &a->stored);
+        s->retained.n_additions++;
     }
     *addition_budget(s, a) += STATE_ADDITION_BYTES + a->len;
 }
@@ -74,8 +74,8 @@ static void addition_set_stored(struct state *s, struct state_addition *a, uint6
 static void addition_free(struct state *s, struct state_addition *a)
 {
     addition_set_stored(s, a, 0);
-    s->dirty_bytes -= STATE_ADDITION_BYTES + a->len;
-    s->bytes -= state_addition_bytes(a);
+    s->flush.dirty_bytes -= STATE_ADDITION_BYTES + a->len;
+    s->memory.bytes -= state_addition_bytes(a);
     list_remove(&a->link);
     state_addition_free_memory(a);
 }
@@ -124,13 +124,13 @@ static int compare_stored_in(const void *a, const void *b)
 
 void state_additions_sort(struct state *s)
 {
-    struct state_addition **all = xmalloc((s->stored_additions + 1) * sizeof(struct state_addition *));
-    for (size_t i = 0; i < s->stored_additions; i++) {
-        all[i] = list_entry(list_pop_front(&s->additions), struct state_addition, stored);
+    struct state_addition **all = xmalloc((s->retained.n_additions + 1) * sizeof(struct state_addition *));
+    for (size_t i = 0; i < s->retained.n_additions; i++) {
+        all[i] = list_entry(list_pop_front(&s->retained.additions), struct state_addition, stored);
     }
-    qsort(all, s->stored_additions, sizeof(struct state_addition *), compare_stored_in);
-    for (size_t i = 0; i < s->stored_additions; i++) {
-        list_push_back(&s->additions, &all[i]->stored);
+    qsort(all, s->retained.n_additions, sizeof(struct state_addition *), compare_stored_in);
+    for (size_t i = 0; i < s->retained.n_additions; i++) {
+        list_push_back(&s->retained.additions, &all[i]->stored);
     }
     free(all);
 }
@@ -185,10 +185,10 @@ void state_row_sums(const struct state_row *row, struct sums *sums)
 
 uint64_t state_additions_oldest_batch(const struct state *s)
 {
-    if (list_empty(&s->additions)) {
+    if (list_empty(&s->retained.additions)) {
         return UINT64_MAX;
     }
-    return list_entry(s->additions.next, struct state_addition, stored)->stored_in;
+    return list_entry(s->retained.additions.next, struct state_addition, stored)->stored_in;
 }
 
 /* ---- From a write to the database ---- */
@@ -249,7 +249,7 @@ void state_additions_note_set(struct state *s, struct state_row *row, uint64_t c
 void state_additions_store(struct state *s, struct state_row *row)
 {
     uint64_t batch = row->entry->pin->batch->id;
-    CHECK(batch > s->last_batch && "a batch is stored once");
+    CHECK(batch > s->flush.last_batch && "a batch is stored once");
     for (struct list *link = first_due_link(row); link != &row->additions; link = link->next) {
         struct state_addition *a = addition_at(row, link);
         if (a->first_sent != 0) {
@@ -289,7 +289,7 @@ static bool addition_return(struct state *s, struct state_addition *a, uint64_t 
         return false;
     }
     addition_set_stored(s, a, a->undone_in);
-    s->trimming = NULL; /* its record may have been passed */
+    s->retained.trimming = NULL; /* its record may have been passed */
     return true;
 }
 
@@ -323,9 +323,9 @@ void state_additions_rewind(struct state *s, struct state_row *row, uint64_t bat
 uint64_t state_additions_trim_batch(struct state *s)
 {
     uint64_t batch = state_additions_oldest_batch(s), n = 0;
-    for (; !list_empty(&s->additions) && state_additions_oldest_batch(s) == batch; n++) {
-        struct state_addition *a = list_entry(s->additions.next, struct state_addition, stored);
-        CHECK(a->stored_in != 0 && a->stored_in <= s->last_batch && "the database has what is trimmed");
+    for (; !list_empty(&s->retained.additions) && state_additions_oldest_batch(s) == batch; n++) {
+        struct state_addition *a = list_entry(s->retained.additions.next, struct state_addition, stored);
+        CHECK(a->stored_in != 0 && a->stored_in <= s->flush.last_batch && "the database has what is trimmed");
         state_before_change(s, a->row->entry);
         addition_free(s, a);
     }

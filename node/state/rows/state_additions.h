@@ -9,7 +9,7 @@
  * After a rewind to batch L, an addition
  *   - is stored if the database has the batch that stored it, also one that an earlier rewind has undone;
  *   - is due again if it was first sent after L, or if the present database descends from batch L;
- *   - is otherwise dropped, and counted in state.lost. A database has come back that was given up, and may
+ *   - is otherwise dropped, and counted in state.lost.rows. A database has come back that was given up, and may
  *     have it. An addition that has only bounds is due again instead.
  *
  * A counter can also be set, like any field. Its bit is then among the row's changed columns, and the flush
@@ -36,7 +36,7 @@ struct state_addition {
     struct pool_mark mark;
     uint32_t len;
     struct list link;   /* in state_row.additions: the oldest first, so the stored ones come first */
-    struct list stored; /* in state.additions, by stored_in; empty unless it is stored */
+    struct list stored; /* in state.retained.additions, by stored_in; empty unless it is stored */
     struct state_row *row;
     uint64_t first_sent; /* the first batch that carried it; 0: it is open */
     uint64_t stored_in;  /* 0: it is not stored */

@@ -83,7 +83,7 @@ static uint64_t find_fields_at_fault(const struct state *s, const struct state_r
     state_row_sums(row, &sums);
     /* A rewind lets all rows insert themselves. */
     bool was_made = (row->changed & CHANGED_MADE) != 0 && state_entry_flushed(row->entry) == NULL &&
-                    q->dirty_stamp_ms > s->rewound_stamp_ms;
+                    q->dirty_stamp_ms > s->rewinds.stamp_ms;
     bool is_new_row = was_made || (row->changed & CHANGED_NEW) != 0 || state_row_follows_delete(row) ||
                       row->map->kind->appended;
     if (violated == NULL || is_new_row || (row->changed & CHANGED_UNCHECKED) != 0 ||
@@ -189,17 +189,17 @@ static bool batch_ends_parent(const struct state_batch *b)
 /* The copy stays, because a pending write may build on it. It sends nothing, and its reload finds no row. */
 void state_cascade_to_orphans(struct state *s, const struct state_batch *b)
 {
-    if (s->level < LEVEL_DROP_RECORDS || s->quarantined == 0 || !batch_ends_parent(b)) {
+    if (s->level < LEVEL_DROP_RECORDS || s->quarantine.n == 0 || !batch_ends_parent(b)) {
         return;
     }
     struct buf key = {0};
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
         if (strcmp(q->sqlstate, SQLSTATE_ORPHAN) == 0 && orphan_is_outlived(s, q->entry, b, &key)) {
             state_row_give_up(s, q->entry, "its parent was deleted");
             state_row_request_reload(s, state_entry_row(q->entry), true);
             q->refused_version = 0;
-            s->quarantine_changes++;
+            s->quarantine.changes++;
         }
     }
     buf_deinit(&key);

@@ -41,7 +41,7 @@ static const struct map_field *find_doubtful_field(
     const struct map *map = row->map;
     bool has_fields = e->has_value && e->type == map->kind->row_type;
     bool key_has_survived = doubt == ID_DOUBT_NEW_ROWS && state_entry_flushed(e) != NULL &&
-                            row_lives_at(&row->past.lives, &s->timeline, s->last_batch) == LIFE_CURRENT;
+                            row_lives_at(&row->past.lives, &s->timeline, s->flush.last_batch) == LIFE_CURRENT;
     struct bytes texts[MAP_FIELDS_MAX];
     map_split_value(
         map, state_entry_key(e), has_fields ? value_bytes(state_entry_value(e)) : bytes_of(NULL, 0), texts);
@@ -85,13 +85,13 @@ static void give_up_if_doubtful(struct state *s, struct state_entry *e, const st
 void state_apply_doubt(
     struct state *s, enum id_doubt doubt, void (*given_up)(void *data, struct bytes key), void *data)
 {
-    CHECK(s->batch_count == 0 && "ids are doubted when the fence has settled all batches");
+    CHECK(s->flush.batch_count == 0 && "ids are doubted when the fence has settled all batches");
     const struct doubting d = {.doubt = doubt, .given_up = given_up, .data = data};
     state_aside_resume_all(s);
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         give_up_if_doubtful(s, state_queue_entry(link), &d);
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         give_up_if_doubtful(s, list_entry(link, struct state_quarantine, link)->entry, &d);
     }
 }

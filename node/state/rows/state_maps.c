@@ -10,7 +10,7 @@
  *   is wb.entry again  goes there as a whole                              is given up
  *
  * What does not reach the table for which it was written is recorded (state_dropped.h); below level 7, sums
- * for a column that is no longer written count in state.lost. Additions follow their counters. If a row's
+ * for a column that is no longer written count in state.lost.rows. Additions follow their counters. If a row's
  * table changes, its sums become fields such as "+visits", which no mapping has: the text of a counter in the
  * copy must never be written as the counter's value. */
 #include <stdlib.h>
@@ -26,17 +26,17 @@ void state_classify(struct state *s, struct state_entry *e)
 {
     const struct map *map = maps_find(s->maps, state_entry_key(e));
     if (e->unlisted && e->has_value) {
-        s->unlisted--;
+        s->keys.unlisted--;
     } else if (e->has_value) {
-        s->listed_in[state_entry_database(e)]--;
+        s->keys.listed_in[state_entry_database(e)]--;
     }
     e->maps_epoch = s->maps_epoch;
     e->mapped = map != NULL;
     e->unlisted = map != NULL ? !map->def->listed : key_is_inner(state_entry_key(e));
     if (e->unlisted && e->has_value) {
-        s->unlisted++;
+        s->keys.unlisted++;
     } else if (e->has_value) {
-        s->listed_in[state_entry_database(e)]++;
+        s->keys.listed_in[state_entry_database(e)]++;
     }
 }
 
@@ -274,7 +274,7 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
             refused = true;
         }
         /* Under an earlier mapping, any batch may have carried the event. */
-        state_addition_append(s, row, bytes_of(NULL, 0), s->newest_batch > 0 ? 1 : 0, 0);
+        state_addition_append(s, row, bytes_of(NULL, 0), s->flush.newest_batch > 0 ? 1 : 0, 0);
     }
     if (e->has_value) {
         row->changed = CHANGED_MADE;
@@ -374,21 +374,21 @@ static bool maps_outdate_copies(const struct maps *old, const struct maps *new)
 
 void state_apply_maps(struct state *s, struct maps *maps)
 {
-    CHECK(s->batch_count == 0 && "mappings change when the fence has settled all batches");
+    CHECK(s->flush.batch_count == 0 && "mappings change when the fence has settled all batches");
     state_aside_resume_all(s);
     struct maps *old = s->maps;
     s->maps = maps;
     if (maps_outdate_copies(old, maps)) {
         s->maps_epoch++;
     }
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         entry_remap(s, state_queue_entry(link));
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         entry_remap(s, list_entry(link, struct state_quarantine, link)->entry);
     }
     state_quarantine_recount(s);
-    list_for_each (record, next_record, &s->flushed) {
+    list_for_each (record, next_record, &s->retained.batches) {
         list_for_each (link, tmp, &list_entry(record, struct retained_batch, link)->places) {
             struct state_entry *e = state_retained_entry(link);
             if (!state_entry_dirty(e)) {
@@ -398,21 +398,21 @@ void state_apply_maps(struct state *s, struct maps *maps)
     }
     state_additions_sort(s);
     state_recount_places(s);
-    s->quarantine_changes++;
+    s->quarantine.changes++;
     maps_unref(old);
 }
 
 void state_outdate_copies(struct state *s)
 {
-    CHECK(s->batch_count == 0 && s->waiting_entries == 0);
+    CHECK(s->flush.batch_count == 0 && s->aside.n_waiting == 0);
     s->maps_epoch++;
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         state_queue_entry(link)->maps_epoch = s->maps_epoch;
     }
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         list_entry(link, struct state_quarantine, link)->entry->maps_epoch = s->maps_epoch;
     }
-    list_for_each (record, next_record, &s->flushed) {
+    list_for_each (record, next_record, &s->retained.batches) {
         list_for_each (link, tmp, &list_entry(record, struct retained_batch, link)->places) {
             state_retained_entry(link)->maps_epoch = s->maps_epoch;
         }

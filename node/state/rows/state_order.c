@@ -61,7 +61,8 @@ void state_order_list(struct state *s, struct state_row *row)
 {
     list_remove(&row->undone);
     if ((row->past.flags & PAST_AWAITED) != 0) {
-        struct list *list = (row->past.flags & PAST_DELETE_AGAIN) != 0 ? &s->remakes : &s->rewrites;
+        struct list *list =
+            (row->past.flags & PAST_DELETE_AGAIN) != 0 ? &s->rewinds.remakes : &s->rewinds.rewrites;
         list_push_back(list, &row->undone);
     }
 }
@@ -104,7 +105,7 @@ void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_
 /* The time of the writes in @round (state_remake.h) of the batch that was flushed last. */
 static uint64_t round_us(const struct state *s, uint32_t round)
 {
-    return s->database_clock_us + 2 * (uint64_t)round;
+    return s->flush.database_clock_us + 2 * (uint64_t)round;
 }
 
 /* Record what the batch of @row leaves in the database. */
@@ -166,7 +167,7 @@ void state_order_trimmed(struct state_row *row)
 void state_order_refused(struct state *s, struct state_row *row)
 {
     if (list_empty(&row->undone) || row->entry->pin->quarantine->attempts < REFUSED_ATTEMPTS ||
-        s->stamp_ms < s->rewound_stamp_ms + REFUSED_AFTER_MS) {
+        s->stamp_ms < s->rewinds.stamp_ms + REFUSED_AFTER_MS) {
         return;
     }
     row->past.flags &= ~(uint64_t)PAST_AWAITED;
@@ -263,10 +264,10 @@ static void order_add_row(const struct state_row *row, struct state_order *order
 
 void state_order_add(const struct state *s, bool exact, struct state_order *order)
 {
-    list_for_each (link, tmp, &s->remakes) {
+    list_for_each (link, tmp, &s->rewinds.remakes) {
         order_add_row(list_entry(link, struct state_row, undone), order);
     }
-    list_for_each (link, tmp, &s->rewrites) {
+    list_for_each (link, tmp, &s->rewinds.rewrites) {
         if (!exact && order->rewrites_us != UINT64_MAX) {
             break;
         }
@@ -275,7 +276,7 @@ void state_order_add(const struct state *s, bool exact, struct state_order *orde
 }
 
 /* Must @row, to which a delete could cascade, wait for the earliest remake? @remakes_us is the time of that
- * remake's delete. Also count the row in state.lost if it was flushed both before and after that delete. */
+ * remake's delete. Also count the row in state.lost.rows if it was flushed both before and after that delete. */
 static bool write_waits(struct state *s, struct state_row *row, uint64_t remakes_us)
 {
     struct row_past *past = &row->past;
@@ -307,7 +308,7 @@ static bool row_waits(struct state *s, struct state_entry *e, const void *data)
 void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order)
 {
     bool pending = order->rewrites_us != UINT64_MAX || order->remakes_us != UINT64_MAX;
-    if ((pending || s->aside_entries > 0) &&
+    if ((pending || s->aside.n > 0) &&
         (state_order_matters(s) || (s->maps != NULL && s->maps->any_appends))) {
         state_aside_select(s, b, row_waits, order, true);
     }

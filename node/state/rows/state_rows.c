@@ -13,7 +13,7 @@
 
 void state_row_attach(struct state *s, struct state_entry *e)
 {
-    e->pin->row = pool_alloc(s->rows);
+    e->pin->row = pool_alloc(s->memory.rows);
     *e->pin->row = (struct state_row){
         .mark = e->pin->row->mark, .entry = e, .map = maps_find_of_mapped(s->maps, state_entry_key(e))};
     list_init(&e->pin->row->additions);
@@ -21,7 +21,7 @@ void state_row_attach(struct state *s, struct state_entry *e)
     list_init(&e->pin->row->undone);
     list_init(&e->pin->row->siblings);
     state_collection_add_row(s, e->pin->row);
-    s->bytes += STATE_ROW_BYTES;
+    s->memory.bytes += STATE_ROW_BYTES;
 }
 
 void state_row_detach(struct state *s, struct state_entry *e)
@@ -33,7 +33,7 @@ void state_row_detach(struct state *s, struct state_entry *e)
         state_collection_remove_row(s, e->pin->row);
         pool_free(e->pin->row);
         e->pin->row = NULL;
-        s->bytes -= STATE_ROW_BYTES;
+        s->memory.bytes -= STATE_ROW_BYTES;
     }
 }
 

@@ -16,7 +16,8 @@ enum {
     PAST_STORING = 16,     /* its batch in flight inserts or updates the row */
     PAST_ENDING = 32,      /* the last write in its batch is a delete, even if none is sent */
     PAST_EXCLUSIVE = 64,   /* once written with CHANGED_NEW: the application may insert the same key */
-    PAST_DOUBTFUL = 128,   /* counted in state.lost: a row with this key may be ours or the application's */
+    /* counted in state.lost.rows: a row with this key may be ours or the application's */
+    PAST_DOUBTFUL = 128,
 };
 
 /* The deletes of a key that the database has not seen yet, from level 6 on: see state_remake.h. */
@@ -61,7 +62,8 @@ struct state_row {
     uint64_t overwritten_at; /* local: the index of a rewind that found a flushed field set anew */
     struct list additions;   /* of state_addition.link */
     struct list reload;      /* local: in state.reloads, or empty */
-    struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
+    /* with PAST_AWAITED: in state.rewinds.remakes if PAST_DELETE_AGAIN, else in state.rewinds.rewrites */
+    struct list undone;
     /* local, and only in a member of a collection: see state_collections.h */
     struct list siblings;
     struct sibling_rows *siblings_of;

@@ -28,14 +28,14 @@ void snapshot_writer_begin(struct snapshot_writer *w, struct state *s, struct bu
         .index = s->applied_index,
         .walk.part = PART_QUEUE + 1,
         .rest_draft.out = &w->rest,
-        .next = s->queue.next,
-        .left = s->queued_entries};
+        .next = s->flush.queue.next,
+        .left = s->flush.queued};
     arena_init(&w->saved_memory);
     snapshot_put_header(s, out);
     snapshot_put_scalars(s, out);
     /* Reserve enough at once: realloc may copy. The counts of the state include more than the framing. */
-    size_t rest_bytes = s->retained_bytes + s->sessions.bytes;
-    list_for_each (link, tmp, &s->batches) {
+    size_t rest_bytes = s->retained.bytes + s->sessions.bytes;
+    list_for_each (link, tmp, &s->flush.batches) {
         const struct state_batch *b = list_entry(link, struct state_batch, link);
         rest_bytes += b->bytes + (size_t)b->rows * STATE_RETAINED_BYTES;
     }
@@ -87,7 +87,7 @@ static void put_next_key(struct snapshot_writer *w)
 
 void snapshot_writer_pass(struct snapshot_writer *w, const struct state_entry *e)
 {
-    CHECK(!snapshot_writer_holds_all(w) && e == state_queue_entry(w->state->queue.next));
+    CHECK(!snapshot_writer_holds_all(w) && e == state_queue_entry(w->state->flush.queue.next));
     if (w->left > 0 && e == state_queue_entry(w->next)) {
         put_next_key(w);
     }

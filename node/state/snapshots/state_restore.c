@@ -90,11 +90,11 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     s->level = m->level;
     s->level_held = m->level_held;
     s->log_hash = m->log_hash;
-    s->last_batch = f->last_batch;
-    s->newest_batch = f->newest_batch;
-    s->recover_index = f->recover_index;
-    s->rewinds = f->rewinds;
-    s->rewound_stamp_ms = f->rewound_stamp_ms;
+    s->flush.last_batch = f->last_batch;
+    s->flush.newest_batch = f->newest_batch;
+    s->rewinds.recover_index = f->recover_index;
+    s->rewinds.n = f->rewinds;
+    s->rewinds.stamp_ms = f->rewound_stamp_ms;
     if (f->n_fork_newest != f->n_fork_resumed || !servers_merge_encoded(&s->servers, pb_bytes(f->servers)) ||
         (f->has_id_marks && !id_marks_decode(pb_bytes(f->id_marks), &s->id_marks))) {
         return false;
@@ -102,20 +102,20 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     for (size_t i = 0; i < f->n_fork_newest; i++) {
         timeline_fork(&s->timeline, f->fork_newest[i], f->fork_resumed[i]);
     }
-    s->reordered_index = f->reordered_index;
-    s->lost = f->lost;
-    s->lost_stamp_ms = f->lost_stamp_ms;
-    s->lost_causes = f->lost_causes;
-    s->incomplete.repaired_index = f->repaired_index;
-    s->incomplete.key_len = (uint32_t)f->incomplete_key.len;
+    s->flush.reordered_index = f->reordered_index;
+    s->lost.rows = f->lost;
+    s->lost.stamp_ms = f->lost_stamp_ms;
+    s->lost.causes = f->lost_causes;
+    s->lost.incomplete.repaired_index = f->repaired_index;
+    s->lost.incomplete.key_len = (uint32_t)f->incomplete_key.len;
     if (f->incomplete_key.len > 0) {
-        memcpy(s->incomplete.key, f->incomplete_key.data, f->incomplete_key.len);
+        memcpy(s->lost.incomplete.key, f->incomplete_key.data, f->incomplete_key.len);
     }
     s->discarded.orphans = f->discarded_orphans;
     s->discarded.duplicates = f->discarded_duplicates;
-    s->retention_set = f->has_retention_ms;
-    s->retention_ms = f->retention_ms;
-    s->retention_bytes = f->retention_bytes;
+    s->retained.has_limits = f->has_retention_ms;
+    s->retained.max_ms = f->retention_ms;
+    s->retained.max_bytes = f->retention_bytes;
     s->control = (struct state_control){
         .paused = f->has_paused && f->paused,
         .has_rows_per_second = f->has_rows_per_second,
@@ -186,7 +186,7 @@ static bool read_additions(struct state *s, struct state_row *row, const Wbsnap_
         sums.counters = 0;
         if (!sums_add_encoded(&sums, pb_bytes(a->sums)) ||
             ((sums.counters | (a->set & ~CHANGED_MADE)) & ~row->map->field_bits) != 0 ||
-            a->first_sent > s->newest_batch || a->stored_in > s->last_batch ||
+            a->first_sent > s->flush.newest_batch || a->stored_in > s->flush.last_batch ||
             (a->undone_in != 0 && a->undone_in < a->first_sent)) {
             return false;
         }
@@ -280,7 +280,7 @@ static struct state_entry *read_place_entry(struct state *s, const Wbsnap__Place
 
 static bool read_batch(struct state *s, const Wbsnap__Batch *m, struct dirty_place *last, uint64_t *last_id)
 {
-    if (m->id <= *last_id || m->id <= s->last_batch || m->id > s->newest_batch) {
+    if (m->id <= *last_id || m->id <= s->flush.last_batch || m->id > s->flush.newest_batch) {
         return false;
     }
     *last_id = m->id;
@@ -312,10 +312,10 @@ static bool read_batch(struct state *s, const Wbsnap__Batch *m, struct dirty_pla
 /* Does the queue continue the order of the batches, which ends with @last? */
 static bool queue_follows(const struct state *s, struct dirty_place *last)
 {
-    if (list_empty(&s->queue)) {
+    if (list_empty(&s->flush.queue)) {
         return true;
     }
-    const struct dirty_place *first = &state_queue_entry(s->queue.next)->pin->queued;
+    const struct dirty_place *first = &state_queue_entry(s->flush.queue.next)->pin->queued;
     return place_follows(s, last, first->first_dirty, first->dirty_stamp_ms);
 }
 
@@ -354,7 +354,7 @@ static bool read_quarantined(struct state *s, const Wbsnap__Quarantined *q)
 /* Are the rows of the batches of retries in quarantine, and no rows of other batches? */
 static bool retries_fit_quarantine(const struct state *s)
 {
-    list_for_each (link, tmp, &s->batches) {
+    list_for_each (link, tmp, &s->flush.batches) {
         struct state_batch *b = list_entry(link, struct state_batch, link);
         list_for_each (place, tmp2, &b->places) {
             if (b->retry != (state_entry_quarantine(state_batch_entry(place)) != NULL)) {
@@ -394,8 +394,8 @@ static bool read_waiting(struct state *s, struct bytes key)
 
 static bool read_flushed(struct state *s, const Wbsnap__Flushed *f, uint64_t *last_id)
 {
-    if (f->id <= *last_id || f->id > s->newest_batch || f->first_dirty == 0 || f->first_dirty >= f->id ||
-        f->dirty_stamp_ms > s->stamp_ms || f->stamp_ms > s->stamp_ms) {
+    if (f->id <= *last_id || f->id > s->flush.newest_batch || f->first_dirty == 0 ||
+        f->first_dirty >= f->id || f->dirty_stamp_ms > s->stamp_ms || f->stamp_ms > s->stamp_ms) {
         return false;
     }
     if (f->trimmed_until != 0 && (f->trimmed_until <= f->first_dirty || f->trimmed_until >= f->id)) {
@@ -408,7 +408,7 @@ static bool read_flushed(struct state *s, const Wbsnap__Flushed *f, uint64_t *la
     to->trimmed_until = f->trimmed_until;
     to->undone = f->has_undone && f->undone;
     to->ancestor = f->ancestor;
-    if ((to->undone && f->n_retained > 0) || (!to->undone && f->id > s->last_batch)) {
+    if ((to->undone && f->n_retained > 0) || (!to->undone && f->id > s->flush.last_batch)) {
         return false;
     }
     for (size_t r = 0; r < f->n_retained; r++) {
@@ -553,11 +553,11 @@ static bool read_end_of_list(struct state_restore *r)
     case QUARANTINE:
         return retries_fit_quarantine(s);
     case WAITING:
-        return r->n_waiting == s->waiting_entries;
+        return r->n_waiting == s->aside.n_waiting;
     case FLUSHED:
         state_additions_sort(s);
-        return s->stored_additions == 0 ||
-               list_entry(s->additions.prev, struct state_addition, stored)->stored_in <= r->last_id;
+        return s->retained.n_additions == 0 ||
+               list_entry(s->retained.additions.prev, struct state_addition, stored)->stored_in <= r->last_id;
     default:
         return true;
     }

@@ -312,27 +312,27 @@ void snapshot_put_scalars(const struct state *s, struct buf *out)
         m.claimed = 1;
     }
     Wbsnap__Flush f = WBSNAP__FLUSH__INIT;
-    f.last_batch = s->last_batch;
-    f.newest_batch = s->newest_batch;
-    f.recover_index = s->recover_index;
-    f.rewinds = s->rewinds;
-    f.has_reordered_index = s->reordered_index != 0;
-    f.reordered_index = s->reordered_index;
-    f.lost = s->lost;
-    f.lost_stamp_ms = s->lost_stamp_ms;
-    f.has_lost_causes = s->lost_causes != 0;
-    f.lost_causes = s->lost_causes;
-    f.has_repaired_index = s->incomplete.repaired_index != 0;
-    f.repaired_index = s->incomplete.repaired_index;
-    f.has_incomplete_key = (s->lost_causes & LOSS_INCOMPLETE) != 0;
-    f.incomplete_key = pb_borrow(bytes_of(s->incomplete.key, s->incomplete.key_len));
+    f.last_batch = s->flush.last_batch;
+    f.newest_batch = s->flush.newest_batch;
+    f.recover_index = s->rewinds.recover_index;
+    f.rewinds = s->rewinds.n;
+    f.has_reordered_index = s->flush.reordered_index != 0;
+    f.reordered_index = s->flush.reordered_index;
+    f.lost = s->lost.rows;
+    f.lost_stamp_ms = s->lost.stamp_ms;
+    f.has_lost_causes = s->lost.causes != 0;
+    f.lost_causes = s->lost.causes;
+    f.has_repaired_index = s->lost.incomplete.repaired_index != 0;
+    f.repaired_index = s->lost.incomplete.repaired_index;
+    f.has_incomplete_key = (s->lost.causes & LOSS_INCOMPLETE) != 0;
+    f.incomplete_key = pb_borrow(bytes_of(s->lost.incomplete.key, s->lost.incomplete.key_len));
     f.has_discarded_orphans = s->discarded.orphans != 0;
     f.discarded_orphans = s->discarded.orphans;
     f.has_discarded_duplicates = s->discarded.duplicates != 0;
     f.discarded_duplicates = s->discarded.duplicates;
-    f.has_retention_ms = f.has_retention_bytes = s->retention_set;
-    f.retention_ms = s->retention_ms;
-    f.retention_bytes = s->retention_bytes;
+    f.has_retention_ms = f.has_retention_bytes = s->retained.has_limits;
+    f.retention_ms = s->retained.max_ms;
+    f.retention_bytes = s->retained.max_bytes;
     f.has_paused = f.paused = s->control.paused;
     f.has_rows_per_second = s->control.has_rows_per_second;
     f.rows_per_second = s->control.rows_per_second;
@@ -342,8 +342,8 @@ void snapshot_put_scalars(const struct state *s, struct buf *out)
     f.batch_bytes = s->control.batch_bytes;
     f.has_age_ms = s->control.has_age_ms;
     f.age_ms = s->control.age_ms;
-    f.has_rewound_stamp_ms = s->rewound_stamp_ms != 0;
-    f.rewound_stamp_ms = s->rewound_stamp_ms;
+    f.has_rewound_stamp_ms = s->rewinds.stamp_ms != 0;
+    f.rewound_stamp_ms = s->rewinds.stamp_ms;
     struct timeline timeline = s->timeline;
     f.n_fork_newest = f.n_fork_resumed = timeline.n;
     f.fork_newest = timeline.newest;
@@ -388,10 +388,10 @@ void snapshot_put_queued(const struct state_entry *e, struct snapshot_draft *dra
 void snapshot_fetch_queued(const struct state *s, struct list *link)
 {
     state_entry_fetch_ahead(state_queue_entry(link));
-    for (int i = 0; i < VALUES_AHEAD && link != &s->queue; i++) {
+    for (int i = 0; i < VALUES_AHEAD && link != &s->flush.queue; i++) {
         link = link->next;
     }
-    if (link != &s->queue) {
+    if (link != &s->flush.queue) {
         fetch_value(state_queue_entry(link));
     }
 }
@@ -650,14 +650,14 @@ static void put_element(
 bool snapshot_walk_step(
     struct snapshot_walk *walk, const struct state *s, struct snapshot_draft *draft, uint64_t work)
 {
-    const struct list *const lists[SNAPSHOT_PARTS] = {[PART_QUEUE] = &s->queue,
-        [PART_BATCHES] = &s->batches,
+    const struct list *const lists[SNAPSHOT_PARTS] = {[PART_QUEUE] = &s->flush.queue,
+        [PART_BATCHES] = &s->flush.batches,
         [PART_SESSIONS] = &s->sessions.by_use,
         [PART_RESULTS] = &s->sessions.results,
-        [PART_QUARANTINE] = &s->quarantine,
-        [PART_FLUSHED] = &s->flushed,
-        [PART_ASIDE] = &s->aside,
-        [PART_WAITING] = &s->waiting};
+        [PART_QUARANTINE] = &s->quarantine.rows,
+        [PART_FLUSHED] = &s->retained.batches,
+        [PART_ASIDE] = &s->aside.all,
+        [PART_WAITING] = &s->aside.waiting};
     for (uint64_t done = 0; walk->part < SNAPSHOT_PARTS && done < work;) {
         const struct list *list = lists[walk->part];
         if (list == NULL) {
@@ -686,8 +686,8 @@ void snapshot_put_header(const struct state *s, struct buf *out)
     header[FORMAT_AT] = (uint8_t)(s->level + FORMAT_ABOVE_LEVEL);
     buf_append(out, header, sizeof header);
     /* sessions.bytes is more than the sessions take in a snapshot. */
-    buf_reserve(out, s->dirty_bytes + s->retained_bytes +
-                         (s->queued_entries + s->batched_entries + s->flushed_count) * ENTRY_FRAMING_BYTES +
+    buf_reserve(out, s->flush.dirty_bytes + s->retained.bytes +
+                         (s->flush.queued + s->flush.batched + s->retained.n_batches) * ENTRY_FRAMING_BYTES +
                          s->sessions.bytes);
 }
 
@@ -725,9 +725,10 @@ uint64_t state_hash(const struct state *s)
 
 static bool state_is_within(const struct state *s, uint64_t elements_max, uint64_t bytes_max)
 {
-    uint64_t elements = state_unflushed_entries(s) + s->quarantined + s->flushed_count + s->retained +
-                        s->stored_additions + s->sessions.count + s->sessions.result_count;
-    return elements <= elements_max && s->dirty_bytes + s->retained_bytes + s->sessions.bytes <= bytes_max;
+    uint64_t elements = state_unflushed_entries(s) + s->quarantine.n + s->retained.n_batches + s->retained.n +
+                        s->retained.n_additions + s->sessions.count + s->sessions.result_count;
+    return elements <= elements_max &&
+           s->flush.dirty_bytes + s->retained.bytes + s->sessions.bytes <= bytes_max;
 }
 
 bool state_hash_is_cheap(const struct state *s)
@@ -742,8 +743,8 @@ uint64_t state_digest(const struct state *s)
     if (state_is_within(s, 100000, 32 << 20)) {
         return state_hash(s);
     }
-    const uint64_t sizes[] = {s->queued_entries, s->batched_entries, s->dirty_bytes, s->quarantined,
-        s->flushed_count, s->retained, s->retained_bytes, s->sessions.count, s->sessions.bytes};
+    const uint64_t sizes[] = {s->flush.queued, s->flush.batched, s->flush.dirty_bytes, s->quarantine.n,
+        s->retained.n_batches, s->retained.n, s->retained.bytes, s->sessions.count, s->sessions.bytes};
     struct buf summary;
     buf_init(&summary);
     snapshot_put_scalars(s, &summary);

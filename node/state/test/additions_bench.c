@@ -62,8 +62,8 @@ void bench_check(struct bench *b)
         state_check_invariants(s);
     }
     assert_int_equal(state_hash(&b->replicas[0]), state_hash(&b->replicas[1]));
-    assert_int_equal(b->replicas[0].dirty_bytes, b->replicas[1].dirty_bytes);
-    assert_int_equal(b->replicas[0].retained_bytes, b->replicas[1].retained_bytes);
+    assert_int_equal(b->replicas[0].flush.dirty_bytes, b->replicas[1].flush.dirty_bytes);
+    assert_int_equal(b->replicas[0].retained.bytes, b->replicas[1].retained.bytes);
 }
 
 void bench_restart(struct bench *b)
@@ -247,7 +247,7 @@ void bench_retry(struct bench *b, unsigned key)
 
 struct state_batch *bench_uncommitted(const struct bench *b)
 {
-    list_for_each (link, tmp, &b->s->batches) {
+    list_for_each (link, tmp, &b->s->flush.batches) {
         if (list_entry(link, struct state_batch, link)->id > bench_database(b)->last_batch) {
             return list_entry(link, struct state_batch, link);
         }
@@ -319,12 +319,12 @@ void bench_commit(struct bench *b)
 
 void bench_confirm(struct bench *b)
 {
-    if (b->s->last_batch == bench_database(b)->last_batch) {
+    if (b->s->flush.last_batch == bench_database(b)->last_batch) {
         return;
     }
-    uint64_t batch = list_entry(b->s->batches.next, struct state_batch, link)->id;
+    uint64_t batch = list_entry(b->s->flush.batches.next, struct state_batch, link)->id;
     for (struct state *s = b->replicas; s < b->replicas + BENCH_REPLICAS; s++) {
-        assert_true(flushed(s, s->applied_index + 1, batch, s->last_batch));
+        assert_true(flushed(s, s->applied_index + 1, batch, s->flush.last_batch));
     }
 }
 
@@ -335,7 +335,7 @@ void bench_settle(struct bench *b)
         bench_confirm(b);
     }
     for (struct state *s = b->replicas; s < b->replicas + BENCH_REPLICAS; s++) {
-        if (fence == s->last_batch) {
+        if (fence == s->flush.last_batch) {
             flush_abort(s, s->applied_index + 1, 0);
         } else {
             assert_true(rewind_to(s, s->applied_index + 1, fence));
@@ -356,10 +356,10 @@ size_t bench_flush(struct bench *b)
         state_aside_resume_all(s);
     }
     bench_begin(b, UINT32_MAX);
-    for (unsigned key = 0; b->s->quarantined > 0 && key < BENCH_ROWS + b->n_events; key++) {
+    for (unsigned key = 0; b->s->quarantine.n > 0 && key < BENCH_ROWS + b->n_events; key++) {
         bench_retry(b, key);
     }
-    while (b->s->batch_count > 0) {
+    while (b->s->flush.batch_count > 0) {
         bench_commit(b);
         bench_confirm(b);
     }
@@ -402,6 +402,6 @@ void bench_retain(struct bench *b, uint64_t ms, uint64_t bytes, uint32_t rows_ma
     bench_next_entry(b);
     for (struct state *s = b->replicas; s < b->replicas + BENCH_REPLICAS; s++) {
         state_apply_retention(s, ms, bytes);
-        state_apply_trim(s, s->last_batch, rows_max);
+        state_apply_trim(s, s->flush.last_batch, rows_max);
     }
 }

@@ -92,9 +92,9 @@ static void step_flush(struct run *r)
 {
     struct bench *b = &r->bench;
     unsigned kind = roll(r, 24);
-    if (kind < 6 && b->s->batch_count < BENCH_IN_FLIGHT) {
+    if (kind < 6 && b->s->flush.batch_count < BENCH_IN_FLIGHT) {
         bench_begin(b, 1 + roll(r, 8));
-    } else if (kind < 9 && b->s->batch_count < BENCH_IN_FLIGHT) {
+    } else if (kind < 9 && b->s->flush.batch_count < BENCH_IN_FLIGHT) {
         bench_retry(b, roll_key(r));
     } else if (kind < 14) {
         bench_commit(b);
@@ -142,22 +142,22 @@ static unsigned check_end(struct run *r)
     bench_map_fields(b, BENCH_FIELDS);
     bench_flush(b);
     check_nothing_twice(r);
-    assert_in_run(r, b->s->dirty_bytes == 0);
+    assert_in_run(r, b->s->flush.dirty_bytes == 0);
     unsigned missing = 0;
     for (unsigned key = 0; key < BENCH_ROWS + b->n_events; key++) {
         if (!r->dropped[key] && !key_has_arrived(b, key)) {
             missing++;
         }
     }
-    assert_in_run(r, missing <= b->s->lost);
+    assert_in_run(r, missing <= b->s->lost.rows);
     if ((r->troubles & (TRIMS | ABANDONED | DROPS)) == 0) {
-        assert_in_run(r, b->s->lost == 0);
+        assert_in_run(r, b->s->lost.rows == 0);
         for (unsigned row = 0; row < BENCH_ROWS && !r->set_may_repeat; row++) {
             assert_in_run(r, !b->set_repeated[row] || b->remade[row]);
         }
     }
     bench_retain(b, UINT64_MAX, 0, UINT32_MAX);
-    assert_in_run(r, b->s->retained_bytes == 0 && b->s->stored_additions == 0);
+    assert_in_run(r, b->s->retained.bytes == 0 && b->s->retained.n_additions == 0);
     return missing;
 }
 

@@ -54,7 +54,7 @@ BENCH_TEST(rewinds_into_merged_records_are_exact)
     for (int i = 0; i < BATCHES; i++) {
         add_and_flush(b, 1);
     }
-    assert_int_equal(b->s->flushed_count, STATE_FLUSHED_MAX);
+    assert_int_equal(b->s->retained.n_batches, STATE_FLUSHED_MAX);
     bench_restore_database(b, 15);
     bench_restart(b);
     bench_restore_database(b, 10); /* during the recovery */
@@ -65,7 +65,7 @@ BENCH_TEST(rewinds_into_merged_records_are_exact)
     bench_flush(b);
     assert_int_equal(stored(b, A), BATCHES);
     assert_int_equal(bench_database(b)->inserts[event - BENCH_ROWS], 1);
-    assert_int_equal(b->s->lost, 0);
+    assert_int_equal(b->s->lost.rows, 0);
 }
 
 BENCH_TEST(additions_that_stay_in_an_undone_merged_record_count_when_they_are_trimmed)
@@ -75,9 +75,9 @@ BENCH_TEST(additions_that_stay_in_an_undone_merged_record_count_when_they_are_tr
     }
     bench_restore_database(b, 10);
     bench_retain(b, UINT64_MAX, 0, UINT32_MAX);
-    assert_int_equal(b->s->lost, 0);
+    assert_int_equal(b->s->lost.rows, 0);
     bench_restore_database(b, 5);
-    assert_in_range(b->s->lost, 5, 10);
+    assert_in_range(b->s->lost.rows, 5, 10);
 }
 
 BENCH_TEST(a_merged_record_is_an_ancestor_only_if_its_newest_batch_is)
@@ -100,7 +100,7 @@ BENCH_TEST(an_addition_that_an_abandoned_database_surely_has_is_no_loss)
     bench_restore_database(b, primary);
     bench_flush(b);
     assert_int_equal(stored(b, A), 111);
-    assert_int_equal(b->s->lost, 0);
+    assert_int_equal(b->s->lost.rows, 0);
 }
 
 BENCH_TEST(an_addition_that_an_abandoned_database_may_have_is_dropped_and_counted)
@@ -113,8 +113,8 @@ BENCH_TEST(an_addition_that_an_abandoned_database_may_have_is_dropped_and_counte
     bench_restore_database(b, promoted);
     bench_flush(b);
     assert_int_equal(stored(b, A), 111);
-    assert_int_equal(b->s->lost, 1);
-    assert_int_equal(b->s->lost_causes, LOSS_RETURNED);
+    assert_int_equal(b->s->lost.rows, 1);
+    assert_int_equal(b->s->lost.causes, LOSS_RETURNED);
 }
 
 BENCH_TEST(a_database_with_some_of_the_undone_batches_gets_only_the_others)
@@ -124,10 +124,10 @@ BENCH_TEST(a_database_with_some_of_the_undone_batches_gets_only_the_others)
     bench_restore_database(b, first);
     bench_restore_database(b, second);
     assert_true(state_recovering(b->s));
-    assert_int_equal(b->s->rewinds, 2);
+    assert_int_equal(b->s->rewinds.n, 2);
     bench_flush(b);
     assert_int_equal(stored(b, A), 111);
-    assert_int_equal(b->s->lost, 0);
+    assert_int_equal(b->s->lost.rows, 0);
 }
 
 BENCH_TEST(an_old_set_of_a_busy_row_is_not_repeated)
@@ -183,7 +183,7 @@ BENCH_TEST(a_forgotten_row_counts_once_in_a_rewind)
         assert_true(state_apply_forget(&b->replicas[i], bytes_from_text("k:0"), version));
     }
     bench_restore_database(b, 0);
-    assert_int_equal(b->s->lost, 1);
+    assert_int_equal(b->s->lost.rows, 1);
 }
 
 BENCH_TEST(an_expired_value_from_before_its_mapping_leaves_no_sums)
@@ -211,7 +211,7 @@ BENCH_TEST(a_row_that_others_have_deleted_loses_its_additions)
     add_and_flush(b, 100);
     assert_int_equal(stored(b, A), 100);
     bench_restore_database(b, 0);
-    assert_int_equal(b->s->lost, 1);
+    assert_int_equal(b->s->lost.rows, 1);
 }
 
 /* ---- Memory ---- */
@@ -241,12 +241,12 @@ BENCH_TEST(the_additions_of_a_busy_row_are_trimmed_by_bytes_and_by_age)
     for (int i = 0; i < 50; i++) {
         add_and_flush(b, 1);
     }
-    assert_in_range(b->s->retained_bytes, 1000 - 2 * STATE_ADDITION_BYTES, 1000);
+    assert_in_range(b->s->retained.bytes, 1000 - 2 * STATE_ADDITION_BYTES, 1000);
     bench_retain(b, 1, UINT64_MAX, 0);
     assert_true(state_trim_due(b->s, b->s->stamp_ms));
     bench_restart(b);
     add_and_flush(b, 1);
-    assert_int_equal(b->s->stored_additions, 1);
+    assert_int_equal(b->s->retained.n_additions, 1);
 }
 
 BENCH_TEST(blind_copies_and_events_are_not_loaded_and_end_with_their_retention)
@@ -260,7 +260,7 @@ BENCH_TEST(blind_copies_and_events_are_not_loaded_and_end_with_their_retention)
     assert_true(state_entry_blind(find(&b->replicas[1], "k:0")));
     assert_true(state_entry_is_event(bench_entry(b, event)));
     bench_retain(b, UINT64_MAX, 0, UINT32_MAX);
-    assert_int_equal(b->s->entries, 0);
+    assert_int_equal(b->s->keys.entries, 0);
 }
 
 /* ---- The quarantine ---- */
@@ -280,7 +280,7 @@ BENCH_TEST(the_drop_of_a_counter_keeps_the_other_sums_and_the_stored_ones)
     bench_flush(b);
     assert_int_equal(stored(b, A), 1);
     assert_int_equal(stored(b, B), 5);
-    assert_int_equal(b->s->lost, 0);
+    assert_int_equal(b->s->lost.rows, 0);
 }
 
 BENCH_TEST(a_rewind_does_not_repeat_the_set_of_a_counter_that_was_dropped_since)
@@ -295,7 +295,7 @@ BENCH_TEST(a_rewind_does_not_repeat_the_set_of_a_counter_that_was_dropped_since)
     bench_restore_database(b, standby);
     bench_flush(b);
     assert_int_equal(stored(b, A), 1);
-    assert_int_equal(b->s->lost, 1);
+    assert_int_equal(b->s->lost.rows, 1);
 }
 
 /* ---- New mappings ---- */
@@ -365,9 +365,9 @@ BENCH_TEST(sums_for_a_column_that_is_no_longer_written_count_as_lost)
     bench_add(b, 0, A, 10, false);
     bench_add(b, 1, B, 10, false);
     bench_map_fields(b, "title2 =a3 +b4");
-    assert_int_equal(b->s->lost, 1);
+    assert_int_equal(b->s->lost.rows, 1);
     bench_restore_database(b, 0);
-    assert_int_equal(b->s->lost, 2);
+    assert_int_equal(b->s->lost.rows, 2);
 }
 
 BENCH_TEST(a_row_that_loses_its_table_shows_its_sums_and_never_sets_a_counter)

@@ -142,8 +142,8 @@ TEST(a_refusal_ends_the_mark_and_a_lock_leaves_a_key_in_quarantine)
     set_aside(&s, 10, 9, "a");
     assert_true(flushed(&s, 11, 9, 6));
     state_check_invariants(&s);
-    assert_int_equal(s.aside_entries, 0);
-    assert_int_equal(s.quarantined, 1);
+    assert_int_equal(s.aside.n, 0);
+    assert_int_equal(s.quarantine.n, 1);
     assert_int_equal(state_flushed_index(&s), 11);
     state_deinit(&s);
 }

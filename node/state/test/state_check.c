@@ -53,7 +53,7 @@ static void sum_place(
 }
 
 /* Check which lists @e is in. The eviction policy's lists are private, so for a clean entry this only checks
- * that it is linked. check_absences shows that the link is not in state.absent. */
+ * that it is linked. check_absences shows that the link is not in state.keys.absent. */
 static void sum_links(struct totals *totals, const struct state_entry *e)
 {
     CHECK((!e->tied || state_entry_queued(e)) && "a tied entry is queued");
@@ -90,7 +90,7 @@ static void sum_expiry(struct totals *totals, const struct state_entry *e)
     if (e->expires) {
         const struct entry_expiry *expiry = entry_expiry_part(e);
         CHECK(expiry->at_ms != 0 && "an entry is in the heap while it has an expiry");
-        CHECK(expiry->place < s->expiring_n && s->expiring[expiry->place] == e &&
+        CHECK(expiry->place < s->keys.expiring_n && s->keys.expiring[expiry->place] == e &&
               "an entry knows its place in the heap");
         totals->expiring++;
         totals->expiring_in[state_entry_database(e)]++;
@@ -165,7 +165,7 @@ static void sum_additions(struct totals *totals, const struct state_row *row)
             CHECK((before == NULL || (before->stored_in != 0 && before->stored_in <= a->stored_in)) &&
                   "stored additions come first, in the order of their batches");
             CHECK(a->first_sent != 0 && a->first_sent <= a->stored_in &&
-                  a->stored_in <= totals->s->last_batch &&
+                  a->stored_in <= totals->s->flush.last_batch &&
                   "a stored addition was sent, and the database has its batch");
             totals->retained_bytes += STATE_ADDITION_BYTES + a->len;
             totals->stored_additions++;
@@ -291,8 +291,8 @@ static uint64_t check_batches(const struct state *s, struct order *order)
 {
     uint64_t rows = 0;
     uint64_t count = 0;
-    uint64_t id = s->last_batch;
-    list_for_each (link, tmp, &s->batches) {
+    uint64_t id = s->flush.last_batch;
+    list_for_each (link, tmp, &s->flush.batches) {
         struct state_batch *b = list_entry(link, struct state_batch, link);
         CHECK(link->next->prev == link && link->prev->next == link && "a batch's links are consistent");
         CHECK(b->id > id && b->id <= s->applied_index &&
@@ -301,15 +301,15 @@ static uint64_t check_batches(const struct state *s, struct order *order)
         rows += check_batch(order, b);
         count++;
     }
-    CHECK(id <= s->newest_batch && "newest_batch is the newest");
-    CHECK(count == s->batch_count && "batch_count counts the batches in flight");
+    CHECK(id <= s->flush.newest_batch && "newest_batch is the newest");
+    CHECK(count == s->flush.batch_count && "batch_count counts the batches in flight");
     return rows;
 }
 
 static uint64_t check_queue(const struct state *s, struct order *order)
 {
     uint64_t count = 0;
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
         check_order(order, link, &e->pin->queued);
         CHECK(state_find(s, state_entry_key(e)) == e && "an entry in the queue is in the table");
@@ -321,7 +321,7 @@ static uint64_t check_queue(const struct state *s, struct order *order)
 static void check_quarantine(const struct state *s)
 {
     uint64_t count = 0;
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
         CHECK(link->next->prev == link && link->prev->next == link &&
               "a quarantine record's links are consistent");
@@ -330,22 +330,22 @@ static void check_quarantine(const struct state *s)
             state_find(s, state_entry_key(q->entry)) == q->entry && "an entry in quarantine is in the table");
         count++;
     }
-    CHECK(count == s->quarantined && "quarantined counts the quarantine");
+    CHECK(count == s->quarantine.n && "quarantined counts the quarantine");
 }
 
 static void check_flushed(const struct state *s)
 {
     uint64_t records = 0, retained = 0, id = 0;
-    bool before_trimming = s->trimming != NULL;
-    list_for_each (link, tmp, &s->flushed) {
+    bool before_trimming = s->retained.trimming != NULL;
+    list_for_each (link, tmp, &s->retained.batches) {
         struct retained_batch *f = list_entry(link, struct retained_batch, link);
         CHECK(link->next->prev == link && link->prev->next == link && "a record's links are consistent");
-        CHECK(f->id > id && f->id <= s->newest_batch && f->first_dirty != 0 && f->first_dirty < f->id &&
+        CHECK(f->id > id && f->id <= s->flush.newest_batch && f->first_dirty != 0 && f->first_dirty < f->id &&
               "records are ordered by id, up to the newest batch");
-        CHECK((f->undone || f->id <= s->last_batch) && "a record later than the last batch is undone");
+        CHECK((f->undone || f->id <= s->flush.last_batch) && "a record later than the last batch is undone");
         CHECK((!f->undone || list_empty(&f->places)) && "an undone record has no places");
         id = f->id;
-        before_trimming = before_trimming && s->trimming != f;
+        before_trimming = before_trimming && s->retained.trimming != f;
         CHECK((!before_trimming || list_empty(&f->places)) && "records are trimmed in order");
         list_for_each (place, tmp2, &f->places) {
             struct state_entry *e = state_retained_entry(place);
@@ -356,52 +356,53 @@ static void check_flushed(const struct state *s)
         records++;
     }
     CHECK(!before_trimming && "trimming is one of the records");
-    CHECK(records == s->flushed_count && "flushed_count counts the records");
-    CHECK(retained == s->retained && "retained counts the records' entries");
+    CHECK(records == s->retained.n_batches && "flushed_count counts the records");
+    CHECK(retained == s->retained.n && "retained counts the records' entries");
 }
 
 static void check_stored_additions(const struct state *s)
 {
     uint64_t count = 0, batch = 0;
-    struct list *record = s->flushed.next;
-    list_for_each (link, tmp, &s->additions) {
+    struct list *record = s->retained.batches.next;
+    list_for_each (link, tmp, &s->retained.additions) {
         const struct state_addition *a = list_entry(link, struct state_addition, stored);
         CHECK(a->stored_in >= batch && "stored additions are ordered by their batch");
         batch = a->stored_in;
-        while (record != &s->flushed && list_entry(record, struct retained_batch, link)->id < batch) {
+        while (
+            record != &s->retained.batches && list_entry(record, struct retained_batch, link)->id < batch) {
             record = record->next;
         }
-        CHECK(record != &s->flushed && !list_entry(record, struct retained_batch, link)->undone &&
+        CHECK(record != &s->retained.batches && !list_entry(record, struct retained_batch, link)->undone &&
               "a stored addition has a record that is not undone");
-        CHECK(
-            (s->trimming == NULL || s->trimming->id <= list_entry(record, struct retained_batch, link)->id) &&
-            "additions are trimmed in order");
+        CHECK((s->retained.trimming == NULL ||
+                  s->retained.trimming->id <= list_entry(record, struct retained_batch, link)->id) &&
+              "additions are trimmed in order");
         count++;
     }
-    CHECK(count == s->stored_additions && "stored_additions counts the list of additions");
+    CHECK(count == s->retained.n_additions && "stored_additions counts the list of additions");
 }
 
 static void check_absences(const struct state *s)
 {
     uint64_t count = 0;
-    list_for_each (link, tmp, &s->absent) {
+    list_for_each (link, tmp, &s->keys.absent) {
         struct state_entry *e = list_entry(link, struct state_entry, link);
         CHECK(link->next->prev == link && link->prev->next == link && "an absence's links are consistent");
         CHECK(e->absent && "the list of absences has absences only");
         CHECK(state_find(s, state_entry_key(e)) == e && "an absence in the list is in the table");
         count++;
     }
-    CHECK(count == s->absences && "absences counts the list of absences");
+    CHECK(count == s->keys.absences && "absences counts the list of absences");
     CHECK(count <= STATE_ABSENCES_MAX && "absences are at most STATE_ABSENCES_MAX");
 }
 
 static void check_heap(const struct state *s)
 {
-    CHECK(s->expiring_n <= s->expiring_cap && (s->expiring_cap == 0) == (s->expiring == NULL) &&
-          "the heap fits its capacity");
-    for (uint32_t i = 1; i < s->expiring_n; i++) {
-        CHECK(state_entry_expires_at_ms(s->expiring[(i - 1) / 2]) <=
-                  state_entry_expires_at_ms(s->expiring[i]) &&
+    CHECK(s->keys.expiring_n <= s->keys.expiring_cap &&
+          (s->keys.expiring_cap == 0) == (s->keys.expiring == NULL) && "the heap fits its capacity");
+    for (uint32_t i = 1; i < s->keys.expiring_n; i++) {
+        CHECK(state_entry_expires_at_ms(s->keys.expiring[(i - 1) / 2]) <=
+                  state_entry_expires_at_ms(s->keys.expiring[i]) &&
               "the heap is ordered by expiry");
     }
 }
@@ -419,46 +420,47 @@ void state_check_invariants(const struct state *s)
     struct totals totals = {.s = s};
     state_table_each(s->table, sum_entry, &totals);
 
-    CHECK(queued == s->queued_entries && totals.queued == queued && "queued_entries counts the queue");
+    CHECK(queued == s->flush.queued && totals.queued == queued && "queued_entries counts the queue");
     for (uint32_t table = 0; table < STATE_TABLES; table++) {
-        CHECK(totals.table_places[table] == s->table_places[table].n && "places are counted by table");
+        CHECK(totals.table_places[table] == s->flush.tables[table].n && "places are counted by table");
     }
-    CHECK(totals.tied == s->tied && "tied counts the tied entries of the queue");
-    CHECK(batched == s->batched_entries && totals.batched == batched &&
+    CHECK(totals.tied == s->flush.tied && "tied counts the tied entries of the queue");
+    CHECK(batched == s->flush.batched && totals.batched == batched &&
           "batched_entries counts the batches' places");
-    CHECK(totals.entries == s->entries && "entries counts keys and tombstones");
-    CHECK(totals.present == s->present && "present counts those that have a value");
-    CHECK(totals.unlisted == s->unlisted && "unlisted counts the unlisted keys");
-    CHECK(memcmp(totals.listed_in, s->listed_in, sizeof s->listed_in) == 0 && "listed_in counts by database");
-    CHECK(memcmp(totals.expiring_in, s->expiring_in, sizeof s->expiring_in) == 0 &&
+    CHECK(totals.entries == s->keys.entries && "entries counts keys and tombstones");
+    CHECK(totals.present == s->keys.present && "present counts those that have a value");
+    CHECK(totals.unlisted == s->keys.unlisted && "unlisted counts the unlisted keys");
+    CHECK(memcmp(totals.listed_in, s->keys.listed_in, sizeof s->keys.listed_in) == 0 &&
+          "listed_in counts by database");
+    CHECK(memcmp(totals.expiring_in, s->keys.expiring_in, sizeof s->keys.expiring_in) == 0 &&
           "expiring_in counts by database");
-    CHECK(memcmp(totals.quarantined_rows, s->quarantined_rows, sizeof s->quarantined_rows) == 0 &&
+    CHECK(memcmp(totals.quarantined_rows, s->quarantine.of_map, sizeof s->quarantine.of_map) == 0 &&
           "quarantined_rows counts by mapping");
-    CHECK(totals.absences == s->absences && "absences counts absences");
+    CHECK(totals.absences == s->keys.absences && "absences counts absences");
     size_t linked = s->table->main.used + s->table->old.used;
     for (unsigned i = 0; s->table->others != NULL && i < KEY_DATABASES - 1; i++) {
         linked += s->table->others[i].main.used + s->table->others[i].old.used;
     }
     CHECK(totals.entries + totals.absences == linked && "the table counts its entries");
-    CHECK(totals.dirty_bytes == s->dirty_bytes &&
+    CHECK(totals.dirty_bytes == s->flush.dirty_bytes &&
           "dirty_bytes counts each dirty entry once, at its current size");
-    CHECK(totals.clean_bytes == s->clean_bytes &&
+    CHECK(totals.clean_bytes == s->memory.clean_bytes &&
           "clean_bytes counts the clean entries, at their current size");
-    CHECK(totals.quarantined == s->quarantined && "each quarantine record belongs to an entry");
-    CHECK(totals.aside == s->aside_entries &&
-          memcmp(totals.waiting_rows, s->waiting_rows, sizeof s->waiting_rows) == 0 &&
+    CHECK(totals.quarantined == s->quarantine.n && "each quarantine record belongs to an entry");
+    CHECK(totals.aside == s->aside.n &&
+          memcmp(totals.waiting_rows, s->aside.waiting_rows, sizeof s->aside.waiting_rows) == 0 &&
           "keys that are set aside are counted");
-    CHECK(totals.retained == s->retained && totals.retained_bytes == s->retained_bytes &&
+    CHECK(totals.retained == s->retained.n && totals.retained_bytes == s->retained.bytes &&
           "retained_bytes counts retained entries, at their current size");
-    CHECK(totals.stored_additions == s->stored_additions && "each stored addition belongs to a row");
-    CHECK(totals.expiring == s->expiring_n && "the heap has only entries of the table");
+    CHECK(totals.stored_additions == s->retained.n_additions && "each stored addition belongs to a row");
+    CHECK(totals.expiring == s->keys.expiring_n && "the heap has only entries of the table");
     check_heap(s);
-    CHECK(totals.bytes + state_table_bytes(s->table) + s->batch_count * STATE_BATCH_BYTES +
-                  s->flushed_count * STATE_FLUSHED_BYTES + totals.quarantine_bytes + state_expiring_bytes(s) +
-                  evict_bytes(s->evict) + pool_bytes(s->pins) ==
-              s->bytes &&
+    CHECK(totals.bytes + state_table_bytes(s->table) + s->flush.batch_count * STATE_BATCH_BYTES +
+                  s->retained.n_batches * STATE_FLUSHED_BYTES + totals.quarantine_bytes +
+                  state_expiring_bytes(s) + evict_bytes(s->memory.evict) + pool_bytes(s->memory.pins) ==
+              s->memory.bytes &&
           "bytes counts entries, values, pins, batches, the table, the heap and the policy's own");
-    CHECK(s->last_batch <= s->newest_batch && s->newest_batch <= s->applied_index &&
+    CHECK(s->flush.last_batch <= s->flush.newest_batch && s->flush.newest_batch <= s->applied_index &&
           "last_batch is one of those begun");
     CHECK((s->born || !s->claimed) && "Claimed applies only after Genesis");
     uint64_t flushed = totals.oldest_dirty != 0 ? totals.oldest_dirty - 1 : s->applied_index;

@@ -28,16 +28,16 @@ static void build(struct state *s)
 
 static void swap_queue(struct state *s)
 {
-    struct list *first = list_pop_front(&s->queue);
-    list_insert_before(first, s->queue.next->next);
+    struct list *first = list_pop_front(&s->flush.queue);
+    list_insert_before(first, s->flush.queue.next->next);
 }
 static void swap_batches(struct state *s)
 {
-    list_push_back(&s->batches, list_pop_front(&s->batches));
+    list_push_back(&s->flush.batches, list_pop_front(&s->flush.batches));
 }
 static void cut_link(struct state *s)
 {
-    s->queue.next->next->prev = &s->queue;
+    s->flush.queue.next->next->prev = &s->flush.queue;
 }
 static void lose_from_queue(struct state *s)
 {
@@ -80,7 +80,7 @@ static void rewritten_before_the_batch(struct state *s)
     struct state_entry *e = find(s, "b"); /* remove batch 5, and give batch 3 an id after b's second write */
     state_apply_flush_abort(s, 5);
     state_entry_batch(e)->id = 8;
-    s->newest_batch = 8;
+    s->flush.newest_batch = 8;
 }
 static void batch_from_before_its_rows(struct state *s)
 {
@@ -92,12 +92,12 @@ static void future_batch(struct state *s)
 }
 static void settled_batch(struct state *s)
 {
-    s->last_batch = 3;
+    s->flush.last_batch = 3;
 }
 static void future_last_batch(struct state *s)
 {
     state_apply_flush_abort(s, 0);
-    s->last_batch = s->newest_batch + 1;
+    s->flush.last_batch = s->flush.newest_batch + 1;
 }
 static void wrong_rows(struct state *s)
 {
@@ -109,31 +109,31 @@ static void empty_batch(struct state *s)
 }
 static void wrong_queued(struct state *s)
 {
-    s->queued_entries++;
+    s->flush.queued++;
 }
 static void wrong_batched(struct state *s)
 {
-    s->batched_entries--;
+    s->flush.batched--;
 }
 static void wrong_batch_count(struct state *s)
 {
-    s->batch_count++;
+    s->flush.batch_count++;
 }
 static void wrong_entries(struct state *s)
 {
-    s->entries++;
+    s->keys.entries++;
 }
 static void wrong_absences(struct state *s)
 {
-    s->absences--;
+    s->keys.absences--;
 }
 static void wrong_bytes(struct state *s)
 {
-    s->bytes++;
+    s->memory.bytes++;
 }
 static void wrong_dirty_bytes(struct state *s)
 {
-    s->dirty_bytes--;
+    s->flush.dirty_bytes--;
 }
 static void dirty_absence(struct state *s)
 {
@@ -148,15 +148,15 @@ static void clean_tombstone(struct state *s)
     struct state_entry *e = find(s, "none");
     e->absent = false;
     list_remove(&e->link);
-    s->absences--;
-    s->entries++;
+    s->keys.absences--;
+    s->keys.entries++;
 }
 static void absence_in_another_list(struct state *s)
 {
     struct list *link = &find(s, "none")->link;
     list_remove(link);
     list_insert_before(link, &find(s, "clean")->link);
-    s->absences--;
+    s->keys.absences--;
 }
 static void expiring_tombstone(struct state *s)
 {
@@ -186,11 +186,11 @@ static void clean_with_pin(struct state *s)
 static void clean_among_absences(struct state *s)
 {
     list_remove(&find(s, "clean")->link);
-    list_push_back(&s->absent, &find(s, "clean")->link);
+    list_push_back(&s->keys.absent, &find(s, "clean")->link);
 }
 static void clean_links_cut(struct state *s)
 {
-    find(s, "clean")->link.next->prev = &s->queue;
+    find(s, "clean")->link.next->prev = &s->flush.queue;
 }
 static void batched_is_evictable(struct state *s)
 {
@@ -210,7 +210,7 @@ static void length_not_the_values(struct state *s)
 }
 static void wrong_clean_bytes(struct state *s)
 {
-    s->clean_bytes++;
+    s->memory.clean_bytes++;
 }
 static void absence_not_in_list(struct state *s)
 {
@@ -218,7 +218,7 @@ static void absence_not_in_list(struct state *s)
 }
 static void expiry_not_in_heap(struct state *s)
 {
-    s->expiring_n--;
+    s->keys.expiring_n--;
 }
 static void heap_without_expiry(struct state *s)
 {
@@ -238,13 +238,13 @@ static void place_behind_heap(struct state *s)
 }
 static void stranger_in_heap(struct state *s)
 {
-    s->expiring[s->expiring_n++] = find(s, "later");
+    s->keys.expiring[s->keys.expiring_n++] = find(s, "later");
 }
 static void heap_without_room(struct state *s)
 {
-    s->bytes -= s->expiring_cap * sizeof s->expiring[0];
-    s->expiring_cap = 1;
-    s->bytes += s->expiring_cap * sizeof s->expiring[0];
+    s->memory.bytes -= s->keys.expiring_cap * sizeof s->keys.expiring[0];
+    s->keys.expiring_cap = 1;
+    s->memory.bytes += s->keys.expiring_cap * sizeof s->keys.expiring[0];
 }
 static void claimed_unborn(struct state *s)
 {

@@ -11,12 +11,12 @@ TEST(a_write_turns_an_absence_into_an_entry)
     put_absent(&s, "a");
     assert_true(find(&s, "a")->absent);
     assert_false(state_entry_present(find(&s, "a")));
-    assert_int_equal(s.absences, 1);
-    assert_int_equal(s.entries, 0);
+    assert_int_equal(s.keys.absences, 1);
+    assert_int_equal(s.keys.entries, 0);
     put(&s, 1, "a", "1");
     assert_true(state_entry_present(find(&s, "a")));
-    assert_int_equal(s.absences, 0);
-    assert_int_equal(s.entries, 1);
+    assert_int_equal(s.keys.absences, 0);
+    assert_int_equal(s.keys.entries, 1);
     assert_flush(&s, "a@1");
     state_deinit(&s);
 }
@@ -47,7 +47,7 @@ TEST(a_clean_copy_replaces_only_an_absence)
         assert_false(e->absent);
         value_unref(value);
     }
-    assert_int_equal(s.absences, 0);
+    assert_int_equal(s.keys.absences, 0);
     assert_flush(&s, "dirty@1 tombstone@2");
     state_deinit(&s);
 }
@@ -64,8 +64,8 @@ TEST(an_absence_replaces_nothing)
         put_absent(&s, keys[i]);
         assert_true(find(&s, keys[i])->absent == (i < 2));
     }
-    assert_int_equal(s.absences, 1);
-    assert_int_equal(s.entries, 3);
+    assert_int_equal(s.keys.absences, 1);
+    assert_int_equal(s.keys.entries, 3);
     assert_flush(&s, "dirty@1 tombstone@2");
     state_deinit(&s);
 }
@@ -108,7 +108,7 @@ TEST(the_oldest_absences_are_forgotten_beyond_the_limit)
         int len = snprintf(key, sizeof key, "%u", i);
         state_put_absent(&s, bytes_of(key, (size_t)len));
     }
-    assert_int_equal(s.absences, STATE_ABSENCES_MAX);
+    assert_int_equal(s.keys.absences, STATE_ABSENCES_MAX);
     assert_null(state_find(&s, bytes_from_text("9")));
     assert_non_null(state_find(&s, bytes_from_text("10")));
     state_check_invariants(&s);
@@ -135,7 +135,7 @@ TEST(clean_bytes_count_clean_entries_with_a_value)
     state_init(&s, 1);
 #define EXPECT(sum)                                                                                          \
     state_check_invariants(&s);                                                                              \
-    assert_int_equal(s.clean_bytes, sum)
+    assert_int_equal(s.memory.clean_bytes, sum)
     put_absent(&s, "none");
     EXPECT(0);
     put_clean(&s, "a", "loaded");
@@ -184,8 +184,8 @@ TEST(eviction_stops_when_enough_bytes_are_free)
         uint64_t before = memory(&s);
         uint64_t ask = rows[i].of_ten * each / 10;
         assert_int_equal(state_evict(&s, ask), rows[i].gone);
-        assert_int_equal(s.entries, 10 - rows[i].gone);
-        assert_int_equal(s.clean_bytes, each * (10 - rows[i].gone));
+        assert_int_equal(s.keys.entries, 10 - rows[i].gone);
+        assert_int_equal(s.memory.clean_bytes, each * (10 - rows[i].gone));
         assert_int_equal(before - memory(&s), each * rows[i].gone);
         state_check_invariants(&s);
         state_deinit(&s);
@@ -212,7 +212,7 @@ TEST(dirty_entries_are_never_evicted)
     assert_in_memory(&s, keys, 6, "queued batched both tombstone");
     assert_flush(&s, "[6: batched@4 both@5] both@7 queued@8 tombstone@9");
     assert_int_equal(state_hash(&s), hash);
-    assert_int_equal(s.clean_bytes, 0);
+    assert_int_equal(s.memory.clean_bytes, 0);
     assert_int_equal(state_evict(&s, UINT64_MAX), 0);
     flush_abort(&s, 10, 6);
     assert_int_equal(state_evict(&s, UINT64_MAX), 0);
@@ -220,7 +220,7 @@ TEST(dirty_entries_are_never_evicted)
     assert_int_equal(state_evict(&s, UINT64_MAX), 0);
     flushed(&s, 12, 11, 2); /* now they may be evicted; the tombstone has been freed */
     assert_int_equal(state_evict(&s, UINT64_MAX), 3);
-    assert_int_equal(s.entries, 0);
+    assert_int_equal(s.keys.entries, 0);
     state_check_invariants(&s);
     state_deinit(&s);
 }
@@ -242,7 +242,7 @@ TEST(absences_are_evicted_after_clean_entries_oldest_first)
         assert_int_equal(state_evict(&s, 1), i < 4);
     }
     assert_int_equal(memory(&s), empty);
-    assert_int_equal(s.absences, 0);
+    assert_int_equal(s.keys.absences, 0);
     state_deinit(&s);
 }
 
@@ -271,7 +271,7 @@ TEST(used_entries_outlive_unused_ones)
         }
         state_evict(&s, 50 * state_entry_bytes(find(&s, "k0")));
         assert_non_null(find(&s, "used")); /* although it is the oldest */
-        assert_int_equal(s.entries, 51);
+        assert_int_equal(s.keys.entries, 51);
         state_deinit(&s);
     }
 }
@@ -322,13 +322,13 @@ TEST(evicting_everything_frees_all_memory)
             state_put_clean(&s, name, VALUE_STRING, text_value("value"), 1, i % 3);
         }
     }
-    assert_true(s.clean_bytes > 16000 * sizeof(struct state_entry));
+    assert_true(s.memory.clean_bytes > 16000 * sizeof(struct state_entry));
     uint64_t gone = 0;
     uint64_t calls = 0;
-    while (s.entries + s.absences > 0) {
-        uint64_t before = s.entries + s.absences;
+    while (s.keys.entries + s.keys.absences > 0) {
+        uint64_t before = s.keys.entries + s.keys.absences;
         uint64_t now = state_evict(&s, 100000);
-        assert_int_equal(now, before - s.entries - s.absences);
+        assert_int_equal(now, before - s.keys.entries - s.keys.absences);
         assert_true(now > 0 && now <= 100000 / sizeof(struct state_entry) + 1); /* no more than requested */
         gone += now;
         if (++calls % 8 == 0) {

@@ -27,14 +27,14 @@ TEST(a_flushed_key_of_116_bytes_takes_less_than_190)
         snprintf(key, sizeof key, "key:%012" PRIu32, i);
         state_apply_write(&s, i, bytes_from_text(key), VALUE_STRING, filled(100, 'v'), 0);
     }
-    assert_true(s.bytes > KEYS * (168 + sizeof(struct state_pin)));
+    assert_true(s.memory.bytes > KEYS * (168 + sizeof(struct state_pin)));
     begin(&s, 2);
     flushed(&s, 3, 2, 0);
     state_check_invariants(&s);
-    assert_int_equal(s.clean_bytes, KEYS * 168);
+    assert_int_equal(s.memory.clean_bytes, KEYS * 168);
     assert_int_equal(state_memory_of_key(16, true, 100), 168);
-    assert_int_equal(pool_bytes(s.pins), 0);
-    assert_true(s.bytes < KEYS * 190);
+    assert_int_equal(pool_bytes(s.memory.pins), 0);
+    assert_true(s.memory.bytes < KEYS * 190);
     state_deinit(&s);
 }
 
@@ -108,8 +108,8 @@ static uint64_t entry_pools_bytes(const struct state *s)
 {
     uint64_t bytes = 0;
     for (size_t i = 0; i < STATE_ENTRY_SIZES; i++) {
-        if (s->entry_pools[i] != NULL) {
-            bytes += pool_bytes(s->entry_pools[i]);
+        if (s->memory.entry_pools[i] != NULL) {
+            bytes += pool_bytes(s->memory.entry_pools[i]);
         }
     }
     return bytes;
@@ -181,7 +181,7 @@ TEST(compaction_moves_pinned_entries_and_leaves_references_valid)
         }
     }
     uint64_t hash = state_hash(&s);
-    struct pool *pool = s.entry_pools[state_memory_of_key(16, true, 100) / POOL_ALIGN];
+    struct pool *pool = s.memory.entry_pools[state_memory_of_key(16, true, 100) / POOL_ALIGN];
     assert_true(pool_is_sparse(pool));
     while (pool_is_sparse(pool)) {
         state_entries_compact(&s);

@@ -74,7 +74,7 @@ static void flush_events(struct stream *t, uint32_t rows_max, unsigned locked)
             t->stored[strlen(t->stored)] = (char)('0' + i);
         }
     }
-    assert_true(flushed(&t->s, t->s.applied_index + 1, b->id, t->s.last_batch));
+    assert_true(flushed(&t->s, t->s.applied_index + 1, b->id, t->s.flush.last_batch));
     state_check_invariants(&t->s);
     struct buf snapshot = {0};
     state_snapshot(&t->s, &snapshot);

@@ -62,7 +62,7 @@ TEST(an_expiry_that_changes_moves_the_entry)
     assert_next(&s, "c", 24);
     write_until(&s, 9, "c", 24); /* the same expiry again */
     assert_next(&s, "c", 24);
-    assert_int_equal(s.expiring_n, 2);
+    assert_int_equal(s.keys.expiring_n, 2);
     state_deinit(&s);
 }
 
@@ -130,7 +130,7 @@ TEST(entries_come_out_in_the_order_of_their_expiry)
             &s, number_key(i, room), VALUE_STRING, text_value("v"), 1, 1 + next_random(&random) % 5000);
     }
     state_check_invariants(&s);
-    uint64_t full = s.bytes;
+    uint64_t full = s.memory.bytes;
     uint64_t last = 0;
     for (uint32_t i = 0; i < KEYS; i++) {
         struct state_entry *e = state_next_expiring(&s);
@@ -142,11 +142,11 @@ TEST(entries_come_out_in_the_order_of_their_expiry)
             state_check_invariants(&s);
         }
         /* The array follows the number of entries: at most four times as large, and never too small. */
-        assert_true(s.expiring_cap <= 64 || s.expiring_cap < 4 * s.expiring_n);
+        assert_true(s.keys.expiring_cap <= 64 || s.keys.expiring_cap < 4 * s.keys.expiring_n);
     }
     assert_null(state_next_expiring(&s));
-    assert_null(s.expiring);
-    assert_true(full > empty + KEYS * sizeof s.expiring[0]);
+    assert_null(s.keys.expiring);
+    assert_true(full > empty + KEYS * sizeof s.keys.expiring[0]);
     assert_int_equal(memory(&s), empty);
     state_deinit(&s);
 }
@@ -180,7 +180,7 @@ TEST(the_top_is_the_earliest_after_every_random_change)
             n += times[k] != 0;
             want = times[k] != 0 && times[k] < want ? times[k] : want;
         }
-        assert_int_equal(s.expiring_n, n);
+        assert_int_equal(s.keys.expiring_n, n);
         const struct state_entry *next = state_next_expiring(&s);
         assert_int_equal(next != NULL ? state_entry_expires_at_ms(next) : UINT64_MAX, want);
         if (i % 100 == 0) {

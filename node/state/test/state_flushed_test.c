@@ -15,7 +15,7 @@ static void put_and_flush(struct state *s, uint64_t index, const char *key, cons
 {
     put(s, index, key, value);
     begin(s, index + 1);
-    assert_true(flushed(s, index + 2, index + 1, s->last_batch));
+    assert_true(flushed(s, index + 2, index + 1, s->flush.last_batch));
 }
 
 TEST(flushed_rows_are_retained_until_they_are_too_old)
@@ -24,12 +24,12 @@ TEST(flushed_rows_are_retained_until_they_are_too_old)
     init_with_retention(&s, 10, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1");
     put_and_flush(&s, 4, "gone", NULL);
-    assert_int_equal(s.retained, 2);
+    assert_int_equal(s.retained.n, 2);
     assert_false(state_entry_evictable(find(&s, "a")));
     assert_int_equal(state_evict(&s, UINT64_MAX), 0);
     assert_non_null(find(&s, "gone"));
     put_and_flush(&s, 14, "b", "2"); /* stamp 16: more than 10 after a's 3, not after gone's 6 */
-    assert_int_equal(s.retained, 2);
+    assert_int_equal(s.retained.n, 2);
     assert_true(state_entry_evictable(find(&s, "a")));
     put_and_flush(&s, 17, "c", "3");
     assert_null(find(&s, "gone"));
@@ -46,7 +46,7 @@ TEST(retention_ends_only_when_a_batch_is_flushed)
     put(&s, 1000, "b", "2");
     begin(&s, 1001);
     assert_true(flush_abort(&s, 1002, 1001));
-    assert_int_equal(s.retained, 1);
+    assert_int_equal(s.retained.n, 1);
     state_deinit(&s);
 }
 
@@ -59,7 +59,7 @@ TEST(over_the_memory_limit_the_oldest_rows_are_released)
     put_and_flush(&s, 7, "c", "3");
     assert_true(state_entry_evictable(find(&s, "a")));
     assert_false(state_entry_evictable(find(&s, "b")));
-    assert_int_equal(s.retained, 2);
+    assert_int_equal(s.retained.n, 2);
     state_deinit(&s);
 }
 
@@ -76,9 +76,9 @@ TEST(a_rewind_makes_later_rows_dirty_again_in_order)
     assert_true(rewind_to(&s, 14, 2));
     assert_flush(&s, "b@4 c@4 a@4");
     assert_int_equal(state_flushed_index(&s), 3);
-    assert_int_equal(s.last_batch, 2);
-    assert_int_equal(s.lost, 0);
-    assert_int_equal(s.rewinds, 1);
+    assert_int_equal(s.flush.last_batch, 2);
+    assert_int_equal(s.lost.rows, 0);
+    assert_int_equal(s.rewinds.n, 1);
     assert_true(state_recovering(&s));
     begin(&s, 15);
     assert_true(flushed(&s, 16, 15, 2));
@@ -120,15 +120,15 @@ TEST(rows_that_were_not_retained_are_counted_as_lost)
     assert_int_equal(state_restore(&older, buf_bytes(&raw)), STATUS_OK);
     buf_deinit(&raw);
     assert_true(rewind_to(&s, 13, 2));
-    assert_int_equal(s.lost, 2); /* b and c */
-    assert_int_equal(s.lost_stamp_ms, stamp_of(13));
+    assert_int_equal(s.lost.rows, 2); /* b and c */
+    assert_int_equal(s.lost.stamp_ms, stamp_of(13));
     assert_flush(&s, "d@4");
     state_apply_loss_acknowledged(&s, 1);
-    assert_int_equal(s.lost, 1); /* the other row was lost after the operator's query */
+    assert_int_equal(s.lost.rows, 1); /* the other row was lost after the operator's query */
     state_apply_loss_acknowledged(&s, 7);
-    assert_int_equal(s.lost, 0);
+    assert_int_equal(s.lost.rows, 0);
     assert_true(rewind_to(&older, 13, 8));
-    assert_int_equal(older.lost, 0);
+    assert_int_equal(older.lost.rows, 0);
     assert_flush(&older, "d@10");
     state_deinit(&s);
     state_deinit(&older);
@@ -142,7 +142,7 @@ TEST(a_key_that_was_flushed_again_is_not_counted_as_lost)
     put_and_flush(&s, 4, "a", "2"); /* batch 5 */
     put_and_flush(&s, 9, "b", "3"); /* stamp 11: a's record of 6 is not too old by more than 5 */
     assert_true(rewind_to(&s, 12, 0));
-    assert_int_equal(s.lost, 0);
+    assert_int_equal(s.lost.rows, 0);
     assert_flush(&s, "a@1 b@1");
     state_deinit(&s);
 }
@@ -155,9 +155,9 @@ TEST(the_newer_database_may_come_back)
     put_and_flush(&s, 4, "b", "2"); /* batch 5 */
     assert_true(rewind_to(&s, 7, 2));
     assert_true(rewind_to(&s, 8, 5));
-    assert_int_equal(s.last_batch, 5);
+    assert_int_equal(s.flush.last_batch, 5);
     assert_flush(&s, "b@4"); /* flushed once more, which is harmless */
-    assert_int_equal(s.rewinds, 1);
+    assert_int_equal(s.rewinds.n, 1);
     state_deinit(&s);
 }
 
@@ -172,7 +172,7 @@ TEST(a_second_rewind_goes_further_back_for_what_is_dirty_already)
     assert_flush(&s, "a@4");
     assert_true(rewind_to(&s, 8, 0));
     assert_flush(&s, "a@1");
-    assert_int_equal(s.rewinds, 2);
+    assert_int_equal(s.rewinds.n, 2);
     state_deinit(&s);
 }
 
@@ -183,13 +183,13 @@ TEST(a_newer_database_that_came_back_can_lose_rows)
     put_and_flush(&s, 1, "a", "1"); /* batch 2 */
     put_and_flush(&s, 4, "b", "2"); /* batch 5 */
     assert_true(rewind_to(&s, 7, 2));
-    assert_int_equal(s.lost, 1); /* b */
+    assert_int_equal(s.lost.rows, 1); /* b */
     assert_true(rewind_to(&s, 8, 5));
     state_apply_loss_acknowledged(&s, 1); /* b was in the database again */
     assert_true(rewind_to(&s, 9, 2));
-    assert_int_equal(s.lost, 1);
+    assert_int_equal(s.lost.rows, 1);
     assert_true(rewind_to(&s, 10, 0));
-    assert_int_equal(s.lost, 2); /* b is not counted twice */
+    assert_int_equal(s.lost.rows, 2); /* b is not counted twice */
     state_deinit(&s);
 }
 
@@ -214,15 +214,15 @@ TEST(the_oldest_records_are_merged)
         snprintf(key, sizeof key, "k%d", (int)i);
         put_and_flush(&s, 1 + 3 * i, key, "v");
     }
-    assert_int_equal(s.flushed_count, STATE_FLUSHED_MAX);
-    assert_int_equal(s.retained, BATCHES);
+    assert_int_equal(s.retained.n_batches, STATE_FLUSHED_MAX);
+    assert_int_equal(s.retained.n, BATCHES);
     state_check_invariants(&s);
     assert_true(
         /* a batch within the merged record: more rows than necessary are written again, never fewer */
         rewind_to(&s, 4 * BATCHES, 2));
-    assert_int_equal(s.queued_entries, BATCHES);
+    assert_int_equal(s.flush.queued, BATCHES);
     assert_int_equal(state_flushed_index(&s), 0);
-    assert_int_equal(s.lost, 0);
+    assert_int_equal(s.lost.rows, 0);
     state_check_invariants(&s);
     state_deinit(&s);
 }
@@ -251,16 +251,16 @@ TEST(rows_from_long_ago_in_a_merged_record_are_lost_only_by_a_rewind_to_before_t
     }
     restore_from_snapshot(&s);
     assert_true(rewind_to(&s, END, LATER + 4));
-    assert_int_equal(s.lost, 0);
+    assert_int_equal(s.lost.rows, 0);
     restore_from_snapshot(&s);
     assert_true(rewind_to(&s, END + 1, 5));
-    assert_int_equal(s.lost, 0);
+    assert_int_equal(s.lost.rows, 0);
     assert_true(rewind_to(&s, END + 2, 0));
     restore_from_snapshot(&s);
-    assert_int_equal(s.lost, 2);
-    assert_int_equal(s.lost_causes, LOSS_RETENTION);
+    assert_int_equal(s.lost.rows, 2);
+    assert_int_equal(s.lost.causes, LOSS_RETENTION);
     state_apply_loss_acknowledged(&s, 2);
-    assert_int_equal(s.lost_causes, 0);
+    assert_int_equal(s.lost.causes, 0);
     state_deinit(&s);
 }
 
@@ -273,8 +273,8 @@ TEST(the_loss_of_a_forgotten_copy_is_not_blamed_on_the_retention)
     assert_true(state_apply_forget(&s, bytes_from_text("a"), find(&s, "a")->version));
     restore_from_snapshot(&s);
     assert_true(rewind_to(&s, 4, 0));
-    assert_int_equal(s.lost, 1);
-    assert_int_equal(s.lost_causes, LOSS_DROPPED);
+    assert_int_equal(s.lost.rows, 1);
+    assert_int_equal(s.lost.causes, LOSS_DROPPED);
     state_deinit(&s);
 }
 
@@ -291,7 +291,7 @@ TEST(records_are_merged_after_a_rewind_too)
         snprintf(key, sizeof key, "k%d", (int)i);
         put_and_flush(&s, 10 + 3 * i, key, "v");
     }
-    assert_int_equal(s.flushed_count, STATE_FLUSHED_MAX);
+    assert_int_equal(s.retained.n_batches, STATE_FLUSHED_MAX);
     struct buf raw;
     buf_init(&raw);
     state_snapshot(&s, &raw);
@@ -302,7 +302,7 @@ TEST(records_are_merged_after_a_rewind_too)
     assert_true(rewind_to(&other, 20 + 3 * STATE_FLUSHED_MAX, 0));
     assert_true(state_entry_dirty(find(&other, "kept")));
     assert_true(state_entry_dirty(find(&other, "undone")));
-    assert_int_equal(other.lost, 0);
+    assert_int_equal(other.lost.rows, 0);
     assert_int_equal(state_flushed_index(&other), 0);
     state_deinit(&other);
     state_deinit(&s);
@@ -342,7 +342,7 @@ TEST(a_retained_copy_can_be_forgotten)
     assert_false(state_apply_forget(&s, bytes_from_text("b"), 0));
     assert_true(state_apply_forget(&s, bytes_from_text("a"), version));
     assert_null(find(&s, "a"));
-    assert_int_equal(s.retained, 0);
+    assert_int_equal(s.retained.n, 0);
     assert_true(rewind_to(&s, 5, 0));
     assert_flush(&s, "");
     put(&s, 6, "d", "1");
@@ -365,14 +365,14 @@ TEST(a_trim_ends_old_retention_in_parts)
     assert_true(state_trim_due(&s, stamp_of(54)));
     at(&s, 54);
     state_apply_trim(&s, 2, 100); /* about another state of the database */
-    assert_int_equal(s.retained, 4);
+    assert_int_equal(s.retained.n, 4);
     state_apply_trim(&s, 41, 2);
-    assert_int_equal(s.retained, 2);
+    assert_int_equal(s.retained.n, 2);
     state_apply_trim(&s, 41, 2);
-    assert_int_equal(s.retained, 1);
+    assert_int_equal(s.retained.n, 1);
     assert_false(state_trim_due(&s, stamp_of(54)));
     state_check_invariants(&s);
     assert_true(rewind_to(&s, 55, 0));
-    assert_int_equal(s.lost, 3);
+    assert_int_equal(s.lost.rows, 3);
     state_deinit(&s);
 }

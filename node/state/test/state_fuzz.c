@@ -156,7 +156,7 @@ static void check_encodes_again(const Wblog__Entry *entry, struct arena *arena)
 
 static uint64_t replicated_bytes(const struct state *s)
 {
-    return s->retained_bytes + s->dirty_bytes;
+    return s->retained.bytes + s->flush.dirty_bytes;
 }
 
 /* The group had @bytes_before, and has just split. */
@@ -266,7 +266,7 @@ static void restart_twin(struct run *r)
  * with a forged checksum can break their invariants, but no replica writes such a snapshot. */
 static bool restore_verifies_all_of(const struct state *s)
 {
-    return s->maps == NULL && s->aside_entries == 0;
+    return s->maps == NULL && s->aside.n == 0;
 }
 
 /* Restore @snapshot, which may be forged, in a replica that is not empty. No entries are applied to the

@@ -56,15 +56,15 @@ static size_t choose_keys(struct maker *m, ProtobufCBinaryData **out)
 static uint64_t choose_batch(struct maker *m)
 {
     unsigned n = choose(m) % 4;
-    if (n < 3 && n >= m->state->batch_count) {
+    if (n < 3 && n >= m->state->flush.batch_count) {
         n = 0;
     }
-    list_for_each (link, tmp, &m->state->batches) {
+    list_for_each (link, tmp, &m->state->flush.batches) {
         if (n-- == 0) {
             return list_entry(link, struct state_batch, link)->id;
         }
     }
-    return m->state->last_batch;
+    return m->state->flush.last_batch;
 }
 
 /* The version of @key, or now and then a wrong one. */
@@ -294,7 +294,7 @@ static void make_flushed(struct maker *m, Wblog__Entry *entry)
 {
     Wblog__Flushed *flushed = entry->flushed;
     flushed->batch = choose_batch(m);
-    flushed->predecessor = choose(m) % 4 == 3 ? 0 : m->state->last_batch;
+    flushed->predecessor = choose(m) % 4 == 3 ? 0 : m->state->flush.last_batch;
     flushed->has_exact = m->choices.len > 0;
     flushed->exact = pb_borrow(m->choices);
     flushed->has_clock_us = m->state->level >= LEVEL_DELETE_ORDER;
@@ -367,7 +367,7 @@ static void make_resume(struct maker *m, Wblog__Entry *entry)
 static void make_progress(struct maker *m, Wblog__Rewind *rewind)
 {
     struct progress p;
-    state_progress_make(m->state, list_entry(m->state->batches.prev, struct state_batch, link), &p);
+    state_progress_make(m->state, list_entry(m->state->flush.batches.prev, struct state_batch, link), &p);
     p.batch += choose(m) % 2;
     p.term += choose(m) % 2;
     p.rows += choose(m) % 2;
@@ -380,11 +380,11 @@ static void make_progress(struct maker *m, Wblog__Rewind *rewind)
 
 static void make_rewind(struct maker *m, Wblog__Entry *entry)
 {
-    if (m->state->level >= LEVEL_FLUSH_PROGRESS && m->state->batch_count > 0 && choose(m) % 2 == 1) {
+    if (m->state->level >= LEVEL_FLUSH_PROGRESS && m->state->flush.batch_count > 0 && choose(m) % 2 == 1) {
         make_progress(m, entry->rewind);
         return;
     }
-    const struct list *records = &m->state->flushed;
+    const struct list *records = &m->state->retained.batches;
     struct list *link = records->prev;
     for (unsigned back = (1 + choose(m)) % 8; back > 0 && link != records; back--) {
         link = link->prev;
@@ -396,7 +396,7 @@ static void make_rewind(struct maker *m, Wblog__Entry *entry)
 static void make_trim(struct maker *m, Wblog__Entry *entry)
 {
     entry->trim->rows_max = KEYS - choose(m) % (KEYS + 1);
-    entry->trim->last_batch = choose(m) % 4 == 3 ? 0 : m->state->last_batch;
+    entry->trim->last_batch = choose(m) % 4 == 3 ? 0 : m->state->flush.last_batch;
 }
 
 static void make_flush_control(struct maker *m, Wblog__Entry *entry)

@@ -206,7 +206,8 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
         return s->level >= LEVEL_STATE_CHECKS;
     case WBLOG__ENTRY__COMMAND_MAPS:
-        return s->level >= LEVEL_TABLES && s->batch_count == 0 && maps_are_valid(pb_bytes(entry->maps), s);
+        return s->level >= LEVEL_TABLES && s->flush.batch_count == 0 &&
+               maps_are_valid(pb_bytes(entry->maps), s);
     case WBLOG__ENTRY__COMMAND_RELOAD:
         return reload_is_valid(entry->reload, s) && s->level >= LEVEL_TABLES;
     case WBLOG__ENTRY__COMMAND_REWIND:
@@ -217,7 +218,7 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_RELEASE:
         return s->level >= LEVEL_WHOLE_VALUES;
     case WBLOG__ENTRY__COMMAND_ID_MARKS:
-        return s->level >= LEVEL_ID_DOUBTS && s->batch_count == 0 &&
+        return s->level >= LEVEL_ID_DOUBTS && s->flush.batch_count == 0 &&
                id_marks_decode(pb_bytes(entry->id_marks->marks), &(struct id_marks){0});
     case WBLOG__ENTRY__COMMAND_DISCARD:
         return s->level >= LEVEL_MERGES;

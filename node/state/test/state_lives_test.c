@@ -54,7 +54,7 @@ static uint64_t flush_as(struct state *s, uint64_t expected)
     uint64_t batch = begin(s, s->applied_index + 1)->id;
     assert_int_equal(state_row_to_send(find(s, KEY)), expected);
     at(s, s->applied_index + 1);
-    assert_true(state_apply_flushed(s, batch, s->last_batch, bytes_from_text("\1")));
+    assert_true(state_apply_flushed(s, batch, s->flush.last_batch, bytes_from_text("\1")));
     state_check_invariants(s);
     return batch;
 }
@@ -99,7 +99,7 @@ TEST(only_the_row_of_an_earlier_life_is_deleted)
         toggle(&s, INSERT, cases[i].writes, batches);
         go_back(&s, batches[cases[i].kept]);
         flush_as(&s, cases[i].sent);
-        assert_int_equal(s.lost, 0);
+        assert_int_equal(s.lost.rows, 0);
         state_deinit(&s);
     }
 }
@@ -142,10 +142,10 @@ TEST(an_insert_whose_aborted_batch_a_returned_database_has_is_counted)
     state_apply_flush_abort(&s, unanswered);
     flush_as(&s, INSERT);
     go_back(&s, 0);
-    assert_int_equal(s.lost, 0);
+    assert_int_equal(s.lost.rows, 0);
     go_back(&s, unanswered);
-    assert_int_equal(s.lost, 1);
-    assert_int_equal(s.lost_causes, LOSS_RETURNED);
+    assert_int_equal(s.lost.rows, 1);
+    assert_int_equal(s.lost.causes, LOSS_RETURNED);
     state_deinit(&s);
 }
 
@@ -156,7 +156,7 @@ TEST(beyond_the_remembered_lives_a_row_stays_and_is_counted)
     toggle(&s, INSERT, 2 * ROW_LIVES_MAX, batches);
     go_back(&s, batches[1]);
     flush_as(&s, NOTHING);
-    assert_int_equal(s.lost, 1);
+    assert_int_equal(s.lost.rows, 1);
     state_deinit(&s);
 }
 
@@ -169,7 +169,7 @@ TEST(a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them)
     flush_as(&s, UPDATE);
     go_back(&s, batches[1]);
     flush_as(&s, REMAKE);
-    assert_int_equal(s.lost, 0);
+    assert_int_equal(s.lost.rows, 0);
     state_deinit(&s);
 }
 

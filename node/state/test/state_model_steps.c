@@ -235,7 +235,7 @@ static void adopt_queue_after_rewind(struct run *r, const bool again[KEYS_MAX])
         tied[k] = queued >= 0 && m->queue[queued].tied;
         want += again[k] && queued < 0;
     }
-    list_for_each (link, tmp, &r->replicas[0].queue) {
+    list_for_each (link, tmp, &r->replicas[0].flush.queue) {
         const struct state_entry *e = state_queue_entry(link);
         char text[16] = "";
         memcpy(text, e->key, e->key_len);
@@ -251,7 +251,7 @@ static void adopt_queue_after_rewind(struct run *r, const bool again[KEYS_MAX])
     assert_int_equal(n, want);
     m->n_queue = n;
     n = 0;
-    list_for_each (link, tmp, &r->replicas[0].quarantine) {
+    list_for_each (link, tmp, &r->replicas[0].quarantine.rows) {
         const struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
         struct model_mark *mark = &m->marks[n++];
         assert_true(n <= m->n_marks && q->first_dirty <= mark->first_dirty);
@@ -285,15 +285,15 @@ static void step_rewind(struct run *r)
     bool again[KEYS_MAX] = {false};
     uint64_t had = model_flushed_index(&r->m);
     r->m.recover_index = had > r->m.recover_index ? had : r->m.recover_index;
-    uint64_t lost_before = r->replicas[0].lost;
+    uint64_t lost_before = r->replicas[0].lost.rows;
     uint64_t lost = model_rewind(&r->m, to, again);
     for (int i = 0; i < 2; i++) {
         assert_true(state_apply_rewind(&r->replicas[i], r->m.last_batch));
         state_evict(&r->replicas[i], UINT64_MAX);
     }
     adopt_queue_after_rewind(r, again);
-    uint64_t counted = r->replicas[0].lost - lost_before;
-    assert_true(r->replicas[0].lost >= model_missing(&r->m) || r->write_once);
+    uint64_t counted = r->replicas[0].lost.rows - lost_before;
+    assert_true(r->replicas[0].lost.rows >= model_missing(&r->m) || r->write_once);
     assert_true(r->any_version || !r->write_once || counted == lost);
     r->rewinds_done++;
 }
@@ -304,11 +304,11 @@ static void step_acknowledge(struct run *r)
     if (!r->write_once) {
         return;
     }
-    uint64_t rows = random_below(r, 2) ? UINT64_MAX : random_below(r, 30), lost = r->replicas[0].lost;
+    uint64_t rows = random_below(r, 2) ? UINT64_MAX : random_below(r, 30), lost = r->replicas[0].lost.rows;
     step_entry(r);
     for (int i = 0; i < 2; i++) {
         state_apply_loss_acknowledged(&r->replicas[i], rows);
-        assert_int_equal(r->replicas[i].lost, rows < lost ? lost - rows : 0);
+        assert_int_equal(r->replicas[i].lost.rows, rows < lost ? lost - rows : 0);
     }
 }
 
@@ -403,13 +403,13 @@ static void step_evict(struct run *r)
 {
     struct state *s = &r->replicas[random_below(r, 2)];
     uint64_t clean = clean_entries(s, r->m.keys);
-    uint64_t entries = s->entries;
-    uint64_t absences = s->absences;
+    uint64_t entries = s->keys.entries;
+    uint64_t absences = s->keys.absences;
     bool all = random_below(r, 8) == 0;
     uint64_t gone = state_evict(s, all ? UINT64_MAX : random_below(r, 1500));
     r->evicted += gone;
-    assert_int_equal(entries - s->entries, gone < clean ? gone : clean);
-    assert_int_equal(absences - s->absences, gone < clean ? 0 : gone - clean);
+    assert_int_equal(entries - s->keys.entries, gone < clean ? gone : clean);
+    assert_int_equal(absences - s->keys.absences, gone < clean ? 0 : gone - clean);
     assert_true(!all || gone == clean + absences);
 }
 
@@ -479,7 +479,7 @@ static void step_restore(struct run *r)
     buf_init(&raw);
     state_snapshot(&r->replicas[from], &raw);
     assert_int_equal(state_restore(to, buf_bytes(&raw)), STATUS_OK);
-    assert_int_equal(to->absences, 0);
+    assert_int_equal(to->keys.absences, 0);
     struct buf again;
     buf_init(&again);
     state_snapshot(to, &again);

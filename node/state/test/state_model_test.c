@@ -81,11 +81,11 @@ static void flush_everything_and_check(struct run *r)
         model_assert_agrees(s, m);
         assert_int_equal(state_flushed_index(s), s->applied_index);
         assert_false(state_recovering(s));
-        assert_int_equal(s->dirty_bytes, 0);
-        assert_int_equal(s->retained, 0);
+        assert_int_equal(s->flush.dirty_bytes, 0);
+        assert_int_equal(s->retained.n, 0);
         state_evict(s, UINT64_MAX);
-        assert_int_equal(s->entries, 0);
-        assert_int_equal(s->clean_bytes, 0);
+        assert_int_equal(s->keys.entries, 0);
+        assert_int_equal(s->memory.clean_bytes, 0);
         assert_int_equal(memory(s), r->empty_bytes);
     }
     assert_int_equal(state_hash(&r->replicas[0]), state_hash(&r->replicas[1]));

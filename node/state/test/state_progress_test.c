@@ -54,7 +54,7 @@ static unsigned settle_by(struct pair *p, const struct state_batch *batch)
     state_progress_visit_undecided(&p->folder, &p->record, count_key, &undecided);
     at(&p->folder, 1000);
     state_apply_progress(&p->folder, &p->record);
-    assert_int_equal(p->folder.last_batch, batch->id);
+    assert_int_equal(p->folder.flush.last_batch, batch->id);
     return undecided;
 }
 
@@ -137,7 +137,7 @@ TEST(with_too_many_skipped_keys_only_those_that_were_not_taken_or_are_listed_sta
         refuse(&p.leader, BATCH + i, BATCH, key);
     }
     assert_int_equal(settle_by(&p, batch), 3);
-    assert_int_equal(p.folder.queued_entries, PROGRESS_SKIPPED_MAX + 1);
+    assert_int_equal(p.folder.flush.queued, PROGRESS_SKIPPED_MAX + 1);
     state_check_invariants(&p.folder);
     pair_deinit(&p);
 }
@@ -211,11 +211,11 @@ static void step_write(struct run *r, struct side *side)
 static void step_begin(struct run *r, struct side *side)
 {
     struct bench *b = &side->bench;
-    if (side->isolating || b->s->batch_count == BENCH_IN_FLIGHT) {
+    if (side->isolating || b->s->flush.batch_count == BENCH_IN_FLIGHT) {
         return;
     }
     bool isolates = (r->troubles & SKIPS) != 0 && bench_uncommitted(b) == NULL && roll(r, 2) == 0;
-    if (isolates && b->s->quarantined > 0 && roll(r, 2) == 0) {
+    if (isolates && b->s->quarantine.n > 0 && roll(r, 2) == 0) {
         bench_retry(b, roll_key(r, b));
     } else {
         bench_begin(b, 1 + roll(r, 4));
@@ -381,7 +381,7 @@ static bool settle_and_check(struct run *r)
     for (struct state *s = b->replicas; s < b->replicas + BENCH_REPLICAS; s++) {
         at(s, s->applied_index + 1000);
         state_apply_progress(s, record);
-        s->database_clock_us = 0; /* as in the bench's Flushed entries */
+        s->flush.database_clock_us = 0; /* as in the bench's Flushed entries */
     }
     bench_check(b);
     bench_restart(b);

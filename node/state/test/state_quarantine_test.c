@@ -19,10 +19,10 @@ TEST(a_refused_row_blocks_neither_other_rows_nor_f)
     struct state s;
     make_one(&s);
     assert_int_equal(state_flushed_index(&s), 6);
-    assert_int_equal(s.quarantined, 1);
+    assert_int_equal(s.quarantine.n, 1);
     struct state_entry *e = find(&s, "bad");
     assert_true(state_entry_dirty(e));
-    assert_int_equal(s.dirty_bytes, state_entry_weight(e));
+    assert_int_equal(s.flush.dirty_bytes, state_entry_weight(e));
     assert_int_equal(state_entry_quarantine(e)->first_dirty, 2);
     assert_int_equal(state_entry_quarantine(e)->refused_version, e->version);
     assert_int_equal(state_entry_quarantine(e)->attempts, 1);
@@ -43,7 +43,7 @@ TEST(only_keys_of_the_batch_can_be_quarantined)
     assert_false(refuse(&s, 4, 2, "b"));
     assert_false(refuse(&s, 5, 3, "a"));
     assert_false(refuse(&s, 6, 2, "unknown"));
-    assert_int_equal(s.quarantined, 0);
+    assert_int_equal(s.quarantine.n, 0);
     state_deinit(&s);
 }
 
@@ -58,7 +58,7 @@ TEST(a_batch_of_bad_rows_only_can_still_be_flushed)
     assert_flush(&s, "[2:] b@3");
     assert_int_equal(state_flushed_index(&s), 2);
     assert_true(flushed(&s, 5, 2, 0));
-    assert_int_equal(s.last_batch, 2);
+    assert_int_equal(s.flush.last_batch, 2);
     state_deinit(&s);
 }
 
@@ -69,14 +69,14 @@ TEST(a_write_replaces_the_refused_value)
     put(&s, 7, "bad", "good");
     struct state_entry *e = find(&s, "bad");
     assert_flush(&s, "");
-    assert_int_equal(s.quarantined, 1);
+    assert_int_equal(s.quarantine.n, 1);
     assert_int_equal(state_flushed_index(&s), 7);
     assert_true(state_entry_quarantine(e)->refused_version != e->version);
     assert_non_null(retry(&s, 8, "bad"));
     assert_int_equal(state_flushed_index(&s), 8); /* F has passed it already */
     assert_true(flushed(&s, 9, 8, 4));
-    assert_int_equal(s.quarantined, 0);
-    assert_int_equal(s.dirty_bytes, 0);
+    assert_int_equal(s.quarantine.n, 0);
+    assert_int_equal(s.flush.dirty_bytes, 0);
     assert_int_equal(state_entry_flushed(find(&s, "bad"))->id, 8);
     state_check_invariants(&s);
     state_deinit(&s);
@@ -91,7 +91,7 @@ TEST(a_write_during_a_retry_is_queued)
     assert_int_equal(state_flushed_index(&s), 7);
     assert_true(flushed(&s, 9, 7, 4));
     assert_flush(&s, "bad@8");
-    assert_int_equal(s.quarantined, 0);
+    assert_int_equal(s.quarantine.n, 0);
     state_deinit(&s);
 }
 
@@ -103,7 +103,7 @@ TEST(an_aborted_retry_returns_to_the_quarantine)
     put(&s, 8, "bad", "newer");
     assert_true(flush_abort(&s, 9, 7));
     assert_flush(&s, "");
-    assert_int_equal(s.quarantined, 1);
+    assert_int_equal(s.quarantine.n, 1);
     assert_int_equal(state_entry_quarantine(find(&s, "bad"))->attempts, 1);
     assert_int_equal(state_flushed_index(&s), 9);
     state_deinit(&s);
@@ -123,7 +123,7 @@ TEST(a_row_that_is_refused_again_keeps_its_oldest_write)
     assert_int_equal(q->refused_stamp_ms, stamp_of(9));
     assert_true(flushed(&s, 10, 7, 4));
     assert_flush(&s, "");
-    assert_int_equal(s.quarantined, 1);
+    assert_int_equal(s.quarantine.n, 1);
     state_deinit(&s);
 }
 
@@ -138,7 +138,7 @@ TEST(a_refused_key_waits_with_its_newest_value)
     assert_true(refuse(&s, 5, 2, "bad"));
     assert_flush(&s, "[2:] c@4");
     assert_true(value_bytes(state_entry_value(find(&s, "bad"))).data[0] == '2');
-    assert_int_equal(s.dirty_bytes, 3 + 1 + 1 + 1);
+    assert_int_equal(s.flush.dirty_bytes, 3 + 1 + 1 + 1);
     state_deinit(&s);
 }
 
@@ -155,8 +155,8 @@ TEST(a_dropped_key_is_forgotten)
     assert_true(flush_abort(&s, 9, 8));
     assert_true(state_apply_quarantine_drop(&s, bytes_from_text("bad"), version));
     assert_null(find(&s, "bad"));
-    assert_int_equal(s.quarantined, 0);
-    assert_int_equal(s.dirty_bytes, 0);
+    assert_int_equal(s.quarantine.n, 0);
+    assert_int_equal(s.flush.dirty_bytes, 0);
     state_check_invariants(&s);
     state_deinit(&s);
 }
@@ -191,8 +191,8 @@ TEST(a_key_in_quarantine_stays_there_in_a_rewind)
     at(&s, 8);
     assert_true(state_apply_rewind(&s, 0));
     assert_flush(&s, "");
-    assert_int_equal(s.quarantined, 1);
-    assert_int_equal(s.retained, 0);
+    assert_int_equal(s.quarantine.n, 1);
+    assert_int_equal(s.retained.n, 0);
     state_deinit(&s);
 }
 
@@ -244,8 +244,8 @@ TEST(a_snapshot_contains_the_quarantine)
     for (int i = 0; i < 2; i++) {
         state_check_invariants(both[i]);
         assert_flush(both[i], "[16: worse@7] [18: a@14 c@15] worse@17 c@19");
-        assert_int_equal(both[i]->quarantined, 2);
-        assert_int_equal(both[i]->retained, 3);
+        assert_int_equal(both[i]->quarantine.n, 2);
+        assert_int_equal(both[i]->retained.n, 3);
         assert_true(flushed(both[i], 20, 16, 12));
         assert_true(flush_abort(both[i], 21, 18));
         assert_flush(both[i], "a@14 c@15 worse@17");
@@ -278,6 +278,6 @@ TEST(a_dropped_key_whose_older_value_is_lost_is_counted)
     assert_true(state_apply_quarantine_drop(&s, bytes_from_text("bad"), find(&s, "bad")->version));
     at(&s, 10);
     assert_true(state_apply_rewind(&s, 0));
-    assert_int_equal(s.lost, 2); /* "good once" and c */
+    assert_int_equal(s.lost.rows, 2); /* "good once" and c */
     state_deinit(&s);
 }

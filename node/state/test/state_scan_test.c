@@ -89,7 +89,7 @@ TEST_WITH(a_scan_visits_exactly_the_present_keys, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     for (uint32_t n = 0; n < 3000; n += 1 + n / 4) {
-        for (uint32_t i = (uint32_t)f->s.entries; i < n; i++) {
+        for (uint32_t i = (uint32_t)f->s.keys.entries; i < n; i++) {
             insert(&f->s, i);
         }
         for (uint32_t steps = 1; steps <= 1000; steps *= 10) {
@@ -187,7 +187,7 @@ struct keys {
 /* Add or remove a key, mostly towards @goal keys. Keys below @kept are never removed. */
 static void change(struct fixture *f, struct keys *k, uint64_t *random, uint64_t goal, uint32_t kept)
 {
-    bool more = f->s.entries < goal;
+    bool more = f->s.keys.entries < goal;
     more = next_random(random) % 8 == 0 ? !more : more;
     uint32_t key = (uint32_t)(next_random(random) % KEYS_MAX);
     for (uint32_t tries = 0; tries < 64 && k->present[key] == more; tries++) {
@@ -230,7 +230,7 @@ static void scan_among_changes(struct fixture *f, struct keys *k, uint64_t *rand
         if (calls == 1 || next_random(random) % 8 == 0) {
             goal = next_random(random) % (UINT64_C(32) << next_random(random) % 11);
         }
-        for (uint64_t n = next_random(random) % (f->s.entries / 4 + 64); n > 0 && cursor != 0; n--) {
+        for (uint64_t n = next_random(random) % (f->s.keys.entries / 4 + 64); n > 0 && cursor != 0; n--) {
             change(f, k, random, goal, kept);
         }
         least = t->main.count < least ? t->main.count : least;
@@ -346,7 +346,7 @@ TEST_WITH(a_scan_continues_after_a_restore, make_fixture, free_fixture)
     uint64_t cursor = scan(f, 0, 9000);
     assert_true(cursor != 0);
     assert_int_equal(state_restore(&f->s, buf_bytes(&raw)), STATUS_OK);
-    assert_int_equal(f->s.entries, 3000);
+    assert_int_equal(f->s.keys.entries, 3000);
     while (cursor != 0) {
         cursor = scan(f, cursor, 100);
     }
@@ -380,9 +380,9 @@ TEST_WITH(a_scan_covers_the_tables_of_all_databases_while_they_grow, make_fixtur
     for (uint32_t i = 1; i <= STAYING; i++) {
         assert_int_equal(f->seen[i], 1);
     }
-    assert_true(f->s.entries > STAYING + 100); /* the largest table has grown at 2,048 keys */
+    assert_true(f->s.keys.entries > STAYING + 100); /* the largest table has grown at 2,048 keys */
     f->visits = 0;
     assert_int_equal(
         state_scan_databases(&f->s, key_databases_except(15), 0, UINT32_MAX, visit_key_of_database, f), 0);
-    assert_int_equal(f->visits, f->s.listed_in[15]);
+    assert_int_equal(f->visits, f->s.keys.listed_in[15]);
 }

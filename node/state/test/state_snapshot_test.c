@@ -24,9 +24,9 @@ TEST(a_restored_state_is_the_same_and_holds_nothing_else)
     assert_memory_equal(other.cluster_id, snapshot_cluster_id, CLUSTER_ID_BYTES);
     assert_int_equal(other.group_count, 3);
     assert_int_equal(other.version_base, UINT64_C(1) << 60);
-    assert_int_equal(other.entries, 5);
-    assert_int_equal(other.absences, 0);
-    assert_int_equal(other.dirty_bytes, s.dirty_bytes);
+    assert_int_equal(other.keys.entries, 5);
+    assert_int_equal(other.keys.absences, 0);
+    assert_int_equal(other.flush.dirty_bytes, s.flush.dirty_bytes);
     assert_null(find(&other, "other"));
     assert_null(find(&other, "clean"));
     const char *keys[] = {"a", "b", "c", "d", "e"};
@@ -94,7 +94,7 @@ TEST(ties_survive_a_restore)
     state_init(&other, 6);
     assert_int_equal(state_restore(&other, buf_bytes(&raw)), STATUS_OK);
     assert_flush(&other, "[3: a@1 b@2] a@4 c@4 d@5");
-    assert_int_equal(other.tied, 2);
+    assert_int_equal(other.flush.tied, 2);
     assert_true(find(&other, "a")->tied && find(&other, "a")->tied_batched);
     assert_true(find(&other, "c")->tied && !find(&other, "c")->tied_batched);
     assert_true(!find(&other, "b")->tied && !find(&other, "b")->tied_batched);
@@ -108,7 +108,7 @@ TEST(ties_survive_a_restore)
         assert_non_null(state_apply_flush_begin(both[i], 1, UINT64_MAX));
         assert_flush(both[i], "[8: a@4 c@4] d@5");
         put(both[i], 9, "c", "again");
-        assert_int_equal(both[i]->tied, 0);
+        assert_int_equal(both[i]->flush.tied, 0);
     }
     assert_int_equal(state_hash(&s), state_hash(&other));
     /* Even if its entry is in the batch, and not in the queue. */
@@ -118,7 +118,7 @@ TEST(ties_survive_a_restore)
     assert_true(find(&other, "a")->tied_batched && find(&other, "c")->tied_batched);
     assert_true(flush_abort(&other, 10, 8));
     assert_flush(&other, "a@4 c@4 d@5");
-    assert_int_equal(other.tied, 2);
+    assert_int_equal(other.flush.tied, 2);
     buf_deinit(&raw);
     state_deinit(&s);
     state_deinit(&other);
@@ -169,11 +169,11 @@ TEST(an_empty_state_can_be_restored)
     state_init(&s, 1);
     build_snapshot_state(&other);
     struct buf raw = snapshot_of(&s);
-    uint64_t bytes = s.bytes;
+    uint64_t bytes = s.memory.bytes;
     assert_int_equal(state_restore(&other, buf_bytes(&raw)), STATUS_OK);
     assert_flush(&other, "");
     assert_int_equal(other.applied_index, 0);
-    assert_int_equal(other.bytes, bytes);
+    assert_int_equal(other.memory.bytes, bytes);
     assert_false(other.born || other.claimed);
     assert_true(other.sessions.count == 0 && other.sessions.result_count == 0);
     assert_true(!other.sessions.limits_set && other.sessions.sessions_max == SESSIONS_DEFAULT &&
@@ -371,8 +371,8 @@ TEST(a_draft_has_the_values_of_its_beginning)
     }
     struct state s, other;
     state_init(&s, 1);
-    s.retention_set = true;
-    s.retention_ms = s.retention_bytes = 1000000;
+    s.retained.has_limits = true;
+    s.retained.max_ms = s.retained.max_bytes = 1000000;
     put(&s, 1, keys[0], texts[0]);
     begin(&s, 2);
     assert_true(flushed(&s, 3, 2, 0));

@@ -122,7 +122,7 @@ static void flush_group(struct cluster *c, uint32_t group, bool retries, unsigne
         }
         refuse(s, batch + 1, batch, bad < KEYS ? c->keys[bad] : "");
     }
-    if (first->batch_count == 0) {
+    if (first->flush.batch_count == 0) {
         return;
     }
     c->db[1] = c->db[0];
@@ -135,7 +135,7 @@ static void flush_group(struct cluster *c, uint32_t group, bool retries, unsigne
         }
     }
     for_each_replica (s, c, group) {
-        assert_true(flushed(s, batch + 2, batch, s->last_batch));
+        assert_true(flushed(s, batch + 2, batch, s->flush.last_batch));
     }
 }
 
@@ -158,8 +158,8 @@ static void try_split(struct cluster *c)
 {
     uint32_t child = c->groups, parent = slot_parent(1, child);
     const struct state *first = c->replicas[parent];
-    assert_int_equal(state_may_split(first, parent, child), first->queued_entries == 0);
-    if (first->queued_entries > 0 || child == GROUPS_MAX) {
+    assert_int_equal(state_may_split(first, parent, child), first->flush.queued == 0);
+    if (first->flush.queued > 0 || child == GROUPS_MAX) {
         return;
     }
     for (unsigned i = 0; i < REPLICAS; i++) {
@@ -222,7 +222,7 @@ TEST(both_sides_of_splits_write_again_what_the_database_has_lost)
             flush_group(&c, group, true, KEYS);
             restart_second_replica(&c, group);
             for_each_replica (s, &c, group) {
-                lost += s->lost;
+                lost += s->lost.rows;
                 state_deinit(s);
             }
         }
@@ -257,13 +257,13 @@ TEST(the_list_of_nodes_the_hold_and_the_loss_stay_in_the_parent)
     for_each_replica (s, &c, 0) {
         assert_true(state_apply_nodes(s, buf_bytes(&encoded)));
         state_apply_level_hold(s, true);
-        s->lost = 3;
+        s->lost.rows = 3;
     }
     try_split(&c);
     for (uint32_t group = 0; group < 2; group++) {
         for_each_replica (s, &c, group) {
             assert_true((s->members != NULL) == (group == 0) && s->level_held == (group == 0));
-            assert_int_equal(s->lost, group == 0 ? 3 : 0);
+            assert_int_equal(s->lost.rows, group == 0 ? 3 : 0);
             state_deinit(s);
         }
     }

@@ -89,7 +89,7 @@ TEST(an_emptied_table_frees_its_memory)
         }
         state_check_invariants(&s);
         assert_int_equal(memory(&s), empty);
-        assert_int_equal(s.entries, 0);
+        assert_int_equal(s.keys.entries, 0);
     }
     state_deinit(&s);
 }

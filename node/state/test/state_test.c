@@ -14,8 +14,8 @@ TEST(keys_queue_in_the_order_of_their_first_write)
     put(&s, 2, "b", "2");
     put(&s, 5, "c", "3");
     assert_flush(&s, "a@1 b@2 c@5");
-    assert_int_equal(s.queued_entries, 3);
-    assert_int_equal(s.dirty_bytes, 6);
+    assert_int_equal(s.flush.queued, 3);
+    assert_int_equal(s.flush.dirty_bytes, 6);
     state_deinit(&s);
 }
 
@@ -29,10 +29,10 @@ TEST(rewriting_a_queued_key_keeps_its_place_and_first_dirty)
     assert_flush(&s, "a@1 b@2");
     assert_int_equal(find(&s, "a")->version, version);
     assert_true(bytes_equal(value_bytes(state_entry_value(find(&s, "a"))), bytes_from_text("longer")));
-    assert_int_equal(s.dirty_bytes, 1 + 6 + 2);
+    assert_int_equal(s.flush.dirty_bytes, 1 + 6 + 2);
     put(&s, 4, "a", NULL);
     assert_flush(&s, "a@1 b@2");
-    assert_int_equal(s.dirty_bytes, 1 + 2);
+    assert_int_equal(s.flush.dirty_bytes, 1 + 2);
     assert_false(state_entry_present(find(&s, "a")));
     put(&s, 5, "a", "back");
     assert_flush(&s, "a@1 b@2");
@@ -97,8 +97,8 @@ TEST(every_delete_leaves_a_tombstone)
         assert_false(e->absent);
         assert_true(e->version != 0);
     }
-    assert_int_equal(s.entries, 3);
-    assert_int_equal(s.absences, 0);
+    assert_int_equal(s.keys.entries, 3);
+    assert_int_equal(s.keys.absences, 0);
     state_deinit(&s);
 }
 
@@ -123,7 +123,7 @@ TEST(empty_keys_and_values_are_valid)
     state_apply_write(&s, 0, bytes_of(NULL, 0), VALUE_STRING, value_create(bytes_of(NULL, 0)), 0);
     assert_true(state_entry_present(find(&s, "")));
     assert_int_equal(state_entry_value(find(&s, ""))->len, 0);
-    assert_int_equal(s.dirty_bytes, 0);
+    assert_int_equal(s.flush.dirty_bytes, 0);
     assert_flush(&s, "@1");
     state_deinit(&s);
 }
@@ -140,9 +140,9 @@ TEST(a_key_written_while_in_a_batch_is_queued_again)
     put(&s, 4, "c", "3");
     put(&s, 5, "a", "four");
     assert_flush(&s, "[3: a@1 b@2] c@4 a@5");
-    assert_int_equal(s.batched_entries, 2);
-    assert_int_equal(s.queued_entries, 2);
-    assert_int_equal(s.dirty_bytes, 5 + 2 + 2); /* "a" once, at its current size */
+    assert_int_equal(s.flush.batched, 2);
+    assert_int_equal(s.flush.queued, 2);
+    assert_int_equal(s.flush.dirty_bytes, 5 + 2 + 2); /* "a" once, at its current size */
     assert_int_equal(state_batch_find(&s, 3)->bytes, 4);
     state_deinit(&s);
 }
@@ -206,7 +206,7 @@ TEST(an_empty_queue_gives_no_batch)
     state_init(&s, 1);
     put_clean(&s, "a", "1");
     assert_null(begin(&s, 1));
-    assert_int_equal(s.batch_count, 0);
+    assert_int_equal(s.flush.batch_count, 0);
     state_check_invariants(&s);
     state_deinit(&s);
 }
@@ -224,8 +224,8 @@ TEST(flushed_keys_are_clean_unless_queued_again)
     assert_true(state_entry_dirty(find(&s, "a")));
     assert_false(state_entry_dirty(find(&s, "b")));
     assert_true(bytes_equal(value_bytes(state_entry_value(find(&s, "b"))), bytes_from_text("2")));
-    assert_int_equal(s.last_batch, 3);
-    assert_int_equal(s.dirty_bytes, 3);
+    assert_int_equal(s.flush.last_batch, 3);
+    assert_int_equal(s.flush.dirty_bytes, 3);
     assert_null(state_batch_find(&s, 3));
     state_deinit(&s);
 }
@@ -249,7 +249,7 @@ TEST(a_flushed_tombstone_is_freed_unless_queued_again)
         }
         assert_true(flushed(&s, 4, 2, 0));
         assert_true((find(&s, "a") != NULL) == rows[i].stays);
-        assert_int_equal(s.entries, rows[i].stays);
+        assert_int_equal(s.keys.entries, rows[i].stays);
         assert_flush(&s, rows[i].stays ? "a@3" : "");
         if (rows[i].stays) {
             begin(&s, 5);
@@ -278,7 +278,7 @@ TEST(only_the_oldest_batch_after_its_predecessor_can_be_flushed)
         begin(&s, 4);
         assert_true(flushed(&s, 5, rows[i].batch, rows[i].predecessor) == rows[i].want);
         assert_flush(&s, rows[i].want ? "[4: b@3]" : "[2: a@1] [4: b@3]");
-        assert_int_equal(s.last_batch, rows[i].want ? 2 : 0);
+        assert_int_equal(s.flush.last_batch, rows[i].want ? 2 : 0);
         state_deinit(&s);
     }
 }
@@ -311,8 +311,8 @@ TEST(an_abort_returns_all_later_batches_in_order)
         put(&s, 8, "e", "1");
         assert_true(flush_abort(&s, 9, rows[i].from) == rows[i].want);
         assert_flush(&s, rows[i].lists);
-        assert_int_equal(s.dirty_bytes, 10);
-        assert_int_equal(s.last_batch, 0);
+        assert_int_equal(s.flush.dirty_bytes, 10);
+        assert_int_equal(s.flush.last_batch, 0);
         state_deinit(&s);
     }
 }
@@ -330,9 +330,9 @@ TEST(an_aborted_key_keeps_its_older_place_and_its_newest_value)
     assert_flush(&s, "a@1 b@2 c@4");
     assert_int_equal(find(&s, "b")->version, version);
     assert_true(bytes_equal(value_bytes(state_entry_value(find(&s, "b"))), bytes_from_text("newer")));
-    assert_int_equal(s.dirty_bytes, 2 + 6 + 2);
-    assert_int_equal(s.queued_entries, 3);
-    assert_int_equal(s.batched_entries, 0);
+    assert_int_equal(s.flush.dirty_bytes, 2 + 6 + 2);
+    assert_int_equal(s.flush.queued, 3);
+    assert_int_equal(s.flush.batched, 0);
     state_deinit(&s);
 }
 

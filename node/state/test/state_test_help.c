@@ -92,7 +92,7 @@ bool rewind_to(struct state *s, uint64_t index, uint64_t last_batch)
 
 uint64_t memory(const struct state *s)
 {
-    return s->bytes - evict_bytes(s->evict) - s->flushed_count * STATE_FLUSHED_BYTES;
+    return s->memory.bytes - evict_bytes(s->memory.evict) - s->retained.n_batches * STATE_FLUSHED_BYTES;
 }
 
 static int print_place(char *out, size_t size, const struct state_entry *e, const struct dirty_place *place)
@@ -107,7 +107,7 @@ void assert_flush_at(const struct state *s, const char *want, const char *file, 
     state_check_invariants(s);
     char got[1024] = "";
     int len = 0;
-    list_for_each (batch_link, batch_tmp, &s->batches) {
+    list_for_each (batch_link, batch_tmp, &s->flush.batches) {
         struct state_batch *b = list_entry(batch_link, struct state_batch, link);
         len += snprintf(got + len, sizeof got - (size_t)len, "[%" PRIu64 ": ", b->id);
         list_for_each (link, tmp, &b->places) {
@@ -116,7 +116,7 @@ void assert_flush_at(const struct state *s, const char *want, const char *file, 
         }
         len += snprintf(got + len - 1, sizeof got - (size_t)len, "] ") - 1;
     }
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
         len += print_place(got + len, sizeof got - (size_t)len, e, &state_entry_pin(e)->queued);
     }

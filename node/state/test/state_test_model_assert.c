@@ -24,7 +24,7 @@ static void assert_batches(const struct state *s, const struct model *m)
 {
     uint32_t n = 0;
     uint64_t rows = 0;
-    list_for_each (link, tmp, &s->batches) {
+    list_for_each (link, tmp, &s->flush.batches) {
         struct state_batch *b = list_entry(link, struct state_batch, link);
         assert_true(n < m->n_batches);
         const struct model_batch *want = &m->batches[n++];
@@ -44,28 +44,28 @@ static void assert_batches(const struct state *s, const struct model *m)
         rows += want->n;
     }
     assert_int_equal(n, m->n_batches);
-    assert_int_equal(s->batch_count, n);
-    assert_int_equal(s->batched_entries, rows);
+    assert_int_equal(s->flush.batch_count, n);
+    assert_int_equal(s->flush.batched, rows);
 }
 
 static void assert_queue(const struct state *s, const struct model *m)
 {
     uint32_t n = 0;
-    list_for_each (link, tmp, &s->queue) {
+    list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
         assert_true(n < m->n_queue);
         assert_true(e->tied == m->queue[n].tied);
         assert_place(&state_entry_pin(e)->queued, e, &m->queue[n++]);
     }
     assert_int_equal(n, m->n_queue);
-    assert_int_equal(s->queued_entries, n);
-    assert_int_equal(s->tied, model_tied(m));
+    assert_int_equal(s->flush.queued, n);
+    assert_int_equal(s->flush.tied, model_tied(m));
 }
 
 static void assert_quarantine(const struct state *s, const struct model *m)
 {
     uint32_t n = 0;
-    list_for_each (link, tmp, &s->quarantine) {
+    list_for_each (link, tmp, &s->quarantine.rows) {
         const struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
         char room[16];
         assert_true(n < m->n_marks);
@@ -78,7 +78,7 @@ static void assert_quarantine(const struct state *s, const struct model *m)
         assert_int_equal(q->attempts, want->attempts);
     }
     assert_int_equal(n, m->n_marks);
-    assert_int_equal(s->quarantined, n);
+    assert_int_equal(s->quarantine.n, n);
 }
 
 static void assert_keys(const struct state *s, const struct model *m)
@@ -107,9 +107,9 @@ static void assert_keys(const struct state *s, const struct model *m)
             }
         }
     }
-    assert_int_equal(s->dirty_bytes, dirty_bytes);
-    assert_int_equal(s->retained, retained);
-    assert_int_equal(s->retained_bytes, model_retained_bytes(m));
+    assert_int_equal(s->flush.dirty_bytes, dirty_bytes);
+    assert_int_equal(s->retained.n, retained);
+    assert_int_equal(s->retained.bytes, model_retained_bytes(m));
 }
 
 static void assert_next_expiring(const struct state *s, const struct model *m)
@@ -127,7 +127,7 @@ static void assert_next_expiring(const struct state *s, const struct model *m)
     const struct state_entry *next = state_next_expiring(s);
     assert_true((next != NULL) == (n > 0));
     assert_true(next == NULL || state_entry_expires_at_ms(next) == want);
-    assert_int_equal(s->expiring_n, n);
+    assert_int_equal(s->keys.expiring_n, n);
 }
 
 void model_assert_agrees(const struct state *s, const struct model *m)
@@ -135,9 +135,9 @@ void model_assert_agrees(const struct state *s, const struct model *m)
     state_check_invariants(s);
     assert_int_equal(s->applied_index, m->applied_index);
     assert_int_equal(s->stamp_ms, m->stamp_ms);
-    assert_int_equal(s->last_batch, m->last_batch);
-    assert_int_equal(s->newest_batch, m->newest_batch);
-    assert_int_equal(s->rewinds, m->rewinds);
+    assert_int_equal(s->flush.last_batch, m->last_batch);
+    assert_int_equal(s->flush.newest_batch, m->newest_batch);
+    assert_int_equal(s->rewinds.n, m->rewinds);
     assert_batches(s, m);
     assert_queue(s, m);
     assert_quarantine(s, m);

@@ -23,10 +23,10 @@ TEST(the_keys_of_a_transaction_are_in_one_batch_whatever_the_limits)
         init_retaining(&s);
         put_transaction(&s, 1, "ab");
         put(&s, 2, "c", "1");
-        assert_int_equal(s.tied, 2);
+        assert_int_equal(s.flush.tied, 2);
         assert_true(by_bytes ? begin_bytes(&s, 3, 1) : begin_rows(&s, 3, 1));
         assert_flush(&s, "[3: a@1 b@1] c@2");
-        assert_int_equal(s.tied, 0);
+        assert_int_equal(s.flush.tied, 0);
         state_deinit(&s);
     }
 }
@@ -77,7 +77,7 @@ TEST(older_rows_are_flushed_first_then_the_transaction)
     put_transaction(&s, 2, "ab");
     assert_true(begin_rows(&s, 3, 2));
     assert_flush(&s, "[3: x@1] a@2 b@2");
-    assert_int_equal(s.tied, 2);
+    assert_int_equal(s.flush.tied, 2);
     assert_true(flushed(&s, 4, 3, 0));
     assert_true(begin_rows(&s, 5, 1));
     assert_flush(&s, "[5: a@2 b@2]");
@@ -94,7 +94,7 @@ TEST(transactions_that_share_keys_go_together)
     put_transaction(&s, 4, "ef");
     assert_true(begin_rows(&s, 5, 1));
     assert_flush(&s, "[5: a@1 b@1 c@2 d@3] e@4 f@4");
-    assert_int_equal(s.tied, 2);
+    assert_int_equal(s.flush.tied, 2);
     state_deinit(&s);
 }
 
@@ -123,7 +123,7 @@ TEST(a_later_single_write_does_not_untie)
     put_transaction(&s, 1, "ab");
     put(&s, 2, "a", "2");
     put(&s, 3, "b", NULL);
-    assert_int_equal(s.tied, 2);
+    assert_int_equal(s.flush.tied, 2);
     assert_true(begin_rows(&s, 4, 1));
     assert_flush(&s, "[4: a@1 b@1]");
     state_deinit(&s);
@@ -173,7 +173,7 @@ TEST(a_cut_batch_obeys_its_limits)
         put(&s, 3, "y", "1");
         assert_true(begin_cut(&s, 5, rows[i].rows_max, rows[i].bytes_max));
         assert_flush(&s, rows[i].want);
-        assert_int_equal(s.tied, rows[i].tied);
+        assert_int_equal(s.flush.tied, rows[i].tied);
         state_deinit(&s);
     }
 }
@@ -190,10 +190,10 @@ TEST(the_rest_of_a_cut_transaction_stays_together)
     assert_flush(&s, "[2: a@1] [4: b@1] c@1");
     assert_true(flush_abort(&s, 5, 4));
     assert_true(flushed(&s, 6, 2, 0));
-    assert_int_equal(s.tied, 2);
+    assert_int_equal(s.flush.tied, 2);
     assert_true(begin_rows(&s, 7, 1));
     assert_flush(&s, "[7: b@1 c@1]");
-    assert_int_equal(s.tied, 0);
+    assert_int_equal(s.flush.tied, 0);
     state_deinit(&s);
 }
 
@@ -204,10 +204,10 @@ TEST(an_abort_rejoins_a_cut_transaction)
     put_transaction(&s, 1, "abc");
     assert_true(begin_cut(&s, 2, 2, UINT64_MAX));
     assert_flush(&s, "[2: a@1 b@1] c@1");
-    assert_int_equal(s.tied, 1);
+    assert_int_equal(s.flush.tied, 1);
     assert_true(flush_abort(&s, 3, 2));
     assert_flush(&s, "a@1 b@1 c@1");
-    assert_int_equal(s.tied, 3);
+    assert_int_equal(s.flush.tied, 3);
     assert_true(begin_rows(&s, 4, 1));
     assert_flush(&s, "[4: a@1 b@1 c@1]");
     state_deinit(&s);
@@ -222,7 +222,7 @@ TEST(a_cut_batch_ends_before_a_key_that_is_in_flight)
     put_transaction(&s, 3, "abc");
     assert_true(begin_cut(&s, 4, UINT32_MAX, UINT64_MAX));
     assert_flush(&s, "[2: b@1] [4: a@3] b@3 c@3");
-    assert_int_equal(s.tied, 2);
+    assert_int_equal(s.flush.tied, 2);
     assert_false(begin_cut(&s, 5, UINT32_MAX, UINT64_MAX));
     state_deinit(&s);
 }
@@ -270,10 +270,10 @@ TEST(an_abort_restores_ties)
     put_transaction(&s, 1, "ab");
     begin(&s, 2);
     put(&s, 3, "b", "2"); /* it has two places; the one in the queue is not tied */
-    assert_int_equal(s.tied, 0);
+    assert_int_equal(s.flush.tied, 0);
     assert_true(flush_abort(&s, 4, 2));
     assert_flush(&s, "a@1 b@1");
-    assert_int_equal(s.tied, 2);
+    assert_int_equal(s.flush.tied, 2);
     assert_true(begin_rows(&s, 5, 1));
     assert_flush(&s, "[5: a@1 b@1]");
     state_deinit(&s);
@@ -289,7 +289,7 @@ TEST(an_abort_keeps_the_ties_of_later_writes)
     put_transaction(&s, 4, "ab");
     assert_true(flush_abort(&s, 5, 2));
     assert_flush(&s, "a@1 x@3 b@4");
-    assert_int_equal(s.tied, 2);
+    assert_int_equal(s.flush.tied, 2);
     assert_true(begin_rows(&s, 6, 1));
     assert_flush(&s, "[6: a@1 x@3 b@4]");
     state_deinit(&s);
@@ -304,11 +304,11 @@ TEST(flushed_keys_are_no_longer_tied)
     assert_true(flushed(&s, 3, 2, 0));
     put(&s, 4, "a", "2");
     put(&s, 5, "b", "2");
-    assert_int_equal(s.tied, 0);
+    assert_int_equal(s.flush.tied, 0);
     assert_true(begin_rows(&s, 6, 1));
     assert_flush(&s, "[6: a@4] b@5");
     assert_true(flush_abort(&s, 7, 6));
-    assert_int_equal(s.tied, 0);
+    assert_int_equal(s.flush.tied, 0);
     state_deinit(&s);
 }
 
@@ -348,12 +348,12 @@ TEST(a_transaction_with_too_many_bytes_is_cut)
     put_large(&s, 1, FIT + MORE, LIMIT_VALUE_BYTES);
     assert_true(begin_rows(&s, 2, 1));
     state_check_invariants(&s);
-    assert_int_equal(s.batched_entries, FIT);
-    assert_int_equal(s.tied, MORE);
+    assert_int_equal(s.flush.batched, FIT);
+    assert_int_equal(s.flush.tied, MORE);
     assert_true(flushed(&s, 3, 2, 0));
     assert_true(begin_rows(&s, 4, 1));
-    assert_int_equal(s.batched_entries, MORE);
-    assert_int_equal(s.queued_entries, 0);
+    assert_int_equal(s.flush.batched, MORE);
+    assert_int_equal(s.flush.queued, 0);
     state_deinit(&s);
 }
 
@@ -364,7 +364,7 @@ TEST(one_byte_over_the_limit_cuts_a_transaction)
         struct state s;
         init_retaining(&s);
         put_large(&s, 1, ROWS, LIMIT_VALUE_BYTES - 1);
-        assert_true(s.dirty_bytes == STATE_WHOLE_BYTES_MAX - ROWS);
+        assert_true(s.flush.dirty_bytes == STATE_WHOLE_BYTES_MAX - ROWS);
         char last[2 * ROWS] = ""; /* with this row it has exactly the maximum, or one byte too many */
         memset(last, 'x', ROWS - 1 + more);
         at(&s, 2);
@@ -373,8 +373,8 @@ TEST(one_byte_over_the_limit_cuts_a_transaction)
             &s, 1, bytes_from_text("000"), VALUE_STRING, value_ref(state_entry_value(find(&s, "001"))), 0);
         state_apply_tie(&s, bytes_from_text("z"));
         assert_true(begin_rows(&s, 3, 1));
-        assert_int_equal(s.batched_entries, ROWS + 1 - more);
-        assert_int_equal(s.tied, more);
+        assert_int_equal(s.flush.batched, ROWS + 1 - more);
+        assert_int_equal(s.flush.tied, more);
         state_deinit(&s);
     }
 }
@@ -388,7 +388,7 @@ TEST(rows_before_a_too_large_transaction_are_flushed_alone)
     put_large(&s, 2, 130, LIMIT_VALUE_BYTES);
     at(&s, 3);
     assert_non_null(state_apply_flush_begin(&s, UINT32_MAX, STATE_WHOLE_BYTES_MAX));
-    assert_int_equal(s.batched_entries, 1);
+    assert_int_equal(s.flush.batched, 1);
     assert_non_null(state_entry_batch(find(&s, "w")));
     state_deinit(&s);
 }
@@ -400,13 +400,13 @@ TEST(a_series_over_the_limit_is_cut_between_transactions)
     struct state s;
     init_retaining(&s);
     put_large_from(&s, 1, BEFORE + TOGETHER, LIMIT_VALUE_BYTES, BEFORE);
-    assert_int_equal(s.tied, TOGETHER);
+    assert_int_equal(s.flush.tied, TOGETHER);
     assert_true(begin_rows(&s, 2, UINT32_MAX));
-    assert_int_equal(s.batched_entries, BEFORE);
-    assert_int_equal(s.tied, TOGETHER);
+    assert_int_equal(s.flush.batched, BEFORE);
+    assert_int_equal(s.flush.tied, TOGETHER);
     assert_true(flushed(&s, 3, 2, 0));
     assert_true(begin_rows(&s, 4, 1));
-    assert_int_equal(s.batched_entries, TOGETHER);
+    assert_int_equal(s.flush.batched, TOGETHER);
     state_deinit(&s);
 }
 
@@ -427,9 +427,9 @@ TEST(a_transaction_with_too_many_rows_is_cut)
         state_apply_write(&s, ordinal, bytes_of(&n, sizeof n), VALUE_STRING, NULL, 0);
         state_apply_tie(&s, bytes_of(&n, sizeof n));
     }
-    assert_int_equal(s.tied, STATE_WHOLE_ROWS_MAX + MORE);
+    assert_int_equal(s.flush.tied, STATE_WHOLE_ROWS_MAX + MORE);
     assert_true(begin_rows(&s, index + 1, 1));
-    assert_int_equal(s.batched_entries, STATE_WHOLE_ROWS_MAX);
-    assert_int_equal(s.tied, MORE);
+    assert_int_equal(s.flush.batched, STATE_WHOLE_ROWS_MAX);
+    assert_int_equal(s.flush.tied, MORE);
     state_deinit(&s);
 }
