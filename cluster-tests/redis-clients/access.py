@@ -416,6 +416,9 @@ def open_node_says_so(site):
         "$0/wbnode" --config /dev/stdin <<<"$1" &
         "$0/wbclient" --deadline 30000 status; kill -9 $!"""
     configuration = re.sub("data_dir = .*", 'data_dir = "%s/open"' % site.folder, site.configurations[0])
+    seen = run("unshare", "-rn", "bash", "-c", script, site.build,
+               configuration + 'peer_listen = "0.0.0.0:1"')
+    has(seen, " peer-port-unprotected detail=")
     configuration += 'redis_listen = "0.0.0.0:1"'
     seen = run("unshare", "-rn", "bash", "-c", script, site.build, configuration)
     has(seen, " unprotected detail=")

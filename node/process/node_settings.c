@@ -75,7 +75,8 @@ void node_set_peers(struct node *n, const struct config *config)
     raft_host_set_trust(n->raft, &config->peers);
     peer_trust_deinit(&n->peers);
     peer_trust_copy(&n->peers, &config->peers);
-    if (config->n_users > 0 && !config->peers.requires_proof &&
+    bool is_wholly_open = config->n_users == 0 && listens_beyond_loopback(n); /* logged as "unprotected" */
+    if (!is_wholly_open && !config->peers.requires_proof &&
         !listen_is_loopback(raft_host_listener(n->raft))) {
         log_warn(n->logger, "peer-port-unprotected",
             "detail=\"the peer port listens beyond loopback and asks for no proof: any host can "
