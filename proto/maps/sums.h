@@ -47,6 +47,12 @@ struct sum {
     struct bytes text; /* if the column follows. Borrowed from what was decoded or added; no data: NULL */
 };
 
+/* Does @sum stem from increments, and not from values that are compared? */
+static inline bool sum_adds(const struct sum *sum)
+{
+    return sum->bound_kind == BOUND_NONE || amount_compare(sum->added, (struct amount){0}) != 0;
+}
+
 /* To begin without sums, set `counters` to 0; the array needs no initialisation. */
 struct sums {
     uint64_t counters;        /* the bits of the columns that have a sum, even if that adds 0 */

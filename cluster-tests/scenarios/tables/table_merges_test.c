@@ -445,6 +445,60 @@ APP_TEST(a_waiting_text_of_once_does_not_become_a_reading)
     sql(a, "SELECT at, value FROM d WHERE id = 1", "10|1");
 }
 
+/* Row 1 has 100 in each column. Send @commands under the mapping @before, and flush them under @after. */
+static void remap_waiting(struct app *a, const char *before, const char *const *commands, const char *after)
+{
+    app_change(a, TEXT("CREATE TABLE r (id int PRIMARY KEY, v int, w int, n int, gone timestamptz);"
+                       "INSERT INTO r VALUES (1, 100, 100, 100); DELETE FROM wb.dropped;"
+                       "SELECT wb.map('r:<id>', 'r', %s)",
+                      before));
+    app_pause_flush(a, true);
+    for (; *commands != NULL; commands++) {
+        cache(a, *commands, "[O0-9]*");
+    }
+    sql(a, TEXT("SELECT wb.map('r:<id>', 'r', %s, replaces => true)", after), "*");
+    app_pause_flush(a, false);
+    app_settle(a);
+}
+
+APP_TEST(increments_of_a_former_counter_wait_and_count_once)
+{
+    struct app *a = *state;
+    remap_waiting(a, "adds => '{v, w}'", COMMANDS("HINCRBY r:2 v 5", "WB.ADD r:1 w 5"),
+        "fields => '{v}', once => '{w}'");
+    quarantined(a, "r:1", "WB005*");
+    cache(a, "HINCRBY r:2 v 1", "6");
+    app_change(a, "SELECT wb.map('r:<id>', 'r', adds => '{v, w}', replaces => true)");
+    all_flushed(a);
+    sql(a, "SELECT v, w, (SELECT count(*) FROM wb.dropped) FROM r ORDER BY id", "100|105|0 6|NULL|0");
+}
+
+APP_TEST(a_text_that_was_never_compared_with_its_row_is_recorded_and_not_set)
+{
+    struct app *a = *state;
+    remap_waiting(a, "once => '{v}', highest => '{w}', adds => '{n}'", COMMANDS("WB.ADD r:1 v 7 w 8 n 1"),
+        "fields => '{w}', adds => '{v, n}'");
+    all_flushed(a);
+    sql(a, "SELECT v, w, n, fields ->> 'v', sums ->> 'w' FROM r, wb.dropped", "100|100|101|7|8");
+}
+
+APP_TEST(a_decrement_that_has_stopped_at_zero_is_recorded_if_the_floor_goes)
+{
+    struct app *a = *state;
+    remap_waiting(
+        a, "nonnegative => '{v, w}'", COMMANDS("HINCRBY r:1 v -500", "HINCRBY r:1 w -1"), "adds => '{v, w}'");
+    all_flushed(a);
+    sql(a, "SELECT v, w, sums ->> 'v' FROM r, wb.dropped", "100|99|-500");
+}
+
+APP_TEST(a_waiting_soft_delete_does_not_remove_its_row)
+{
+    struct app *a = *state;
+    remap_waiting(a, "fields => '{v}', deletes => 'gone'", COMMANDS("DEL r:1"), "fields => '{v}'");
+    all_flushed(a);
+    sql(a, "SELECT v, deleted FROM r, wb.dropped", "100|t");
+}
+
 APP_TEST(hdel_gives_a_merged_column_its_default_with_or_without_a_flush)
 {
     struct app *a = *state;

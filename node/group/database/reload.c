@@ -73,10 +73,13 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
     bool is_null = load->null_row && ((u->changed_columns | u->sums.counters) & map->field_bits) != 0;
     for (uint32_t i = 0; i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
-        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !field->merge->adds;
+        const struct sum *sum = sums_find(&u->sums, field->bit);
+        /* The copy includes the increments, also those of a column that is no counter any more. */
+        bool counts = field->merge->adds || (sum != NULL && sum_adds(sum));
+        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !counts;
         if (i < map->n_keys || from_copy) {
             texts[i] = ours[i];
-        } else if (is_null || (merge_compares(field->merge) && sums_find(&u->sums, field->bit) != NULL)) {
+        } else if (is_null || (merge_compares(field->merge) && sum != NULL && !counts)) {
             texts[i] = bytes_of(NULL, 0);
         } else {
             texts[i] = field->initial;

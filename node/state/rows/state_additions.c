@@ -440,8 +440,10 @@ static bool addition_convert(
     for (uint64_t rest = before.counters | (a->set & ~CHANGED_FLAGS); rest != 0; rest &= rest - 1) {
         struct field_change change = changes[__builtin_ctzll(rest)];
         const struct sum *sum = sums_find(&before, rest & -rest);
-        if ((a->set & rest & -rest) != 0 && change.to != NULL) {
+        if ((a->set & rest & -rest) != 0 && change.to != NULL && change.to->bit != 0) {
             set |= change.to->bit;
+        } else if ((a->set & rest & -rest) != 0 && s->level >= LEVEL_DROP_RECORDS) {
+            whole = false;
         }
         if (sum != NULL && !sum_convert(a->row, change, *sum, a->stored_in == 0, &after)) {
             whole = false;

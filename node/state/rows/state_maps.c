@@ -123,24 +123,53 @@ static void row_convert_counters(struct state *s, struct state_row *row, const s
     }
 }
 
-/* Give up the unflushed writes of @e for which the mapping @to has no column. */
-static void row_give_up_unmapped_fields(struct state *s, const struct state_entry *e, const struct map *to)
+/* Might the new field of @change make something else of a write than the old one would have? A write that the
+ * old field compares with the row can be set instead only if the copy, which has @text, knows that row. */
+static bool write_needs_old_merge(
+    const struct state_row *row, struct field_change change, const struct sum *due, struct bytes text)
 {
-    const struct map *from = e->pin->row->map;
-    uint64_t unmapped = from->field_bits | (to->def->sql_expires == NULL ? CHANGED_EXPIRY : 0);
+    const struct map_merge *from = change.from->merge, *to = change.to->merge;
+    if (due != NULL && from->adds && due->bound_kind != BOUND_NONE && to != from) {
+        bool has_fallen = amount_compare(due->bound, due->added) > 0;
+        struct sum count;
+        bool is_known = !row->blind && text.data != NULL && sum_parse(change.from, text, true, &count);
+        return has_fallen && (!is_known || amount_compare(count.added, due->bound) == 0);
+    }
+    return row->blind && !to->only_inserted && (due == NULL || !sum_adds(due)) &&
+           (from->only_inserted || (due != NULL && merge_compares(from) && !merge_has_sums(to)));
+}
+
+/* Give up the unflushed writes of @e that the mapping @to cannot make. Returns the old bits of those that
+ * write_needs_old_merge has found. */
+static uint64_t row_give_up_unmapped_fields(
+    struct state *s, const struct state_entry *e, const struct map *to)
+{
+    const struct state_row *row = e->pin->row;
+    const struct map *from = row->map;
+    uint64_t unmapped = from->field_bits | (to->def->sql_expires == NULL ? CHANGED_EXPIRY : 0), unfit = 0;
     struct sums sums;
-    state_row_sums(e->pin->row, &sums);
-    for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
+    struct bytes texts[MAP_FIELDS_MAX];
+    state_row_sums(row, &sums);
+    map_split_value(from, state_entry_key(e),
+        e->has_value ? value_bytes(state_entry_value(e)) : bytes_of(NULL, 0), texts);
+    for (uint32_t i = to->n_keys; i < to->n_fields && s->level >= LEVEL_DROP_RECORDS; i++) {
         const struct field_change change = {field_before(from, to, i), &to->fields[i]};
-        if (change.from == NULL || (change.to->merge->only_inserted && !change.from->merge->only_inserted &&
-                                       (e->pin->row->changed & CHANGED_NEW) == 0)) {
-            continue; /* in the second case, a row that exists does not get the write */
+        if (change.from == NULL) {
+            continue;
         }
-        if (state_field_change_keeps(change, sums_find(&sums, change.from->bit))) {
+        const struct sum *due = sums_find(&sums, change.from->bit);
+        /* A row that exists does not get a write of `once`. Increments wait in quarantine instead. */
+        bool may_be_ignored = change.to->merge->only_inserted && !change.from->merge->only_inserted &&
+                              (row->changed & CHANGED_NEW) == 0 && (due == NULL || !sum_adds(due));
+        if (write_needs_old_merge(row, change, due, texts[change.from - from->fields])) {
+            unfit |= change.from->bit;
+        } else if (!may_be_ignored && state_field_change_keeps(change, due)) {
             unmapped &= ~change.from->bit;
         }
     }
-    state_give_up(s, e, unmapped, DROP_MAPPING, "the new mapping does not write these fields");
+    state_give_up(
+        s, e, unmapped, DROP_MAPPING, "the new mapping does not write these fields in the same way");
+    return unfit;
 }
 
 /* Convert the value and the masks of @e to the mapping @to, under which its key means the same row. */
@@ -152,7 +181,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     row_spell_out_delete(e, &e->pin->row->changed);
     e->pin->row->changed |= deletes; /* a remake takes nothing from the old row, not even the new columns */
     row_spell_out_delete(e, &e->pin->row->kept);
-    row_give_up_unmapped_fields(s, e, to);
+    uint64_t unfit = row_give_up_unmapped_fields(s, e, to), converted = CHANGED_FLAGS;
     const struct state_row old = *e->pin->row;
     struct state_row *row = e->pin->row;
     struct bytes before[MAP_FIELDS_MAX], texts[MAP_FIELDS_MAX];
@@ -174,18 +203,26 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
             continue;
         }
         texts[i] = before[field - old.map->fields];
+        if ((field->bit & unfit) != 0) {
+            incomplete = true;
+            continue;
+        }
         if (field->bit != 0) {
             changes[__builtin_ctzll(field->bit)] = (struct field_change){field, &to->fields[i]};
         }
         if (!state_field_change_keeps((struct field_change){field, &to->fields[i]}, NULL)) {
             continue;
         }
+        converted |= field->bit;
         if ((old.changed & field->bit) != 0) {
             row->changed |= to->fields[i].bit;
         }
         if ((old.kept & field->bit) != 0) {
             row->kept |= to->fields[i].bit;
         }
+    }
+    if ((old.kept & ~converted) != 0 && s->level >= LEVEL_DROP_RECORDS) {
+        state_count_trimmed(s, e->pin->flushed, 1, LOSS_DROPPED); /* a rewind cannot write these again */
     }
     row_convert_counters(s, row, changes);
     if (e->has_value) {
@@ -325,6 +362,10 @@ static void entry_remap(struct state *s, struct state_entry *e)
         e->pin->quarantine->refused_version = 0; /* as if the key was written since: it is retried soon */
     }
     bool shared = from != NULL && to != NULL && maps_share_rows(from, to);
+    if (shared && !e->has_value && s->level >= LEVEL_DROP_RECORDS && to->def->broken == NULL) {
+        /* A delete that was to mark its row must not remove it. */
+        shared = from->def->sql_deleted == NULL || to->def->sql_deleted != NULL;
+    }
     if (shared && state_row_misfit(e) == NULL && maps_find_collection(s->maps, state_entry_key(e)) == NULL) {
         row_convert(s, e, to);
     } else if (!state_apply_forget(s, state_entry_key(e), e->version)) {
@@ -332,7 +373,7 @@ static void entry_remap(struct state *s, struct state_entry *e)
             state_unretain_lost(s, e);
         }
         if (!e->has_value) {
-            state_give_up(s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "the key has left the table of this delete");
+            state_give_up(s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "this delete was sent under another mapping");
         } else if (to == NULL && (e->pin->row->changed & CHANGED_UNCHECKED) == 0) {
             state_give_up(
                 s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "unmapped: the write is in table entry instead");

@@ -235,8 +235,7 @@ static bool row_adds_to_no_counter(const struct state_row *row)
     for (uint32_t i = row->map->n_keys; sums.counters != 0 && i < row->map->n_fields; i++) {
         const struct map_field *field = &row->map->fields[i];
         const struct sum *sum = sums_find(&sums, field->bit);
-        if (sum != NULL && !field->merge->adds &&
-            (sum->bound_kind == BOUND_NONE || amount_compare(sum->added, (struct amount){0}) != 0)) {
+        if (sum != NULL && !field->merge->adds && sum_adds(sum)) {
             return true;
         }
     }

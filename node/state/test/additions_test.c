@@ -370,6 +370,19 @@ BENCH_TEST(sums_for_a_column_that_is_no_longer_written_count_as_lost)
     assert_int_equal(b->s->lost.rows, 2);
 }
 
+BENCH_TEST(flushed_values_of_a_column_that_is_no_longer_written_count_as_lost_in_a_rewind)
+{
+    b->replicas[0].level = b->replicas[1].level = LEVEL_DROP_RECORDS;
+    bench_map_fields(b, "title2 #a3 +b4");
+    bench_set(b, 0, A);
+    bench_set(b, 1, B);
+    bench_flush(b);
+    bench_map_fields(b, "title2 =a3 =b4");
+    assert_int_equal(b->s->lost.rows, 0);
+    bench_restore_database(b, 0);
+    assert_int_equal(b->s->lost.rows, 2);
+}
+
 BENCH_TEST(a_row_that_loses_its_table_shows_its_sums_and_never_sets_a_counter)
 {
     add_and_flush(b, 1);
