@@ -57,7 +57,7 @@ static const char help[] =
     "                     It has no effect in a scaled cluster\n"
     "      --rescue       when the cluster cannot run any more: write to PostgreSQL what the data folder,\n"
     "                     or the FOLDERs of several nodes, have and PostgreSQL lacks, and exit. Stop their\n"
-    "                     nodes first; no node can start with them afterwards (docs/operate/recovery.md)\n"
+    "                     nodes first; no node can start with them afterwards (docs/operate/rescue.md)\n"
     "      --dry-run      with --rescue: report what the folders have, and change nothing\n"
     "      --use-server ID\n"
     "                     with --rescue: write to this PostgreSQL server, although the cluster has left it\n"

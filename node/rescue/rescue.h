@@ -1,5 +1,5 @@
 /* wbnode --rescue: when a cluster cannot run any more, write the unflushed keys in its data folders to
- * PostgreSQL. This needs no peers. See docs/operate/recovery.md. It blocks, and prints its report. */
+ * PostgreSQL. This needs no peers. See docs/operate/rescue.md. It blocks, and prints its report. */
 #ifndef WB_NODE_RESCUE_H
 #define WB_NODE_RESCUE_H
 

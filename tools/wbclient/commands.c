@@ -306,11 +306,11 @@ static const struct command commands[] = {
         0, 8, .run = command_verify},
     {"maps", "[--sql [--moves]]", "show which keys are rows of your tables",
         "Each mapping with its table, fields and options, and why it is broken, if so; then the figures\n"
-        "of each (docs/operate/table-figures.md). All come from the nodes, so PostgreSQL may be away.\n"
+        "of each (docs/operate/table-figures.md). This works even while PostgreSQL is down.\n"
         "Options:\n"
         "  --sql     print one transaction that gives a database exactly these mappings, such as a\n"
         "            restored one: wbclient maps --sql | psql -v ON_ERROR_STOP=1 DATABASE\n"
-        "  --moves   keys of the patterns that it has in wb.entry overwrite their rows. Without this, such\n"
+        "  --moves   with --sql: move matching keys from wb.entry over their rows. Without this, such\n"
         "            keys make the transaction fail",
         0, 2, .run = command_maps},
     {"upgrade", "[ACTION]", "show or control the cluster's feature level",

@@ -1,4 +1,4 @@
-/* wbnode --rescue, as docs/operate/recovery.md has it. Each test ends with a new cluster that adopts the
+/* wbnode --rescue, as docs/operate/rescue.md has it. Each test ends with a new cluster that adopts the
  * database. */
 #include "cluster-tests/harness/tables/app.h"
 
