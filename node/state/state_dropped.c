@@ -178,7 +178,7 @@ struct state_entry *state_add_record(struct state *s, const struct dropped_write
 {
     struct inner_key room;
     struct bytes key = dropped_key(w->key, serial, &room);
-    state_apply_write(s, 0, key, VALUE_STRING, dropped_value(w, key, s->stamp_ms), 0);
+    state_apply_write(s, 0, key, VALUE_STRING, dropped_value(w, key, s->stamp_ms - w->earlier_ms), 0);
     s->records_made++;
     return state_find(s, key);
 }
@@ -202,7 +202,14 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
         reason == DROP_IN_DOUBT && row != NULL && (row->past.flags & PAST_WRITTEN) != 0;
     bool in_parts = row != NULL && (batch != NULL || (may_have_two_owners && !row->map->kind->appended));
     if (in_parts && select_changes(row, PART_SENT, columns, &w)) {
+        /* An operator applies this record first, so it is the one that inserts a missing row. */
+        for (uint32_t i = row->map->n_keys; batch == NULL && i < row->map->n_fields; i++) {
+            const struct map_field *field = &row->map->fields[i];
+            w.changed_columns |= field->merge->only_inserted ? row->changed & field->bit : 0;
+        }
+        w.earlier_ms = s->stamp_ms > 0 ? 1 : 0;
         struct state_entry *record = state_add_record(s, &w, batch != NULL ? batch->id : s->applied_index);
+        w.earlier_ms = 0;
         if (batch != NULL) {
             state_tie(s, record); /* that keeps the record in the queue until the batch has ended */
         }

@@ -123,6 +123,27 @@ APP_TEST(an_id_that_has_lost_against_the_copy_is_in_doubt_too)
     sql(a, "SELECT key, reason FROM wb.dropped", "bid:1|in doubt");
 }
 
+APP_TEST(the_two_records_of_a_key_are_applied_in_their_order)
+{
+    struct app *a = *state;
+    map_customers(a);
+    app_change(a, "SELECT wb.map('customer:<id>', 'customer', once => '{address}', nonnegative => '{credit}',"
+                  " replaces => true)");
+    pg_copy_create(a->cluster, "ordered");
+    sql(a, "SELECT setval('customer_id_seq', 60)", "60");
+    cache(a, "WB.ADD customer:9 credit -50 address first", "OK");
+    all_flushed(a);
+    app_pause_flush(a, true);
+    cache(a, "WB.ADD customer:9 credit 5", "OK");
+    promote(a, "ordered", "SELECT");
+    app_pause_flush(a, false);
+    app_settle(a);
+    all_flushed(a);
+    sql(a, "SELECT count(DISTINCT dropped_at) FROM wb.dropped", "2");
+    sql(a, "SELECT string_agg(wb.dropped_sql(d), '; ' ORDER BY dropped_at) FROM wb.dropped AS d", "*");
+    sql(a, TEXT("%s; SELECT address, credit FROM customer WHERE id = 9", a->answer), "first|5");
+}
+
 APP_TEST(no_row_is_inserted_above_the_sequence_although_no_batch_was_lost)
 {
     struct app *a = *state;
