@@ -200,7 +200,10 @@ void table_value_of_new_row(struct buf *out, const struct map *map, const char *
             put_summed(out, map, i, "", def->adds ? initial : "NULL", INTEGERS_TEXT);
         }
         buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0 THEN ", map->fields[i].bit);
-        table_value_of_text(out, map, schema, i, table_value_sent(i).text, true);
+        /* A new copy has the constant defaults. So if a reading lacks one, HDEL has cleared it. */
+        bool of_reading = map->fields[i].followed != NULL || map_following_bits(map, map->fields[i].bit) != 0;
+        table_value_of_text(
+            out, map, schema, i, table_value_sent(i).text, !of_reading || !def->has_initial || def->not_null);
         if (!def->adds) { /* after a rewind, the copy may be all that is left of the row */
             buf_printf(out, " WHEN r.m & %" PRIu64 " = 0 THEN ", TABLE_WRITE_BARE);
             table_value_of_text(out, map, schema, i, table_value_sent(i).text, true);

@@ -348,12 +348,12 @@ APP_TEST(following_columns_are_written_if_their_command_wins_or_ties)
     /* The row decides, and not the copy. */
     sql(a, "UPDATE d SET at = CASE id WHEN 1 THEN 0 ELSE 99 END, value = 0 WHERE id <= 2", "");
     cache(a, "HSET d:1 at 5 value 7", "0");
-    transaction(a, "d:2", COMMANDS("HDEL d:2 value", "HSET d:2 at 50 value 7"), "1 1");
-    transaction(
-        a, "d:3", COMMANDS("HDEL d:3 at", "WB.ADD d:3 at 2 value 8", "WB.ADD d:3 at 1 value 9"), "1 OK OK");
-    cache(a, "HDEL d:4 value", "1");
+    cache(a, "HSET d:2 at 50 value 7", "0");
+    transaction(a, "d:3",
+        COMMANDS("HDEL d:3 at value unit raw", "WB.ADD d:3 at 2 value 8", "WB.ADD d:3 at 1 value 9"),
+        "3 OK OK");
     all_flushed(a);
-    sql(a, "SELECT at, value FROM d ORDER BY id", "5|7 99|0 2|8 5|NULL");
+    sql(a, "SELECT at, value FROM d ORDER BY id", "5|7 99|0 2|8 5|2");
 }
 
 APP_TEST(the_best_run_of_a_member_keeps_its_data)
@@ -506,28 +506,33 @@ APP_TEST(hdel_gives_a_merged_column_its_default_with_or_without_a_flush)
         "CREATE TABLE d (id int PRIMARY KEY, at int NOT NULL DEFAULT 10, value int, n int NOT NULL DEFAULT 5);"
         "INSERT INTO d SELECT generate_series(1, 2), 20, 1, 9; " MAP_DEVICES(
             "follows => '{value}', adds => '{n}', from_zero => '{}'"));
-    cache(a, "HDEL d:1 at n", "2");
+    cache(a, "HDEL d:1 at value n", "3");
     all_flushed(a);
     cache(a, "WB.ADD d:1 at 3 value 2 n 1", "OK");
-    transaction(a, "d:2", COMMANDS("HDEL d:2 at n", "WB.ADD d:2 at 3 value 2 n 1"), "2 OK");
+    transaction(a, "d:2", COMMANDS("HDEL d:2 at value n", "WB.ADD d:2 at 3 value 2 n 1"), "3 OK");
     all_flushed(a);
-    sql(a, "TABLE d ORDER BY id", "1|10|1|6 2|10|1|6");
+    sql(a, "TABLE d ORDER BY id", "1|10|NULL|6 2|10|NULL|6");
 
     app_change(a, "ALTER TABLE d ALTER at SET DEFAULT 10 + random()");
-    cache(a, "HDEL d:1 at", "ERR *cannot be deleted*");
+    cache(a, "HDEL d:1 at value", "ERR *cannot be deleted*");
 }
 
-APP_TEST(hdel_without_a_reading_does_not_end_the_comparison)
+APP_TEST(hdel_takes_only_a_whole_reading)
 {
     struct app *a = *state;
     map_devices(a);
-    sql(a, "UPDATE d SET at = NULL", "");
-    cache(a, "HDEL d:1 value", "ERR *delete both in one command");
-    cache(a, "HDEL d:2 at value", "1");
+    cache(a, "HDEL d:1 value", "ERR *can only be deleted together");
+    cache(a, "HDEL d:1 at", "ERR *can only be deleted together");
+    transaction(a, "d:2", COMMANDS("HDEL d:2 at value unit raw", "HGET d:2 unit"), "3 C");
     sql(a, "UPDATE d SET at = 99 WHERE id = 1", "");
     cache(a, "WB.ADD d:1 at 5 value 2", "OK");
     all_flushed(a);
     sql(a, "SELECT at, value FROM d WHERE id <= 2 ORDER BY id", "99|1 NULL|NULL");
+
+    app_change(a, "ALTER TABLE d ALTER at SET DEFAULT 0, ALTER value SET DEFAULT 7");
+    transaction(a, "d:9", COMMANDS("HSET d:9 at 1 value 2", "HDEL d:9 at value unit raw"), "2 3");
+    all_flushed(a);
+    sql(a, "SELECT at, value, unit FROM d WHERE id = 9", "NULL|NULL|C");
 }
 
 APP_TEST(an_imported_empty_cell_follows_too)

@@ -41,7 +41,7 @@ static void model_write(
         if (command->values[i] == MERGED_NULL) {
             continue;
         }
-        if (i == MERGED_LOW && follows) {
+        if (i == MERGED_LOW && follows && command->act != COUNTER_UNSET) {
             row->columns[i] = wins ? command->values[i] : row->columns[i];
         } else if (command->act != COUNTER_UNSET) {
             row->columns[i] =

@@ -232,8 +232,8 @@ static int64_t write_summed(const struct merged_write *w, unsigned column, int64
     return old == MERGED_NULL || is_beyond ? bound : old;
 }
 
-/* As put_new_value. */
-static struct merged_row write_new_row(const struct merged_write *w)
+/* As table_value_of_new_row. */
+static struct merged_row write_new_row(const struct merged_write *w, bool follows)
 {
     struct merged_row row = merged_row_of_defaults();
     bool bare = (w->changed_columns & CHANGED_BARE) != 0;
@@ -241,7 +241,8 @@ static struct merged_row write_new_row(const struct merged_write *w)
         bool from_copy = write_names(w, i) || (!bare && !definitions[i].adds);
         if (write_has_sum(w, i)) {
             row.columns[i] = write_summed(w, i, definitions[i].adds ? row.columns[i] : MERGED_NULL);
-        } else if (from_copy && w->sent.columns[i] != MERGED_NULL) {
+        } else if ((from_copy && w->sent.columns[i] != MERGED_NULL) ||
+                   (follows && i == MERGED_LOW && write_names(w, i))) {
             row.columns[i] = w->sent.columns[i];
         }
     }
@@ -290,10 +291,10 @@ void merged_write_apply(const struct merged_write *w, struct merged_mapping mapp
     if (merged_row_is_live(row)) {
         write_update(w, row);
     } else if (inserts && !row->exists) {
-        *row = write_new_row(w);
+        *row = write_new_row(w, mapping.follows);
     } else if (inserts && !write_spares_hidden_row(w)) {
         int64_t origin = row->columns[MERGED_ORIGIN];
-        *row = write_new_row(w);
+        *row = write_new_row(w, mapping.follows);
         row->columns[MERGED_ORIGIN] = origin;
     }
 }

@@ -74,7 +74,11 @@ struct counter_command sim_merges_draw_command(struct sim_counters *c, unsigned 
         return draw_merged_columns(c, COUNTER_SET, shared ? MERGED_LAST : 0, 200);
     }
     if (die < 90) {
-        return draw_on_column(c, COUNTER_UNSET, nullable[sim_random(clock, 3)]);
+        struct counter_command unset = draw_on_column(c, COUNTER_UNSET, nullable[sim_random(clock, 3)]);
+        if (mapping_of(c).follows) { /* a reading is only deleted as a whole */
+            unset.values[MERGED_LOW] = unset.values[MERGED_LAST];
+        }
+        return unset;
     }
     if (!mapping_of(c).creates && sim_chance(clock, 900)) { /* a row that is gone stays so */
         return draw_merged_columns(c, COUNTER_ADD, 0, 1000);

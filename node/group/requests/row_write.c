@@ -268,31 +268,33 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
     return true;
 }
 
-/* HDEL of a following field is a write of NULL with the present @text of @followed. If it set the column,
- * later texts would not be compared with the row. False: there is no such text. */
-static bool row_tie_with_copy(struct row_write *w, const struct map_field *followed, struct bytes text)
+/* The flush sets a deleted column without comparing. So HDEL takes a followed field and its followers only
+ * together: a part of them would overwrite the others with the copy, or mix two readings. */
+static bool row_check_deleted_followers(struct row_write *w, const struct bytes *texts)
 {
-    struct sum sum;
-    if (text.data == NULL || w->map->def->broken != NULL || !sum_parse(followed, text, w->wide_sums, &sum)) {
-        return false;
+    const struct map_field *followed = NULL;
+    uint64_t deleted = 0;
+    for (uint32_t i = w->map->n_keys; i < w->map->n_fields; i++) {
+        const struct map_field *field = &w->map->fields[i];
+        followed = field->followed != NULL ? field->followed : followed;
+        deleted |= texts[i].data == NULL ? w->changed_columns & field->bit : 0;
     }
-    sums_add(w->sums, followed->bit, &sum);
-    return true;
+    if (followed == NULL) {
+        return true;
+    }
+    uint64_t all = followed->bit | map_following_bits(w->map, followed->bit);
+    return (deleted & all) == 0 || (deleted & all) == all ||
+           row_refuse(w, "the field \"%s\" of %s and all fields in follows can only be deleted together",
+               followed->def->name, w->map->def->sql_table);
 }
 
 /* Like row_merge_text for the following field @i, once the followed field is merged. @old may be NULL. */
 static bool row_merge_following(struct row_write *w, uint32_t i, const struct bytes *old, struct bytes *texts)
 {
     const struct map_field *field = &w->map->fields[i];
-    bool is_deleted = texts[i].data == NULL && row_write_is_partial(w);
-    if (is_deleted && (w->changed_columns & field->followed->bit) != 0) {
-        return true; /* both are set */
-    }
-    if (is_deleted && !row_tie_with_copy(w, field->followed, texts[field->followed - w->map->fields]) &&
-        old != NULL && old[i].data != NULL) {
-        return row_refuse(w,
-            "the field \"%s\" of %s follows \"%s\", which has no value to compare: delete both in one command",
-            field->def->name, w->map->def->sql_table, field->followed->def->name);
+    if (texts[i].data == NULL && row_write_is_partial(w)) {
+        texts[i] = field->def->not_null ? field->initial : texts[i];
+        return true;
     }
     const struct sum *lead = sums_find(w->sums, field->followed->bit);
     if (lead == NULL && texts[i].data != NULL) {
@@ -335,6 +337,9 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
 {
     const struct map *map = w->map;
     struct bytes old[MAP_FIELDS_MAX];
+    if (map->needs_old_texts && row_write_is_partial(w) && !row_check_deleted_followers(w, texts)) {
+        return false;
+    }
     bool has_old = map->needs_old_texts && w->copy != NULL;
     if (has_old) {
         map_split_value(map, w->key, value_bytes(w->copy), old);
@@ -352,8 +357,6 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
             return false;
         }
     }
-    /* After HDEL of the followed field, the flush sets that column, and has nothing to compare with. */
-    w->changed_columns |= map_following_bits(map, w->changed_columns);
     if (map->needs_old_texts && w->replaced != NULL) {
         row_keep_first_texts(w, texts);
     }
