@@ -257,6 +257,8 @@ struct field_change {
 };
 /* Does the new field of @change take an unflushed write of the old one? @due is its sum, or NULL. */
 bool state_field_change_keeps(struct field_change change, const struct sum *due);
+/* Has @sum a decrement that the old field stops at 0, while the new one does not? */
+bool state_field_change_drops_floor(struct field_change change, const struct sum *sum);
 /* Move the sums of @row to their new fields. @changes are indexed by the positions of the old bits. */
 void state_additions_convert(
     struct state *s, struct state_row *row, const struct field_change changes[SUMS_BITS]);

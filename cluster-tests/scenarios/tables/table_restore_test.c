@@ -146,6 +146,32 @@ APP_TEST(a_database_from_before_the_mapping_halts_the_flush_until_it_is_mapped_a
     sql(a, "SELECT lost FROM wb.freshness", "0");
 }
 
+APP_TEST(what_a_new_mapping_cannot_write_again_counts_as_lost)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE r (id int PRIMARY KEY, v int, w int, n int, ends timestamptz);"
+                  "INSERT INTO r SELECT generate_series(1, 4), 1, 1, 1; CREATE TABLE e (v int, w int);"
+                  "SELECT wb.map('r:<id>', 'r', '{v, w}', nonnegative => '{n}', expires => 'ends'),"
+                  " wb.map('e', 'e', appends => '{v, w}')");
+    pg_copy_create(a->cluster, "wider");
+    cache(a, "HSET r:1 v 7", "0");
+    cache(a, "HINCRBY r:2 n -5", "0");
+    cache(a, "EXPIRE r:3 9999", "1");
+    cache(a, "HSET r:4 w 7", "0");
+    cache(a, "XADD e * v 7 w 7", "*-*");
+    all_flushed(a);
+    const char *calls = "SELECT wb.map('r:<id>', 'r', '{w}', once => '{v}', adds => '{n}', replaces => true),"
+                        " wb.map('e', 'e', appends => '{w}', replaces => true)";
+    app_change(a, calls);
+    char again[APP_TEXT_BYTES];
+    program_wbclient_or_fail(a->cluster, WORDS("maps", "--sql"), again, sizeof again);
+    restore(a, "wider");
+    app_change(a, again);
+    all_flushed(a);
+    sql(a, "SELECT min(n), max(w) FROM r", "1|7");
+    sql_soon(a, "SELECT lost FROM wb.freshness", "4");
+}
+
 int main(int argc, char **argv)
 {
     struct app app = {.settings = {"flush.lock_timeout_ms=2000"}};

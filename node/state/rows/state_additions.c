@@ -403,6 +403,12 @@ bool state_field_change_keeps(struct field_change change, const struct sum *due)
            (!merge_has_sums(change.to->merge) && due->followed == 0);
 }
 
+bool state_field_change_drops_floor(struct field_change change, const struct sum *sum)
+{
+    return change.to != NULL && change.from->merge->adds && change.to->merge != change.from->merge &&
+           sum->bound_kind != BOUND_NONE && amount_compare(sum->bound, sum->added) > 0;
+}
+
 /* Add @sum to @sums as far as the new field of @change takes it. False: the sum is lost. */
 static bool sum_convert(
     struct state_row *row, struct field_change change, struct sum sum, bool is_due, struct sums *sums)
@@ -445,7 +451,9 @@ static bool addition_convert(
         } else if ((a->set & rest & -rest) != 0 && s->level >= LEVEL_DROP_RECORDS) {
             whole = false;
         }
-        if (sum != NULL && !sum_convert(a->row, change, *sum, a->stored_in == 0, &after)) {
+        bool unfit = sum != NULL && a->stored_in != 0 && s->level >= LEVEL_DROP_RECORDS &&
+                     state_field_change_drops_floor(change, sum);
+        if (unfit || (sum != NULL && !sum_convert(a->row, change, *sum, a->stored_in == 0, &after))) {
             whole = false;
         }
     }

@@ -129,11 +129,10 @@ static bool write_needs_old_merge(
     const struct state_row *row, struct field_change change, const struct sum *due, struct bytes text)
 {
     const struct map_merge *from = change.from->merge, *to = change.to->merge;
-    if (due != NULL && from->adds && due->bound_kind != BOUND_NONE && to != from) {
-        bool has_fallen = amount_compare(due->bound, due->added) > 0;
+    if (due != NULL && state_field_change_drops_floor(change, due)) {
         struct sum count;
         bool is_known = !row->blind && text.data != NULL && sum_parse(change.from, text, true, &count);
-        return has_fallen && (!is_known || amount_compare(count.added, due->bound) == 0);
+        return !is_known || amount_compare(count.added, due->bound) == 0;
     }
     return row->blind && !to->only_inserted && (due == NULL || !sum_adds(due)) &&
            (from->only_inserted || (due != NULL && merge_compares(from) && !merge_has_sums(to)));
@@ -181,7 +180,8 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     row_spell_out_delete(e, &e->pin->row->changed);
     e->pin->row->changed |= deletes; /* a remake takes nothing from the old row, not even the new columns */
     row_spell_out_delete(e, &e->pin->row->kept);
-    uint64_t unfit = row_give_up_unmapped_fields(s, e, to), converted = CHANGED_FLAGS;
+    uint64_t unfit = row_give_up_unmapped_fields(s, e, to);
+    uint64_t converted = to->def->sql_expires != NULL ? CHANGED_FLAGS : CHANGED_FLAGS & ~CHANGED_EXPIRY;
     const struct state_row old = *e->pin->row;
     struct state_row *row = e->pin->row;
     struct bytes before[MAP_FIELDS_MAX], texts[MAP_FIELDS_MAX];
@@ -213,7 +213,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
         if (!state_field_change_keeps((struct field_change){field, &to->fields[i]}, NULL)) {
             continue;
         }
-        converted |= field->bit;
+        converted |= to->fields[i].merge->only_inserted && !field->merge->only_inserted ? 0 : field->bit;
         if ((old.changed & field->bit) != 0) {
             row->changed |= to->fields[i].bit;
         }
