@@ -123,6 +123,18 @@ def sql_cannot_take_buckets_in_silence(site):
     acknowledge_loss(site, ours, "seen", "order")
 
 
+def a_repair_that_drops_a_bucket_does_not_hide_the_loss(site):
+    ours = site.follower()
+    fill([ours], "set", "gap", 0, 6000)
+    pass_the_retention(site)
+    sql(site, "SET wbcache.flushing = on; DELETE FROM wb.entry WHERE key LIKE '~part~:b%42'")
+    site.wbclient("verify", "--repair=drop", check=False)
+    assert len(ours.call("SMEMBERS", "gap")) < 6000
+    until("the loss is counted", lambda: group_status(site)["lost"] > 0)
+    site.wbclient("flush")
+    acknowledge_loss(site, ours, "gap")
+
+
 def a_refused_part_is_told_when_its_head_has_left_memory(site):
     ours = site.follower()
     fill([ours], "set", "picky", 0, 5500)

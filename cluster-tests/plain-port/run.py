@@ -99,6 +99,7 @@ SUITES = {
         large_whole.a_restore_writes_trees_again_and_no_two_keys_share_buckets,
         large_whole.without_a_tree_the_members_of_the_backup_stay,
         large_whole.sql_cannot_take_buckets_in_silence,
+        large_whole.a_repair_that_drops_a_bucket_does_not_hide_the_loss,
         large_whole.a_refused_part_is_told_when_its_head_has_left_memory,
         large_whole.sql_shows_only_the_buckets_that_the_head_names,
         large_whole.counts_members_and_pages_need_no_tree,

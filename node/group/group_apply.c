@@ -300,6 +300,15 @@ static void apply_control(struct state *s, const Wblog__FlushControl *c)
     state_apply_control(s, &control);
 }
 
+/* The tree of a large value is a copy of its buckets. It must not hide what the database has instead. */
+static void forget_tree_of_bucket(struct group_context *g, struct bytes key)
+{
+    struct collection *c = collections_find_large(&g->collections, inner_key_id(key));
+    if (c != NULL && !c->large->is_staged) {
+        collection_drop(&g->collections, c);
+    }
+}
+
 static bool apply_forget(struct group_context *g, const Wblog__Forget *forget)
 {
     bool effect = false;
@@ -311,6 +320,9 @@ static bool apply_forget(struct group_context *g, const Wblog__Forget *forget)
         struct state_entry *e = state_find(&g->state, key);
         if (forget->keys[i]->version == FORGET_ANY_VERSION && e != NULL && state_entry_evictable(e)) {
             state_forget(&g->state, e);
+        }
+        if (key_is_inner_of(key, INNER_BUCKET)) {
+            forget_tree_of_bucket(g, key);
         }
         group_filter_add(g, key);
         group_drop_copy(g, key);
