@@ -24,8 +24,8 @@ void statement_rows(struct buf *out, const struct map *map, bool deletes, enum i
  * several key columns, ANY may use only the first column of the index. Such keys get a bitmap scan instead,
  * which never reads a whole index, and costs a tenth more. */
 void statement_key_matches(struct buf *out, const struct map *map);
-/* Append the condition that t has the key of r and is not marked as deleted. In all statements, coalesce around
- * a condition keeps the planner from choosing another index for it. */
+/* Append the condition that t has the key of r and is not marked as deleted. In all statements, coalesce
+ * around a condition keeps the planner from choosing another index for it. */
 void statement_live_row_matches(struct buf *out, const struct map *map);
 /* Append the assignments that every update makes: the version, counters that grow by one, and clocks. */
 void statement_version_and_bumps(struct buf *out, const Wbmap__Map *def);

@@ -299,9 +299,9 @@ uint64_t state_session_index(const struct state *s, uint64_t id)
 
 /* ---- Clean copies and absences ----
  *
- * They are local to this replica. Whenever no function of state.h is running, state.memory.evict holds exactly the
- * entries that have a value and are neither dirty nor retained. Absences are evicted last, the oldest
- * first. */
+ * They are local to this replica. Whenever no function of state.h is running, state.memory.evict holds
+ * exactly the entries that have a value and are neither dirty nor retained. Absences are evicted last, the
+ * oldest first. */
 
 void state_clean_enter(struct state *s, struct state_entry *e)
 {
@@ -373,8 +373,8 @@ static struct state_entry *evict_next(struct state *s)
 uint64_t state_evict(struct state *s, uint64_t bytes)
 {
     uint64_t evicted = 0;
-    /* Count the entries' own memory, not state.memory.bytes: the table may shrink, or grow for a moment, while it is
-     * resized. So the work of a call is bounded by @bytes. */
+    /* Count the entries' own memory, not state.memory.bytes: the table may shrink, or grow for a moment,
+     * while it is resized. So the work of a call is bounded by @bytes. */
     uint64_t freed = 0;
     while (freed < bytes) {
         struct state_entry *e = evict_next(s);

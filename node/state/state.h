@@ -391,9 +391,9 @@ bool state_apply_discard(struct state *s, struct bytes key, uint64_t version);
  * in which that field was changed. */
 bool state_apply_quarantine_drop_field(
     struct state *s, struct bytes key, uint64_t version, struct bytes name);
-/* The database's last batch is @last_batch, not state.flush.last_batch: it went back in time. Make dirty again what
- * later batches wrote, and abort the batches in flight. Returns false, and changes nothing, if @last_batch is
- * state.flush.last_batch, or newer than any batch ever begun. */
+/* The database's last batch is @last_batch, not state.flush.last_batch: it went back in time. Make dirty
+ * again what later batches wrote, and abort the batches in flight. Returns false, and changes nothing, if
+ * @last_batch is state.flush.last_batch, or newer than any batch ever begun. */
 bool state_apply_rewind(struct state *s, uint64_t last_batch);
 /* If that rewind would go beyond the retention: the oldest index whose writes it may lose. Else 0. */
 uint64_t state_rewind_loses_from(const struct state *s, uint64_t last_batch);

@@ -28,8 +28,8 @@ struct state_aside {
     uint64_t dirty_stamp_ms;
     uint64_t index; /* of the log entry that last set it aside, or resumed it */
     uint16_t slot;
-    /* Resume it together with its tied neighbours in state.aside.waiting that have the same index, and either the
-     * same slot or, like it, state_pin.spans_slots. */
+    /* Resume it together with its tied neighbours in state.aside.waiting that have the same index, and either
+     * the same slot or, like it, state_pin.spans_slots. */
     bool tied;
     bool behind; /* only during state_aside_select: an older event of its slot waits outside the batch */
 };

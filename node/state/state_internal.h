@@ -20,7 +20,8 @@ static inline uint64_t state_alloc_bytes(uint64_t size)
     return size + STATE_ALLOC_BYTES;
 }
 
-/* Memory of @e and its value, as state.memory.bytes counts it. A value with other references is counted in full. */
+/* Memory of @e and its value, as state.memory.bytes counts it. A value with other references is counted in
+ * full. */
 uint64_t state_entry_bytes(const struct state_entry *e);
 /* Key and value of @e, as dirty_bytes and a batch's bytes count it. */
 static inline uint64_t state_entry_weight(const struct state_entry *e)

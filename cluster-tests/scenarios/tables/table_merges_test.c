@@ -502,10 +502,10 @@ APP_TEST(a_waiting_soft_delete_does_not_remove_its_row)
 APP_TEST(hdel_gives_a_merged_column_its_default_with_or_without_a_flush)
 {
     struct app *a = *state;
-    app_change(a,
-        "CREATE TABLE d (id int PRIMARY KEY, at int NOT NULL DEFAULT 10, value int, n int NOT NULL DEFAULT 5);"
-        "INSERT INTO d SELECT generate_series(1, 2), 20, 1, 9; " MAP_DEVICES(
-            "follows => '{value}', adds => '{n}', from_zero => '{}'"));
+    app_change(a, "CREATE TABLE d (id int PRIMARY KEY, at int NOT NULL DEFAULT 10, value int,"
+                  " n int NOT NULL DEFAULT 5);"
+                  "INSERT INTO d SELECT generate_series(1, 2), 20, 1, 9; " MAP_DEVICES(
+                      "follows => '{value}', adds => '{n}', from_zero => '{}'"));
     cache(a, "HDEL d:1 at value n", "3");
     all_flushed(a);
     cache(a, "WB.ADD d:1 at 3 value 2 n 1", "OK");

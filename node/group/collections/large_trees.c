@@ -297,7 +297,8 @@ static void touch_tree(struct group_context *g, struct large_id id)
     }
 }
 
-/* The first request that waits for @c will need its other trees and staged values, too. Keep them from eviction. */
+/* The first request that waits for @c will need its other trees and staged values, too. Keep them from
+ * eviction. */
 static void touch_trees_of_waiter(struct group_context *g, const struct collection *c)
 {
     const struct load *load = loads_find(&g->loads, c->key);

@@ -1,7 +1,7 @@
 /* Assembles the trees of large values (node/state/values/large_value.h) from their buckets, and writes the
- * buckets of staged values (requests/large_write.c). A tree is a collection (collections.h), for which requests wait
- * as for a key. The work goes in steps. Each step is a transaction of the leader's own, so it sees the
- * newest buckets, and loads those that are not in memory. Pure. */
+ * buckets of staged values (requests/large_write.c). A tree is a collection (collections.h), for which
+ * requests wait as for a key. The work goes in steps. Each step is a transaction of the leader's own, so it
+ * sees the newest buckets, and loads those that are not in memory. Pure. */
 #ifndef WB_NODE_LARGE_TREES_H
 #define WB_NODE_LARGE_TREES_H
 

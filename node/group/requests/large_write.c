@@ -3,8 +3,8 @@
  * gets a new id, and all its buckets are written.
  *
  * If those are many, or a transaction changes too many for one log entry, the tree is written beforehand, as
- * a *staged* value that has no head yet (collections/large_trees.h). The transaction then runs again, and writes only
- * the buckets in which its new result differs from the staged value. */
+ * a *staged* value that has no head yet (collections/large_trees.h). The transaction then runs again, and
+ * writes only the buckets in which its new result differs from the staged value. */
 #include "node/group/requests/large_write.h"
 
 #include <stdlib.h>
@@ -306,7 +306,8 @@ static void write_changed_buckets(struct large_write *w)
     }
 }
 
-/* The staged value for w->key that this request has begun. Else one that may serve as well, as after a timeout. */
+/* The staged value for w->key that this request has begun. Else one that may serve as well, as after a
+ * timeout. */
 static struct collection *find_staged(const struct large_write *w)
 {
     struct collection *found = NULL;

@@ -220,8 +220,8 @@ static bool insert_lacks_text(const struct map_field *field, struct bytes text)
     return text.data == NULL && field->def->not_null && field->def->sql_default == NULL;
 }
 
-/* HDEL gives a NOT NULL column its DEFAULT. The copy of a merged one gets it at once, so that later writes are
- * merged with it whether or not a flush lies between. A missing counter counts as 0 anyway. */
+/* HDEL gives a NOT NULL column its DEFAULT. The copy of a merged one gets it at once, so that later writes
+ * are merged with it whether or not a flush lies between. A missing counter counts as 0 anyway. */
 static bool row_reset_merged_text(struct row_write *w, const struct map_field *field, struct bytes *text)
 {
     if (field->initial.data == NULL && field->def->sql_default != NULL &&

@@ -9,8 +9,8 @@
  * After a rewind to batch L, an addition
  *   - is stored if the database has the batch that stored it, also one that an earlier rewind has undone;
  *   - is due again if it was first sent after L, or if the present database descends from batch L;
- *   - is otherwise dropped, and counted in state.lost.rows. A database has come back that was given up, and may
- *     have it. An addition that has only bounds is due again instead.
+ *   - is otherwise dropped, and counted in state.lost.rows. A database has come back that was given up, and
+ *     may have it. An addition that has only bounds is due again instead.
  *
  * A counter can also be set, like any field. Its bit is then among the row's changed columns, and the flush
  * sends the copy's text and ignores the sums. A stored addition remembers that bit instead of state_row.kept:

@@ -10,9 +10,9 @@
  *   is wb.entry again  goes there as a whole                              is given up
  *
  * What does not reach the table for which it was written is recorded (state_dropped.h); below level 7, sums
- * for a column that is no longer written count in state.lost.rows. Additions follow their counters. If a row's
- * table changes, its sums become fields such as "+visits", which no mapping has: the text of a counter in the
- * copy must never be written as the counter's value. */
+ * for a column that is no longer written count in state.lost.rows. Additions follow their counters. If a
+ * row's table changes, its sums become fields such as "+visits", which no mapping has: the text of a counter
+ * in the copy must never be written as the counter's value. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -276,7 +276,8 @@ void state_order_add(const struct state *s, bool exact, struct state_order *orde
 }
 
 /* Must @row, to which a delete could cascade, wait for the earliest remake? @remakes_us is the time of that
- * remake's delete. Also count the row in state.lost.rows if it was flushed both before and after that delete. */
+ * remake's delete. Also count the row in state.lost.rows if it was flushed both before and after that
+ * delete. */
 static bool write_waits(struct state *s, struct state_row *row, uint64_t remakes_us)
 {
     struct row_past *past = &row->past;

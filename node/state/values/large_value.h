@@ -66,8 +66,8 @@ uint64_t large_bucket_bytes(const struct large_head *head, uint32_t number, cons
 /* Create the bucket @number from the members of @tree. NULL: it has none. */
 struct value *large_bucket_create(const struct large_head *head, uint32_t number, const struct value *tree);
 
-/* The buckets from `first` to `end` may exist, and the key `owner` may have their head. The anchor of a staged value
- * that has no head yet names itself. */
+/* The buckets from `first` to `end` may exist, and the key `owner` may have their head. The anchor of a
+ * staged value that has no head yet names itself. */
 struct large_anchor {
     uint32_t first, end;
     struct bytes owner;
