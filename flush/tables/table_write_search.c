@@ -70,7 +70,7 @@ void table_search_deinit(struct table_search *s)
 static bool concerns_another_row(const char *sqlstate)
 {
     return strcmp(sqlstate, SQLSTATE_ORPHAN) == 0 || strcmp(sqlstate, SQLSTATE_DUPLICATE) == 0 ||
-           strcmp(sqlstate, "23P01") == 0;
+           strcmp(sqlstate, SQLSTATE_RESTRICT) == 0 || strcmp(sqlstate, "23P01") == 0;
 }
 
 void table_search_refuse(

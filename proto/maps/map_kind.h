@@ -27,6 +27,8 @@ struct map;
 /* The errors of rows that a mapping's `discards` can give up. */
 #define SQLSTATE_ORPHAN    "23503"
 #define SQLSTATE_DUPLICATE "23505"
+/* What ON DELETE RESTRICT raises from PostgreSQL 18 on, instead of SQLSTATE_ORPHAN. */
+#define SQLSTATE_RESTRICT "23001"
 /* An addition waits for its row, which the mapping may not create. */
 #define SQLSTATE_MISSING "WB008"
 

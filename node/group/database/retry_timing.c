@@ -111,7 +111,8 @@ static uint64_t retry_pause_ms(
         q->refused_stamp_ms < table->mended_stamp_ms) {
         return 0;
     }
-    uint32_t early = quarantine_is_orphan(q) ? FOREIGN_KEY_ATTEMPTS : 0;
+    bool by_foreign_key = quarantine_is_orphan(q) || strcmp(q->sqlstate, SQLSTATE_RESTRICT) == 0;
+    uint32_t early = by_foreign_key ? FOREIGN_KEY_ATTEMPTS : 0;
     return q->attempts <= early ? SOON_MS : retry_growing_pause_ms(rs, q->attempts - early);
 }
 

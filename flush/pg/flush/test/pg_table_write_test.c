@@ -751,11 +751,25 @@ WRITE_TEST(rounds_let_a_child_move_between_rows_that_are_made_anew)
 
 WRITE_TEST(an_insert_is_not_tried_if_its_delete_is_refused)
 {
-    write_open(CHILDREN("RESTRICT"));
+    write_open(CHILDREN("NO ACTION")); /* the SQLSTATE of RESTRICT depends on the server's version */
     write_remake("u:1", "name=New");
     write_update("u:2", "name=B");
     write_refuse("u:1 23503,u:1 23503");
     assert_rows("SELECT name, secret FROM u", "(Ann,s) (B,s)");
+}
+
+WRITE_TEST(a_restricted_delete_passes_once_its_child_has_gone_in_the_same_search)
+{
+    write_open("CREATE TABLE t (id int PRIMARY KEY, v int, up int REFERENCES t ON DELETE RESTRICT);"
+               "INSERT INTO t VALUES (1, 0, NULL), (2, 0, 1), (3, 0, NULL), (4, 0, 5), (5, 0, NULL);"
+               "SELECT wb.map('t:<id>', 't', fields => '{v}')");
+    write_delete("t:1");
+    write_delete("t:2");
+    write_update("t:3", "v=many");
+    write_delete("t:4");
+    write_delete("t:5");
+    write_refuse("t:3 22P02");
+    assert_rows("SELECT id FROM t", "(3)");
 }
 
 WRITE_TEST(a_delete_is_undone_if_its_insert_is_refused)
