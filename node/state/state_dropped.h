@@ -36,8 +36,9 @@ struct dropped_write {
     bool remakes;              /* the value follows a delete of its row */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped key */
-    uint32_t earlier_ms; /* for state_add_record: sorts the first of two records of a key before the second */
-    struct sums sums;    /* likewise */
+    struct sums sums;         /* likewise */
+    /* state_add_record dates the record back by this, so that it sorts before another one of its key. */
+    uint32_t earlier_ms;
 };
 
 /* The key of a record about @key. @serial tells the records of one key apart. */
