@@ -112,6 +112,8 @@ enum {
     LEVEL_TIES_ACROSS_SLOTS = 7,
     /* Sums carry the texts of columns in `follows`. */
     LEVEL_FOLLOWS = 7,
+    /* A delete is not repeated in a database that may have it from an aborted batch. */
+    LEVEL_ABORTED_DELETES = 7,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -471,12 +471,15 @@ static bool batch_was_aborted(const struct state *s, uint64_t batch)
     return batch > 0 && s->retained.n_batches < STATE_FLUSHED_MAX;
 }
 
-/* Was the row of @e inserted or deleted lately? */
-static bool entry_has_changed_life(const struct state_entry *e)
+/* Count the row of @e as lost if it was inserted or deleted lately. */
+static void entry_count_doubtful(struct state *s, const struct state_entry *e)
 {
-    const struct state_row *row = state_entry_row(e);
-    return row != NULL && !row->map->kind->appended &&
-           (row->past.lives.n > 0 || (row->changed & (CHANGED_NEW | CHANGED_DELETED | CHANGED_EXPIRED)) != 0);
+    struct state_row *row = state_entry_row(e);
+    if (row != NULL && !row->map->kind->appended &&
+        (row->past.lives.n > 0 || (row->changed & (CHANGED_NEW | CHANGED_DELETED | CHANGED_EXPIRED)) != 0)) {
+        state_count_lost(s, 1, LOSS_RETURNED);
+        state_order_returned(s, row);
+    }
 }
 
 /* The database has an aborted batch, of which no row has a record. So any insert or delete may meet another
@@ -484,14 +487,10 @@ static bool entry_has_changed_life(const struct state_entry *e)
 static void rows_count_doubtful(struct state *s)
 {
     list_for_each (link, tmp, &s->flush.queue) {
-        if (entry_has_changed_life(state_queue_entry(link))) {
-            state_count_lost(s, 1, LOSS_RETURNED);
-        }
+        entry_count_doubtful(s, state_queue_entry(link));
     }
     list_for_each (link, tmp, &s->quarantine.rows) {
-        if (entry_has_changed_life(list_entry(link, struct state_quarantine, link)->entry)) {
-            state_count_lost(s, 1, LOSS_RETURNED);
-        }
+        entry_count_doubtful(s, list_entry(link, struct state_quarantine, link)->entry);
     }
 }
 

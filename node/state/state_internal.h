@@ -170,6 +170,10 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
 void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_columns);
 /* The batch of @row is in the database. Call this while pin->flushed still names the previous batch. */
 void state_order_flushed(struct state *s, struct state_row *row);
+/* The batch of @row is being aborted. */
+void state_order_aborted(const struct state *s, struct state_row *row);
+/* The last batch of the database is an aborted one, and @row has been counted as lost for that. */
+void state_order_returned(struct state *s, struct state_row *row);
 /* The database has refused @row. */
 void state_order_refused(struct state *s, struct state_row *row);
 /* The retention of @row has ended. */

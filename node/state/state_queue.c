@@ -365,6 +365,9 @@ static void abort_batch(struct state *s, struct state_batch *b)
         if (state_entry_queued(e)) {
             state_unqueue(s, e); /* it was written again: keep only the older place */
         }
+        if (state_entry_row(e) != NULL) {
+            state_order_aborted(s, state_entry_row(e));
+        }
         state_batch_leave(s, e);
         state_large_undo(s, e);
         if (e->pin->quarantine == NULL) {

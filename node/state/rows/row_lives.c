@@ -78,6 +78,9 @@ void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t b
     if (row_lives_at(lives, t, batch) == life) {
         return;
     }
+    if (lives->n == 0 && batch != 0) {
+        lives->steps[lives->n++] = LIFE_CURRENT;
+    }
     if (lives->n == ROW_LIVES_MAX) {
         numbers_shift(lives->steps, lives->n--);
         lives->steps[0] = LIFE_FORGOTTEN;

@@ -29,7 +29,7 @@ bool timeline_surely_has(const struct timeline *t, uint64_t last, uint64_t batch
 
 /* These numbers are in snapshots. */
 enum row_life {
-    LIFE_FORGOTTEN = 0, /* unknown: the step for that time was dropped for lack of room */
+    LIFE_FORGOTTEN = 0, /* unknown: the step was dropped for lack of room, or its batch was aborted */
     LIFE_NONE = 1,
     LIFE_EARLIER = 2,
     LIFE_CURRENT = 3,

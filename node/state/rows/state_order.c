@@ -149,7 +149,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
         past->flushed_us = round_us(s, past->remake.write_round);
         past->since_us = 0;
     }
-    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN;
+    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED;
     if (row->changed == 0 && !state_row_has_open_addition(row)) {
         past->flags &= ~(uint64_t)PAST_WRITTEN;
     }
@@ -238,6 +238,25 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
         }
     }
     state_order_list(s, row);
+}
+
+void state_order_aborted(const struct state *s, struct state_row *row)
+{
+    if (s->level >= LEVEL_ABORTED_DELETES && (row->past.flags & PAST_DELETING) != 0 &&
+        ((row->past.flags & PAST_EXCLUSIVE) != 0 || row->map->def->key_has_sequence)) {
+        row->past.flags |= PAST_DELETE_ABORTED;
+    }
+}
+
+/* If the aborted batch has deleted the row, the application may have inserted its own since. */
+void state_order_returned(struct state *s, struct state_row *row)
+{
+    if ((row->past.flags & PAST_DELETE_ABORTED) != 0) {
+        row->past.flags |= PAST_EXCLUSIVE | PAST_DOUBTFUL;
+        row_lives_add(&row->past.lives, &s->timeline, s->flush.last_batch, LIFE_FORGOTTEN);
+        past_choose_write(s, row, s->flush.last_batch);
+        state_order_list(s, row);
+    }
 }
 
 /* ---- The order ---- */

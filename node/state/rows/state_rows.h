@@ -18,6 +18,7 @@ enum {
     PAST_EXCLUSIVE = 64,   /* once written with CHANGED_NEW: the application may insert the same key */
     /* counted in state.lost.rows: a row with this key may be ours or the application's */
     PAST_DOUBTFUL = 128,
+    PAST_DELETE_ABORTED = 256, /* a batch with its delete was aborted, but may have committed elsewhere */
 };
 
 /* The deletes of a key that the database has not seen yet, from level 6 on: see state_remake.h. */

@@ -149,6 +149,31 @@ TEST(an_insert_whose_aborted_batch_a_returned_database_has_is_counted)
     state_deinit(&s);
 }
 
+TEST(a_delete_is_not_repeated_where_its_aborted_batch_has_committed)
+{
+    for (int flushed_elsewhere = 0; flushed_elsewhere <= 1; flushed_elsewhere++) {
+        struct state s;
+        init(&s);
+        s.level = LEVEL_ABORTED_DELETES;
+        uint64_t inserted = write_and_flush(&s, INSERT);
+        write_key(&s, CHANGED_DELETED);
+        uint64_t unanswered = begin(&s, s.applied_index + 1)->id;
+        state_apply_flush_abort(&s, unanswered);
+        if (flushed_elsewhere) {
+            flush_as(&s, CHANGED_DELETED);
+        }
+        go_back(&s, unanswered);
+        assert_int_equal(s.lost.rows, 1);
+        uint64_t spared = flush_as(&s, NOTHING);
+        write_and_flush(&s, INSERT);
+        go_back(&s, spared);
+        flush_as(&s, INSERT);
+        go_back(&s, inserted);
+        flush_as(&s, REMAKE);
+        state_deinit(&s);
+    }
+}
+
 TEST(beyond_the_remembered_lives_a_row_stays_and_is_counted)
 {
     struct state s;
