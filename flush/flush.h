@@ -40,6 +40,7 @@ struct flush_table_row {
      *   - A delete: CHANGED_DELETED deletes the row in any case; CHANGED_EXPIRED alone deletes it only if its
      *     expiry in the database is expired_by_ms or earlier. */
     uint64_t changed_columns;
+    uint64_t nulls; /* the absent fields that an insert leaves NULL: see NULLS_ALL */
     uint64_t expired_by_ms;
     uint64_t made_ms; /* for the column of `created`, since 1970; 0: the time of the flush */
     /* The rounds of the batch (tables/table_write.h) in which the row is deleted, and written. */

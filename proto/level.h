@@ -114,6 +114,8 @@ enum {
     LEVEL_FOLLOWS = 7,
     /* A delete is not repeated in a database that may have it from an aborted batch. */
     LEVEL_ABORTED_DELETES = 7,
+    /* An insert keeps a NULL from HDEL or from the table, instead of using the DEFAULT (row_past.nulls). */
+    LEVEL_INSERTED_NULLS = 7,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -20,7 +20,7 @@ enum {
     PG_OID_UUID = 2950
 };
 
-enum { PG_PARAMS_MAX = 373 }; /* a mapped table has one for each field, and up to three for a counter */
+enum { PG_PARAMS_MAX = 374 }; /* a mapped table has one for each field, and up to three for a counter */
 
 /* Initialize it with n = 0. Do not copy the struct: `values` points into `numbers`. */
 struct pg_params {

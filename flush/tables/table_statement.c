@@ -84,6 +84,9 @@ void statement_sent_rows(struct buf *out, const struct map *map, bool deletes, e
             put_array(out, param++, PG_OID_TEXT, INTEGERS_TEXT, 'b', i);
         }
     }
+    if (!deletes && table_value_needs_nulls(map)) {
+        buf_printf(out, ", pg_catalog.unnest($%u::int8[]) AS nulls", param++);
+    }
     if (map->def->sql_created != NULL && !deletes) {
         buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS made", param++);
     }

@@ -184,7 +184,7 @@ void table_value_merged(
     buf_printf(out, " END");
 }
 
-void table_value_of_new_row(struct buf *out, const struct map *map, const char *schema, uint32_t i)
+static void put_new_value_or_default(struct buf *out, const struct map *map, const char *schema, uint32_t i)
 {
     const Wbmap__Field *def = map->fields[i].def;
     if (i < map->n_keys) {
@@ -200,10 +200,7 @@ void table_value_of_new_row(struct buf *out, const struct map *map, const char *
             put_summed(out, map, i, "", def->adds ? initial : "NULL", INTEGERS_TEXT);
         }
         buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0 THEN ", map->fields[i].bit);
-        /* A new copy has the constant defaults. So if a reading lacks one, HDEL has cleared it. */
-        bool of_reading = map->fields[i].followed != NULL || map_following_bits(map, map->fields[i].bit) != 0;
-        table_value_of_text(
-            out, map, schema, i, table_value_sent(i).text, !of_reading || !def->has_initial || def->not_null);
+        table_value_of_text(out, map, schema, i, table_value_sent(i).text, true);
         if (!def->adds) { /* after a rewind, the copy may be all that is left of the row */
             buf_printf(out, " WHEN r.m & %" PRIu64 " = 0 THEN ", TABLE_WRITE_BARE);
             table_value_of_text(out, map, schema, i, table_value_sent(i).text, true);
@@ -212,6 +209,40 @@ void table_value_of_new_row(struct buf *out, const struct map *map, const char *
     } else {
         table_value_of_text(out, map, schema, i, table_value_sent_for_new_row(map, i).text, true);
     }
+}
+
+static bool field_needs_nulls(const struct map *map, uint32_t i)
+{
+    const struct map_field *field = &map->fields[i];
+    return i >= map->n_keys && map->def->creates && !map->kind->appended && field != map_value_field(map) &&
+           !field->def->not_null && field_default(map, field->def) != NULL;
+}
+
+bool table_value_needs_nulls(const struct map *map)
+{
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        if (field_needs_nulls(map, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void table_value_of_new_row(struct buf *out, const struct map *map, const char *schema, uint32_t i)
+{
+    if (!field_needs_nulls(map, i)) {
+        put_new_value_or_default(out, map, schema, i);
+        return;
+    }
+    buf_printf(out, "CASE WHEN r.nulls & %" PRIu64 "::int8 = 0 OR %s IS NOT NULL",
+        map->fields[i].bit | NULLS_ALL, table_value_sent(i).text);
+    if (merge_has_sums(map->fields[i].merge)) {
+        buf_printf(out, " OR ");
+        table_value_has_sum(out, map, i);
+    }
+    buf_printf(out, " THEN ");
+    put_new_value_or_default(out, map, schema, i);
+    buf_printf(out, " END");
 }
 
 /* Append the @column of t that holds field @i, converted to the type in which that field is sent. */

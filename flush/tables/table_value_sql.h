@@ -42,6 +42,8 @@ void table_value_of_text(struct buf *out, const struct map *map, const char *sch
 /* Append the value of field @i of t after the sum that r has for it. */
 void table_value_merged(
     struct buf *out, const struct map *map, const char *schema, uint32_t i, enum integers integers);
+/* Can an insert of @map make either NULL or a default of an absent field? Then r has the column `nulls`. */
+bool table_value_needs_nulls(const struct map *map);
 /* Append the value of field @i in a row that is inserted or revived. A bound replaces the default. */
 void table_value_of_new_row(struct buf *out, const struct map *map, const char *schema, uint32_t i);
 /* Append the condition that row t is exactly what was sent in r. */

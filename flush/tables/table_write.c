@@ -5,6 +5,7 @@
 
 #include "flush/pg/pg_array.h"
 #include "flush/pg/pg_time.h"
+#include "flush/tables/table_value_sql.h"
 #include "flush/tables/table_write_sql.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -140,6 +141,10 @@ static void part_set_types(struct table_part *part)
             part->types[part->n_params++] = PG_OID_TEXT;
         }
     }
+    part->has_nulls = !part->deletes && table_value_needs_nulls(map);
+    if (part->has_nulls) {
+        part->types[part->n_params++] = PG_OID_INT8;
+    }
     if (map->def->sql_created != NULL && !part->deletes) {
         part->types[part->n_params++] = PG_OID_TIMESTAMPTZ;
     }
@@ -244,6 +249,13 @@ static bool write_fill_values(
     }
     uint64_t summed;
     changed_columns |= write_fill_sums(w, from, &rest, &summed);
+    if (row->part->has_nulls) {
+        uint64_t nulls = from->nulls;
+        if (bare) { /* its unchanged columns are not inserted */
+            nulls = ((nulls & NULLS_ALL) != 0 ? map->field_bits : nulls) & from->changed_columns;
+        }
+        *rest++ = write_number(w, nulls, 8);
+    }
     if (map->def->sql_created != NULL && from->made_ms != 0) {
         *rest = write_number(w, (uint64_t)pg_time_from_unix_ms(from->made_ms), 8);
     }

@@ -15,6 +15,7 @@
 struct table_part {
     const struct map *map; /* NULL: table entry */
     bool deletes;
+    bool has_nulls; /* table_value_needs_nulls */
     bool creates;   /* some row is to be inserted if it is missing */
     bool all_new;   /* no row may exist yet, and the batch is not isolating: a plain INSERT will do */
     bool only_sums; /* the batch is not isolating, and table_write_sums_sql will do */

@@ -4,8 +4,9 @@
  * flush_table_row.
  *
  *   write     place int4, changed_columns int8, each field; if mapped, expiry timestamptz; for each field
- *             with sums, as texts (NULL: none), the amount if it adds, and the bound if it has one; with
- *             `created`, the time timestamptz; if mapped, version int8
+ *             with sums, as texts (NULL: none), the amount if it adds, and the bound if it has one; if
+ *             table_value_needs_nulls, nulls int8; with `created`, the time timestamptz; if mapped,
+ *             version int8
  *   delete    place int4, expires before timestamptz (NULL: no condition), each field of the key; for a soft
  *             delete, if mapped, version int8
  *   append    each field; the event's time, in table_write_stamp_type
@@ -19,7 +20,7 @@
 
 #include "proto/maps/maps.h"
 
-enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + 2 * MAP_WRITTEN_FIELDS_MAX + 5 };
+enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + 2 * MAP_WRITTEN_FIELDS_MAX + 6 };
 enum { TABLE_WRITE_DUPLICATE = INT32_MAX };
 
 /* A missing row with TABLE_WRITE_WAITS is an error. But while this setting is on, the statement succeeds, and

@@ -99,6 +99,8 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
         }
         if (w->has_sums || w->blind) {
             state_apply_sums(&g->state, key, pb_bytes(w->sums), w->blind);
+        } else if (!w->has_changed_columns && maps_find(g->state.maps, key) != NULL) {
+            state_apply_merged_row(&g->state, key);
         }
         loads_key_written(&g->loads, key);
         if (may_be_near_limit) {

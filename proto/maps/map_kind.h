@@ -23,6 +23,12 @@ struct map;
 #define CHANGED_FIRST_FIELD UINT64_C(128)
 #define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
 #define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
+/* Only in the log, which never has CHANGED_REFUSED: the write has removed a field with HDEL. */
+#define CHANGED_CLEARS CHANGED_REFUSED
+
+/* A field that a copy lacks is inserted with its DEFAULT, unless it is in the row's mask of nulls. That mask
+ * has the bits of fields, or this one for all fields. */
+#define NULLS_ALL UINT64_C(1)
 
 /* The errors of rows that a mapping's `discards` can give up. */
 #define SQLSTATE_ORPHAN    "23503"

@@ -119,6 +119,55 @@ APP_TEST(flushed_rows_survive_a_stopped_leader_and_an_older_database)
     cache_soon(a, "HMGET user:42 city mail", "Newer nil");
 }
 
+#define MAP_PLANS(fields)                                                                                    \
+    "SELECT wb.map('plan:<id>', 'plan', fields => '{" fields "}', adds => '{credit}', replaces => true)"
+
+APP_TEST(an_insert_does_not_turn_null_into_the_default)
+{
+    static const char plans[] = "SELECT id, seats, ends IS NULL, credit FROM plan ORDER BY id";
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE plan (id int PRIMARY KEY, name text, seats int DEFAULT 5,"
+                  " ends timestamptz DEFAULT now(), credit int DEFAULT 9, price numeric(4, 2));" MAP_PLANS(
+                      "seats, ends, name"));
+
+    say("fields are removed before the first flush, and then the mapping numbers them anew");
+    app_pause_flush(a, true);
+    cache(a, "HSET plan:1 name a ends 2030-01-01", "2");
+    cache(a, "HDEL plan:1 seats ends credit", "3");
+    transaction(a, "plan:2", WORDS("HSET plan:2 name b", "HDEL plan:2 seats"), "1 1");
+    cache(a, "HSET plan:3 ends 2030-01-01", "1");
+    cache(a, "HDEL plan:3 seats ends", "2");
+    cache(a, "DEL plan:3", "1");
+    cache(a, "HSET plan:3 name c", "1");
+    sql(a, MAP_PLANS("price, name, ends, seats"), "plan*");
+    pg_copy_create(a->cluster, "no-plans");
+    app_reconnect(a);
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, plans, "1|NULL|t|NULL 2|NULL|f|9 3|5|f|9");
+
+    say("the application's rows are flushed exactly, reloaded, not flushed, and loaded while dirty");
+    sql(a, "INSERT INTO plan SELECT generate_series(4, 7), 'd', NULL, NULL, NULL", "");
+    app_settle(a);
+    cache(a, "HSET plan:4 name e", "0");
+    cache(a, "HSET plan:5 price 1", "1");
+    cache(a, "WB.ADD plan:7 credit 1", "OK");
+    all_flushed(a);
+    cache_soon(a, "HGET plan:5 price", "1.00");
+    app_pause_flush(a, true);
+    cache(a, "HSET plan:6 name f", "0");
+    cache(a, "WB.ADD plan:7 name g", "OK");
+    cache(a, "HGET plan:7 seats", "nil");
+
+    struct group_sums before;
+    group_sums_wait(a->cluster, &before);
+    restore(a, "no-plans");
+    group_sums_wait_rewound(a->cluster, &before, APP_WAIT_MS);
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, plans, "1|NULL|t|NULL 2|NULL|f|9 3|5|f|9 4|NULL|t|NULL 5|NULL|t|NULL 6|NULL|t|NULL 7|NULL|t|10");
+}
+
 APP_TEST(a_database_from_before_the_mapping_halts_the_flush_until_it_is_mapped_again)
 {
     struct app *a = *state;

@@ -49,6 +49,7 @@ static struct flush_table_row describe_row(
     if (state_entry_row(e) != NULL) {
         out.map = state_entry_row(e)->map;
         out.changed_columns = state_row_to_send(e);
+        out.nulls = state_entry_row(e)->past.nulls;
         out.blind = state_entry_row(e)->blind;
         out.awaits_row = out.blind && state_row_may_wait(s, out.map);
         out.delete_round = state_entry_row(e)->past.remake.delete_round;

@@ -409,6 +409,8 @@ static bool row_complete_value(struct row_write *w)
         if (is_partial && w->old == NULL && texts[i].data == NULL) {
             texts[i] = field->initial;
             row_bound_by_default(w, field);
+        } else if (is_partial && texts[i].data == NULL && (w->changed_columns & field->bit) != 0) {
+            w->clears = w->clears || !(field->def->not_null || field->merge->only_inserted);
         } else if (!is_partial && field->bit == 0 &&
                    (w->old == NULL || !fields_find(value_bytes(w->old), field->name, &texts[i]))) {
             /* Ignore a read-only field that the client sent, so that a hash can be written back as read. */

@@ -24,6 +24,7 @@ struct row_write {
     bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
     struct value *value;      /* in and out: a reference, or NULL for a delete */
     uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps/maps.h) */
+    bool clears;              /* out: the write removes the field of a nullable column, and leaves others */
     struct arena *arena;      /* for the texts in `sums` */
     struct sums *sums;        /* out: gets what the write does to merged columns */
     char refusal[LIMIT_REFUSAL_BYTES + 1];

@@ -309,6 +309,9 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
     u->value = row.value;
     struct transaction_write *w = update_store(t, u);
     uint64_t changed_columns = u->value != NULL ? row.changed_columns : CHANGED_DELETED;
+    if (row.clears && t->context->state.level >= LEVEL_INSERTED_NULLS) {
+        changed_columns |= CHANGED_CLEARS;
+    }
     w->made = w->made || (row.absent && (changed_columns & CHANGED_MADE) != 0);
     w->blind = row.blind && u->value != NULL;
     transaction_join_changes(t, w, changed_columns, &sums);

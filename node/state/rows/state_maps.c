@@ -195,6 +195,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     state_collection_add_row(s, row);
     row->changed &= CHANGED_FLAGS; /* keep the flags; the bits of fields are translated below */
     row->kept &= CHANGED_FLAGS;
+    row->past.nulls = 0;
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
         const struct map_field *field = field_before(old.map, to, i);
         if (field == NULL) {
@@ -206,6 +207,9 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
         if ((field->bit & unfit) != 0) {
             incomplete = true;
             continue;
+        }
+        if ((old.past.nulls & (field->bit | NULLS_ALL)) != 0) {
+            row->past.nulls |= to->fields[i].bit;
         }
         if (field->bit != 0) {
             changes[__builtin_ctzll(field->bit)] = (struct field_change){field, &to->fields[i]};

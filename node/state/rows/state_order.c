@@ -159,8 +159,10 @@ void state_order_flushed(struct state *s, struct state_row *row)
 void state_order_trimmed(struct state_row *row)
 {
     if ((row->past.flags & (PAST_AWAITED | PAST_DELETE_AGAIN)) == 0) {
-        row->past = (struct row_past){
-            .flags = row->past.flags, .remake = row->past.remake, .made_ms = row->past.made_ms};
+        row->past = (struct row_past){.flags = row->past.flags,
+            .remake = row->past.remake,
+            .made_ms = row->past.made_ms,
+            .nulls = row->past.nulls};
     }
 }
 

@@ -59,6 +59,38 @@ void state_row_mark_blind(struct state_row *row)
     row->needs_reload = row->incomplete = row->blind = true;
 }
 
+/* A write with one of these marks may leave out fields that are to get their DEFAULT. */
+#define BEGINS_ROW (CHANGED_MADE | CHANGED_DELETED | CHANGED_EXPIRED)
+
+/* The copy of @row has all that the table's row has. So a field that it lacks is NULL. */
+static void row_note_complete(const struct state *s, struct state_row *row)
+{
+    if (s->level >= LEVEL_INSERTED_NULLS && row->entry->has_value && !row->needs_reload &&
+        ((row->changed | row->batched) & BEGINS_ROW) == 0) {
+        row->past.nulls = NULLS_ALL;
+    }
+}
+
+/* Returns @changed_columns without CHANGED_CLEARS. */
+static uint64_t row_note_nulls(struct state_row *row, uint64_t changed_columns)
+{
+    if ((changed_columns & BEGINS_ROW) != 0) {
+        row->past.nulls = 0;
+    }
+    if ((changed_columns & CHANGED_CLEARS) != 0 && row->entry->has_value) {
+        row->past.nulls |= changed_columns & row->map->field_bits;
+    }
+    return changed_columns & ~CHANGED_CLEARS;
+}
+
+void state_apply_merged_row(struct state *s, struct bytes key)
+{
+    const struct state_entry *e = state_find(s, key);
+    if (e != NULL && state_entry_row(e) != NULL && state_entry_flushed(e) != NULL) {
+        row_note_complete(s, state_entry_row(e));
+    }
+}
+
 void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns)
 {
     struct state_entry *e = state_find(s, key);
@@ -72,6 +104,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     CHECK(e != NULL && state_entry_row(e) != NULL &&
           "a write is evaluated under the mappings with which it applies");
     struct state_row *row = state_entry_row(e);
+    changed_columns = row_note_nulls(row, changed_columns);
     if (e->has_value && (row->changed | row->batched) != 0) {
         changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */
     }
@@ -323,7 +356,9 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
                                         CHANGED_BARE | row->map->sum_bits);
     }
     row->batched = row->past.remake.batched = row->past.remake.expired_by_ms = 0;
-    if (!exact && (!row->blind || keeps_others) && row->map->kind->read_back) {
+    if (exact) {
+        row_note_complete(s, row);
+    } else if ((!row->blind || keeps_others) && row->map->kind->read_back) {
         /* Block the copy until the reload. A key that was written again is exempt, or a busy key would never
          * be usable; the leader merges the loaded row into its copy. */
         if (!state_entry_queued(row->entry)) {
@@ -338,6 +373,9 @@ void state_row_rewound(const struct state *s, struct state_entry *e, bool undone
     struct state_row *row = state_entry_row(e);
     if (row == NULL) {
         return;
+    }
+    if (state_entry_flushed(e) == NULL && (row->changed & CHANGED_BARE) == 0) {
+        row_note_complete(s, row); /* it was loaded, and then only updated */
     }
     if (undone && (row->kept & row->changed & row->map->field_bits) != 0) {
         row->overwritten_at = s->applied_index;
@@ -377,5 +415,6 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
     uint8_t type = value != NULL ? e->pin->row->map->kind->row_type : e->type;
     e = state_assign(s, e, type, value, version, expires_at_ms);
     e->loaded = true;
+    row_note_complete(s, e->pin->row);
     list_remove(&e->pin->row->reload);
 }

@@ -42,6 +42,7 @@ struct row_past {
     uint64_t flags;
     struct row_remake remake;
     uint64_t made_ms; /* only with `created`: the log timestamp of the write that may have made the row */
+    uint64_t nulls;   /* the fields that are NULL if the copy lacks them: see NULLS_ALL */
 };
 
 /* What an entry of a mapped key has while it is dirty or retained. */
@@ -118,6 +119,8 @@ static inline bool state_entry_is_event(const struct state_entry *e)
 void state_apply_maps(struct state *s, struct maps *maps);
 /* Add the mask @changed_columns to the changed columns of @key, which was just written. */
 void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns);
+/* @key was just written without a mask or sums: the leader has merged the loaded row into its dirty copy. */
+void state_apply_merged_row(struct state *s, struct bytes key);
 /* Call this before applying a delete of @key that has no mask. Such a delete reports that another program has
  * deleted the row, so our unflushed and retained changes to the row are given up. */
 void state_apply_row_gone(struct state *s, struct bytes key);

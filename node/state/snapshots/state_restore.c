@@ -167,6 +167,7 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
         .since_us = m->since_us,
         .flags = m->flags,
         .made_ms = m->made_ms,
+        .nulls = m->nulls,
         .remake = {.deleted = m->deleted,
             .batched = m->batched,
             .delete_round = m->delete_round,

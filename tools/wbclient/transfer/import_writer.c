@@ -288,8 +288,8 @@ void import_writer_run(struct import_writer *w)
         writer_count(w, &w->writes[i], write_last_call(&w->writes[i], set));
         if (w->writes[i].needs_row_first && call_is_done(set) && !call_has_reached_table(set)) {
             writer_name(w, set, WBCACHE_NOT_FLUSHED,
-                "if this row is new, its empty cells get their columns' DEFAULT in place of NULL: import it "
-                "again when it is in the table");
+                "if this row is new, its empty cells may get their columns' DEFAULT in place of NULL: "
+                "import it again when it is in the table");
         }
     }
     batch_clear(&w->sets);
@@ -374,8 +374,8 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
         call.op.kind = WBCACHE_OP_HDEL;
         write.removal = &w->removals.calls[w->removals.n];
         batch_add_fields(&w->removals, call, row->map, record->nulls);
-        /* An INSERT gives a missing field its column's DEFAULT. To get NULL instead, the set must be flushed
-         * first, so that the removal becomes an UPDATE. */
+        /* HDEL cannot remove a field that a new copy lacks, and to which the INSERT will give a DEFAULT. So
+         * the set must be flushed first. */
         write.needs_row_first = row->map != NULL && row->null_over_default;
         if (row->map != NULL && !row->null_over_default) {
             call.op.level = WBCACHE_REPLICATED;
