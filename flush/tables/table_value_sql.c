@@ -240,6 +240,9 @@ void table_value_of_new_row(struct buf *out, const struct map *map, const char *
         buf_printf(out, " OR ");
         table_value_has_sum(out, map, i);
     }
+    if (map->fields[i].merge->adds) { /* an unchanged counter is never inserted from the copy */
+        buf_printf(out, " OR r.m & %" PRIu64 "::int8 = 0", map->fields[i].bit);
+    }
     buf_printf(out, " THEN ");
     put_new_value_or_default(out, map, schema, i);
     buf_printf(out, " END");

@@ -250,11 +250,8 @@ static bool write_fill_values(
     uint64_t summed;
     changed_columns |= write_fill_sums(w, from, &rest, &summed);
     if (row->part->has_nulls) {
-        uint64_t nulls = from->nulls;
-        if (bare) { /* its unchanged columns are not inserted */
-            nulls = ((nulls & NULLS_ALL) != 0 ? map->field_bits : nulls) & from->changed_columns;
-        }
-        *rest++ = write_number(w, nulls, 8);
+        uint64_t changed_nulls = nulls_among(from->nulls, from->changed_columns & map->field_bits);
+        *rest++ = write_number(w, bare ? changed_nulls : from->nulls, 8);
     }
     if (map->def->sql_created != NULL && from->made_ms != 0) {
         *rest = write_number(w, (uint64_t)pg_time_from_unix_ms(from->made_ms), 8);

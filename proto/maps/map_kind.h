@@ -23,12 +23,18 @@ struct map;
 #define CHANGED_FIRST_FIELD UINT64_C(128)
 #define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
 #define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
-/* Only in the log, which never has CHANGED_REFUSED: the write has removed a field with HDEL. */
+/* Only in the log, which never has CHANGED_REFUSED. Fields have left the copy: changed ones by HDEL, or
+ * unchanged ones because a load has found no row. */
 #define CHANGED_CLEARS CHANGED_REFUSED
 
 /* A field that a copy lacks is inserted with its DEFAULT, unless it is in the row's mask of nulls. That mask
  * has the bits of fields, or this one for all fields. */
 #define NULLS_ALL UINT64_C(1)
+
+static inline uint64_t nulls_among(uint64_t nulls, uint64_t field_bits)
+{
+    return (nulls & NULLS_ALL) != 0 ? field_bits : nulls & field_bits;
+}
 
 /* The errors of rows that a mapping's `discards` can give up. */
 #define SQLSTATE_ORPHAN    "23503"

@@ -165,7 +165,29 @@ APP_TEST(an_insert_does_not_turn_null_into_the_default)
     group_sums_wait_rewound(a->cluster, &before, APP_WAIT_MS);
     app_pause_flush(a, false);
     all_flushed(a);
-    sql(a, plans, "1|NULL|t|NULL 2|NULL|f|9 3|5|f|9 4|NULL|t|NULL 5|NULL|t|NULL 6|NULL|t|NULL 7|NULL|t|10");
+    sql(a, plans, "1|NULL|t|NULL 2|NULL|f|9 3|5|f|9 4|NULL|t|9 5|NULL|t|9 6|NULL|t|9 7|NULL|t|10");
+}
+
+APP_TEST(a_load_of_a_missing_row_does_not_turn_a_computed_default_into_null)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE plan (id int PRIMARY KEY, name text, ends timestamptz DEFAULT now(),"
+                  " credit int DEFAULT 9 + 0 * random());" MAP_PLANS("name, ends"));
+    pg_copy_create(a->cluster, "empty");
+    cache(a, "HSET plan:1 name a", "1");
+    cache(a, "HSET plan:2 name c", "1");
+    all_flushed(a);
+    cache_soon(a, "HGET plan:2 credit", "9");
+    cache_soon(a, "HEXISTS plan:1 ends", "1");
+    app_pause_flush(a, true);
+    cache(a, "WB.ADD plan:1 name d", "OK");
+    sql(a, "DELETE FROM plan WHERE id = 1", "");
+    cache_soon(a, "HEXISTS plan:1 ends", "0");
+    restore(a, "empty");
+    cache_soon(a, "HGET plan:2 credit", "nil");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "SELECT id, name, ends IS NULL, credit FROM plan ORDER BY id", "1|d|f|9 2|c|f|9");
 }
 
 APP_TEST(a_database_from_before_the_mapping_halts_the_flush_until_it_is_mapped_again)

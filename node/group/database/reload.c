@@ -186,7 +186,11 @@ static void reload_dirty(struct open_entry *entry, const struct load *load, stru
     if (same && usable) {
         value_unref(now.value);
     } else if (open_entry_make_room(entry, (struct entry_need){.items = 1, .bytes = bytes})) {
-        open_entry_add_write(entry, load->key, now.type, now.value, now.expires_at_ms, 0);
+        struct pending_write *merged =
+            open_entry_add_write(entry, load->key, now.type, now.value, now.expires_at_ms, 0);
+        if (load->row == NULL && now.value != NULL && g->state.level >= LEVEL_INSERTED_NULLS) {
+            merged->changed_columns |= CHANGED_CLEARS;
+        }
         changed_members_add(&g->changed_members, g->state.maps, load->key);
     } else {
         value_unref(now.value);
