@@ -272,8 +272,7 @@ static const struct refused refused[] = {
         "commands do not block; poll with LPOP, LMOVE or ZPOPMIN, or keep a queue in a table and use FOR "
         "UPDATE SKIP LOCKED"},
     {"xack xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup xrevrange xsetid xtrim",
-        "there are no streams to read; XADD inserts into a table that is mapped by wb.map with "
-        "appends, so use SQL"},
+        "there are no streams to read; XADD inserts rows into a mapped table, so use SQL to read them"},
     {"geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch "
      "geosearchstore",
         "there are no geospatial indexes; use PostGIS or earthdistance on a mapped table"},
@@ -285,14 +284,13 @@ static const struct refused refused[] = {
     {"fcall fcall_ro", "there are no functions; use EVAL"},
     {"psubscribe publish punsubscribe spublish ssubscribe subscribe sunsubscribe unsubscribe",
         "there are no channels; use LISTEN and NOTIFY of PostgreSQL"},
-    {"move swapdb",
-        "a key's database is part of its name in PostgreSQL; on the plain port, use COPY with DB, and DEL"},
+    {"move swapdb", "to move a key to database 2, send COPY key key DB 2 and then DEL key to the plain port"},
     {"dump restore restore-asking migrate", "values are written to PostgreSQL, not to other Redis servers"},
     {"failover replicaof slaveof replconf psync sync",
         "leaders are elected; see CLUSTER NODES and INFO replication"},
     {"bgrewriteaof bgsave save", "every acknowledged write is already in the logs of a quorum"},
     {"debug lolwut monitor pfdebug pfselftest shutdown",
-        "it is for operators of Redis; see docs/operate/operations.md for those of this cluster"},
+        "use wbclient to manage the cluster; see docs/operate/operations.md"},
 };
 
 /* Return whether @name is one of the words of @names. */
