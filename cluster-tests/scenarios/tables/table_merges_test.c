@@ -135,6 +135,17 @@ APP_TEST(an_increment_leaves_a_row_that_is_marked_as_deleted)
     all_flushed(a);
     sql(a, "SELECT id, title, views, gone IS NULL FROM page ORDER BY id",
         "1|Home|500|f 2|Back|0|t 3|Home|500|f 4|Home|500|f 5|New|1|t");
+
+    say("the row is inserted and deleted after an increment has found it missing");
+    app_pause_flush(a, true);
+    cache(a, "HINCRBY page:6 views 1", "1");
+    cache(a, "WB.ADD page:6 title New", "OK");
+    cache(a, "HINCRBY page:7 views 1", "1");
+    sql(a, "INSERT INTO page VALUES (6, 'Home', 500, now())", "");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "SELECT id, title, views, gone IS NULL FROM page WHERE id > 5 ORDER BY id",
+        "6|Home|500|f 7|NULL|1|t");
 }
 
 APP_TEST(a_new_row_counts_from_its_default_or_from_zero)

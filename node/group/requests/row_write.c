@@ -428,6 +428,14 @@ static bool row_keeps_form(const struct row_write *w)
            (w->changed_columns & w->map->field_bits) == 0 && value_count(w->value) == value_count(w->old);
 }
 
+/* Before the flush, another program may insert the absent row and mark it as deleted. An increment must not
+ * bring that row back, whatever else is sent with it. With a sequence, that row would be an unrelated one. */
+static bool row_must_spare_hidden_row(const struct row_write *w)
+{
+    return w->sums->counters != 0 && w->map->def->sql_deleted != NULL && !w->map->def->key_has_sequence &&
+           !map_allows(w->map, MAP_USE_MEMBERS);
+}
+
 bool row_write_check(struct row_write *w)
 {
     bool is_partial = row_write_is_partial(w);
@@ -448,7 +456,7 @@ bool row_write_check(struct row_write *w)
     }
     enum map_write write = MAP_WRITE_PUT;
     if (w->absent) {
-        write = MAP_WRITE_CREATE;
+        write = row_must_spare_hidden_row(w) ? MAP_WRITE_ADD : MAP_WRITE_CREATE;
     } else if (w->old != NULL && is_partial) {
         write = MAP_WRITE_CHANGE;
     }

@@ -312,7 +312,7 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
     if (row.clears && t->context->state.level >= LEVEL_INSERTED_NULLS) {
         changed_columns |= CHANGED_CLEARS;
     }
-    w->made = w->made || (row.absent && (changed_columns & CHANGED_MADE) != 0);
+    w->made = w->made || (row.absent && (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0);
     w->blind = row.blind && u->value != NULL;
     transaction_join_changes(t, w, changed_columns, &sums);
     return !map_allows(map, MAP_USE_MEMBERS) || transaction_follow_member(t, map, u->key, u->value);
@@ -343,7 +343,7 @@ void transaction_expect_absent(struct transaction *t, struct bytes key)
 {
     struct transaction_write *w = write_set_find(&t->writes, key);
     if (w != NULL && w->made) {
-        w->changed_columns |= CHANGED_NEW;
+        w->changed_columns |= CHANGED_MADE | CHANGED_NEW;
     }
 }
 
