@@ -82,8 +82,13 @@ static void row_set_texts(struct state *s, struct state_row *row, const struct b
     struct buf value = {0};
     map_join_value(map, texts, &value);
     if (value.len <= map->kind->row_bytes_max) {
+        /* The converted copy is no fresher than the old one. */
+        bool maybe_changed = e->maybe_changed;
+        unsigned doubt_epoch = e->doubt_epoch;
         row->entry = state_assign(s, e, e->type, value_create(buf_bytes(&value)), e->version,
             map->def->sql_expires != NULL ? state_entry_expires_at_ms(e) : 0);
+        row->entry->maybe_changed = maybe_changed;
+        row->entry->doubt_epoch = doubt_epoch;
     } else {
         row->changed |= CHANGED_UNCHECKED;
     }

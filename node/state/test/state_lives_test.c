@@ -9,7 +9,7 @@
 #define REMAKE  (UPDATE | CHANGED_DELETED)
 #define NOTHING 0
 
-static void init(struct state *s)
+static void map_orders(struct state *s, bool listed)
 {
     static char id[] = "id", note[] = "note", pattern[] = "order:<id>",
                 prefix[] = "order:", table[] = "orders";
@@ -26,13 +26,19 @@ static void init(struct state *s)
     def.n_fields = 2;
     def.fields = list;
     def.has_writes = def.writes = def.has_creates = def.creates = def.has_deletes = def.deletes = true;
+    def.has_listed = def.listed = listed;
     Wbmap__Maps message = WBMAP__MAPS__INIT;
     message.generation = 1;
     message.n_maps = 1;
     message.maps = &all;
+    state_apply_maps(s, maps_create(&message));
+}
+
+static void init(struct state *s)
+{
     init_retaining(s);
     s->level = LEVEL_RELEASE_0_3;
-    state_apply_maps(s, maps_create(&message));
+    map_orders(s, false);
 }
 
 static void write_key(struct state *s, uint64_t changed_columns)
@@ -226,4 +232,18 @@ TEST(a_timeline_lacks_what_each_fork_has_abandoned)
         assert_false(timeline_has(&t, 101 + 10 * i, 100 + 10 * i));
         assert_true(timeline_has(&t, 101 + 10 * i, 95 + 10 * i));
     }
+}
+
+TEST(a_new_mapping_does_not_end_the_doubt_about_a_retained_copy)
+{
+    struct state s;
+    init(&s);
+    write_and_flush(&s, INSERT);
+    find(&s, KEY)->maybe_changed = true;
+    s.doubt_epoch++;
+    map_orders(&s, true);
+    assert_true(state_entry_needs_reload(find(&s, KEY)));
+    assert_true(find(&s, KEY)->maybe_changed);
+    assert_int_not_equal(find(&s, KEY)->doubt_epoch, s.doubt_epoch);
+    state_deinit(&s);
 }
