@@ -23,8 +23,8 @@ struct map;
 #define CHANGED_FIRST_FIELD UINT64_C(128)
 #define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
 #define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
-/* Only in the log, which never has CHANGED_REFUSED. Fields have left the copy: changed ones by HDEL, or
- * unchanged ones because a load has found no row. */
+/* Only in the log, which never has CHANGED_REFUSED. With the bits of fields: HDEL has removed some of them.
+ * Alone: a load of the dirty key has found no row. */
 #define CHANGED_CLEARS CHANGED_REFUSED
 
 /* A field that a copy lacks is inserted with its DEFAULT, unless it is in the row's mask of nulls. That mask

@@ -77,12 +77,17 @@ static void row_note_nulls(struct state_row *row, uint64_t changed_columns)
         row->past.nulls = 0;
     }
     if ((changed_columns & CHANGED_CLEARS) != 0 && row->entry->has_value) {
-        uint64_t unflushed = row->changed | row->batched | changed_columns;
-        if ((unflushed & (CHANGED_BARE | CHANGED_MADE)) == CHANGED_BARE) {
-            /* The copy may have become that of a new row: see find_unloaded_row. */
-            row->past.nulls = nulls_among(row->past.nulls, unflushed & row->map->field_bits);
-        }
         row->past.nulls |= changed_columns & row->map->field_bits;
+    }
+}
+
+/* A load has found no row. Unless the flush inserts the whole copy, the unchanged fields of the copy are now
+ * those of a new row: see find_unloaded_row. */
+static void row_note_missing(struct state_row *row)
+{
+    uint64_t unflushed = row->changed | row->batched;
+    if ((unflushed & CHANGED_MADE) == 0) {
+        row->past.nulls = nulls_among(row->past.nulls, unflushed & row->map->field_bits);
     }
 }
 
@@ -107,10 +112,11 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     CHECK(e != NULL && state_entry_row(e) != NULL &&
           "a write is evaluated under the mappings with which it applies");
     struct state_row *row = state_entry_row(e);
-    row_note_nulls(row, changed_columns);
     if (changed_columns == CHANGED_CLEARS) {
+        row_note_missing(row);
         return;
     }
+    row_note_nulls(row, changed_columns);
     changed_columns &= ~CHANGED_CLEARS;
     if (e->has_value && (row->changed | row->batched) != 0) {
         changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */

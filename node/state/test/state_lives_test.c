@@ -1,4 +1,4 @@
-/* Tests what is sent for a key that was deleted and made anew, after the database went back in time. */
+/* Tests what a retained row remembers, and what is sent for it after the database went back in time. */
 #include "node/state/test/state_test_help.h"
 #include "proto/fields.h"
 #include "proto/test/maps_create.h"
@@ -245,5 +245,18 @@ TEST(a_new_mapping_does_not_end_the_doubt_about_a_retained_copy)
     assert_true(state_entry_needs_reload(find(&s, KEY)));
     assert_true(find(&s, KEY)->maybe_changed);
     assert_int_not_equal(find(&s, KEY)->doubt_epoch, s.doubt_epoch);
+    state_deinit(&s);
+}
+
+TEST(known_nulls_outlast_hdel_beside_an_addition_and_a_snapshot)
+{
+    struct state s;
+    init(&s);
+    s.level = LEVEL_INSERTED_NULLS;
+    write_and_flush(&s, UPDATE);
+    write_key(&s, CHANGED_BARE);
+    write_key(&s, CHANGED_FIRST_FIELD | CHANGED_CLEARS);
+    go_back(&s, 0);
+    assert_int_equal(state_entry_row(find(&s, KEY))->past.nulls, NULLS_ALL | CHANGED_FIRST_FIELD);
     state_deinit(&s);
 }
