@@ -116,6 +116,8 @@ enum {
     LEVEL_ABORTED_DELETES = 7,
     /* An insert keeps a NULL from HDEL or from the table, instead of using the DEFAULT (row_past.nulls). */
     LEVEL_INSERTED_NULLS = 7,
+    /* A soft delete tells an expiry from DEL, even if the expiry was never flushed (PAST_EXPIRED). */
+    LEVEL_SOFT_EXPIRIES = 7,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -5,26 +5,46 @@
 
 /* ---- Deletes ---- */
 
+#define MARKS_EXPIRY "r.e = 'infinity'::timestamptz" /* flush_table_row.marks_expiry */
+
+static void put_soft_delete(struct buf *out, const Wbmap__Map *def)
+{
+    buf_printf(out, "UPDATE %s AS t SET ", def->sql_table);
+    statement_version_and_bumps(out, def);
+    if (def->sql_expires != NULL) {
+        /* Whole seconds, because a timestamp(0) would round the present up into the future. */
+        buf_printf(out, "%s = CASE WHEN " MARKS_EXPIRY " THEN ", def->sql_expires);
+        table_sql_expiry_value(out, def, "pg_catalog.date_trunc('second', pg_catalog.now())");
+        buf_printf(out, " ELSE t.%s END, ", def->sql_expires);
+    }
+    buf_printf(out, "%s = pg_catalog.now() FROM r WHERE ", def->sql_deleted);
+}
+
 char *table_write_delete_sql(const struct map *map, const char *schema)
 {
     const Wbmap__Map *def = map->def;
     struct buf sql = {0}, *out = &sql;
     statement_rows(out, map, true, INTEGERS_TEXT);
+    buf_printf(out, ",\ndone AS (");
     if (def->sql_deleted == NULL) {
-        buf_printf(out, ",\ndone AS (DELETE FROM %s AS t USING r WHERE ", def->sql_table);
+        buf_printf(out, "DELETE FROM %s AS t USING r WHERE ", def->sql_table);
     } else {
-        buf_printf(out, ",\ndone AS (UPDATE %s AS t SET ", def->sql_table);
-        statement_version_and_bumps(out, def);
-        buf_printf(out, "%s = pg_catalog.now() FROM r WHERE ", def->sql_deleted);
+        put_soft_delete(out, def);
     }
-    statement_live_row_matches(out, map);
-    /* A delete for expiry (r.e is not NULL) applies only if the row has expired in the table as well. Without
-     * an expiry column, it never applies. */
-    buf_printf(out, " AND coalesce(r.e IS NULL");
+    statement_key_matches(out, map);
+    buf_printf(out, " AND coalesce(");
+    if (def->sql_deleted != NULL) {
+        /* The key may have been revived without a flush, so an expiry also marks a row that has a mark. */
+        buf_printf(out, MARKS_EXPIRY " OR t.%s IS NULL AND ", def->sql_deleted);
+    }
+    /* A delete with a time applies only if the row has expired in the table as well. Without an expiry
+     * column, it never applies. */
+    buf_printf(out, "(r.e IS NULL");
     if (def->sql_expires != NULL) {
         buf_printf(out, " OR ");
         table_sql_expires_before(out, def, "r.e");
     }
+    buf_printf(out, ")");
     if (def->sql_deleted == NULL) {
         buf_printf(out, ", false) RETURNING r.n, true AS exact)");
     } else {
@@ -32,7 +52,7 @@ char *table_write_delete_sql(const struct map *map, const char *schema)
     }
     buf_printf(out,
         ",\nunwritten AS (SELECT *, 'skipped' AS reason FROM r WHERE " SOME_ROWS_NOT_DONE
-        " AND CASE WHEN e IS NULL AND NOT n = ANY (SELECT n FROM done)"
+        " AND CASE WHEN coalesce(" MARKS_EXPIRY ", true) AND NOT n = ANY (SELECT n FROM done)"
         " THEN EXISTS (SELECT FROM %s AS t WHERE ",
         def->sql_table);
     statement_live_row_matches(out, map);

@@ -278,6 +278,8 @@ static void write_fill_delete(
         /* Delete only if the row expires before this time. Add 1 ms, as a load rounds the expiry down. */
         int64_t before = pg_time_from_unix_ms(from->expired_by_ms + 1);
         row->elements[PARAM_CONDITION] = write_number(w, (uint64_t)before, 8);
+    } else if (from->marks_expiry) {
+        row->elements[PARAM_CONDITION] = write_number(w, INT64_MAX, 8); /* infinity */
     }
 }
 

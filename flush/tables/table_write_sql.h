@@ -7,8 +7,8 @@
  *             with sums, as texts (NULL: none), the amount if it adds, and the bound if it has one; if
  *             table_value_needs_nulls, nulls int8; with `created`, the time timestamptz; if mapped,
  *             version int8
- *   delete    place int4, expires before timestamptz (NULL: no condition), each field of the key; for a soft
- *             delete, if mapped, version int8
+ *   delete    place int4, expires before timestamptz (NULL: no condition; infinity: none either, and
+ *             marks_expiry), each field of the key; for a soft delete, if mapped, version int8
  *   append    each field; the event's time, in table_write_stamp_type
  *
  * All return an int4[]: the places of the rows that are stored just as they were sent; for events, one

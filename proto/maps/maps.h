@@ -225,4 +225,10 @@ struct bytes map_split_value(
 /* The reverse of map_split_value: replace the content of @out by the value. */
 void map_join_value(const struct map *map, const struct bytes *texts, struct buf *out);
 
+/* Does an expiry mark a row of @map as deleted, instead of removing it? */
+static inline bool map_expires_softly(const struct map *map)
+{
+    return map->def->sql_expires != NULL && map->def->sql_deleted != NULL;
+}
+
 #endif

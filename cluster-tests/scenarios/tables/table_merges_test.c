@@ -148,6 +148,51 @@ APP_TEST(an_increment_leaves_a_row_that_is_marked_as_deleted)
         "6|Home|500|f 7|NULL|1|t");
 }
 
+static void expire_now(struct app *a, const char *key)
+{
+    cache(a, TEXT("PEXPIRE %s 1", key), "1");
+    cache_soon(a, TEXT("EXISTS %s", key), "0");
+}
+
+static void count_anew_after_unflushed_expiries(struct app *a, const char *table, const char *type)
+{
+    app_change(a,
+        TEXT("CREATE TABLE %s (id int PRIMARY KEY, n int NOT NULL DEFAULT 0, ends %s, gone timestamptz); "
+             "INSERT INTO %s SELECT i, 500, NULL, CASE i WHEN 4 THEN now() END FROM generate_series(1, 6) i; "
+             "SELECT wb.map('%s:<id>', '%s', adds => '{n}', expires => 'ends', deletes => 'gone',"
+             " time_zone => 'Asia/Tokyo')",
+            table, type, table, table, table));
+    app_pause_flush(a, true);
+    cache(a, TEXT("HSET %s:4 n 9", table), "1");
+    cache(a, TEXT("HINCRBY %s:7 n 9", table), "9");
+    for (int id = 1; id <= 7; id++) {
+        expire_now(a, TEXT("%s:%d", table, id));
+    }
+    cache(a, TEXT("HINCRBY %s:1 n 1", table), "1");
+    cache(a, TEXT("HINCRBY %s:7 n 7", table), "7");
+    cache(a, TEXT("HSET %s:6 n 9", table), "1");
+    cache(a, TEXT("DEL %s:6", table), "1");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql_soon(a, TEXT("SELECT id, ends IS NULL FROM %s WHERE gone IS NOT NULL ORDER BY id", table),
+        "2|f 3|f 4|f 5|f 6|t");
+    cache(a, TEXT("HINCRBY %s:2 n 2", table), "2");
+    cache(a, TEXT("WB.ADD %s:3 n 3", table), "OK");
+    cache(a, TEXT("HINCRBY %s:4 n 4", table), "4");
+    forgotten(a, TEXT("%s:5", table));
+    cache(a, TEXT("HINCRBY %s:5 n 5", table), "5");
+    cache(a, TEXT("HINCRBY %s:6 n 6", table), "ERR *marked as deleted*");
+    all_flushed(a);
+    sql(a, TEXT("SELECT n FROM %s WHERE gone IS NULL AND ends IS NULL ORDER BY id", table), "1 2 3 4 5 7");
+}
+
+APP_TEST(an_increment_revives_a_row_that_expired_before_its_expiry_was_flushed)
+{
+    count_anew_after_unflushed_expiries(*state, "zoned", "timestamptz");
+    count_anew_after_unflushed_expiries(*state, "rounded", "timestamp(0)");
+    count_anew_after_unflushed_expiries(*state, "millis", "bigint");
+}
+
 APP_TEST(a_new_row_counts_from_its_default_or_from_zero)
 {
     struct app *a = *state;

@@ -50,6 +50,7 @@ static struct flush_table_row describe_row(
         out.map = state_entry_row(e)->map;
         out.changed_columns = state_row_to_send(e);
         out.nulls = state_entry_row(e)->past.nulls;
+        out.marks_expiry = state_row_has_expired_softly(state_entry_row(e));
         out.blind = state_entry_row(e)->blind;
         out.awaits_row = out.blind && state_row_may_wait(s, out.map);
         out.delete_round = state_entry_row(e)->past.remake.delete_round;

@@ -127,6 +127,16 @@ static uint64_t lookup_marks(const struct transaction *t, const struct key_looku
     return row != NULL ? marks | row->changed | row->batched | row->kept : marks;
 }
 
+/* Is the newest write of the absent key of @k its expiry? Only for a mapping with soft deletes. */
+static bool lookup_shows_soft_expiry(const struct transaction *t, const struct key_lookup *k)
+{
+    if (k->pending != NULL) {
+        return k->pending->changed_columns == CHANGED_EXPIRED &&
+               t->context->state.level >= LEVEL_SOFT_EXPIRIES;
+    }
+    return state_entry_row(k->entry) != NULL && state_row_has_expired_softly(state_entry_row(k->entry));
+}
+
 /* Is the key of @k absent because its row of @map is marked as deleted, other than by its expiry? A delete
  * without marks says only that others have removed the row in some way, until it is reloaded. */
 static bool lookup_shows_hidden_row(
@@ -138,7 +148,8 @@ static bool lookup_shows_hidden_row(
     if (k->pending == NULL && k->entry->absent) {
         return k->entry->type == ABSENCE_HIDDEN;
     }
-    return (lookup_marks(t, k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != CHANGED_EXPIRED;
+    return !lookup_shows_soft_expiry(t, k) &&
+           (lookup_marks(t, k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != CHANGED_EXPIRED;
 }
 
 /* The same for the key of @row, after the writes that @t has made so far. */

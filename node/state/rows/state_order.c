@@ -82,6 +82,11 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
     if ((changed_columns & CHANGED_NEW) != 0) {
         row->past.flags |= PAST_EXCLUSIVE;
     }
+    row->past.flags &= ~(uint64_t)PAST_EXPIRED;
+    if (s->level >= LEVEL_SOFT_EXPIRIES && map_expires_softly(row->map) && !row->entry->has_value &&
+        (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED) {
+        row->past.flags |= PAST_EXPIRED;
+    }
 }
 
 void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_columns)
@@ -149,7 +154,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
         past->flushed_us = round_us(s, past->remake.write_round);
         past->since_us = 0;
     }
-    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED;
+    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED | PAST_EXPIRED;
     if (row->changed == 0 && !state_row_has_open_addition(row)) {
         past->flags &= ~(uint64_t)PAST_WRITTEN;
     }

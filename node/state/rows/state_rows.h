@@ -19,6 +19,7 @@ enum {
     /* counted in state.lost.rows: a row with this key may be ours or the application's */
     PAST_DOUBTFUL = 128,
     PAST_DELETE_ABORTED = 256, /* a batch with its delete was aborted, but may have committed elsewhere */
+    PAST_EXPIRED = 512,        /* only with soft deletes: its newest write is the delete by its expiry */
 };
 
 /* The deletes of a key that the database has not seen yet, from level 6 on: see state_remake.h. */
@@ -71,6 +72,13 @@ struct state_row {
     struct sibling_rows *siblings_of;
     struct row_past past;
 };
+
+/* Is @row soft-deleted by its expiry, so that an increment may revive it? The masks cannot tell: they also
+ * have CHANGED_DELETED if the expiry was not flushed, or if DEL came earlier. */
+static inline bool state_row_has_expired_softly(const struct state_row *row)
+{
+    return (row->past.flags & PAST_EXPIRED) != 0 && map_expires_softly(row->map);
+}
 
 /* The number of the table of the dirty entry @e: the index of its mapping, or STATE_TABLE_ENTRY. */
 static inline uint32_t state_entry_table(const struct state_entry *e)
