@@ -202,6 +202,13 @@ struct flush_freshness {
     int64_t clock_us; /* a server time that becomes a sample once the lease is valid; 0: none */
 };
 
+/* The samples that were sent as fresh_as_of. Each holds only once the log is flushed up to its index. */
+struct flush_published {
+    struct flush_sample newest;
+    struct flush_sample awaited; /* an older one, so that holds_us advances even if batches always overlap */
+    int64_t holds_us;            /* the fresh_as_of for the status; 0: none yet */
+};
+
 /* The state of the fence heartbeat and of the quarantine copy. The copy is sent with a heartbeat, or with the
  * COMMIT of an isolated batch. */
 struct flush_heartbeat_state {
@@ -273,10 +280,10 @@ struct flush_session {
     uint32_t n_last_batches;     /* of the fence rows; later groups have their ancestor's */
     uint64_t acquisitions;       /* how often the session began to acquire the fence */
     bool calling;                /* the flusher has not answered inspect, claim or acquire */
-    int64_t published_us;        /* the newest fresh_as_of that was published; 0: none */
     struct flush_server server;  /* on which the fence was last acquired */
     uint64_t servers_at_connect; /* servers.changes when the last acquire began */
     uint64_t servers_proposed;   /* servers.changes at the last SERVERS of this term */
+    struct flush_published published;
     struct flush_commands commands;
     struct flush_claim claim;
     struct flush_backoff backoff;
@@ -346,7 +353,7 @@ void flush_session_finish(struct flush_session *s, const struct flush_heartbeat 
 void flush_session_heartbeat(struct flush_session *s, const struct flush_heartbeat *heartbeat,
     const struct flush_quarantine *copy, uint64_t changes);
 /* Return the fresh_as_of that holds once the log is flushed up to @index: the time of the newest flush_sample
- * whose index is at most @index, or 0 if there is none. A result other than 0 is stored in published_us. */
+ * whose index is at most @index, or 0 if there is none. That sample is stored in published.newest. */
 int64_t flush_session_fresh(struct flush_session *s, uint64_t index);
 
 /* Fill *@out so that the heartbeat of @sender also checks the fence row of the resting @s. @changes is the

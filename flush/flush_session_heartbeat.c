@@ -63,10 +63,22 @@ int64_t flush_session_fresh(struct flush_session *s, uint64_t index)
     if (known == 0) {
         return 0;
     }
-    s->published_us = f->samples[known - 1].clock_us;
+    s->published.newest = f->samples[known - 1];
     f->n_samples -= known - 1; /* keep the published sample: it remains true */
     memmove(f->samples, f->samples + known - 1, f->n_samples * sizeof f->samples[0]);
-    return s->published_us;
+    return s->published.newest.clock_us;
+}
+
+void session_confirm_freshness(struct flush_session *s, const struct flush_view *view)
+{
+    struct flush_published *p = &s->published;
+    if (p->newest.index <= view->flushed_index) {
+        p->awaited = p->newest;
+    }
+    if (p->awaited.index <= view->flushed_index) {
+        p->holds_us = p->awaited.clock_us;
+        p->awaited = p->newest;
+    }
 }
 
 /* ---- The fence heartbeat and the quarantine copy ---- */

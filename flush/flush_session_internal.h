@@ -55,6 +55,8 @@ void session_confirm_contact(struct flush_session *s);
 void session_on_heartbeat(void *data, int64_t clock_us);
 /* If the lease is valid, pair the server's last reported time with the applied index, as a flush_sample. */
 void session_take_sample(struct flush_session *s, const struct flush_view *view);
+/* Advance published.holds_us as far as the flushed index allows. */
+void session_confirm_freshness(struct flush_session *s, const struct flush_view *view);
 uint64_t session_heartbeat_interval_ms(const struct flush_session *s);
 /* Remember that a quarantine copy, made at @changes, was sent. Does nothing if @copy is NULL. */
 void session_quarantine_copied(

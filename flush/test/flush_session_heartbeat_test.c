@@ -82,7 +82,39 @@ TEST(a_clock_value_becomes_a_sample_with_the_next_valid_lease)
     session_turn(&f);
     assert_int_equal(flush_session_fresh(&f.s, 29), 1001);
     assert_int_equal(flush_session_fresh(&f.s, 30), 1003);
-    assert_int_equal(f.s.published_us, 1003);
+    session_fixture_deinit(&f);
+}
+
+/* Take a sample at @index, and publish it as a batch up to @index would. */
+static int64_t publish_at(struct session_fixture *f, uint64_t index)
+{
+    f->view.applied_index = index;
+    session_pass(f, 700);
+    on_heartbeat(f);
+    return flush_session_fresh(&f->s, index);
+}
+
+static int64_t freshness_once_flushed(struct session_fixture *f, uint64_t index)
+{
+    f->view.flushed_index = index;
+    session_turn(f);
+    return f->s.published.holds_us;
+}
+
+TEST(the_reported_freshness_excludes_batches_in_flight)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    f.view.lease_valid = true;
+    int64_t idle = publish_at(&f, 20);
+    assert_int_equal(freshness_once_flushed(&f, 20), idle);
+    int64_t first = publish_at(&f, 30);
+    assert_int_equal(freshness_once_flushed(&f, 29), idle);
+    int64_t second = publish_at(&f, 40);
+    assert_int_equal(freshness_once_flushed(&f, 30), first);
+    int64_t third = publish_at(&f, 50);
+    assert_int_equal(freshness_once_flushed(&f, 50), third);
+    assert_true(0 < idle && idle < first && first < second && second < third);
     session_fixture_deinit(&f);
 }
 

@@ -675,7 +675,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .rewinds = s->rewinds.n,
         .lost = s->lost.rows,
         .lost_ms = s->lost.rows == 0 || stamp < s->lost.stamp_ms ? 0 : stamp - s->lost.stamp_ms,
-        .fresh_as_of_us = g->leader_ready ? g->flush.published_us : 0,
+        .fresh_as_of_us = g->leader_ready ? g->flush.published.holds_us : 0,
         .rows_flushed = group->flush.rows_flushed,
         .batches_flushed = group->flush.batches_flushed,
         .writes_applied = group->writes_applied,
@@ -719,7 +719,7 @@ void group_report(const struct group *group, struct group_report *out)
     out->groups_known = group_groups_known(group);
     out->split_obstacle = g->leader_ready ? splitter_obstacle(&group->splitter) : SPLIT_POSSIBLE;
     out->fresh_as_of_ms =
-        g->leader_ready && g->flush.published_us > 0 ? (uint64_t)g->flush.published_us / 1000 : 0;
+        g->leader_ready && g->flush.published.holds_us > 0 ? (uint64_t)g->flush.published.holds_us / 1000 : 0;
     out->last_batch = aside_expected_batch(&g->state);
     out->rewrites_us = order.rewrites_us;
     out->remakes_us = order.remakes_us;

@@ -230,7 +230,7 @@ struct group_info {
     struct flush_settings settings; /* in force */
     uint32_t rows_per_second;
     bool paused, recovering;
-    int64_t fresh_as_of_us; /* what this leader published last; 0: nothing yet */
+    int64_t fresh_as_of_us; /* published by this leader, and flushed; 0: nothing yet */
     uint64_t clean_bytes;   /* of entries; see also collection_bytes */
     uint64_t collection_bytes;
     const uint64_t *incremented_fields; /* see group_context.incremented_fields */
