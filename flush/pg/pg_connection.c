@@ -397,6 +397,23 @@ static unsigned limit_or_default(unsigned value, unsigned fallback)
     return value == 0 ? fallback : value;
 }
 
+struct pg_limits pg_limits_with_defaults(const struct pg_limits *given)
+{
+    struct pg_limits limits = {
+        .connect_timeout_ms = limit_or_default(given->connect_timeout_ms, 5000),
+        .lock_timeout_ms = limit_or_default(given->lock_timeout_ms, 5000),
+        .statement_timeout_ms = limit_or_default(given->statement_timeout_ms, 30000),
+        .idle_in_transaction_ms = limit_or_default(given->idle_in_transaction_ms, 15000),
+        .tcp_user_timeout_ms = limit_or_default(given->tcp_user_timeout_ms, 10000),
+        .check_interval_ms = limit_or_default(given->check_interval_ms, 5000),
+        .flush_connections = limit_or_default(given->flush_connections, INT32_MAX),
+    };
+    unsigned cancelled_ms = limits.statement_timeout_ms + 5000;
+    limits.answer_timeout_ms =
+        limit_or_default(given->answer_timeout_ms, cancelled_ms > 45000 ? cancelled_ms : 45000);
+    return limits;
+}
+
 struct pg_connection *pg_connection_open(
     const struct pg_connection_config *config, const struct pg_connection_events *events, void *data)
 {
@@ -408,16 +425,7 @@ struct pg_connection *pg_connection_open(
     c->config = pg_connection_config_copy(&current);
     c->events = events;
     c->data = data;
-    c->config.limits = (struct pg_limits){
-        .connect_timeout_ms = limit_or_default(config->limits.connect_timeout_ms, 5000),
-        .lock_timeout_ms = limit_or_default(config->limits.lock_timeout_ms, 5000),
-        .statement_timeout_ms = limit_or_default(config->limits.statement_timeout_ms, 30000),
-        .idle_in_transaction_ms = limit_or_default(config->limits.idle_in_transaction_ms, 15000),
-        .answer_timeout_ms = limit_or_default(config->limits.answer_timeout_ms, 45000),
-        .tcp_user_timeout_ms = limit_or_default(config->limits.tcp_user_timeout_ms, 10000),
-        .check_interval_ms = limit_or_default(config->limits.check_interval_ms, 5000),
-        .flush_connections = limit_or_default(config->limits.flush_connections, INT32_MAX),
-    };
+    c->config.limits = pg_limits_with_defaults(&config->limits);
     list_init(&c->questions);
     list_init(&c->site_link);
     c->state = CONNECTION_CONNECTING;

@@ -32,7 +32,8 @@ struct pg_limits {
     /* The server ends a session that is idle this long inside a transaction. Default 15,000. */
     unsigned idle_in_transaction_ms;
     /* The connection is lost if an answer is due and nothing arrives for this long, as with a frozen server.
-     * Keep this limit higher than the three limits above. Default 45,000. */
+     * Default: 5,000 more than the statement timeout, so that the server reports a slow statement first, but
+     * at least 45,000. */
     unsigned answer_timeout_ms;
     /* The connection is lost if the network acknowledges nothing for this long. Default 10,000. */
     unsigned tcp_user_timeout_ms;
@@ -42,6 +43,8 @@ struct pg_limits {
      * limit. */
     unsigned flush_connections;
 };
+
+struct pg_limits pg_limits_with_defaults(const struct pg_limits *given);
 
 /* What a cluster that can grow needs at present. */
 struct pg_cluster_size {

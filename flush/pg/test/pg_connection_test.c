@@ -78,6 +78,17 @@ TEST(a_refused_connection_has_the_servers_sqlstate_and_its_class)
     }
 }
 
+TEST(a_connection_waits_longer_than_the_statement_timeout)
+{
+    const unsigned timeouts_ms[] = {0, 100, 45000, 60000, 24 * 3600 * 1000};
+    for (size_t i = 0; i < sizeof timeouts_ms / sizeof timeouts_ms[0]; i++) {
+        struct pg_limits limits =
+            pg_limits_with_defaults(&(struct pg_limits){.statement_timeout_ms = timeouts_ms[i]});
+        assert_true(limits.answer_timeout_ms > limits.statement_timeout_ms);
+        assert_true(limits.answer_timeout_ms > limits.idle_in_transaction_ms);
+    }
+}
+
 TEST(if_no_server_accepts_a_servers_own_error_sets_the_class)
 {
     char dsn[256];
