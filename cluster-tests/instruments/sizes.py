@@ -71,6 +71,10 @@ def a_refused_set_deletes_the_old_value(redis):
     assert not survivors(("SET", "a", b"x" * (DIRTY_MIB + 1) * MIB))
     assert survivors(("SET", "a", TOO_LONG, "NX"))
     assert survivors(("SET", "a", UNBUFFERED, "IFEQ", 1))
+    # A mapped key is not deleted, so its refused SET refuses the whole transaction.
+    assert survivors(("MULTI",), ("DEL", "a"), ("SET", "row:1", b"x" * 2 * MIB), ("EXEC",))
+    assert survivors(("EVAL", "redis.call('del', KEYS[1]) redis.call('set', KEYS[2], string.rep('x', 2^21))",
+                      2, "a", "row:1"))
 
 
 def named_near_limit():

@@ -276,7 +276,7 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
         const struct bytes reply = bytes_of(w.out->data + q->reply_at, w.out->len - q->reply_at);
         if (status == STATUS_OK && t != NULL && q->command->script == REDIS_NO_SCRIPT &&
             redis_command_refuses_all(
-                q->command, q->args, q->n, reply, p->d.context->config.delete_on_refused_set)) {
+                t, q->command, q->args, q->n, reply, p->d.context->config.delete_on_refused_set)) {
             status = redis_pending_refuse(p, reply);
             redis_meter_log_refused(p->d.meter, q->command, q->args, q->n, reply);
         }

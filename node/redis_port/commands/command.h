@@ -203,9 +203,10 @@ extern const char redis_error_no_cluster[];
  * are told by their beginnings: a new one must begin with TOOBIG, or get a row in errors.c. */
 bool redis_error_is_too_big(struct bytes reply);
 /* Does the @reply of a command refuse its whole transaction or script? A limit does so that Redis lacks: the
- * other commands rely on this one. The exception is a SET that has deleted its key instead. */
-bool redis_command_refuses_all(const struct redis_command *command, const struct bytes *args, uint32_t n,
-    struct bytes reply, bool deletes_refused);
+ * other commands rely on this one. The exception is a SET that has deleted its key instead. @t may be
+ * NULL. */
+bool redis_command_refuses_all(const struct transaction *t, const struct redis_command *command,
+    const struct bytes *args, uint32_t n, struct bytes reply, bool deletes_refused);
 /* The text of the error with which @reply begins, without the "-" and the line end. */
 struct bytes redis_error_text(struct bytes reply);
 /* Write the first word of the error for @status: its name without underscores, such as "TOOBIG". */

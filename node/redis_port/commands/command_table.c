@@ -186,12 +186,24 @@ bool redis_command_run(struct redis_call *call)
     return reply->len <= 2 * REDIS_REPLY_BYTES_MAX - LIMIT_VALUE_BYTES;
 }
 
-bool redis_command_refuses_all(const struct redis_command *command, const struct bytes *args, uint32_t n,
-    struct bytes reply, bool deletes_refused)
+static bool command_has_unmapped_key(
+    const struct transaction *t, const struct redis_command *command, const struct bytes *args, uint32_t n)
+{
+    for (uint32_t i = 0, keys = count_command_keys(command, args, n); i < keys; i++) {
+        if (transaction_map(t, args[redis_command_key_at(command, i)]) == NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool redis_command_refuses_all(const struct transaction *t, const struct redis_command *command,
+    const struct bytes *args, uint32_t n, struct bytes reply, bool deletes_refused)
 {
     return redis_error_is_too_big(reply) &&
            !bytes_equal(redis_error_text(reply), bytes_from_text(redis_error_string_limit)) &&
-           !(deletes_refused && redis_command_overwrites(command, args, n));
+           !(deletes_refused && t != NULL && redis_command_overwrites(command, args, n) &&
+               command_has_unmapped_key(t, command, args, n));
 }
 
 struct bytes redis_command_refused_key(

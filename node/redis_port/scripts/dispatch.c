@@ -171,7 +171,7 @@ void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
         call->host->too_big(
             call->data, command, redis_command_refused_key(command, args, n), buf_bytes(w.out));
     }
-    if (redis_command_refuses_all(command, args, n, buf_bytes(w.out), call->deletes_refused)) {
+    if (redis_command_refuses_all(call->t, command, args, n, buf_bytes(w.out), call->deletes_refused)) {
         buf_append(call->out->out, w.out->data, w.out->len);
         engine_exit(e, SCRIPT_REFUSED);
     }
