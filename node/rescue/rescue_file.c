@@ -109,8 +109,8 @@ static void file_set_sums(json_t *record, const char *name, const struct state_e
 static void file_set_changes(json_t *record, const struct state_entry *e)
 {
     const struct map *map = state_entry_row(e)->map;
-    const char *error = map->kind->appended ? "an event: see docs/operate/recovery.md"
-                                            : "only the changes of a row: see docs/operate/recovery.md";
+    const char *error = map->kind->appended ? "an event: see docs/operate/rescue.md"
+                                            : "only the changes of a row: see docs/operate/rescue.md";
     json_object_set_new(record, "error", json_string(error));
     file_set_fields(record, "fields", e, false);
     file_set_fields(record, "once", e, true);
@@ -149,7 +149,7 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
         json_object_set_new(record, "error", json_string("no key, but a record for wb.dropped"));
     } else if (value_type_is_large(e->type) || key_is_inner(state_entry_key(e))) {
         json_object_set_new(
-            record, "error", json_string("a part of a large value: see docs/operate/recovery.md"));
+            record, "error", json_string("a part of a large value: see docs/operate/rescue.md"));
     }
     if (e->has_value && state_entry_expires_at_ms(e) != 0) {
         json_object_set_new(record, "expires_at_ms", json_integer((json_int_t)state_entry_expires_at_ms(e)));

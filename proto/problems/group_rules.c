@@ -684,7 +684,8 @@ static void rule_rows(const struct survey *s, struct problems *out)
             phrase_duration(f.first->status->lost_ms).s);
         loss_explain(f.lost_causes, &f.problem->text);
         buf_printf(&f.problem->todo,
-            "Run `wbclient verify --repair` soon: it mends wb.entry. Mapped tables cannot be mended "
+            "Run `wbclient verify --repair` soon: it mends the rows of wb.entry that are still cached. "
+            "Mapped tables cannot be mended "
             "from memory: write their lost rows again, with SQL or through the cache. Then run "
             "`wbclient flush acknowledge-loss`.");
     }

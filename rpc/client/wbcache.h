@@ -192,7 +192,7 @@ WBCACHE_API int wbcache_incr(
 
 /* Wait until every write that the cluster acknowledged before this call is in PostgreSQL. Returns NOT_FLUSHED
  * if the deadline passes first; the writes are not lost, only not flushed yet. Earlier losses are not
- * reported here, but by wbcache_wait and the status. */
+ * reported here, but by wbcache_wait and the status. Neither function waits for quarantined writes. */
 WBCACHE_API int wbcache_flush(struct wbcache *cache);
 /* Wait until the writes of @group up to the log index @index are in PostgreSQL. Take both numbers from the
  * wbcache_result of a write. *@flushed_index (may be NULL) gets the index up to which the group is flushed,

@@ -253,7 +253,8 @@ static const struct command commands[] = {
         0, 0, .run = command_lag},
     {"flush", "[ACTION ...]", "wait until everything acknowledged is in PostgreSQL",
         "Without an action it waits, at most for the deadline (--deadline). Exit code 6 after the deadline:\n"
-        "the cluster keeps the writes, and goes on trying.\n"
+        "the cluster keeps the writes, and goes on trying. It does not wait for writes that PostgreSQL has\n"
+        "refused: see `wbclient quarantine list`.\n"
         "Actions change how the cluster flushes, at once, for all groups or for one (--group G):\n"
         "  status                 show the settings in force, and which of them operators have set\n"
         "  pause, resume          write nothing to PostgreSQL meanwhile; clients can write until the limit\n"
@@ -377,6 +378,7 @@ static const struct command commands[] = {
         1, 3, .run = command_ready},
     {"wait", "GROUP INDEX", "wait until a write is in PostgreSQL",
         "Group and index are those that --json shows with a write. Exit code 6 after the deadline.\n"
+        "It also succeeds if PostgreSQL has refused the write: see `wbclient quarantine list`.\n"
         "It fails with LOST if the write is older than a `recover`, or than an unacknowledged loss of rows.",
         2, 2, .run = command_wait},
     {"locate", "KEY...", "show the slot and the group of keys", NULL,

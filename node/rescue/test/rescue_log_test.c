@@ -309,7 +309,7 @@ TEST(the_file_says_how_each_field_is_merged)
     assert_int_equal(rescue_file_add_dirty_keys(out, group_state(log->group), "why"), 1);
     assert_int_equal(fclose(out), 0);
     assert_string_equal(text,
-        "{\"key\":\"k:1\",\"error\":\"only the changes of a row: see docs/operate/recovery.md\","
+        "{\"key\":\"k:1\",\"error\":\"only the changes of a row: see docs/operate/rescue.md\","
         "\"fields\":{\"f0\":\"1\",\"f5\":\"set\",\"f6\":null},\"once\":{\"f4\":\"first\"},"
         "\"sums\":{\"f1\":\"-3\"},\"at_least\":{\"f1\":\"2\",\"f2\":\"7\"},\"at_most\":{\"f3\":\"4\"},"
         "\"reason\":\"why\"}\n");

@@ -312,7 +312,7 @@ static void import_print_notes(const struct import *im)
     }
     if (im->replaced_unasked) {
         session_say(s, "note: a record replaces its whole hash, and so empties the fields that it lacks; "
-                       "--merge keeps them");
+                       "--merge keeps them. In a new row of a mapped table, such fields get their DEFAULT");
     }
     if (im->writer.dry_run && im->saw_rows) {
         session_say(s, "note: %s",
