@@ -84,6 +84,10 @@ static struct test_node *leader, *behind;
 static void leave_follower_behind(void)
 {
     leader = test_leader(&cluster, 0);
+    /* The tests damage this leader's snapshot, so a stall of the machine must not cause an election. */
+    for (unsigned i = 0; i < TEST_NODES; i++) {
+        raft_set_election_timeout(&group_of(&cluster.nodes[i])->replica.raft, 20 * 1000);
+    }
     behind = test_other(&cluster, leader);
     test_node_close(behind);
     test_propose(&cluster, 0, COUNT - 5, 64);
