@@ -55,6 +55,7 @@ struct redis_conn {
 
     /* At the front, instead of pending commands. */
     unsigned relays;                /* the relayed commands without a reply, except WB.WAITFLUSH */
+    unsigned parent_writes;         /* among them; see relay/cascade_order.h */
     unsigned database_before_multi; /* SELECT inside MULTI takes effect for good only if EXEC runs */
 
     /* Reasons for later commands to wait. */

@@ -413,7 +413,8 @@ static void count_cascades(const struct redis_dispatch *d)
 }
 
 /* Return whether the command must wait for earlier replies on its connection. */
-static bool must_wait_for_replies(const struct redis_dispatch *d, struct route route)
+static bool must_wait_for_replies(
+    const struct redis_front *front, const struct redis_dispatch *d, struct route route)
 {
     const struct redis_conn *c = d->conn;
     if (is_for_queue(c->client, route)) {
@@ -423,6 +424,9 @@ static bool must_wait_for_replies(const struct redis_dispatch *d, struct route r
         return true; /* AUTH, HELLO and RESET would change the user under a script or a relayed command */
     }
     if ((route.rules & RUN_AFTER_WATCH) != 0 && c->watching) {
+        return true;
+    }
+    if (cascade_order_holds(&front->cascades, d, route.target == TO_EXEC ? c->client->queue : NULL)) {
         return true;
     }
     return (!list_empty(&c->pending) || c->relays > 0) &&
@@ -592,7 +596,7 @@ static bool dispatch_request(
         c->resume = true;
         dispatcher->conns->resume = true;
     }
-    if (over_budget || must_wait_for_replies(&d, route)) {
+    if (over_budget || must_wait_for_replies(dispatcher->front, &d, route)) {
         client->skip_next = skipped;
         return false;
     }

@@ -168,6 +168,9 @@ static void maps_note_cascades(struct maps *maps, struct map *map)
     for (uint32_t i = 0; map_starts_cascades(map) && !map->has_children && i < maps->n; i++) {
         map->has_children = map_is_written_child_of(&maps->all[i], map);
     }
+    if (map_starts_cascades(map)) {
+        maps->any_start_cascades = true;
+    }
     if (map->has_children && map->def->sql_expires != NULL) {
         maps->any_parents_expire = true;
     }

@@ -70,7 +70,7 @@ struct maps {
     uint64_t generation;
     const struct map *all;
     uint32_t n;
-    bool any_appends, any_collections;
+    bool any_appends, any_collections, any_start_cascades;
     bool any_parents_expire;   /* a mapping has_children, and an expiry */
     bool any_sequences;        /* some field has a wbmap.Field.sequence */
     bool cascades_cross_slots; /* a cascade may reach a readable row that is not in the slot of its parent */
@@ -145,7 +145,7 @@ bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[M
  * has no key: the key would be too long, or would split differently, as "x:y" and "z" do under "{a}:{b}". */
 bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *out);
 /* Replace the content of @key by the key of the parent that the @n'th reference of @map points to, for a row
- * whose fields have @texts. False: the parent's table is not mapped, or a field of the reference is NULL. */
+ * whose fields have @texts. False: the reference names no key, for example because a field is NULL. */
 bool map_parent_key(const struct map *map, size_t n, const struct bytes *texts, struct buf *key);
 /* Write the key of the event @id of @stream into @room. Its data is NULL if it would be too long. */
 struct bytes map_join_event_key(struct bytes stream, struct bytes id, uint8_t room[LIMIT_KEY_BYTES]);

@@ -177,6 +177,76 @@ APP_TEST(lines_in_other_slots_stay_if_they_follow_their_new_order_in_a_pipeline)
     sql(a, "SELECT count(sku) FROM line", TEXT("%d", 2 * ORDERS));
 }
 
+/* The deletes come through the cluster port. Each kind of child names its order in another way. */
+APP_TEST(children_follow_their_new_order_in_a_pipeline_that_lacks_the_delete)
+{
+    enum { KINDS = 8, ORDERS = 8 * KINDS };
+    struct app *a = *state;
+    map_orders(a, "line:<order_id>:<no>");
+    app_change(a,
+        "CREATE TABLE note (id int PRIMARY KEY, order_id int REFERENCES orders ON DELETE CASCADE); "
+        "CREATE TABLE memo (id int PRIMARY KEY, order_id int REFERENCES orders ON DELETE CASCADE); "
+        "CREATE TABLE load (truck int, order_id int REFERENCES orders ON DELETE CASCADE, "
+        "PRIMARY KEY (truck, order_id)); "
+        "CREATE TABLE scan (order_id int REFERENCES orders ON DELETE CASCADE, place text); "
+        "SELECT wb.map('note:<id>', 'note', '{order_id}'), wb.map('~db1:memo:<id>', 'memo', '{order_id}'), "
+        "wb.map('truck:<truck>', 'load', members => 'order_id'), "
+        "wb.map('scans:<order_id>', 'scan', appends => '{place}')");
+    sql(a,
+        TEXT("INSERT INTO orders SELECT generate_series(1, %d); INSERT INTO line SELECT id, 1 FROM orders; "
+             "INSERT INTO note SELECT -id, id FROM orders; INSERT INTO memo TABLE note; "
+             "INSERT INTO load TABLE note",
+            ORDERS),
+        "");
+    for (int i = 1; i <= ORDERS; i++) {
+        const struct {
+            const char *commands;
+            int replies;
+        } children[KINDS] = {
+            {TEXT("HSET line:%d:1 sku tea", i), 1},
+            {TEXT("HSET note:%d order_id %d", -i, i), 1},
+            {TEXT("MULTI\r\nPING\r\nHSET note:%d order_id %d\r\nEXEC", -i, i), 4},
+            {TEXT("EVAL \"return redis.call('HSET', KEYS[1], 'order_id', ARGV[1])\" 1 note:%d %d", -i, i), 1},
+            {TEXT("SELECT 1\r\nHSET memo:%d order_id %d", -i, i), 2},
+            {TEXT("HSET note:%d order_id 00%d", -i, i), 1},
+            {TEXT("SADD truck:%d %d", -i, i), 1},
+            {TEXT("XADD scans:%d * place dock", i), 1},
+        };
+        cache(a, TEXT("EXISTS line:%d:1", i), "1");
+        cache(a, TEXT("EXISTS note:%d", -i), "1");
+        cache(a, TEXT("EXISTS ~db1:memo:%d", -i), "1");
+        cache(a, TEXT("SCARD truck:%d", -i), "1");
+        cache(a, TEXT("DEL order:%d", i), "1");
+        struct buf pipeline = {0};
+        buf_printf(&pipeline, "HSET order:%d customer Bo\r\n%s\r\n", i, children[i % KINDS].commands);
+        run_pipeline(a, &pipeline, 1 + children[i % KINDS].replies);
+    }
+    all_flushed(a);
+    sql_soon(a,
+        "SELECT count(sku), (SELECT count(*) FROM note), (SELECT count(*) FROM memo), "
+        "(SELECT count(*) FROM load), (SELECT count(*) FROM scan) FROM line",
+        "8|32|8|8|8");
+}
+
+APP_TEST(a_pipelined_line_follows_its_new_order_by_any_foreign_key)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE orders (id int PRIMARY KEY, code int UNIQUE); "
+        "CREATE TABLE line (id int PRIMARY KEY, code int REFERENCES orders (code) ON DELETE CASCADE); "
+        "INSERT INTO orders SELECT i, -i FROM generate_series(1, 10) AS i; INSERT INTO line TABLE orders; "
+        "SELECT wb.map('line:<id>', 'line', '{code}'), wb.map('order:<id>', 'orders', '{code}')");
+    for (int i = 1; i <= 10; i++) {
+        struct buf pipeline = {0};
+        cache(a, TEXT("EXISTS line:%d", i), "1");
+        buf_printf(&pipeline, "MULTI\r\nDEL order:%d\r\nEXEC\r\n", i);
+        buf_printf(&pipeline, "HSET order:%d code %d\r\nHSET line:%d code %d\r\n", i, -i, i, -i);
+        run_pipeline(a, &pipeline, 5);
+    }
+    all_flushed(a);
+    sql(a, "SELECT count(*) FROM line", "10");
+}
+
 /* Each of the @orders has line 1 and tag 1. The table twin is a copy of those children. */
 static void map_orders_with_twins(struct app *a, int orders)
 {

@@ -27,58 +27,6 @@ void redis_relay_note_cross_slot(const struct redis_relay *relay)
     redis_meter_note_cross_slot(relay->d.meter, relay->d.conn->client, redis_dispatch_ms(&relay->d));
 }
 
-/* ---- Deletes that cascade ----
- *
- * In the pipeline DEL order:7, HSET order:7, HSET line:7:1, the line may be in another group. It must not run
- * before the order's HSET, which waits for the cascade (node/group/requests/cascade_wait.h). So a write of a
- * key that was deleted a moment ago runs alone. */
-
-enum { RECENT_DELETE_MS = 2000 };
-
-bool redis_key_starts_cascades(const struct redis_context *context, struct bytes key)
-{
-    for (uint32_t g = 0; g < context->map.groups; g++) {
-        const struct maps *maps = group_state(redis_group_at(context, g))->maps;
-        if (maps != NULL) {
-            const struct map *map = maps_find(maps, key);
-            return map != NULL && map_starts_cascades(map);
-        }
-    }
-    return false;
-}
-
-static uint64_t *delete_bucket(struct redis_front *front, struct bytes key)
-{
-    return &front->delete_until_ms[bytes_hash(key, 0) % FRONT_DELETE_BUCKETS];
-}
-
-static void note_deletes(struct redis_front *front, const struct redis_dispatch *d)
-{
-    for (uint32_t i = 1; d->context->map.groups > 1 && i < d->request->n; i++) {
-        if (redis_key_starts_cascades(d->context, d->request->args[i])) {
-            front->deletes_until_ms = redis_dispatch_ms(d) + RECENT_DELETE_MS;
-            *delete_bucket(front, d->request->args[i]) = front->deletes_until_ms;
-        }
-    }
-}
-
-static bool relay_writes_deleted_key(const struct redis_relay *relay)
-{
-    const struct redis_dispatch *d = &relay->d;
-    if (relay->part.kind != REDIS_PART_WRITE || d->command->run == redis_del ||
-        relay->front->deletes_until_ms <= d->context->now_ms) {
-        return false;
-    }
-    for (uint32_t i = 0; i < relay->part.n_keys; i++) {
-        struct bytes key = relay->part.keys[i].key;
-        if (*delete_bucket(relay->front, key) > d->context->now_ms &&
-            redis_key_starts_cascades(d->context, key)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* ---- A command as one part ---- */
 
 static void reroute_whole_part(struct redis_part *part);
@@ -98,6 +46,7 @@ static void finish_relay(struct redis_relay *relay, const struct relay_message *
     if (relay->awaited) {
         c->relays--;
     }
+    cascade_order_end(c, relay->parent_writes);
     redis_conn_resume(c);
     const struct latency_waits waits = {answer->disk_us, answer->quorum_us, answer->database_us};
     struct redis_answered answered = {.request = d.request,
@@ -149,6 +98,10 @@ static void count_relay(struct redis_relay *relay)
     enum redis_part_kind kind = relay->part.kind;
     relay->d.request->read_only = kind == REDIS_PART_READ || kind == REDIS_PART_LONG_READ;
     c->refs++;
+    if (cascade_order_begin(
+            &relay->front->cascades, &relay->d, relay->part.commands.queue, &relay->parent_writes)) {
+        relay->runs_alone = true;
+    }
     if (relay->runs_alone) {
         c->run_alone++;
     }
@@ -174,9 +127,6 @@ void redis_relay_start(struct redis_relay *relay)
     if (relay->part.n_keys > 1 && redis_any_keys_fit(d->context, d->conn->client) &&
         !relay_splits_keys(d->command) && find_other_slot(&relay->part) != 0) {
         redis_relay_note_cross_slot(relay);
-    }
-    if (relay_writes_deleted_key(relay)) {
-        relay->runs_alone = true;
     }
     count_relay(relay);
     redis_lanes_add(&relay->front->lanes, &relay->part, redis_dispatch_ms(&relay->d));
@@ -425,9 +375,6 @@ static struct redis_relay *create_keyed_relay(struct redis_front *front, struct 
 
 void redis_relay_keyed(struct redis_front *front, struct redis_dispatch *d)
 {
-    if (d->command->run == redis_del) {
-        note_deletes(front, d);
-    }
     bool may_split = d->context->map.groups > 1 || d->command->run == redis_del;
     if (d->request->n > 2 && may_split && relay_splits_keys(d->command)) {
         relay_by_keys(front, d);

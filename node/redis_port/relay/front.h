@@ -3,17 +3,15 @@
 #ifndef WB_NODE_REDIS_PORT_FRONT_H
 #define WB_NODE_REDIS_PORT_FRONT_H
 
+#include "node/redis_port/relay/cascade_order.h"
 #include "node/redis_port/relay/lane.h"
 #include "node/redis_port/relay/split.h"
-
-enum { FRONT_DELETE_BUCKETS = 4096 };
 
 /* What all relayed commands share. */
 struct redis_front {
     struct redis_lanes lanes;
     size_t piece_bytes; /* the replies of pieces that wait for other pieces */
-    /* Until when a cascading delete counts as recent: of any key, and by the hash of its key. */
-    uint64_t deletes_until_ms, delete_until_ms[FRONT_DELETE_BUCKETS];
+    struct cascade_order cascades;
 };
 
 /* A command from its dispatch to its reply. Lives in the request's arena. */
@@ -28,6 +26,7 @@ struct redis_relay {
 
     /* private */
     struct redis_front *front;
+    struct parent_write *parent_writes;
     bool awaited; /* counted in redis_conn.relays */
 };
 
@@ -53,8 +52,5 @@ void redis_relay_flush_wait(struct redis_front *front, struct redis_dispatch *d)
 void redis_relay_scan(struct redis_front *front, struct redis_dispatch *d, uint32_t group);
 /* Relay a command to the leaders of all groups; see relay_split_groups. */
 void redis_relay_to_all(struct redis_front *front, struct redis_dispatch *d);
-
-/* Can a delete of the stored @key cascade in the database? */
-bool redis_key_starts_cascades(const struct redis_context *context, struct bytes key);
 
 #endif

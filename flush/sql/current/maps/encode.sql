@@ -147,7 +147,7 @@ BEGIN
     END IF;
     FOR parent IN SELECT unnest(t.parents) WHERE p_problem IS NULL LOOP
         parents := parents || wb.map_put(35, wb.map_put(1, parent[1])
-            || (SELECT string_agg(wb.map_put(2, parent[i]), '' ORDER BY i)
+            || (SELECT coalesce(string_agg(wb.map_put(2, parent[i]), '' ORDER BY i), '')
                   FROM generate_series(2, cardinality(parent)) AS i));
     END LOOP;
     RETURN wb.map_put(1, m.id) || wb.map_put(2, m.pattern) || wb.map_put(3, m.literals[1])

@@ -76,13 +76,14 @@ $$;
 
 -- The foreign keys whose columns are fields, and which reference the key of a mapping. Each is the text of a
 -- bigint[]: the id of that mapping, then for each column of its key the index of our field, from 0.
+-- A foreign key that references other columns has only the id, and is listed only if deletes cascade by it.
 CREATE OR REPLACE FUNCTION wb.map_parents(t wb.map_table) RETURNS text[]
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     attnums int2[] := ARRAY(SELECT number FROM unnest(t.columns) WHERE field IS NOT NULL);
 BEGIN
     RETURN ARRAY(
-        SELECT DISTINCT (parent.id || found.fields)::text COLLATE "C"
+        SELECT DISTINCT (parent.id || CASE WHEN to_key THEN found.fields END)::text COLLATE "C"
           FROM pg_constraint AS k JOIN pg_class AS c ON c.oid = k.confrelid
           JOIN pg_namespace AS n ON n.oid = c.relnamespace
           JOIN wb.mapping AS parent ON parent.table_name = c.relname AND parent.table_schema = n.nspname,
@@ -90,10 +91,11 @@ BEGIN
                    SELECT array_position(attnums, k.conkey[array_position(k.confkey, (
                               SELECT attnum FROM pg_attribute
                                WHERE attrelid = c.oid AND attname = parent.columns[i]))])::bigint - 1
-                     FROM generate_subscripts(parent.key_types, 1) AS i ORDER BY i)) AS found (fields)
+                     FROM generate_subscripts(parent.key_types, 1) AS i ORDER BY i)) AS found (fields),
+               LATERAL (SELECT cardinality(k.conkey) = cardinality(parent.key_types)
+                               AND array_position(found.fields, NULL) IS NULL) AS kind (to_key)
          WHERE k.conrelid = t.oid AND k.contype = 'f' AND k.conkey <@ attnums AND NOT parent.appends
-           AND cardinality(k.conkey) = cardinality(parent.key_types)
-           AND array_position(found.fields, NULL) IS NULL
+           AND (to_key OR k.confdeltype NOT IN ('a', 'r'))
          ORDER BY 1);
 END
 $$;
