@@ -325,14 +325,18 @@ void maps_add_to_status_json(const struct wbcache_status *status, json_t *object
     maps_unref(maps);
 }
 
+struct maps *maps_fetch(struct session *s)
+{
+    struct wbcache_status *status;
+    struct maps *maps = wbcache_status(s->cache, &status) == WBCACHE_OK ? maps_from_status(status) : NULL;
+    wbcache_status_free(status);
+    return maps;
+}
+
 json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
 {
     json_t *tables = NULL;
-    struct wbcache_status *status;
-    struct maps *maps = NULL;
-    if (wbcache_status(s->cache, &status) == WBCACHE_OK) {
-        maps = maps_from_status(status);
-    }
+    struct maps *maps = maps_fetch(s);
     for (uint32_t i = 0; i < maps_count(maps); i++) {
         const struct map *map = &maps->all[i];
         struct bytes mapped = map_pattern(map)->prefix;
@@ -353,6 +357,5 @@ json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
         }
     }
     maps_unref(maps);
-    wbcache_status_free(status);
     return tables;
 }

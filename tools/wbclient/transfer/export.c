@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 #include "proto/key_database.h"
 #include "proto/limits.h"
 #include "tools/wbclient/args.h"
@@ -17,6 +18,7 @@
 #include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
 #include "tools/wbclient/transfer/record_parts.h"
+#include "tools/wbclient/transfer/table_row.h"
 #include "tools/wbclient/transfer/whole_file.h"
 
 enum { READ_BYTES = 2 * 1024 * 1024, REREADS_MAX = 5, TYPE_CHANGES_MAX = 100 };
@@ -28,7 +30,10 @@ struct walk {
     struct bytes prefix;
     struct batch batch;
     uint64_t keys;
-    json_t *unlisted; /* for --json: the names of the mapped tables that were left out, or NULL */
+    json_t *unlisted;  /* for --json: the names of the mapped tables that were left out, or NULL */
+    struct maps *maps; /* during the walk; may be NULL */
+    bool flushed;      /* PostgreSQL has the computed DEFAULTs of the keys in `batch` */
+    bool warned_of_null;
     /* export only */
     const char *path; /* NULL: standard output */
     enum record_format format;
@@ -81,11 +86,54 @@ static int export_add_members(struct walk *w, const struct wbcache_result *r)
     return result;
 }
 
+/* A new row lacks a computed DEFAULT until its flush, and that is no NULL. */
+static void export_flush_new_rows(struct walk *w)
+{
+    for (size_t k = 0; w->flushed && k < w->batch.n; k++) {
+        const struct wbcache_op *op = &w->batch.calls[k].op;
+        const struct map *map = maps_find(w->maps, bytes_of(op->key, op->key_len));
+        for (uint32_t i = 0; map != NULL && i < map->n_fields; i++) {
+            if (table_row_default_hides_null(&map->fields[i]) && map->fields[i].initial.data == NULL) {
+                w->flushed = wbcache_flush(w->s->cache) == WBCACHE_OK;
+                return;
+            }
+        }
+    }
+}
+
+/* Name the NULL columns of a mapped row to which an import would otherwise give their DEFAULT. */
+static void export_find_nulls(struct walk *w, const struct record *record, struct buf *nulls)
+{
+    const struct map *map =
+        record->type == VALUE_HASH && record->part == 0 ? maps_find(w->maps, record->key) : NULL;
+    for (uint32_t i = 0; map != NULL && i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        struct bytes text;
+        if (!table_row_default_hides_null(field) || fields_find(record->value, field->name, &text)) {
+            continue;
+        }
+        if (!field->merge->follows && (w->flushed || field->initial.data != NULL)) {
+            record_hash_add(nulls, field->name, bytes_of(NULL, 0));
+        } else if (!w->warned_of_null) {
+            w->warned_of_null = true;
+            session_say(w->s, "warning: an import would give the DEFAULT to NULLs in %s of %s, because %s",
+                field->def->name, map->def->sql_table,
+                field->merge->follows ? "that column is in follows" : "the flush has not finished in time");
+        }
+    }
+    CHECK(!nulls->failed);
+}
+
 static int export_last_part(struct walk *w, uint64_t expires_at_ms)
 {
     struct record last = record_parts_take(&w->parts, true);
+    struct buf nulls = {0};
+    export_find_nulls(w, &last, &nulls);
+    last.nulls = buf_bytes(&nulls);
     last.expires_at_ms = expires_at_ms;
-    return export_write(w, &last);
+    int result = export_write(w, &last);
+    buf_deinit(&nulls);
+    return result;
 }
 
 static int export_fields(struct walk *w, struct bytes key, const struct wbcache_result *r)
@@ -229,6 +277,7 @@ static int walk_run_batch(struct walk *w)
     const struct key_call *strings[BATCH_CALLS];
     size_t n = 0, bytes = 0;
     int result = EXIT_DONE;
+    export_flush_new_rows(w);
     batch_run_patiently(&w->batch, w->s);
     for (size_t i = 0; i < w->batch.n && result == EXIT_DONE; i++) {
         const struct key_call *call = &w->batch.calls[i];
@@ -301,7 +350,9 @@ static int walk_all_steps(struct walk *w)
 {
     struct wbcache_scan scan = {.prefix = w->prefix.data, .prefix_len = w->prefix.len};
     int result = EXIT_DONE;
-    (void)wbcache_flush(w->s->cache); /* otherwise a key that is flushed during the scan may appear twice */
+    /* Otherwise a key that is flushed during the scan may appear twice. */
+    w->flushed = wbcache_flush(w->s->cache) == WBCACHE_OK;
+    w->maps = w->file.out != NULL && w->format != RECORD_REDIS ? maps_fetch(w->s) : NULL;
     while (!scan.done && result == EXIT_DONE) {
         result = walk_step(w, &scan);
         if (!w->s->stdout_taken || !w->s->terminal) {
@@ -309,6 +360,7 @@ static int walk_all_steps(struct walk *w)
         }
     }
     session_progress_end(w->s);
+    maps_unref(w->maps);
     if (result == EXIT_DONE) {
         output_prefix_note(w->s, w->prefix, w->keys);
         w->unlisted = maps_note_unlisted(w->s, w->prefix);

@@ -33,7 +33,8 @@ struct import {
     bool lacks_cluster;
     /* Facts for import_print_notes: */
     bool saw_rows, replaced_unasked;
-    const char *read_only; /* the first field that was left out because it is mapped read-only */
+    const char *keeps_default; /* the first table_row.keeps_default */
+    const char *read_only;     /* the first field that was left out because it is mapped read-only */
 };
 
 /* ---- Options ---- */
@@ -248,6 +249,9 @@ static void import_record(struct import *im, uint64_t line, struct record record
         import_writer_refuse(w, line, im->row.problem);
     } else {
         im->saw_rows = im->saw_rows || record.is_row;
+        if (im->keeps_default == NULL) {
+            im->keeps_default = im->row.keeps_default;
+        }
         if (im->read_only == NULL) {
             im->read_only = im->row.read_only;
         }
@@ -309,6 +313,12 @@ static void import_print_notes(const struct import *im)
     if (im->read_only != NULL) {
         session_say(
             s, "note: fields that are mapped in reads, such as \"%s\", were not written", im->read_only);
+    }
+    if (im->keeps_default != NULL) {
+        session_say(s,
+            "warning: in new rows, fields in once or follows, such as \"%s\", get their DEFAULT in place of "
+            "NULL; to keep the NULLs, use \\copy in psql",
+            im->keeps_default);
     }
     if (im->replaced_unasked) {
         session_say(s, "note: a record replaces its whole hash, and so empties the fields that it lacks; "

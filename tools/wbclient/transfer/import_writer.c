@@ -370,14 +370,15 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
     }
     bool waits = (w->s->flushed || row->map != NULL) && !w->flush_is_late;
     call.op.level = waits ? WBCACHE_FLUSHED : WBCACHE_REPLICATED;
-    if (record->nulls.len > 0 && (merge || (record->is_row && row->null_over_default))) {
+    struct bytes removed = merge ? record->nulls : buf_bytes(&row->nulls_over_defaults);
+    if (removed.len > 0) {
         call.op.kind = WBCACHE_OP_HDEL;
         write.removal = &w->removals.calls[w->removals.n];
-        batch_add_fields(&w->removals, call, row->map, record->nulls);
+        batch_add_fields(&w->removals, call, row->map, removed);
         /* HDEL cannot remove a field that a new copy lacks, and to which the INSERT will give a DEFAULT. So
          * the set must be flushed first. */
-        write.needs_row_first = row->map != NULL && row->null_over_default;
-        if (row->map != NULL && !row->null_over_default) {
+        write.needs_row_first = row->nulls_over_defaults.len > 0;
+        if (row->map != NULL && !write.needs_row_first) {
             call.op.level = WBCACHE_REPLICATED;
         }
     }

@@ -28,8 +28,8 @@ struct record {
     /* A large value has several records in a row (record_parts.h). The last one has the expiry. */
     uint32_t part; /* from 1; 0: the record has the whole value */
     bool continues;
+    struct bytes nulls; /* the names of the fields that have no value, encoded as a hash; may be empty */
     /* For reading only: */
-    struct bytes nulls;     /* the names of the fields that have no value, encoded as a hash; may be empty */
     bool is_row;            /* the record is a row of a table; if no cell has a value, `value` is empty */
     struct bytes key_cells; /* the cells that --pattern has put into the key, in order, encoded as a hash */
     char delimiter;         /* the delimiter of the CSV file; 0 for JSON */
@@ -59,6 +59,8 @@ const char *record_type_text(const struct record *record, char room[RECORD_TYPE_
 /* Whether the @fields of a value of @type have a name or a value that cannot be written as text in
  * @format. */
 bool record_fields_need_hex(uint8_t type, struct bytes fields, enum record_format format);
+/* The JSON text of `fields`, or of `fields_hex` if *@hex is set. The caller frees it. */
+char *record_fields_text(const struct record *record, enum record_format format, bool *hex);
 /* The type of the fields that the library has returned with the type @name, which is NULL after HGETALL. */
 uint8_t record_fields_type(const char *name);
 

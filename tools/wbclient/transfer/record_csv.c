@@ -5,7 +5,6 @@
 
 #include "proto/base/check.h"
 #include "proto/fields.h"
-#include "proto/value_json.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/transfer/record.h"
 #include "tools/wbclient/words.h"
@@ -52,10 +51,8 @@ static bool cell_write_text(FILE *out, struct bytes cell)
 /* Write the cells fields and fields_hex. */
 static void cells_write_fields(FILE *out, const struct record *record)
 {
-    bool hex = record_fields_need_hex(record->type, record->value, RECORD_CSV);
-    json_t *object = value_json(record->type, record->value, hex);
-    char *text = json_dumps(object, JSON_COMPACT);
-    CHECK(text != NULL);
+    bool hex;
+    char *text = record_fields_text(record, RECORD_CSV, &hex);
     if (hex) {
         putc(',', out);
     }
@@ -64,7 +61,6 @@ static void cells_write_fields(FILE *out, const struct record *record)
         putc(',', out);
     }
     free(text);
-    json_decref(object);
 }
 
 void record_write_csv(FILE *out, const struct record *record)

@@ -42,6 +42,23 @@ bool record_fields_need_hex(uint8_t type, struct bytes fields, enum record_forma
     return false;
 }
 
+char *record_fields_text(const struct record *record, enum record_format format, bool *hex)
+{
+    *hex = record_fields_need_hex(record->type, record->value, format) ||
+           record_fields_need_hex(VALUE_HASH, record->nulls, format);
+    json_t *object = value_json(record->type, record->value, *hex);
+    struct field f;
+    for (size_t at = 0; fields_next(record->nulls, &at, &f);) {
+        json_t *name = value_json(VALUE_STRING, f.name, *hex);
+        CHECK(json_object_set_new(object, json_string_value(name), json_null()) == 0);
+        json_decref(name);
+    }
+    char *text = json_dumps(object, JSON_COMPACT);
+    CHECK(text != NULL);
+    json_decref(object);
+    return text;
+}
+
 void record_write_json(FILE *out, const struct record *record)
 {
     putc('{', out);
@@ -50,16 +67,16 @@ void record_write_json(FILE *out, const struct record *record)
     if (record->error != NULL) {
         write_member(out, "error", bytes_from_text(record->error));
     } else if (record->type != VALUE_STRING) {
-        bool hex = record_fields_need_hex(record->type, record->value, RECORD_JSON);
-        json_t *object = value_json(record->type, record->value, hex);
+        bool hex;
+        char *text = record_fields_text(record, RECORD_JSON, &hex);
         char room[RECORD_TYPE_BYTES];
         const char *type = record_type_text(record, room);
         if (type[0] != '\0') {
             fprintf(out, "\"type\":\"%s\",", type);
         }
         fputs(hex ? "\"fields_hex\":" : "\"fields\":", out);
-        (void)json_dumpf(object, out, JSON_COMPACT);
-        json_decref(object);
+        fputs(text, out);
+        free(text);
     } else {
         write_member(out, "value", record->value);
     }

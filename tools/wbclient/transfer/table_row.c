@@ -225,8 +225,11 @@ static bool row_add_null(struct table_row *t, const struct map_field *field)
         return row_refuse(
             t, "%s is empty, but that column of %s is NOT NULL", def->name, t->map->def->sql_table);
     }
-    if (!def->not_null && def->sql_default != NULL && !field->merge->follows) {
-        t->null_over_default = true;
+    if (table_row_default_hides_null(field) && (field->merge->follows || field->merge->only_inserted)) {
+        t->keeps_default = def->name;
+    }
+    if (table_row_default_hides_null(field) && !field->merge->follows) {
+        record_hash_add(&t->nulls_over_defaults, field->name, bytes_of(NULL, 0));
     }
     record_hash_add(&t->nulls, field->name, bytes_of(NULL, 0));
     return true;
@@ -332,8 +335,8 @@ enum record_result table_row_fit(struct table_row *t, struct record *record)
 {
     t->style.of_row = record->is_row;
     t->style.point_usual = !record->is_row || record->delimiter == 0 || record->delimiter == ',';
-    t->read_only = NULL;
-    t->null_over_default = false;
+    t->read_only = t->keeps_default = NULL;
+    buf_clear(&t->nulls_over_defaults);
     buf_clear(&t->value);
     buf_clear(&t->nulls);
     if (!row_fit_key(t, record)) {
@@ -354,7 +357,7 @@ enum record_result table_row_fit(struct table_row *t, struct record *record)
         return RECORD_FATAL;
     }
     bool good = row_fit_value(t, record);
-    if (t->value.failed || t->nulls.failed || t->cell.failed) {
+    if (t->value.failed || t->nulls.failed || t->nulls_over_defaults.failed || t->cell.failed) {
         good = row_refuse(t, "out of memory");
     }
     return good ? RECORD_READ : RECORD_REFUSED;
@@ -365,5 +368,6 @@ void table_row_deinit(struct table_row *t)
     buf_deinit(&t->key);
     buf_deinit(&t->value);
     buf_deinit(&t->nulls);
+    buf_deinit(&t->nulls_over_defaults);
     buf_deinit(&t->cell);
 }

@@ -12,10 +12,11 @@ struct table_row {
     const struct maps *maps; /* borrowed; NULL if no table is mapped */
     struct cell_style style;
     /* results */
-    const struct map *map;    /* the mapping of the key; NULL for an ordinary key */
-    const struct map *missed; /* the mapping that an ordinary key was probably meant for, or NULL */
-    const char *read_only;    /* a field that was left out because it is mapped read-only, or NULL */
-    bool null_over_default;   /* an empty cell belongs to a nullable column that has a DEFAULT */
+    const struct map *map;          /* the mapping of the key; NULL for an ordinary key */
+    const struct map *missed;       /* the mapping that an ordinary key was probably meant for, or NULL */
+    const char *read_only;          /* a field that was left out because it is mapped read-only, or NULL */
+    struct buf nulls_over_defaults; /* those of record.nulls whose DEFAULT an HDEL must remove */
+    const char *keeps_default;      /* one of record.nulls whose DEFAULT no command can remove, or NULL */
     char problem[1024];
     /* private */
     struct buf key, value, nulls, cell;
@@ -26,5 +27,12 @@ struct table_row {
  * cannot write one of the columns, because every further row would fail too. */
 enum record_result table_row_fit(struct table_row *t, struct record *record);
 void table_row_deinit(struct table_row *t);
+
+/* Can @field be NULL, although a new row that lacks it gets a DEFAULT? */
+static inline bool table_row_default_hides_null(const struct map_field *field)
+{
+    const Wbmap__Field *def = field->def;
+    return def->role == WBMAP__FIELD__ROLE__WRITTEN && !def->not_null && def->sql_default != NULL;
+}
 
 #endif

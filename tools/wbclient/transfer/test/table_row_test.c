@@ -31,7 +31,7 @@ static void describe(const struct record *record, const struct table_row *row, s
         buf_printf(out, " -%.*s", (int)f.name.len, (const char *)f.name.data);
     }
     buf_printf(out, "%s%s%s", record->expires_at_ms + record->ttl_ms != 0 ? " expires" : "",
-        row->missed != NULL ? " missed" : "", row->null_over_default ? " over-default" : "");
+        row->missed != NULL ? " missed" : "", row->nulls_over_defaults.len > 0 ? " over-default" : "");
 }
 
 /* Describe the last record of the example, or why it is refused. */
