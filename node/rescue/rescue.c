@@ -29,7 +29,8 @@ static const char foreign_reason[] = "PostgreSQL belongs to another cluster, and
 struct rescue {
     const struct rescue_config *config;
     struct group_config group;
-    int locks[LIMIT_NODES]; /* file descriptors; -1: none */
+    int locks[LIMIT_NODES];    /* file descriptors; -1: none */
+    bool foreign[LIMIT_NODES]; /* the folder is of another cluster */
     struct fence_survey survey;
     uint32_t groups;                /* how many are known to exist, from fence rows, folders and logs */
     unsigned holders[LIMIT_GROUPS]; /* how many of the folders have a replica of each group */
@@ -356,7 +357,9 @@ static bool rescue_find_best_logs(struct rescue *r, struct best_logs *best)
     best->other = rescue_log_create_empty(&r->group);
     for (unsigned i = 0; ok && i < r->config->n_folders; i++) {
         if (rescue_folder_holds(folders[i], r->group.group)) {
-            ok = rescue_consider_log(r, rescue_log_load(folders[i], &r->group, &r->survey, r->groups), best);
+            struct rescue_log *log = rescue_log_load(folders[i], &r->group, &r->survey, r->groups);
+            r->foreign[i] = r->foreign[i] || log->verdict == RESCUE_FOREIGN;
+            ok = rescue_consider_log(r, log, best);
         }
     }
     return ok;
@@ -392,10 +395,34 @@ static bool rescue_load_group(struct rescue *r, uint32_t group)
     return ok;
 }
 
+/* Keep nodes from starting with any replica of a group that the rescue fences: they could acknowledge writes
+ * that they can never flush. A damaged disk may be read-only, and that must not stop the rescue. */
+static void rescue_mark_folders(const struct rescue *r)
+{
+    for (uint32_t group = 0; group < r->groups; group++) {
+        const struct rescue_log *log = r->logs[group];
+        if (rescue_flush_is_needed(log, &r->survey) && !rescue_folder_mark(log->folder, group)) {
+            return; /* without this journal, the flush fails before it fences any group */
+        }
+    }
+    for (unsigned i = 0; i < r->config->n_folders; i++) {
+        const char *folder = r->config->folders[i];
+        for (uint32_t group = 0; !r->foreign[i] && group < r->groups; group++) {
+            if (rescue_flush_is_needed(r->logs[group], &r->survey) && rescue_folder_holds(folder, group) &&
+                !rescue_folder_mark(folder, group)) {
+                printf(
+                    "Cannot mark %s as rescued: %s. Never start a node with it.\n", folder, strerror(errno));
+                break;
+            }
+        }
+    }
+}
+
 static bool rescue_write_groups(struct rescue *r)
 {
     const struct rescue_config *c = r->config;
     char errmsg[1024];
+    rescue_mark_folders(r);
     bool complete = rescue_flush(
         &r->host, r->logs, r->groups, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg);
     bool saved = true;

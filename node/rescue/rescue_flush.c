@@ -39,7 +39,7 @@ struct flush_totals {
     const char *halt;  /* the error of a halted flush, which the sums leave out; NULL: none */
 };
 
-static bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey)
+bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey)
 {
     const struct state *state = group_state(log->group);
     return log->verdict >= RESCUE_FITS &&

@@ -12,5 +12,7 @@
 bool rescue_flush(struct group_host *host, struct rescue_log **logs, uint32_t n,
     const struct fence_survey *survey, struct pg_flusher_config flusher, unsigned connections, char *errmsg,
     size_t len);
+/* Will rescue_flush lead the group of @log, and so fence its old nodes? */
+bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey);
 
 #endif

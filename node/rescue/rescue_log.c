@@ -399,9 +399,9 @@ bool rescue_log_goes_further(const struct rescue_log *a, const struct rescue_log
 
 /* ---- Leading ---- */
 
-static bool journal_sync_name(const struct rescue_log *log)
+static bool journal_sync_name(const char *folder)
 {
-    int fd = open(log->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0) {
         return false;
     }
@@ -422,7 +422,7 @@ static bool journal_begin(struct rescue_log *log, uint64_t fence_term)
     struct buf record = {0};
     journal_add_record(&record, bytes_of(&header, sizeof header));
     buf_append(&record, log->settling.data, log->settling.len);
-    bool written = journal_write(log, buf_bytes(&record)) && journal_sync_name(log);
+    bool written = journal_write(log, buf_bytes(&record)) && journal_sync_name(log->folder);
     buf_deinit(&record);
     return written;
 }
@@ -466,6 +466,14 @@ bool rescue_log_commit(struct rescue_log *log)
     }
     buf_deinit(&records);
     return written;
+}
+
+bool rescue_folder_mark(const char *folder, uint32_t group)
+{
+    char path[PATH_MAX];
+    journal_path(folder, group, path);
+    int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    return fd >= 0 && close(fd) == 0 && journal_sync_name(folder);
 }
 
 bool rescue_log_exists(const char *folder)

@@ -67,7 +67,9 @@ bool rescue_log_open_journal(struct rescue_log *log, const struct surveyed_fence
 /* Write what the group has proposed, wait for the disk, and apply it. False: see errno. */
 bool rescue_log_commit(struct rescue_log *log);
 
-/* Has a rescue written from @folder? Then no node may start with it. */
+/* Give @folder an empty journal of @group, unless it has a journal. False: see errno. */
+bool rescue_folder_mark(const char *folder, uint32_t group);
+/* Has @folder a journal? Then no node may start with it. */
 bool rescue_log_exists(const char *folder);
 
 #endif

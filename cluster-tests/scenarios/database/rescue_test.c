@@ -160,6 +160,11 @@ APP_TEST(an_older_folder_never_overwrites_newer_rows)
     expect_run(WORDS(RESCUE, IN_CLUSTER("node-1"), IN_CLUSTER("copy")), 0, "*1 key was written*");
     sql(a, values, "new newest");
     assert_int_equal(access(IN_CLUSTER("node-1/not-written.jsonl"), F_OK), -1);
+    say("no node starts with the older folder either");
+    expect_run(
+        WORDS("timeout", "20", WBNODE, "--config", IN_CLUSTER("node-1.conf")), 1, "*start-failed*--rescue*");
+    expect_run(WORDS(RESCUE, "--dry-run", IN_CLUSTER("node-1"), IN_CLUSTER("copy")), 0,
+        "*keys: 0.*keys: 0.*keys: 0.*");
     say("a folder that turns up later, and goes further, is not passed over");
     expect_run(WORDS(RESCUE, "--dry-run", IN_CLUSTER("copy"), IN_CLUSTER("node-3")), 4,
         "*copy has*node-3 has*PostgreSQL is ahead*");
