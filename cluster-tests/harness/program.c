@@ -94,6 +94,15 @@ int program_wbclient(struct cluster *c, const char *const *words, char *output, 
     return code;
 }
 
+int program_wbclient_pipe(struct cluster *c, const char *lines)
+{
+    const char *command = "printf %s \"$2\" | \"$0\" --cluster \"$1\" --deadline 30000";
+    char output[4096];
+    int code = program_run(WORDS("sh", "-c", command, WBCLIENT, c->addresses, lines), output, sizeof output);
+    say_output(output);
+    return code;
+}
+
 void program_wbclient_or_fail(struct cluster *c, const char *const *words, char *output, size_t output_len)
 {
     int code = program_wbclient(c, words, output, output_len);

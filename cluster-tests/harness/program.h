@@ -15,6 +15,8 @@ int program_run(const char *const *argv, char *output, size_t output_len);
 int program_wbclient(struct cluster *c, const char *const *words, char *output, size_t output_len);
 /* The same; an exit code other than 0 fails the running test. Main thread only. */
 void program_wbclient_or_fail(struct cluster *c, const char *const *words, char *output, size_t output_len);
+/* Pipe the @lines into wbclient, and print its output. Returns as program_run. */
+int program_wbclient_pipe(struct cluster *c, const char *lines);
 /* Run `wbclient @command` until its output has all of @words, and print the lines with them. Fails the
  * running test if that takes too long. Main thread only. */
 void program_wbclient_wait(struct cluster *c, const char *command, const char *const *words);

@@ -8,23 +8,29 @@
 #include <unistd.h>
 
 #include "proto/base/alloc.h"
+#include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/lines.h"
+#include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
 #include "tools/wbclient/repl.h"
 #include "tools/wbclient/words.h"
 
 enum { CHECKED_LINES_MAX = 1000 }; /* how many more lines are checked once the cluster is down */
+enum { DELETE_BUCKETS = 1 << 20, MAPS_VALID_MS = 60000 };
 
 struct pipe {
     struct session *s;
     struct lines lines;
     struct words words;
     struct batch batch;
-    uint64_t last_run; /* the number of the last line that was run */
-    bool away;         /* the cluster is down, so further lines are checked but not run */
-    bool skipped;      /* some line was not run because the cluster is down */
-    int worst;         /* the highest exit code so far */
+    uint64_t last_run;            /* the number of the last line that was run */
+    bool away;                    /* the cluster is down, so further lines are checked but not run */
+    bool skipped;                 /* some line was not run because the cluster is down */
+    int worst;                    /* the highest exit code so far */
+    bool deleted[DELETE_BUCKETS]; /* some line may have deleted a key with this hash */
+    struct maps *maps;            /* fetched when a deleted key is used again; may be NULL */
+    uint64_t maps_until_ms;
 };
 
 static void pipe_run_batch(struct pipe *p)
@@ -42,6 +48,33 @@ static void pipe_run_batch(struct pipe *p)
     fflush(stdout);
 }
 
+/* Returns whether the command in @words may delete keys. */
+static bool pipe_note_deletes(struct pipe *p, const struct bytes *words, size_t n)
+{
+    bool deletes = args_is(words[0], "del") || args_is(words[0], "mdel") || args_is(words[0], "getdel") ||
+                   args_is(words[0], "expire") || args_is(words[0], "pexpire");
+    for (size_t i = 1; deletes && i < n; i++) {
+        p->deleted[bytes_hash(words[i], 0) % DELETE_BUCKETS] = true;
+    }
+    return deletes;
+}
+
+/* After `del order:7`, a write of order:7 waits at its leader for the cascade. A later write of a child, in
+ * another group, must not be sent meanwhile: the cascade would remove the child. */
+static bool pipe_may_await_cascade(struct pipe *p, struct bytes key)
+{
+    if (!p->deleted[bytes_hash(key, 0) % DELETE_BUCKETS]) {
+        return false;
+    }
+    if (session_now_ms() >= p->maps_until_ms) {
+        maps_unref(p->maps);
+        p->maps = maps_fetch(p->s);
+        p->maps_until_ms = session_now_ms() + MAPS_VALID_MS;
+    }
+    const struct map *map = maps_find(p->maps, key);
+    return map != NULL && map_starts_cascades(map);
+}
+
 /* Returns false if the line is `quit` or `exit`. */
 static bool pipe_handle_line(struct pipe *p, struct bytes line)
 {
@@ -57,6 +90,7 @@ static bool pipe_handle_line(struct pipe *p, struct bytes line)
     if (!batched || batch_is_closed_to(&p->batch, &plan.call.op)) {
         pipe_run_batch(p);
     }
+    bool deletes = problem == NULL && pipe_note_deletes(p, words, n);
     s->line = p->lines.number;
     if (problem != NULL) {
         p->worst = output_worse(p->worst, session_usage(s, "%s", problem));
@@ -65,6 +99,9 @@ static bool pipe_handle_line(struct pipe *p, struct bytes line)
         p->skipped = true;
     } else if (batched) {
         batch_add(&p->batch, &plan.call);
+        if (!deletes && pipe_may_await_cascade(p, bytes_of(plan.call.op.key, plan.call.op.key_len))) {
+            pipe_run_batch(p);
+        }
     } else {
         p->worst = output_worse(p->worst, command_run(s, words, n));
         fflush(stdout);
@@ -112,6 +149,7 @@ int repl_pipe(struct session *s)
         p->worst = output_worse(p->worst, s->cache != NULL ? EXIT_FAILED : EXIT_USAGE);
     }
     int worst = p->worst;
+    maps_unref(p->maps);
     words_deinit(&p->words);
     lines_deinit(&p->lines);
     free(p);

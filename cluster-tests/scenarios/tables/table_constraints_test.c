@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-tests/harness/group_sums.h"
+#include "cluster-tests/harness/program.h"
 #include "cluster-tests/harness/tables/counters.h"
 
 APP_TEST(an_incomplete_row_waits_until_a_command_brings_the_rest)
@@ -175,6 +176,23 @@ APP_TEST(lines_in_other_slots_stay_if_they_follow_their_new_order_in_a_pipeline)
     run_pipeline(a, &pipeline, 4 * ORDERS);
     all_flushed(a);
     sql(a, "SELECT count(sku) FROM line", TEXT("%d", 2 * ORDERS));
+}
+
+APP_TEST(lines_stay_if_they_follow_their_new_order_in_a_pipe_into_wbclient)
+{
+    struct app *a = *state;
+    map_orders(a, "line:<order_id>:<no>");
+    sql(a, "INSERT INTO orders SELECT generate_series(1, 20); INSERT INTO line SELECT id, 1 FROM orders", "");
+    struct buf script = {0};
+    for (int i = 1; i <= 20; i++) {
+        buf_printf(&script, "exists line:%d:1\n%s order:%d\n", i, i % 2 == 0 ? "DEL" : "mdel order:0", i);
+        buf_printf(&script, "hset order:%d customer Bo\nhset line:%d:1 sku tea\n", i, i);
+    }
+    buf_append(&script, "", 1);
+    assert_int_equal(program_wbclient_pipe(a->cluster, (const char *)script.data), 0);
+    buf_deinit(&script);
+    all_flushed(a);
+    sql(a, "SELECT count(sku) FROM line", "20");
 }
 
 /* The deletes come through the cluster port. Each kind of child names its order in another way. */
