@@ -325,18 +325,20 @@ void maps_add_to_status_json(const struct wbcache_status *status, json_t *object
     maps_unref(maps);
 }
 
-struct maps *maps_fetch(struct session *s)
+int maps_fetch(struct session *s, struct maps **maps)
 {
     struct wbcache_status *status;
-    struct maps *maps = wbcache_status(s->cache, &status) == WBCACHE_OK ? maps_from_status(status) : NULL;
+    int code = wbcache_status(s->cache, &status);
+    *maps = code == WBCACHE_OK ? maps_from_status(status) : NULL;
     wbcache_status_free(status);
-    return maps;
+    return code;
 }
 
 json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
 {
     json_t *tables = NULL;
-    struct maps *maps = maps_fetch(s);
+    struct maps *maps;
+    (void)maps_fetch(s, &maps);
     for (uint32_t i = 0; i < maps_count(maps); i++) {
         const struct map *map = &maps->all[i];
         struct bytes mapped = map_pattern(map)->prefix;

@@ -7,8 +7,8 @@
 
 /* The newest mappings in @status, or NULL. The caller calls maps_unref. */
 struct maps *maps_from_status(const struct wbcache_status *status);
-/* The same from a new status; NULL also if no node answers. */
-struct maps *maps_fetch(struct session *s);
+/* Set *@maps to the same from a new status. Returns the library's code; after a failure, *@maps is NULL. */
+int maps_fetch(struct session *s, struct maps **maps);
 /* Add the field "maps" to the JSON @object of `status`: the broken mappings, and whether any node is not
  * watching the tables for changes. */
 void maps_add_to_status_json(const struct wbcache_status *status, json_t *object);

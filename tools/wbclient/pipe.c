@@ -48,27 +48,32 @@ static void pipe_run_batch(struct pipe *p)
     fflush(stdout);
 }
 
-/* Returns whether the command in @words may delete keys. */
-static bool pipe_note_deletes(struct pipe *p, const struct bytes *words, size_t n)
+/* Note the keys that the command in @words may delete. @op is its operation, or NULL if it is not batched. */
+static void pipe_note_deletes(
+    struct pipe *p, const struct wbcache_op *op, const struct bytes *words, size_t n)
 {
-    bool deletes = args_is(words[0], "del") || args_is(words[0], "mdel") || args_is(words[0], "getdel") ||
-                   args_is(words[0], "expire") || args_is(words[0], "pexpire");
-    for (size_t i = 1; deletes && i < n; i++) {
-        p->deleted[bytes_hash(words[i], 0) % DELETE_BUCKETS] = true;
+    if (op == NULL) {
+        for (size_t i = 1; i < n && (args_is(words[0], "del") || args_is(words[0], "mdel")); i++) {
+            p->deleted[bytes_hash(words[i], 0) % DELETE_BUCKETS] = true;
+        }
+    } else if (op->kind == WBCACHE_OP_DEL || op->expire_after_ms != 0 || op->expire_at_ms != 0) {
+        p->deleted[bytes_hash(bytes_of(op->key, op->key_len), 0) % DELETE_BUCKETS] = true;
     }
-    return deletes;
 }
 
 /* After `del order:7`, a write of order:7 waits at its leader for the cascade. A later write of a child, in
  * another group, must not be sent meanwhile: the cascade would remove the child. */
-static bool pipe_may_await_cascade(struct pipe *p, struct bytes key)
+static bool pipe_may_await_cascade(struct pipe *p, const struct wbcache_op *op)
 {
-    if (!p->deleted[bytes_hash(key, 0) % DELETE_BUCKETS]) {
+    struct bytes key = bytes_of(op->key, op->key_len);
+    if (op->kind == WBCACHE_OP_DEL || !p->deleted[bytes_hash(key, 0) % DELETE_BUCKETS]) {
         return false;
     }
     if (session_now_ms() >= p->maps_until_ms) {
         maps_unref(p->maps);
-        p->maps = maps_fetch(p->s);
+        if (maps_fetch(p->s, &p->maps) != WBCACHE_OK) {
+            return true;
+        }
         p->maps_until_ms = session_now_ms() + MAPS_VALID_MS;
     }
     const struct map *map = maps_find(p->maps, key);
@@ -90,7 +95,6 @@ static bool pipe_handle_line(struct pipe *p, struct bytes line)
     if (!batched || batch_is_closed_to(&p->batch, &plan.call.op)) {
         pipe_run_batch(p);
     }
-    bool deletes = problem == NULL && pipe_note_deletes(p, words, n);
     s->line = p->lines.number;
     if (problem != NULL) {
         p->worst = output_worse(p->worst, session_usage(s, "%s", problem));
@@ -99,10 +103,12 @@ static bool pipe_handle_line(struct pipe *p, struct bytes line)
         p->skipped = true;
     } else if (batched) {
         batch_add(&p->batch, &plan.call);
-        if (!deletes && pipe_may_await_cascade(p, bytes_of(plan.call.op.key, plan.call.op.key_len))) {
+        if (pipe_may_await_cascade(p, &plan.call.op)) {
             pipe_run_batch(p);
         }
+        pipe_note_deletes(p, &plan.call.op, words, n);
     } else {
+        pipe_note_deletes(p, NULL, words, n);
         p->worst = output_worse(p->worst, command_run(s, words, n));
         fflush(stdout);
         p->last_run = p->lines.number;

@@ -32,7 +32,7 @@ struct walk {
     uint64_t keys;
     json_t *unlisted;  /* for --json: the names of the mapped tables that were left out, or NULL */
     struct maps *maps; /* during the walk; may be NULL */
-    bool flushed;      /* PostgreSQL has the computed DEFAULTs of the keys in `batch` */
+    bool flushed;      /* PostgreSQL has filled in the DEFAULTs of the keys in `batch` */
     bool warned_of_null;
     /* export only */
     const char *path; /* NULL: standard output */
@@ -86,19 +86,27 @@ static int export_add_members(struct walk *w, const struct wbcache_result *r)
     return result;
 }
 
-/* A new row lacks a computed DEFAULT until its flush, and that is no NULL. */
+/* A new row may lack a DEFAULT until its flush, and that is no NULL. */
 static void export_flush_new_rows(struct walk *w)
 {
     for (size_t k = 0; w->flushed && k < w->batch.n; k++) {
         const struct wbcache_op *op = &w->batch.calls[k].op;
         const struct map *map = maps_find(w->maps, bytes_of(op->key, op->key_len));
         for (uint32_t i = 0; map != NULL && i < map->n_fields; i++) {
-            if (table_row_default_hides_null(&map->fields[i]) && map->fields[i].initial.data == NULL) {
+            if (table_row_default_hides_null(&map->fields[i])) {
                 w->flushed = wbcache_flush(w->s->cache) == WBCACHE_OK;
                 return;
             }
         }
     }
+}
+
+/* Has PostgreSQL stored the row @key? A flush does not wait for rows in quarantine. */
+static bool export_row_is_stored(struct walk *w, struct bytes key)
+{
+    struct wbcache_key_state state;
+    return w->flushed && wbcache_key_status(w->s->cache, key.data, key.len, &state) == WBCACHE_OK &&
+           state.quarantined == NULL;
 }
 
 /* Name the NULL columns of a mapped row to which an import would otherwise give their DEFAULT. */
@@ -112,13 +120,14 @@ static void export_find_nulls(struct walk *w, const struct record *record, struc
         if (!table_row_default_hides_null(field) || fields_find(record->value, field->name, &text)) {
             continue;
         }
-        if (!field->merge->follows && (w->flushed || field->initial.data != NULL)) {
+        bool in_reading = table_row_is_in_reading(map, field);
+        if (!in_reading && (nulls->len > 0 || export_row_is_stored(w, record->key))) {
             record_hash_add(nulls, field->name, bytes_of(NULL, 0));
         } else if (!w->warned_of_null) {
             w->warned_of_null = true;
             session_say(w->s, "warning: an import would give the DEFAULT to NULLs in %s of %s, because %s",
                 field->def->name, map->def->sql_table,
-                field->merge->follows ? "that column is in follows" : "the flush has not finished in time");
+                in_reading ? "the mapping has follows" : "some rows are unflushed or in quarantine");
         }
     }
     CHECK(!nulls->failed);
@@ -352,7 +361,10 @@ static int walk_all_steps(struct walk *w)
     int result = EXIT_DONE;
     /* Otherwise a key that is flushed during the scan may appear twice. */
     w->flushed = wbcache_flush(w->s->cache) == WBCACHE_OK;
-    w->maps = w->file.out != NULL && w->format != RECORD_REDIS ? maps_fetch(w->s) : NULL;
+    int code = w->file.out != NULL && w->format != RECORD_REDIS ? maps_fetch(w->s, &w->maps) : WBCACHE_OK;
+    if (code != WBCACHE_OK) {
+        return output_failure(w->s, code);
+    }
     while (!scan.done && result == EXIT_DONE) {
         result = walk_step(w, &scan);
         if (!w->s->stdout_taken || !w->s->terminal) {

@@ -316,8 +316,8 @@ static void import_print_notes(const struct import *im)
     }
     if (im->keeps_default != NULL) {
         session_say(s,
-            "warning: in new rows, fields in once or follows, such as \"%s\", get their DEFAULT in place of "
-            "NULL; to keep the NULLs, use \\copy in psql",
+            "warning: in new rows, fields such as \"%s\" get their DEFAULT in place of NULL, because the "
+            "mapping has once or follows; to keep the NULLs, use \\copy in psql",
             im->keeps_default);
     }
     if (im->replaced_unasked) {

@@ -225,10 +225,11 @@ static bool row_add_null(struct table_row *t, const struct map_field *field)
         return row_refuse(
             t, "%s is empty, but that column of %s is NOT NULL", def->name, t->map->def->sql_table);
     }
-    if (table_row_default_hides_null(field) && (field->merge->follows || field->merge->only_inserted)) {
+    bool in_reading = table_row_is_in_reading(t->map, field);
+    if (table_row_default_hides_null(field) && (in_reading || field->merge->only_inserted)) {
         t->keeps_default = def->name;
     }
-    if (table_row_default_hides_null(field) && !field->merge->follows) {
+    if (table_row_default_hides_null(field) && !in_reading) {
         record_hash_add(&t->nulls_over_defaults, field->name, bytes_of(NULL, 0));
     }
     record_hash_add(&t->nulls, field->name, bytes_of(NULL, 0));

@@ -35,4 +35,10 @@ static inline bool table_row_default_hides_null(const struct map_field *field)
     return def->role == WBMAP__FIELD__ROLE__WRITTEN && !def->not_null && def->sql_default != NULL;
 }
 
+/* Is @field in `follows`, or the field that those follow? HDEL clears such fields only all together. */
+static inline bool table_row_is_in_reading(const struct map *map, const struct map_field *field)
+{
+    return field->merge->follows || map_following_bits(map, field->bit) != 0;
+}
+
 #endif
