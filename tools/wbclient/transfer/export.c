@@ -33,7 +33,7 @@ struct walk {
     json_t *unlisted;  /* for --json: the names of the mapped tables that were left out, or NULL */
     struct maps *maps; /* during the walk; may be NULL */
     bool flushed;      /* PostgreSQL has filled in the DEFAULTs of the keys in `batch` */
-    bool warned_of_null;
+    bool warned_of_reading, warned_of_unstored;
     /* export only */
     const char *path; /* NULL: standard output */
     enum record_format format;
@@ -121,11 +121,14 @@ static void export_find_nulls(struct walk *w, const struct record *record, struc
             continue;
         }
         bool in_reading = table_row_is_in_reading(map, field);
+        bool *warned = in_reading ? &w->warned_of_reading : &w->warned_of_unstored;
         if (!in_reading && (nulls->len > 0 || export_row_is_stored(w, record->key))) {
             record_hash_add(nulls, field->name, bytes_of(NULL, 0));
-        } else if (!w->warned_of_null) {
-            w->warned_of_null = true;
-            session_say(w->s, "warning: an import would give the DEFAULT to NULLs in %s of %s, because %s",
+        } else if (!*warned) {
+            *warned = true;
+            session_say(w->s,
+                "warning: an import would give the DEFAULT to NULLs in %s of %s and similar columns, "
+                "because %s",
                 field->def->name, map->def->sql_table,
                 in_reading ? "the mapping has follows" : "some rows are unflushed or in quarantine");
         }
