@@ -293,6 +293,7 @@ struct sim_config {
     X(upserts_deleted_again, "deletes of upserted keys, repeated in a database without our row")             \
     X(unsent_rows_spared, "rows that sent nothing in a batch that failed at COMMIT")                         \
     X(reloads_outlived_writes, "outdated Reloads in flight when the log refused a write of their row")       \
+    X(rows_beyond_split, "rows flushed by a group whose split a filter has not seen")                        \
     X(ready_at_stop, "stale reads whose script was ready to go on when their node stopped")                  \
     X(keys_beside_sweep, "changed keys in a batch while a sweep of one table waited for that batch")         \
     X(values_withheld, "rewinds that withheld large values")                                                 \

@@ -25,6 +25,20 @@ static bool database_fits_state(const struct sim *sim, uint32_t group, const str
     return batch == state->flush.last_batch || state_batch_find(state, batch) != NULL;
 }
 
+/* Has @key moved to a group whose split @n has yet to apply, and which has flushed since? That group's log
+ * continues the indexes of @state. */
+static bool key_is_flushed_after_split(const struct sim_node *n, const struct state *state, struct bytes key)
+{
+    for (uint32_t child = n->n_groups; child < SIM_GROUPS_MAX; child++) {
+        if (n->sim->db.content.fences[child].last_batch > state->applied_index &&
+            slot_map_group((struct slot_map){n->sim->n_born, child + 1}, slot_of(key)) == child) {
+            n->sim->result->rows_beyond_split++;
+            return true;
+        }
+    }
+    return false;
+}
+
 void sim_filter_check(struct sim_node *n)
 {
     struct sim *sim = n->sim;
@@ -34,7 +48,7 @@ void sim_filter_check(struct sim_node *n)
         uint32_t group = slot_map_group((struct slot_map){sim->n_born, n->n_groups}, slot_of(key));
         const struct state *state = group_state(n->replicas[group].group);
         if (!filter->covers[group] || !database_fits_state(sim, group, state) ||
-            state_find(state, key) != NULL) {
+            state_find(state, key) != NULL || key_is_flushed_after_split(n, state, key)) {
             continue;
         }
         sim->result->filtered_rows++;
