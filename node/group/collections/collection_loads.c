@@ -365,6 +365,8 @@ void collection_loads_on_loaded(struct collection_loads *l, uint64_t token, cons
     if (unusable == NULL && !database_check_maps(l->context, result, q->maps_changes)) {
         end_page_query(
             l, q, NULL, "the database has other mappings than the cluster: see `wbclient status`", true);
+    } else if (unusable == NULL && database_is_ahead(l->context, result)) {
+        end_page_query(l, q, NULL, DATABASE_AHEAD_MESSAGE, true);
     } else {
         end_page_query(l, q, result, unusable, false);
     }

@@ -32,6 +32,12 @@ const char *database_check_result(
     return why;
 }
 
+bool database_is_ahead(const struct group_context *g, const struct load_result *result)
+{
+    return g->leader_ready && result->last_batch > g->state.flush.last_batch &&
+           state_batch_find(&g->state, result->last_batch) == NULL;
+}
+
 bool database_check_maps(struct group_context *g, const struct load_result *result, uint32_t maps_changes)
 {
     if (result->maps_generation != maps_generation(g->state.maps)) {

@@ -25,6 +25,10 @@ void database_load_keys(
  * itself. */
 const char *database_check_result(
     struct group_context *g, const struct load_result *result, uint64_t last_batch);
+/* Does the leader's state lack the database's last batch, as when a lost database comes back? Mapped rows
+ * from there must not be used: no rewind would drop them if that database went away again. */
+bool database_is_ahead(const struct group_context *g, const struct load_result *result);
+#define DATABASE_AHEAD_MESSAGE "the database has other batches than this cluster has written to it"
 /* Was @result read under the present mappings? @maps_changes is group_context.maps_changes at the time when
  * the query was sent. If the database has other mappings, the flush session is told to fetch them. */
 bool database_check_maps(struct group_context *g, const struct load_result *result, uint32_t maps_changes);

@@ -260,18 +260,6 @@ static void store_loaded_rows(
     }
 }
 
-/* Do the rows of @batch come from the database that the state describes, if its last batch was @last_batch?
- * Otherwise the rows may be gone, and the leader cannot tell which additions they contain. */
-static bool load_batch_fits_state(
-    const struct group_context *g, const struct load_batch *batch, uint64_t last_batch)
-{
-    if (batch->rewinds != g->state.rewinds.n) {
-        return false;
-    }
-    return !g->leader_ready || batch->map == NULL || batch->map->sum_bits == 0 ||
-           last_batch <= g->state.flush.last_batch || state_batch_find(&g->state, last_batch) != NULL;
-}
-
 /* ---- Events of the loader ---- */
 
 void read_through_on_loaded(struct read_through *t, uint64_t token, const struct load_result *result)
@@ -301,8 +289,9 @@ void read_through_on_loaded(struct read_through *t, uint64_t token, const struct
             t, batch, "the database has other mappings than the cluster: see `wbclient status`");
         return;
     }
-    if (!load_batch_fits_state(g, batch, result->last_batch)) {
-        load_batch_postpone(t, batch, "the database has other batches than this cluster has written to it");
+    /* Such rows may be gone, and the leader cannot tell which additions they contain. */
+    if (batch->rewinds != g->state.rewinds.n || (batch->map != NULL && database_is_ahead(g, result))) {
+        load_batch_postpone(t, batch, DATABASE_AHEAD_MESSAGE);
         return;
     }
     store_loaded_rows(t, batch, result);

@@ -478,3 +478,13 @@ TABLES_TEST(a_dirty_key_that_becomes_a_collection_is_quarantined, SORTED_SETS)
     assert_int_equal(f->loads, loads);
     assert_int_equal(f->member_loads, 0);
 }
+
+TABLES_TEST(a_page_that_names_an_unknown_batch_is_loaded_again, HASHES)
+{
+    struct command c;
+    command_begin(f, &c, "h{1}", NULL);
+    answer_member(f, "9", 2);
+    fixture_pass(f, 20);
+    answer_member(f, "1", 0);
+    command_end(f, &c, STATUS_OK, "a=1");
+}

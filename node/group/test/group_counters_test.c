@@ -227,6 +227,17 @@ TABLES_TEST(a_load_that_names_an_unknown_batch_is_repeated, {PAGES})
     call_end(f, &get, STATUS_OK, "id=7 views=101");
 }
 
+TABLES_TEST(such_a_load_is_repeated_without_counters_too, {.prefix = "page:", .fields = "title2"})
+{
+    struct call get;
+    call_begin(f, &get, "get page:7");
+    loader_answer_row(f, "title lost", 2);
+    fixture_pass(f, 20);
+    assert_false(get.done);
+    loader_answer_row(f, "title kept", 0);
+    call_end(f, &get, STATUS_OK, "id=7 title=kept");
+}
+
 TABLES_TEST(a_load_from_before_a_rewind_is_repeated, {PAGES})
 {
     struct call get;
