@@ -21,7 +21,7 @@ struct collection_loads {
     struct request_queue *queue;
     struct list gathering;          /* of collection.link: their dirty rows are put into their patches */
     struct page_queue small, large; /* so that a large collection does not hold up small ones */
-    struct list postponed;          /* of collection.link: the database has other mappings */
+    struct list postponed;          /* of collection.link: the database has other mappings or batches */
     struct list patching;           /* of collection.link */
     struct list sent;               /* queries */
     uint64_t resume_at_ms, last_token;

@@ -77,8 +77,8 @@ static void load_batch_fail(
     load_batch_finish(t, batch);
 }
 
-/* The mappings or a table have changed in the database. Send the loads again a little later, when the log may
- * have the new mappings. Loads that were postponed too often fail with @message. */
+/* The database has other mappings, tables or batches than the state. Send the loads again a little later,
+ * when the log may have caught up. Loads that were postponed too often fail with @message. */
 static void load_batch_postpone(struct read_through *t, struct load_batch *batch, const char *message)
 {
     struct group_context *g = t->context;
