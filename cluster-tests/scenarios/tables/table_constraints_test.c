@@ -182,17 +182,22 @@ APP_TEST(lines_stay_if_they_follow_their_new_order_in_a_pipe_into_wbclient)
 {
     struct app *a = *state;
     map_orders(a, "line:<order_id>:<no>");
-    sql(a, "INSERT INTO orders SELECT generate_series(1, 20); INSERT INTO line SELECT id, 1 FROM orders", "");
+    app_change(a, "ALTER TABLE orders ADD until timestamptz; "
+                  "SELECT wb.map('order:<id>', 'orders', value => 'customer', expires => 'until', "
+                  "replaces => true)");
+    sql(a, "INSERT INTO orders SELECT generate_series(1, 30); INSERT INTO line SELECT id, 1 FROM orders", "");
     struct buf script = {0};
-    for (int i = 1; i <= 20; i++) {
-        buf_printf(&script, "exists line:%d:1\n%s order:%d\n", i, i % 2 == 0 ? "DEL" : "mdel order:0", i);
-        buf_printf(&script, "hset order:%d customer Bo\nhset line:%d:1 sku tea\n", i, i);
+    for (int i = 1; i <= 30; i++) {
+        const char *deletes[] = {
+            TEXT("DEL order:%d", i), TEXT("mdel order:0 order:%d", i), TEXT("set order:%d Ann pxat 1", i)};
+        buf_printf(&script, "exists line:%d:1\n%s\n", i, deletes[i % 3]);
+        buf_printf(&script, "set order:%d Bo\nhset line:%d:1 sku tea\n", i, i);
     }
     buf_append(&script, "", 1);
     assert_int_equal(program_wbclient_pipe(a->cluster, (const char *)script.data), 0);
     buf_deinit(&script);
     all_flushed(a);
-    sql(a, "SELECT count(sku) FROM line", "20");
+    sql(a, "SELECT count(sku) FROM line", "30");
 }
 
 /* The deletes come through the cluster port. Each kind of child names its order in another way. */
