@@ -60,6 +60,17 @@ uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_w
     return changed_columns;
 }
 
+bool overlay_only_updates_row(const struct overlay *o, const struct pending_write *w)
+{
+    for (; w != NULL; w = overlay_older(o, w)) {
+        bool is_reload = (w->changed_columns & ~CHANGED_CLEARS) == 0 && w->sums.len == 0;
+        if (is_reload || (w->changed_columns & (CHANGED_MADE | CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool overlay_add_pending_sums(const struct overlay *o, const struct pending_write *w, struct sums *sums)
 {
     for (; w != NULL && w->value != NULL; w = overlay_older(o, w)) {

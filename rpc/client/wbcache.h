@@ -339,6 +339,9 @@ WBCACHE_API int wbcache_hincr(struct wbcache *cache, const void *key, size_t key
  *   ADD        some     found: false if the row is known to be missing, and may not be created
  *   APPEND_ROW some     value: the event's id, also with NOT_FLUSHED and QUARANTINED
  *
+ * A new mapped row may lack fields until PostgreSQL has filled in their DEFAULTs. HGETALL sets number to 1 if
+ * the key is a mapped row whose absent fields are known to be NULL.
+ *
  * In @op, reads may set `stale`, and writes `level`. The four writes of hashes may set a condition on the key
  * and, except for HDEL, an expiry. */
 WBCACHE_API int wbcache_do_fields(struct wbcache *cache, const struct wbcache_op *op,

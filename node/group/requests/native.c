@@ -136,6 +136,10 @@ static enum status read_key(struct group_request *r, uint32_t i, struct transact
         result->length = read->page ? identity : 0;
         read_value(read, &now, result);
     }
+    if (read->type == VALUE_HASH && !read->has_field && transaction_row_has_defaults(t, r->keys[i])) {
+        result->has_number = true;
+        result->number = 1;
+    }
     if (!now.version_known) {
         report_future_version(t, r->keys[i], result);
     }

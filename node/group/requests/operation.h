@@ -83,7 +83,7 @@ struct operation_result {
     /* This request wrote the key. Until the request is done, the flag also marks a `version` that is still
      * the ordinal of another request's write. */
     bool written;
-    bool has_number; /* incr; for the read of a page, the next cursor */
+    bool has_number; /* see Result.number in client.proto; for the read of a page, the next cursor */
     bool has_length; /* append, and reads that inspect: `length` is set */
     uint8_t type;    /* append, reads */
     uint32_t length;

@@ -111,6 +111,8 @@ void transaction_expect_absent(struct transaction *t, struct bytes key);
 void transaction_rely_on_copy(struct transaction *t, struct bytes key);
 /* A number that changes with each write of a key or a member. */
 uint32_t transaction_writes_made(const struct transaction *t);
+/* Is @key, which @t has only read, a mapped row whose absent fields are known to be NULL? */
+bool transaction_row_has_defaults(struct transaction *t, struct bytes key);
 /* The mapping of @key, or NULL. */
 const struct map *transaction_map(const struct transaction *t, struct bytes key);
 

@@ -130,6 +130,13 @@ bool transaction_find_copy(struct transaction *t, struct bytes key, struct trans
     return false;
 }
 
+bool transaction_row_has_defaults(struct transaction *t, struct bytes key)
+{
+    const struct key_lookup *k = transaction_lookup(t, key);
+    return !t->request->stale && k->entry != NULL && state_entry_has_defaults(k->entry) &&
+           overlay_only_updates_row(&t->context->overlay, k->pending);
+}
+
 uint32_t transaction_pin_version(struct transaction *t, struct bytes key)
 {
     const struct proposal *open = t->context->overlay.open;

@@ -448,6 +448,12 @@ void ask_get(struct fixture *f, struct ask *a, const char *key, uint64_t conn)
     submit(f, a, GROUP_READ, 1, conn);
 }
 
+void ask_hash(struct fixture *f, struct ask *a, const char *key, uint64_t conn)
+{
+    *a = (struct ask){.key = bytes_from_text(key), .r.read.type = VALUE_HASH};
+    submit(f, a, GROUP_READ, 1, conn);
+}
+
 void ask_exists(struct fixture *f, struct ask *a, const char *key, uint64_t conn)
 {
     *a = (struct ask){.key = bytes_from_text(key), .r.read.inspect = true};

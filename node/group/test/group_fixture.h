@@ -123,6 +123,7 @@ void fixture_make_ready(struct fixture *f);
 
 /* Submit a request; @a must stay valid until it is done. */
 void ask_get(struct fixture *f, struct ask *a, const char *key, uint64_t conn);
+void ask_hash(struct fixture *f, struct ask *a, const char *key, uint64_t conn);
 void ask_exists(struct fixture *f, struct ask *a, const char *key, uint64_t conn);
 void ask_set(struct fixture *f, struct ask *a, const char *key, const char *value, uint64_t conn);
 void ask_del(struct fixture *f, struct ask *a, const char *key, uint64_t conn);

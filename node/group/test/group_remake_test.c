@@ -607,3 +607,65 @@ CASCADE_TEST(a_child_that_was_flushed_after_the_cascade_is_only_updated)
     update_now(f, "set post:1 user 1", STATUS_OK, NULL);
     assert_sends(f, "post:1 user=1;");
 }
+
+/* Does the answer to a read of user:1 say that its absent fields are NULL? */
+static bool read_has_defaults(struct fixture *f)
+{
+    struct ask a;
+    ask_hash(f, &a, "user:1", 1);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&a, STATUS_OK);
+    assert_true(a.result.found);
+    bool has_defaults = a.result.number == 1;
+    operation_result_clear(&a.result);
+    return has_defaults;
+}
+
+TABLES_TEST(a_busy_new_row_may_lack_its_defaults_until_it_is_reloaded, {USERS})
+{
+    struct call recreate;
+    f->group->context.state.level = LEVEL_INSERTED_NULLS;
+    load(f, "user:1", "name Ann");
+    assert_true(read_has_defaults(f));
+
+    call_init_update(&recreate, "del user:1; set user:1 name Bo");
+    call_submit(f, &recreate);
+    assert_false(read_has_defaults(f)); /* pending */
+    call_end(f, &recreate, STATUS_OK, NULL);
+    assert_false(read_has_defaults(f)); /* queued */
+    assert_sends(f, ANEW " rounds 0/1;");
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    assert_false(read_has_defaults(f)); /* flushed, but not reloaded */
+
+    fixture_pass(f, 10);
+    loader_answer_row(f, "name Bo visits 7", group_state(f->group)->flush.last_batch);
+    fixture_commit(f, UINT32_MAX);
+    update_now(f, "add user:1 visits 1", STATUS_OK, NULL);
+    assert_true(read_has_defaults(f));
+}
+
+/* SQL has deleted the row, so the flush of an addition inserts a new one. */
+TABLES_TEST(a_row_that_an_addition_has_inserted_may_lack_its_defaults_until_the_merge_applies, {USERS})
+{
+    f->group->context.state.level = LEVEL_INSERTED_NULLS;
+    load(f, "user:1", "visits 1");
+    update_now(f, "add user:1 visits 1", STATUS_OK, NULL);
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    settle_batches(f);
+    load(f, "user:1", "visits 2");
+    update_now(f, "add user:1 visits 1", STATUS_OK, NULL);
+    assert_true(read_has_defaults(f));
+
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    update_now(f, "add user:1 visits 1", STATUS_OK, NULL);
+    settle_batches(f);
+    assert_false(read_has_defaults(f));
+    fixture_pass(f, 10);
+    loader_answer_row(f, "name nobody visits 1", group_state(f->group)->flush.last_batch);
+    assert_false(read_has_defaults(f)); /* the merge is pending */
+    assert_true(read_has_defaults(f));
+}

@@ -71,6 +71,16 @@ static void row_note_complete(const struct state *s, struct state_row *row)
     }
 }
 
+bool state_entry_has_defaults(const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    if (!e->has_value || row == NULL) {
+        return e->has_value && e->mapped;
+    }
+    return !row->needs_reload && list_empty(&row->reload) &&
+           (!state_entry_dirty(e) || (row->past.nulls & NULLS_ALL) != 0);
+}
+
 static void row_note_nulls(struct state_row *row, uint64_t changed_columns)
 {
     if ((changed_columns & BEGINS_ROW) != 0) {

@@ -92,6 +92,9 @@ static inline bool state_entry_needs_reload(const struct state_entry *e)
     return state_entry_row(e) != NULL && state_entry_row(e)->needs_reload;
 }
 
+/* Is @e a mapped row that is known to have all of its DEFAULTs, so that an absent field is NULL? */
+bool state_entry_has_defaults(const struct state_entry *e);
+
 /* Must a rewind know whether a command has brought @row back? Increments alone must not bring back a row
  * that is marked as deleted. */
 static inline bool state_row_guards_revival(const struct state *s, const struct state_row *row)

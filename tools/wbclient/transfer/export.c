@@ -21,7 +21,7 @@
 #include "tools/wbclient/transfer/table_row.h"
 #include "tools/wbclient/transfer/whole_file.h"
 
-enum { READ_BYTES = 2 * 1024 * 1024, REREADS_MAX = 5, TYPE_CHANGES_MAX = 100 };
+enum { READ_BYTES = 2 * 1024 * 1024, REREADS_MAX = 5, REREAD_PAUSE_MS = 25, TYPE_CHANGES_MAX = 100 };
 
 #define LONG_AGO_MS UINT64_C(946684800000) /* the year 2000 */
 
@@ -32,7 +32,7 @@ struct walk {
     uint64_t keys;
     json_t *unlisted;  /* for --json: the names of the mapped tables that were left out, or NULL */
     struct maps *maps; /* during the walk; may be NULL */
-    bool flushed;      /* PostgreSQL has filled in the DEFAULTs of the keys in `batch` */
+    bool flushed;      /* no wait for a flush has failed */
     bool warned_of_reading, warned_of_unstored;
     /* export only */
     const char *path; /* NULL: standard output */
@@ -86,43 +86,27 @@ static int export_add_members(struct walk *w, const struct wbcache_result *r)
     return result;
 }
 
-/* A new row may lack a DEFAULT until its flush, and that is no NULL. */
-static void export_flush_new_rows(struct walk *w)
+static bool row_lacks_default_field(struct bytes value, const struct map_field *field)
 {
-    for (size_t k = 0; w->flushed && k < w->batch.n; k++) {
-        const struct wbcache_op *op = &w->batch.calls[k].op;
-        const struct map *map = maps_find(w->maps, bytes_of(op->key, op->key_len));
-        for (uint32_t i = 0; map != NULL && i < map->n_fields; i++) {
-            if (table_row_default_hides_null(&map->fields[i])) {
-                w->flushed = wbcache_flush(w->s->cache) == WBCACHE_OK;
-                return;
-            }
-        }
-    }
+    struct bytes text;
+    return table_row_default_hides_null(field) && !fields_find(value, field->name, &text);
 }
 
-/* Has PostgreSQL stored the row @key? A flush does not wait for rows in quarantine. */
-static bool export_row_is_stored(struct walk *w, struct bytes key)
-{
-    struct wbcache_key_state state;
-    return w->flushed && wbcache_key_status(w->s->cache, key.data, key.len, &state) == WBCACHE_OK &&
-           state.quarantined == NULL;
-}
-
-/* Name the NULL columns of a mapped row to which an import would otherwise give their DEFAULT. */
-static void export_find_nulls(struct walk *w, const struct record *record, struct buf *nulls)
+/* Name the NULL columns of a mapped row to which an import would otherwise give their DEFAULT. Without
+ * @has_defaults, an absent field may be a DEFAULT that PostgreSQL has yet to fill in. */
+static void export_find_nulls(
+    struct walk *w, const struct record *record, bool has_defaults, struct buf *nulls)
 {
     const struct map *map =
         record->type == VALUE_HASH && record->part == 0 ? maps_find(w->maps, record->key) : NULL;
     for (uint32_t i = 0; map != NULL && i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
-        struct bytes text;
-        if (!table_row_default_hides_null(field) || fields_find(record->value, field->name, &text)) {
+        if (!row_lacks_default_field(record->value, field)) {
             continue;
         }
         bool in_reading = table_row_is_in_reading(map, field);
         bool *warned = in_reading ? &w->warned_of_reading : &w->warned_of_unstored;
-        if (!in_reading && (nulls->len > 0 || export_row_is_stored(w, record->key))) {
+        if (!in_reading && has_defaults) {
             record_hash_add(nulls, field->name, bytes_of(NULL, 0));
         } else if (!*warned) {
             *warned = true;
@@ -130,17 +114,18 @@ static void export_find_nulls(struct walk *w, const struct record *record, struc
                 "warning: an import would give the DEFAULT to NULLs in %s of %s and similar columns, "
                 "because %s",
                 field->def->name, map->def->sql_table,
-                in_reading ? "the mapping has follows" : "some rows are unflushed or in quarantine");
+                in_reading ? "the mapping has follows"
+                           : "some rows are unflushed or in quarantine, or a node is older than 0.5");
         }
     }
     CHECK(!nulls->failed);
 }
 
-static int export_last_part(struct walk *w, uint64_t expires_at_ms)
+static int export_last_part(struct walk *w, uint64_t expires_at_ms, bool has_defaults)
 {
     struct record last = record_parts_take(&w->parts, true);
     struct buf nulls = {0};
-    export_find_nulls(w, &last, &nulls);
+    export_find_nulls(w, &last, has_defaults, &nulls);
     last.nulls = buf_bytes(&nulls);
     last.expires_at_ms = expires_at_ms;
     int result = export_write(w, &last);
@@ -152,7 +137,7 @@ static int export_fields(struct walk *w, struct bytes key, const struct wbcache_
 {
     record_parts_begin(&w->parts, key, record_fields_type(r->type));
     int result = export_add_members(w, r);
-    return result == EXIT_DONE ? export_last_part(w, r->expires_at_ms) : result;
+    return result == EXIT_DONE ? export_last_part(w, r->expires_at_ms, r->number == 1) : result;
 }
 
 /* Export @key page by page, and set *@result. Returns false if the key has to be read anew, because its
@@ -186,9 +171,9 @@ static bool export_pages(struct walk *w, struct bytes key, int *result)
     } while (call.op.delta != 0 && !lost && *result == EXIT_DONE);
     lost = lost || w->parts.members == 0;
     if (*result == EXIT_DONE && !lost) {
-        *result = export_last_part(w, expires_at_ms);
+        *result = export_last_part(w, expires_at_ms, false);
     } else if (*result == EXIT_DONE && w->parts.taken > 0) {
-        *result = export_last_part(w, LONG_AGO_MS); /* an import then deletes the earlier parts */
+        *result = export_last_part(w, LONG_AGO_MS, false); /* an import then deletes the earlier parts */
         w->keys--;
     }
     return !lost || *result != EXIT_DONE;
@@ -265,10 +250,47 @@ static int export_strings(struct walk *w, const struct key_call *const *calls, s
     return result;
 }
 
+static bool export_row_may_await_default(const struct walk *w, const struct key_call *call)
+{
+    const struct wbcache_result *r = &call->result;
+    if (call->op.kind != WBCACHE_OP_HGETALL || r->code != WBCACHE_OK || r->number == 1) {
+        return false;
+    }
+    const struct map *map = maps_find(w->maps, bytes_of(call->op.key, call->op.key_len));
+    for (uint32_t i = 0; map != NULL && i < map->n_fields; i++) {
+        if (row_lacks_default_field(bytes_of(r->value, r->value_len), &map->fields[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Run w->collections. A row that may still lack a DEFAULT is flushed and read again. */
+static void export_read_collections(struct walk *w)
+{
+    batch_run_patiently(&w->collections, w->s);
+    for (unsigned round = 0; round < REREADS_MAX && w->flushed && w->s->signal == 0; round++) {
+        bool again = false;
+        for (size_t i = 0; i < w->collections.n; i++) {
+            if (export_row_may_await_default(w, &w->collections.calls[i])) {
+                w->collections.calls[i].result.code = WBCACHE_AGAIN;
+                again = true;
+            }
+        }
+        if (!again) {
+            return;
+        }
+        w->flushed = wbcache_flush(w->s->cache) == WBCACHE_OK;
+        /* After its flush, a busy row is reloaded in the background. No call waits for that. */
+        session_sleep_ms(round * REREAD_PAUSE_MS);
+        batch_run_patiently(&w->collections, w->s);
+    }
+}
+
 static int export_collections(struct walk *w)
 {
     int result = EXIT_DONE;
-    batch_run_patiently(&w->collections, w->s);
+    export_read_collections(w);
     for (size_t i = 0; i < w->collections.n && result == EXIT_DONE; i++) {
         const struct key_call *call = &w->collections.calls[i];
         struct bytes key = bytes_of(call->op.key, call->op.key_len);
@@ -289,7 +311,6 @@ static int walk_run_batch(struct walk *w)
     const struct key_call *strings[BATCH_CALLS];
     size_t n = 0, bytes = 0;
     int result = EXIT_DONE;
-    export_flush_new_rows(w);
     batch_run_patiently(&w->batch, w->s);
     for (size_t i = 0; i < w->batch.n && result == EXIT_DONE; i++) {
         const struct key_call *call = &w->batch.calls[i];
