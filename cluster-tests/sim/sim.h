@@ -164,6 +164,7 @@ struct sim_config {
 #define SIM_SERVER_COUNTS(X)                                                                                 \
     X(servers_passed, "connections that passed over a server that was left")                                 \
     X(servers_exchanged, "times that a connection reached the other of two servers")                         \
+    X(servers_skipped, "returns of an old primary that no node had used")                                    \
     X(servers_chosen, "returns to a server by an operator")
 
 /* The same for counters and events. */

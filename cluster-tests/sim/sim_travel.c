@@ -98,10 +98,26 @@ static void exchange_servers(struct sim *sim)
     }
 }
 
+/* Was the parked server replaced before any node had used it? The cluster cannot refuse such a server, which
+ * looks like a second standby that lagged less. */
+static bool parked_server_was_skipped(const struct sim *sim)
+{
+    const struct sim_servers *s = &sim->servers;
+    bool skipped = s->parked < s->answering && !s->used[s->parked] && s->used[s->answering];
+    for (unsigned i = 0; skipped && i < sim->n_nodes; i++) {
+        skipped = servers_judge(&sim->nodes[i].host.siblings.servers, s->ids[s->parked]) == SERVER_NEW;
+    }
+    return skipped;
+}
+
 static void on_exchange(struct sim_event *event)
 {
     struct sim *sim = list_entry(event, struct sim, servers.exchange);
     sim->result->servers_exchanged++;
+    if (!sim->servers.abandoned_return && parked_server_was_skipped(sim)) {
+        sim->servers.abandoned_return = true;
+        sim->result->servers_skipped++;
+    }
     exchange_servers(sim);
 }
 
