@@ -164,7 +164,6 @@ struct sim_config {
 #define SIM_SERVER_COUNTS(X)                                                                                 \
     X(servers_passed, "connections that passed over a server that was left")                                 \
     X(servers_exchanged, "times that a connection reached the other of two servers")                         \
-    X(servers_skipped, "returns of an old primary that no node had used")                                    \
     X(servers_chosen, "returns to a server by an operator")
 
 /* The same for counters and events. */
@@ -295,6 +294,8 @@ struct sim_config {
     X(unsent_rows_spared, "rows that sent nothing in a batch that failed at COMMIT")                         \
     X(reloads_outlived_writes, "outdated Reloads in flight when the log refused a write of their row")       \
     X(rows_beyond_split, "rows flushed by a group whose split a filter has not seen")                        \
+    X(servers_skipped, "returns of an old primary that no node had used")                                    \
+    X(nodes_supplied, "requests for a node that a placement lacked after the faults")                        \
     X(ready_at_stop, "stale reads whose script was ready to go on when their node stopped")                  \
     X(keys_beside_sweep, "changed keys in a batch while a sweep of one table waited for that batch")         \
     X(values_withheld, "rewinds that withheld large values")                                                 \

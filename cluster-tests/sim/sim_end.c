@@ -214,6 +214,9 @@ bool sim_settle(struct sim *sim)
             sim_history_fail(&sim->history, "the cluster goes on writing although its clients have stopped");
             return false;
         }
+        if (sim->scale != NULL && sim->clock.now_us > end_us - (uint64_t)SETTLE_MS * 1000 / 2) {
+            sim_members_supply_node(sim);
+        }
     } while (!is_settled(sim) && sim->clock.now_us < end_us);
     if (sim_members_majority_is_lost(sim) && !is_settled(sim)) {
         sim->result->majorities_lost++;

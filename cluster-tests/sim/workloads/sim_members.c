@@ -196,7 +196,8 @@ static bool all_groups_are_claimed(const struct sim_node *n)
     return true;
 }
 
-static void request_change(struct sim *sim)
+/* Ask for @wanted, or for a random change if that is NULL. */
+static void request_change(struct sim *sim, const struct cluster_nodes_change *wanted)
 {
     struct sim_replica *leader = sim_ready_leader(sim, 0);
     struct nodes_survey survey;
@@ -206,7 +207,9 @@ static void request_change(struct sim *sim)
     }
     const struct cluster_nodes *applied = group_state(leader->group)->members;
     struct cluster_nodes_change change;
-    if (!sim_scale_draw_change(sim, &change)) {
+    if (wanted != NULL) {
+        change = *wanted;
+    } else if (!sim_scale_draw_change(sim, &change)) {
         change = draw_change(sim, &survey.view);
     }
     if (change.action == NODES_SCALE && (applied == NULL || !cluster_nodes_are_placed(applied)) &&
@@ -231,6 +234,25 @@ static void request_change(struct sim *sim)
     }
 }
 
+void sim_members_supply_node(struct sim *sim)
+{
+    const struct cluster_nodes *list = &sim->members->list;
+    struct cluster_nodes_change c = {.action = NODES_ADD, .id = sim->n_nodes + 1, .new_id = sim->n_nodes + 1};
+    unsigned usable = 0;
+    for (const struct cluster_node *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
+        if (node->state == NODE_UP || node->state == NODE_JOINING) {
+            usable++;
+        } else {
+            c.action = NODES_UNDRAIN;
+            c.id = node->id;
+        }
+    }
+    if (usable < list->placement.replicas && (c.action == NODES_UNDRAIN || sim->n_nodes < SIM_NODES_MAX)) {
+        sim->result->nodes_supplied++;
+        request_change(sim, &c);
+    }
+}
+
 static void on_member_operator(struct sim_event *event)
 {
     struct sim *sim = list_entry(event, struct sim_members, operator_)->sim;
@@ -246,7 +268,7 @@ static void on_member_operator(struct sim_event *event)
         sim_node_crash(n); /* for long enough to be replaced */
         sim_faults_start_later(n, sim_random(&sim->clock, DEATH_MAX_US));
     } else {
-        request_change(sim);
+        request_change(sim, NULL);
     }
 }
 

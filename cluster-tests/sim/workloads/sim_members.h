@@ -36,6 +36,9 @@ struct sim_members {
 /* Call it before the nodes start. */
 void sim_members_start(struct sim *sim);
 void sim_members_stop(struct sim *sim);
+/* The operator may have removed a replacement while it joined. With fewer nodes than replicas, a move cannot
+ * end until the operator undrains or adds a node. */
+void sim_members_supply_node(struct sim *sim);
 bool sim_node_is_member(const struct sim_node *n);
 /* The index of a node that has not ended for good. */
 unsigned sim_draw_node(struct sim *sim);
