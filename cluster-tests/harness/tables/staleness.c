@@ -150,13 +150,24 @@ static bool write_transaction(struct writer *w, PGconn *conn)
     return true;
 }
 
+/* A prepared transaction from before a failure would keep its row locked. False: one may still exist, as on a
+ * standby, which refuses the command. */
+static bool commit_leftover(const struct writer *w, PGconn *conn)
+{
+    char statement[64];
+    snprintf(statement, sizeof statement, "COMMIT PREPARED 'writer %u'", w->number);
+    PGresult *result = PQexec(conn, statement);
+    const char *sqlstate = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+    bool has_none = sqlstate != NULL && strcmp(sqlstate, "42704") == 0; /* undefined_object */
+    bool ok = has_none || PQresultStatus(result) == PGRES_COMMAND_OK;
+    PQclear(result);
+    return ok;
+}
+
 static bool writer_step(void *data, PGconn *conn)
 {
     struct writer *w = data;
-    if (w->may_have_prepared) {
-        run_for_prepared(w, conn, "COMMIT PREPARED"); /* it would keep its row locked */
-    }
-    bool ok = write_transaction(w, conn);
+    bool ok = (!w->may_have_prepared || commit_leftover(w, conn)) && write_transaction(w, conn);
     w->may_have_prepared = !ok;
     if (!ok) {
         sql_worker_sleep(&w->worker, 100 + random_below(&w->random, 300));
