@@ -128,7 +128,7 @@ TEST(a_silent_connection_is_closed_by_its_timeout)
 
 TEST(too_many_strangers_push_out_the_oldest)
 {
-    enum { MORE = 8 };
+    enum { MORE = 8, BURST = 64 };
     struct test_cluster c;
     test_cluster_open(&c, 1);
     test_cluster_open_nodes(&c);
@@ -137,7 +137,10 @@ TEST(too_many_strangers_push_out_the_oldest)
     assert_non_null(crowd);
     for (unsigned i = 0; i < PEER_PORT_PENDING_MAX + MORE; i++) {
         stranger_connect(&crowd[i], &c.nodes[0], bytes_of(NULL, 0));
-        TEST_WAIT(&c, crowd[i].connected);
+        /* With a wait after each, the first could time out on a busy machine before the last connects. */
+        if (i % BURST == BURST - 1) {
+            TEST_WAIT(&c, crowd[i].connected);
+        }
     }
     TEST_WAIT(&c, crowd[MORE - 1].closed);
     assert_true(test_logged(&c.nodes[0], "peer-handshakes-dropped"));
