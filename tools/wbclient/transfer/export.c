@@ -30,9 +30,10 @@ struct walk {
     struct bytes prefix;
     struct batch batch;
     uint64_t keys;
-    json_t *unlisted;  /* for --json: the names of the mapped tables that were left out, or NULL */
-    struct maps *maps; /* during the walk; may be NULL */
-    bool flushed;      /* no wait for a flush has failed */
+    json_t *unlisted;    /* for --json: the names of the mapped tables that were left out, or NULL */
+    struct maps *maps;   /* during the walk; may be NULL */
+    bool flushed;        /* no wait for a flush has failed */
+    bool rereads_failed; /* as with an old node; later batches are reread only once */
     bool warned_of_reading, warned_of_unstored;
     /* export only */
     const char *path; /* NULL: standard output */
@@ -268,8 +269,9 @@ static bool export_row_may_await_default(const struct walk *w, const struct key_
 /* Run w->collections. A row that may still lack a DEFAULT is flushed and read again. */
 static void export_read_collections(struct walk *w)
 {
+    unsigned rounds = w->rereads_failed ? 1 : REREADS_MAX;
     batch_run_patiently(&w->collections, w->s);
-    for (unsigned round = 0; round < REREADS_MAX && w->flushed && w->s->signal == 0; round++) {
+    for (unsigned round = 0; round < rounds && w->flushed && w->s->signal == 0; round++) {
         bool again = false;
         for (size_t i = 0; i < w->collections.n; i++) {
             if (export_row_may_await_default(w, &w->collections.calls[i])) {
@@ -285,6 +287,7 @@ static void export_read_collections(struct walk *w)
         session_sleep_ms(round * REREAD_PAUSE_MS);
         batch_run_patiently(&w->collections, w->s);
     }
+    w->rereads_failed = true;
 }
 
 static int export_collections(struct walk *w)
