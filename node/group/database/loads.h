@@ -28,6 +28,7 @@ struct load {
     bool unusable;              /* dead, and its row cannot even be merged into a dirty copy */
     bool reloads;               /* held until a Reload with its row has applied */
     uint64_t held_for_index;    /* of the Reload or Forget for which it is held */
+    bool confirms_delete;       /* it is repeated because it found no row; writes of the key wait */
     bool collects;              /* in loads.collecting */
     uint8_t postponed;          /* how often it was postponed */
     const struct load_row *row; /* set only while the answer is handled; NULL: there is no row */

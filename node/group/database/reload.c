@@ -156,7 +156,7 @@ static bool values_equal(const struct value *a, const struct value *b)
 }
 
 /* Bring the row of @load into the key's newest pending write @w or, if that is NULL, into its dirty @row. */
-static void reload_dirty(struct open_entry *entry, const struct load *load, struct state_row *row,
+static void reload_dirty(struct open_entry *entry, struct load *load, struct state_row *row,
     const struct pending_write *w, uint64_t last_batch)
 {
     struct group_context *g = entry->context;
@@ -172,6 +172,13 @@ static void reload_dirty(struct open_entry *entry, const struct load *load, stru
     bool blind = w != NULL ? w->blind : row->blind;
     if (blind && now.value == NULL && load->written) {
         return; /* load again: the row may have been inserted, and then added to, after it was looked for */
+    }
+    if (old.value != NULL && now.value == NULL && load->written && !load->confirms_delete) {
+        /* The same doubt, but clients can read this copy. Writes wait for the second load, because a busy key
+         * would otherwise outlive its row for ever. */
+        load->confirms_delete = true;
+        loads_restart(&g->loads, load);
+        return;
     }
     if (blind && now.value == NULL && !load->hidden_row && state_row_may_wait(&g->state, map)) {
         if (w == NULL) {

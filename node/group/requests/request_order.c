@@ -276,7 +276,10 @@ static enum load_need find_load_need(
          * load. */
         return LOAD_NOT_NEEDED;
     }
-    return earlier_request_waits_for_load(g, key, r) ? LOAD_OPTIONAL : LOAD_NOT_NEEDED;
+    const struct load *load = loads_find(&g->loads, key);
+    bool waits = load != NULL && ((load->confirms_delete && !request_is_read_only(r)) ||
+                                     earlier_request_waits_for_load(g, key, r));
+    return waits ? LOAD_OPTIONAL : LOAD_NOT_NEEDED;
 }
 
 /* Must @r wait for the *@collection whose member has the row @key? A write of the row changes the collection,

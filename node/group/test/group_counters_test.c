@@ -315,6 +315,50 @@ TABLES_TEST(only_the_leader_answers_a_stale_read_of_a_blind_copy, {PAGES})
 
 /* ---- Rows that do not exist ---- */
 
+/* Let a load of the dirty page:7 find no row, while a client increments the copy. */
+static void miss_row_during_increment(struct fixture *f)
+{
+    assert_loads_as(f, "views 40", 0, "id=7 views=40");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "41");
+    loads_start(&f->group->context.loads, bytes_from_text("page:7"));
+    fixture_turn(f);
+    update_now(f, "incr page:7 views 10", STATUS_OK, "51");
+    loader_answer_row(f, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+}
+
+TABLES_TEST(a_load_from_before_an_insert_drops_no_later_increment, {PAGES})
+{
+    miss_row_during_increment(f);
+    loader_answer_row(f, "views 0", 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_row(f, "page:7", "id=7 views=11");
+    assert_sends(f, "page:7 views+=11;");
+}
+
+TABLES_TEST(writes_wait_while_a_busy_row_is_confirmed_as_deleted, {PAGES})
+{
+    struct call c;
+    miss_row_during_increment(f);
+    assert_row(f, "page:7", "id=7 views=51");
+    call_init_update(&c, "incr page:7 views 100");
+    call_submit(f, &c);
+    fixture_commit(f, UINT32_MAX);
+    assert_false(c.done);
+    loader_answer_row(f, NULL, 0);
+    call_end(f, &c, STATUS_OK, "100");
+}
+
+TABLES_TEST(writes_go_on_if_a_delete_cannot_be_confirmed, {PAGES})
+{
+    struct call c;
+    miss_row_during_increment(f);
+    call_init_update(&c, "incr page:7 views 100");
+    call_submit(f, &c);
+    loader_fail(f, "connection refused");
+    call_end(f, &c, STATUS_OK, "151");
+}
+
 TABLES_TEST(without_creates_an_addition_to_a_missing_row_has_no_effect, {PAGES, .without_creates = true})
 {
     update_now(f, "add page:7 views 1", STATUS_OK, NULL);
