@@ -593,6 +593,24 @@ TABLES_TEST(a_rewind_repeats_that_delete_without_cascades, {USERS})
     assert_rewind_deletes_unseen_life(f);
 }
 
+/* Another program inserts Ann on the old primary. Her delete reaches only the promoted standby. */
+TABLES_TEST(a_delete_is_repeated_on_an_old_primary_that_had_no_row_of_ours, {USERS})
+{
+    f->group->context.state.level = LEVEL_UNSEEN_LIVES;
+    delete_user(f);
+    uint64_t old_primary = assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    load(f, "user:1", NULL);
+    update_now(f, "set user:1 name Ann", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    rewind_group(f, 0);
+    assert_sends(f, ANEW " rounds 0/1;");
+    settle_batches(f);
+    rewind_group(f, old_primary);
+    assert_sends(f, ANEW ";");
+}
+
 CASCADE_TEST(a_child_that_was_flushed_after_the_cascade_is_only_updated)
 {
     delete_user(f);

@@ -73,6 +73,15 @@ void row_lives_adopt(struct row_lives *lives, const struct timeline *t, uint64_t
     }
 }
 
+void row_lives_adopt_abandoned(struct row_lives *lives, const struct timeline *t, uint64_t batch)
+{
+    for (size_t i = steps_up_to(lives, t, batch); i < lives->n; i++) {
+        if (lives->steps[i] % LIFE_KINDS == LIFE_NONE) {
+            lives->steps[i] += LIFE_CURRENT - LIFE_NONE;
+        }
+    }
+}
+
 void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t batch, enum row_life life)
 {
     if (row_lives_at(lives, t, batch) == life) {

@@ -53,6 +53,8 @@ void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t b
 /* The newest batch, @batch, deletes whatever row has the key. If that is no row of ours, count it as the
  * current life from now on, so that a rewind repeats its delete. */
 void row_lives_adopt(struct row_lives *lives, const struct timeline *t, uint64_t batch);
+/* The same for the databases that a rewind has abandoned. They lack that delete, and may come back. */
+void row_lives_adopt_abandoned(struct row_lives *lives, const struct timeline *t, uint64_t batch);
 /* The key was deleted: its current life becomes an earlier one. False: it had no current life. */
 bool row_lives_end(struct row_lives *lives);
 

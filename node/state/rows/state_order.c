@@ -126,6 +126,9 @@ static void past_record_batch(const struct state *s, struct state_row *row)
     if (ends && s->level >= LEVEL_REMAKES && (past->flags & PAST_EXCLUSIVE) == 0 &&
         (row->batched & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED) {
         row_lives_adopt(&past->lives, &s->timeline, batch);
+        if (s->level >= LEVEL_UNSEEN_LIVES) {
+            row_lives_adopt_abandoned(&past->lives, &s->timeline, batch);
+        }
     }
     if (ends && row_lives_end(&past->lives)) {
         /* Add 1, so that the delete counts as later than the writes of its round. */
