@@ -174,8 +174,8 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         return; /* load again: the row may have been inserted, and then added to, after it was looked for */
     }
     if (old.value != NULL && now.value == NULL && load->written && !load->confirms_delete) {
-        /* The same doubt, but clients can read this copy. Writes wait for the second load, because a busy key
-         * would otherwise outlive its row for ever. */
+        /* The row may have been inserted before the newest write, so load it again. Writes wait meanwhile:
+         * otherwise every load of a busy key would be in doubt, and a deleted row would stay readable. */
         load->confirms_delete = true;
         loads_restart(&g->loads, load);
         return;

@@ -594,9 +594,8 @@ TABLES_TEST(a_rewind_repeats_that_delete_without_cascades, {USERS})
 }
 
 /* Another program inserts Ann on the old primary. Her delete reaches only the promoted standby. */
-TABLES_TEST(a_delete_is_repeated_on_an_old_primary_that_had_no_row_of_ours, {USERS})
+static void remake_on_standby_and_return(struct fixture *f)
 {
-    f->group->context.state.level = LEVEL_UNSEEN_LIVES;
     delete_user(f);
     uint64_t old_primary = assert_sends(f, "user:1 deleted;");
     settle_batches(f);
@@ -608,7 +607,21 @@ TABLES_TEST(a_delete_is_repeated_on_an_old_primary_that_had_no_row_of_ours, {USE
     assert_sends(f, ANEW " rounds 0/1;");
     settle_batches(f);
     rewind_group(f, old_primary);
+}
+
+TABLES_TEST(a_delete_is_repeated_on_an_old_primary_that_had_no_row_of_ours, {USERS})
+{
+    f->group->context.state.level = LEVEL_UNSEEN_LIVES;
+    remake_on_standby_and_return(f);
     assert_sends(f, ANEW ";");
+}
+
+/* Replicas that still run 0.4 must reach the same state. */
+TABLES_TEST(that_delete_is_not_repeated_during_an_upgrade, {USERS})
+{
+    f->group->context.state.level = LEVEL_UNSEEN_LIVES - 1;
+    remake_on_standby_and_return(f);
+    assert_sends(f, "user:1 made name=Bo visits=NULL;");
 }
 
 CASCADE_TEST(a_child_that_was_flushed_after_the_cascade_is_only_updated)
