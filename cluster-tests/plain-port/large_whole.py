@@ -1,6 +1,7 @@
 """Large values stay whole: beside SQL, through restores, and without their trees. The retention is 1 s."""
 
 import json
+import shutil
 import subprocess
 
 from failover import leader_killed
@@ -158,6 +159,60 @@ def sql_shows_only_the_buckets_that_the_head_names(site):
               " SELECT wb.entry_bucket(fields, 'end'), 1, 'list', '[\"x\"]' FROM wb.entry WHERE key = 'list'")
     same(content_in_sql(site, "list"), content(ours, "list"))
     await_sweep(site, ours, "list")
+
+
+def undo_all_but_new_buckets(site):
+    """Make wb.entry look like a backup from between two cut batches."""
+    sql(site, "SET wbcache.flushing = on; DELETE FROM wb.entry WHERE key IN (SELECT key FROM earlier);"
+              "DELETE FROM wb.entry AS e USING earlier AS head WHERE head.type LIKE 'large %'"
+              " AND e.key >= wb.entry_bucket(head.fields, 'first')"
+              " AND e.key < wb.entry_bucket(head.fields, 'end');"
+              "INSERT INTO wb.entry TABLE earlier; DROP TABLE earlier")
+
+
+def rewind_to_cut_batch(site):
+    undo_all_but_new_buckets(site)
+    with database_restored_afterwards(site):
+        site.follower().call("DEL", "set", "list")
+        pass_the_retention(site)
+    site.wbclient("flush", "acknowledge-loss")
+    site.wbclient("forget", "set", "list")
+    forget_buckets(site)
+
+
+def adopt_cut_batch(site):
+    undo_all_but_new_buckets(site)
+    site.tool("stop")
+    for node in site.members:
+        shutil.rmtree(site.setting(node, "data_dir"))
+        site.start(node, "--no-wait", "--adopt")
+    site.tool("start")
+
+
+def a_value_does_not_grow_into_the_stray_buckets_of_a_backup(site):
+    for go_back in rewind_to_cut_batch, adopt_cut_batch:
+        ours = site.follower()
+        for kind in "set", "list":
+            fill([ours], kind, kind, 0, 5500)
+        site.wbclient("flush")
+        sql(site, "CREATE TABLE earlier AS TABLE wb.entry")
+        for kind in "set", "list":
+            fill([ours], kind, kind, 5500, 6500)
+        ours.call("LPUSH", "list", *(name(n, 200) for n in range(100)))
+        site.wbclient("flush")
+        go_back(site)
+        ours = site.follower()
+        same(ours.call("SREM", "set", *(name(n, 200) for n in range(500))), 500)
+        fill([ours], "set", "set", 7000, 8500)
+        gap = [b"g" * 200] * 100
+        ours.pipeline("MULTI", ["LPUSH", "list", *gap, "a"], ["RPUSH", "list", *gap, "z"],
+                      ["LREM", "list", 0, gap[0]], "EXEC")
+        site.wbclient("flush")
+        same([len(content_in_sql(site, kind)[1]) for kind in ("set", "list")], [6500, 5502], go_back.__name__)
+        for kind in "set", "list":
+            same(content_in_sql(site, kind), content(ours, kind), kind)
+        same(group_status(site)["lost"], 0)
+        await_sweep(site, ours, "set", "list")
 
 
 def counts_members_and_pages_need_no_tree(site):

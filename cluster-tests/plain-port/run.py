@@ -102,6 +102,7 @@ SUITES = {
         large_whole.a_repair_that_drops_a_bucket_does_not_hide_the_loss,
         large_whole.a_refused_part_is_told_when_its_head_has_left_memory,
         large_whole.sql_shows_only_the_buckets_that_the_head_names,
+        large_whole.a_value_does_not_grow_into_the_stray_buckets_of_a_backup,
         large_whole.counts_members_and_pages_need_no_tree,
         large_whole.a_new_leader_serves_the_buckets_that_it_has_during_an_outage,
         large_whole.a_delete_costs_a_row_for_each_bucket_that_exists,

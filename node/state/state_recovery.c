@@ -101,6 +101,11 @@ bool state_may_have_lost(const struct state *s, uint64_t index)
            (t->n == 0 || (s->lost.causes & LOSS_MAPPING) != 0 || index <= t->newest[t->n - 1]);
 }
 
+bool state_database_may_be_restored(const struct state *s)
+{
+    return s->rewinds.n > 0 || s->version_base > 0 || may_span_recovery(0, s->applied_index);
+}
+
 /* A recovered group may not know the rows of earlier batches. And a batch that is undone for the second time
  * is not counted again, although its first loss may have been acknowledged. */
 static bool rewinds_may_have_missed_rows(const struct state *s)

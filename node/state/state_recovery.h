@@ -27,6 +27,8 @@ void state_snapshot_outrun(const struct state *s, uint64_t last_batch, struct bu
 /* May the write at @index be lost, although the flush has passed it? A loss of rows counts until an operator
  * acknowledges it; a recovery counts for ever. */
 bool state_may_have_lost(const struct state *s, uint64_t index);
+/* May the database ever have been restored? The time before an adoption or a recovery is not known. */
+bool state_database_may_be_restored(const struct state *s);
 /* state.lost.causes, with LOSS_UNCOUNTED if state.lost.rows is no upper bound. */
 uint32_t state_loss_causes(const struct state *s);
 

@@ -42,6 +42,7 @@ struct collection_large {
     struct large_head head;  /* at the time when the collection was added */
     bool is_staged;          /* its buckets are written from its tree, and it has no head yet */
     struct list staged_link; /* in collections.staged, while is_staged */
+    bool is_assembled;       /* from stored buckets: it is not a value that this leader has made */
     bool was_written;        /* since the collection was added */
     uint64_t request;        /* if staged: the number of the request that has begun it */
     struct buf owner;        /* the key that had its head last, or is to get it */

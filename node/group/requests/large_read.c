@@ -48,7 +48,8 @@ static void assemble_tree(struct transaction *t, const struct large_head *wanted
             c = NULL;
         }
         if (c == NULL) {
-            collections_add_large(collections, &head, request_key(t->request, i), NULL);
+            c = collections_add_large(collections, &head, request_key(t->request, i), NULL);
+            c->large->is_assembled = true;
         }
         large_await_tree(t, head.id);
         return;

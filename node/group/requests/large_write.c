@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "node/group/requests/large_read.h"
+#include "node/state/state_recovery.h"
 #include "proto/base/alloc.h"
 #include "proto/slot.h"
 
@@ -139,6 +140,7 @@ struct large_write {
     uint32_t last_changed; /* 1 + the number of the bucket that write_bucket_of_key has had last */
     bool on_staged;        /* `base` is a staged value, which no head has named yet */
     bool anchored;         /* the anchor is known to be that of `base` in `key` */
+    bool may_have_strays;  /* see delete_stray_buckets */
 };
 
 /* Give w->head, which is no list's, as many buckets as w->tree should have, but from @least to @most. */
@@ -285,6 +287,18 @@ static void choose_splits(struct large_write *w)
     }
 }
 
+/* A backup from between two cut batches can have *stray* buckets, which their head does not name. If the
+ * value grows over such a number and has no member there, the stray's members would join the value. */
+static void delete_stray_buckets(struct large_write *w, uint32_t first, uint32_t end)
+{
+    first = first > w->head.first ? first : w->head.first;
+    for (uint32_t number = first; number < end && number < w->head.end; number++) {
+        if (!large_bucket_has_members(&w->head, number, w->tree)) {
+            large_write_bucket(w->t, &w->head, number, w->tree, false);
+        }
+    }
+}
+
 static void write_changed_buckets(struct large_write *w)
 {
     CHECK(large_head_has_tree(&w->base, w->base_tree) && "a write builds on a whole value");
@@ -303,6 +317,10 @@ static void write_changed_buckets(struct large_write *w)
     tree_compare(&value_trees(w->base_tree)->by_hash, &value_trees(w->tree)->by_hash, write_bucket_of_key, w);
     if (w->head.type != VALUE_LIST) {
         write_splits(w);
+    }
+    if (w->may_have_strays && !w->on_staged) {
+        delete_stray_buckets(w, 0, w->base.first);
+        delete_stray_buckets(w, w->base.end, LARGE_BUCKETS_MAX);
     }
 }
 
@@ -371,6 +389,8 @@ static bool write_buckets(struct large_write *w)
         w->base_tree = stored->value;
         /* Below level 7, a restore may have lost the anchor, or its change by a RENAME. */
         w->anchored = w->anchored && stored->large->was_written;
+        w->may_have_strays =
+            stored->large->is_assembled && state_database_may_be_restored(&t->context->state);
     }
     if (w->base.serial != 0 && changes_are_few(w, &w->base, w->base_tree)) {
         write_changed_buckets(w);
