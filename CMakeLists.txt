@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(wbcache VERSION 0.5.0 LANGUAGES C
+project(wbcache VERSION 0.6.0 LANGUAGES C
         DESCRIPTION "A replicated in-memory write-behind cache cluster for PostgreSQL")
 
 set(CMAKE_C_STANDARD 11)

@@ -7,7 +7,7 @@
 
 /* This code creates schemas of SCHEMA_VERSION. It works with every schema from SCHEMA_VERSION_BASE upward
  * whose meta.readable_from is at most SCHEMA_VERSION. */
-enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 9 };
+enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 10 };
 /* The first version with the columns quarantine.sums, quarantine.type and entry.type. */
 enum { SCHEMA_VERSION_SUMS = 7 };
 

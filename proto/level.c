@@ -8,7 +8,8 @@ static const int schema_versions[] = {[LEVEL_MIN] = 4,
     [LEVEL_NODES] = 6,
     [LEVEL_RELEASE_0_3] = 7,
     [LEVEL_RELEASE_0_4] = 8,
-    [LEVEL_RELEASE_0_5] = 9};
+    [LEVEL_RELEASE_0_5] = 9,
+    [LEVEL_RELEASE_0_6] = 10};
 
 uint32_t level_max(void)
 {

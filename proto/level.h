@@ -118,6 +118,8 @@ enum {
     LEVEL_INSERTED_NULLS = 7,
     /* A soft delete tells an expiry from DEL, even if the expiry was never flushed (PAST_EXPIRED). */
     LEVEL_SOFT_EXPIRIES = 7,
+
+    LEVEL_RELEASE_0_6 = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

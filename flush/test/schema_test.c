@@ -132,7 +132,8 @@ TEST(released_steps_do_not_change)
         [5] = 0xe3d69cc1715fc59e,
         [6] = 0x30675bfee37dd610,
         [7] = 0x9d3d631c0deb5941,
-        [8] = 0x9c280030ff68a370};
+        [8] = 0x9c280030ff68a370,
+        [9] = 0xea57c915fb0b94a0};
     enum { FIRST_UNRELEASED = sizeof hashes / sizeof hashes[0] };
     assert_true((int)FIRST_UNRELEASED >= (int)SCHEMA_VERSION);
     for (int version = SCHEMA_VERSION_BASE; version < FIRST_UNRELEASED; version++) {

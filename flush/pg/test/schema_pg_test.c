@@ -186,12 +186,12 @@ TEST_WITH(a_schema_migrated_from_any_version_by_any_role_equals_a_new_one, creat
     assert_equals_the_new_schema();
 }
 
-TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_the_last_step, create_roles, drop_roles)
+TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_version_8, create_roles, drop_roles)
 {
     execute("ALTER DEFAULT PRIVILEGES FOR ROLE nodes REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC");
-    create_released_schema(SCHEMA_VERSION - 1);
+    create_released_schema(8);
     execute("GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA wb TO app");
-    migrate_as("nodes", SCHEMA_VERSION - 1);
+    migrate_as("nodes", 8);
     assert_text(
         "SELECT array_agg(proname ORDER BY proname) FROM pg_proc WHERE pronamespace = 'wb'::regnamespace"
         " AND NOT has_function_privilege('app', oid, 'EXECUTE')",
@@ -218,9 +218,8 @@ TEST_WITH(a_role_that_may_flush_gets_the_tables_of_version_9, create_roles, drop
 TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, create_roles, drop_roles)
 {
     static const char state_sql[] =
-        /* without the hash of the facts, and without records_drops at the end */
-        "SELECT (regexp_replace(overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10)::text,"
-        " 'a80301$', ''),"
+        /* without the hash of the facts */
+        "SELECT (overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10),"
         " ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
         " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname !~ 'wbcache_(guard|parts|commit)'"
         " ORDER BY oid),"

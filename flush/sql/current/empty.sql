@@ -17,7 +17,7 @@ BEGIN
     ELSIF EXISTS (SELECT FROM wb.flush_state) THEN
         RETURN;
     END IF;
-    INSERT INTO wb.meta (schema_version, readable_from, maps) VALUES (9, 5, 0) ON CONFLICT DO NOTHING;
+    INSERT INTO wb.meta (schema_version, readable_from, maps) VALUES (10, 5, 0) ON CONFLICT DO NOTHING;
     FOR stale IN SELECT oid FROM pg_proc WHERE FOUND AND pronamespace = (wb.map_home()).schema
                     AND proname ~ '^map_changed_[0-9]+$' LOOP
         EXECUTE format('DROP FUNCTION %s CASCADE', stale);

@@ -6,15 +6,15 @@ BEGIN
       WHERE refclassid = 'pg_namespace'::regclass AND refobjid = (wb.map_home()).schema;
 END
 $$;
-\ir current/dropped_tables.sql
+\ir version_9/dropped_tables.sql
 ALTER TYPE wb.map_table ADD ATTRIBUTE may_skip_inserts boolean;
 ALTER FUNCTION wb.map RENAME TO map_8;
-\ir current/functions.sql
+\ir version_9/functions.sql
 REVOKE EXECUTE ON FUNCTION wb.map FROM PUBLIC;
 COMMENT ON COLUMN wb.mapping.merges IS 'By the name of a column: its argument of map(), such as highest.';
-\ir current/rights_triggers.sql
+\ir version_9/rights_triggers.sql
 DO $$ BEGIN PERFORM wb.anchor_parts(); END $$;
-\ir current/part_triggers.sql
+\ir version_9/part_triggers.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
 -- functions are granted one by one, the roles that may flush, map or check get the new ones, except for

@@ -1,0 +1,77 @@
+-- The record of acknowledged writes that are given up. Both ways end in flush_drop: the statements of a batch
+-- call it for rows that they cannot write (flush/tables/table_drop_sql.h), and flush_dropped for what the
+-- cache itself has given up (node/state/state_dropped.h).
+
+CREATE OR REPLACE VIEW wb.dropped_counts AS
+SELECT mapping, reason, sum(records)::bigint AS records FROM wb.dropped_tally GROUP BY mapping, reason;
+COMMENT ON VIEW wb.dropped_counts IS 'How many rows table dropped has ever had.';
+
+-- Remove records of p_until or earlier, the oldest first.
+CREATE OR REPLACE FUNCTION wb.dropped_trim(p_until timestamptz, p_rows_max bigint) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    DELETE FROM wb.dropped WHERE id = ANY (ARRAY(
+        SELECT id FROM wb.dropped WHERE reason <> 'in doubt' AND dropped_at <= p_until
+         ORDER BY dropped_at LIMIT p_rows_max FOR UPDATE SKIP LOCKED));
+END
+$$;
+
+-- p_records is an array of objects with the columns of table dropped. A record whose id is there already is
+-- ignored. Returns the number of records.
+CREATE OR REPLACE FUNCTION wb.flush_drop(p_records jsonb) RETURNS int
+LANGUAGE plpgsql STRICT SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+DECLARE
+    total int := jsonb_array_length(p_records);
+    added record;
+BEGIN
+    FOR added IN
+        WITH inserted AS (
+            INSERT INTO wb.dropped
+            SELECT coalesce(id, gen_random_uuid()), coalesce(dropped_at, now()), mapping, key, reason,
+                   deleted IS TRUE, fields, nullif(sums, '{}'), expires_at, detail
+              FROM jsonb_populate_recordset(NULL::wb.dropped, p_records)
+            ON CONFLICT DO NOTHING RETURNING mapping, reason)
+        SELECT mapping, reason, count(*) AS records FROM inserted GROUP BY mapping, reason
+    LOOP
+        UPDATE wb.dropped_tally SET records = records + added.records
+         WHERE ctid = (SELECT ctid FROM wb.dropped_tally
+                        WHERE mapping IS NOT DISTINCT FROM added.mapping AND reason = added.reason
+                        LIMIT 1 FOR UPDATE SKIP LOCKED);
+        IF NOT FOUND THEN
+            INSERT INTO wb.dropped_tally VALUES (added.mapping, added.reason, added.records);
+        END IF;
+    END LOOP;
+    -- Counting the rows takes milliseconds, so that is done once in 1,000 records.
+    IF (SELECT sum(records) FROM wb.dropped_tally) % 1000 < total THEN
+        PERFORM wb.dropped_trim('infinity', greatest(count(*) - 100000, 0))
+           FROM wb.dropped WHERE reason <> 'in doubt';
+    END IF;
+    RETURN total;
+END
+$$;
+COMMENT ON FUNCTION wb.flush_drop IS 'For nodes: add rows to table dropped, and count them.';
+
+-- One record of the cache: JSON in UTF-8, with times in milliseconds. What the database's encoding cannot
+-- hold must not stop the flush, so such a record keeps its bytes as octal escapes.
+CREATE OR REPLACE FUNCTION wb.dropped_decode(p_record bytea) RETURNS jsonb
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET standard_conforming_strings = on AS $$
+DECLARE
+    r jsonb;
+BEGIN
+    BEGIN
+        r := convert_from(p_record, 'UTF8');
+    EXCEPTION WHEN untranslatable_character THEN
+        r := replace(replace(replace(encode(p_record, 'escape'), '\\', chr(1)), '\', '\\'), chr(1), '\');
+    END;
+    RETURN r || jsonb_build_object('id', encode(substr(sha256(p_record), 1, 16), 'hex'),
+        'dropped_at', to_timestamp((r -> 'dropped_at')::numeric / 1000),
+        'expires_at', CASE r ->> 'expires_at' WHEN '0' THEN 'infinity'
+                           ELSE to_timestamp((r -> 'expires_at')::numeric / 1000) END);
+END
+$$;
+
+CREATE OR REPLACE FUNCTION wb.flush_dropped(p_records bytea[]) RETURNS int
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+SELECT wb.flush_drop(jsonb_agg(wb.dropped_decode(r))) FROM unnest(p_records) AS r
+$$;
+COMMENT ON FUNCTION wb.flush_dropped IS 'For nodes: flush_drop for the records that the cache has made.';

@@ -1,0 +1,46 @@
+-- Version 10: the functions of release 0.6.
+DO $$
+BEGIN
+    PERFORM set_config('wbcache.old_objects', array_agg((classid, objid)::text)::text, true) FROM pg_depend
+      WHERE refclassid = 'pg_namespace'::regclass AND refobjid = (wb.map_home()).schema;
+END
+$$;
+\ir current/functions.sql
+
+-- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
+-- functions are granted one by one, the roles that may flush, map or check get the new ones, except for
+-- those that run with the owner's rights.
+DO $$
+DECLARE
+    home record;
+    command text;
+BEGIN
+    SELECT relnamespace, relowner::regrole INTO home FROM pg_class WHERE oid = 'wb.meta'::regclass;
+    FOR command IN
+        WITH added AS (
+            SELECT replace(o.type, 'composite ', '') AS type, o.identity, objid
+              FROM pg_depend, pg_identify_object(classid, objid, 0) AS o
+             WHERE refclassid = 'pg_namespace'::regclass AND refobjid = home.relnamespace
+               AND (classid, objid)::text <> ALL (current_setting('wbcache.old_objects')::text[])),
+        granted (type, rights, grantee) AS (
+            SELECT 'function', 'EXECUTE ON FUNCTION', a.grantee
+              FROM pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) AS a
+             WHERE pronamespace = home.relnamespace
+               AND proname IN ('flush_advance', 'map_encode', 'map', 'check_maps')
+            UNION
+            SELECT r.*, a.grantee FROM pg_class, aclexplode(relacl) AS a,
+                   (VALUES ('table', 'SELECT, INSERT, UPDATE, DELETE ON'), ('view', 'SELECT ON')) AS r
+             WHERE oid = 'wb.flush_state'::regclass AND a.privilege_type = 'UPDATE')
+        SELECT format('ALTER %s %s OWNER TO %s', type, identity, home.relowner) FROM added
+        UNION ALL
+        SELECT format('GRANT %s %s TO %s', rights, identity,
+                   CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+          FROM added JOIN granted USING (type)
+         WHERE type <> 'function' OR NOT (SELECT prosecdef FROM pg_proc WHERE oid = objid)
+    LOOP
+        EXECUTE command;
+    END LOOP;
+    PERFORM wb.map_replace_old_functions();
+END
+$$;
+UPDATE wb.meta SET schema_version = 10;
