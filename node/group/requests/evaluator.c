@@ -316,8 +316,9 @@ static struct pending_write *find_replaced(struct transaction *t, const struct t
     if (w->pinned) {
         return NULL;
     }
-    struct pending_write *newest =
-        t->lookup_cached ? t->lookup.pending : overlay_find(&t->context->overlay, w->key);
+    struct pending_write *newest = t->lookup_cached && transaction_is_only_key(t, w->key)
+                                       ? t->lookup.pending
+                                       : overlay_find(&t->context->overlay, w->key);
     if (newest == NULL || !newest->replaceable || newest->proposal != t->context->overlay.open) {
         return NULL;
     }
@@ -426,6 +427,7 @@ static void log_write(
         pending = open_entry_add_write(e->entry, w->key, w->type, w->value, w->expires_at_ms, conn_id);
         pending->replaceable = !w->pinned;
     }
+    t->lookup_cached = false;
     if (w->value == NULL && w->changed_columns != 0) {
         pending->proposal->rows_sealed = pending->proposal->n_writes;
     }
@@ -542,9 +544,6 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
         status = STATUS_TOO_BIG;
         r->message = t->too_big;
     }
-    if (t->collections.n > 0) {
-        t->has_one_key = t->lookup_cached = false; /* from here on, the keys of rows are looked up */
-    }
     if (status == STATUS_OK) {
         write_set_remove_if(&t->writes, write_changes_nothing, t);
     } else {
@@ -653,7 +652,7 @@ static void count_new_keys(struct transaction *t)
     struct group_request *r = t->request;
     while (r->progress.keys_counted < r->n && !r->own) {
         uint32_t i = r->progress.keys_counted++;
-        const struct map *map = t->has_one_key ? t->only_map : maps_find(g->state.maps, request_key(r, i));
+        const struct map *map = transaction_map(t, request_key(r, i));
         if (map == NULL && !request_reads_key(r, i)) {
             continue;
         }

@@ -94,7 +94,6 @@ struct transaction_write *large_write_inner(struct transaction *t, enum inner_ki
         transaction_refuse_size(t, "a member, with those that are stored beside it, has too many bytes",
             value->len, LIMIT_LARGE_VALUE_BYTES, "");
     }
-    t->has_one_key = t->lookup_cached = false;
     transaction_add_work(t, BUCKET_WORK_BYTES + value_flat_bytes(value));
     return write_set_put(&t->writes, key, value, value != NULL ? type : VALUE_STRING, 0);
 }

@@ -51,7 +51,6 @@ static bool find_member_fields(
     if (!map_has_member_fields(w->map)) {
         return true;
     }
-    t->has_one_key = t->lookup_cached = false;
     bool known = transaction_find_copy(t, key, &now);
     if (t->reads != NULL && !now.own && write_set_find(t->reads, key) == NULL) {
         struct value *value = now.value != NULL ? value_ref(now.value) : NULL;

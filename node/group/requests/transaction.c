@@ -22,7 +22,10 @@ void transaction_begin(struct transaction *t, struct group_request *r)
     t->too_big = NULL;
     t->seen = NULL;
     t->has_one_key = r->n == 1 && !request_has_open_keys(r);
-    t->only_map = t->has_one_key ? maps_find(t->context->state.maps, request_key(r, 0)) : NULL;
+    if (t->has_one_key) {
+        t->only_key = request_key(r, 0);
+        t->only_map = maps_find(t->context->state.maps, t->only_key);
+    }
     t->lookup_cached = false;
     t->reads = t->views = NULL;
     t->has_trees = false;

@@ -14,13 +14,7 @@ void transaction_announce_work(const struct transaction *t)
 
 const struct map *transaction_map(const struct transaction *t, struct bytes key)
 {
-    if (t->has_one_key) {
-        struct bytes only = request_key(t->request, 0);
-        if (key.data == only.data && key.len == only.len) {
-            return t->only_map;
-        }
-    }
-    return maps_find(t->context->state.maps, key);
+    return transaction_is_only_key(t, key) ? t->only_map : maps_find(t->context->state.maps, key);
 }
 
 void transaction_rely_on_copy(struct transaction *t, struct bytes key)

@@ -18,8 +18,10 @@ struct transaction {
     struct proposal *seen; /* the newest unapplied log entry that it has read from, or NULL */
     /* The last result of transaction_lookup. Most requests have one key, which is then looked up once. */
     struct key_lookup lookup;
-    bool has_one_key, lookup_cached;
-    const struct map *only_map; /* with has_one_key: the mapping of that key, or NULL */
+    bool lookup_cached;         /* `lookup` is that of only_key */
+    bool has_one_key;           /* the request has; it may still write others, such as members and records */
+    struct bytes only_key;      /* with has_one_key */
+    const struct map *only_map; /* likewise: the mapping of that key, or NULL */
     struct write_set *reads;    /* what a draft has read; NULL: this is no draft */
     struct write_set writes;
     struct write_set collections; /* the new values of collections, whose rows or buckets are in `writes` */
@@ -27,10 +29,16 @@ struct transaction {
     struct write_set *views;      /* owned, or NULL: trees for flat values that it reads again and again */
 };
 
+static inline bool transaction_is_only_key(const struct transaction *t, struct bytes key)
+{
+    return t->has_one_key && key.len == t->only_key.len &&
+           (key.data == t->only_key.data || bytes_equal(key, t->only_key));
+}
+
 void transaction_begin(struct transaction *t, struct group_request *r);
 void transaction_deinit(struct transaction *t);
-/* Look up @key, one of the request's keys, without regard to the transaction's own writes. The result is
- * valid until the next call. Clear t->lookup_cached when a pending write of the key is added or removed. */
+/* Look up @key without regard to the transaction's own writes. The result is valid until the next call.
+ * Clear t->lookup_cached when a pending write of the key is added or removed. */
 const struct key_lookup *transaction_lookup(struct transaction *t, struct bytes key);
 /* Note that the answer of @t depends on the pending write @w (NULL: none). */
 void transaction_note_read(struct transaction *t, struct pending_write *w);

@@ -4,9 +4,10 @@
 
 const struct key_lookup *transaction_lookup(struct transaction *t, struct bytes key)
 {
-    if (!t->lookup_cached) {
+    const bool is_only_key = transaction_is_only_key(t, key);
+    if (!t->lookup_cached || !is_only_key) {
         key_lookup(t->context, key, t->request->stale ? VIEW_STALE : VIEW_NEWEST, t->stamp_ms, &t->lookup);
-        t->lookup_cached = t->has_one_key;
+        t->lookup_cached = is_only_key;
     }
     return &t->lookup;
 }

@@ -77,6 +77,15 @@ TABLES_TEST(one_log_entry_keeps_them_apart, {USERS})
     assert_sends(f, ANEW " rounds 0/1;");
 }
 
+TABLES_TEST(
+    the_record_of_a_late_addition_does_not_replace_the_pending_delete, {USERS, .without_creates = true})
+{
+    f->group->context.state.level = LEVEL_DROP_RECORDS;
+    load(f, "user:1", "name Ann");
+    PIPELINE(f, "del user:1", "add user:1 visits 1");
+    assert_sends(f, "user:1 deleted;");
+}
+
 TABLES_TEST(in_one_transaction_they_are_an_update, {USERS})
 {
     struct call c;
