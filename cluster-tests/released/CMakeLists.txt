@@ -13,9 +13,9 @@ foreach(set ${sets})
                    $<TARGET_FILE:wbcache> $<TARGET_FILE:api_test> ${CMAKE_C_COMPILER})
   list(APPEND data_tests released_data_test.${release})
 endforeach()
-add_test(NAME released_client_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_client_test f1b3e00)
+add_test(NAME released_client_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_client_test e2f8019)
 add_test(NAME released_client_long_test
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_client_test e90f6bc ea859f7 ecedc5d)
+         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_client_test e90f6bc ea859f7 ecedc5d f1b3e00)
 add_test(NAME released_scale_test
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_scale_test
                  $<TARGET_FILE:wbcache> ${CMAKE_C_COMPILER})
