@@ -20,6 +20,7 @@ SCHEDULES = {"through": ["flush"], "late": [""], "random": ["", "", "flush"],
              "evicting": ["", "forget", "flush forget", "flush forget"],
              "pipelined": ["pipe", "pipe", "pipe", "flush"], "racing": ["", "pipe", "race"]}
 # `leader` restarts a leader after one step. `down` marks the steps during which PostgreSQL is stopped.
+# With `warm`, the program's keys are read into memory first, so that the cache accepts more of these steps.
 FAULTS = ("leader", "outage")
 SHARES = {"racing": 0.15, "leader": 0.5, "outage": 0.5}  # of the programs; these schedules are slow
 
@@ -101,7 +102,7 @@ class Check:
             return None
         if not (differences := compare(accepted, without_refused, got)):
             return None
-        steps = [replace(s, then="down, refused") if i in refused else s for i, s in enumerate(steps)]
+        steps = [replace(step, then=step.then + ", refused" * (i in refused)) for i, step in enumerate(steps)]
         return Finding(steps, without_refused, differences)
 
     def shrink(self, finding: Finding, aspect: str) -> Task[Finding]:
@@ -125,10 +126,11 @@ class Check:
         at, length = draw.randrange(len(steps)), draw.randint(1, 4)
         thens["leader"] = ["leader" if i == at else "" for i in range(len(steps))]
         thens["outage"] = [draw.choice(["", "", "flush"]) if i < at else "" for i in range(len(steps))]
+        down = draw.choice(["down", "down warm", "down warm"])
         for i in range(at, min(at + length, len(steps))):
             if steps[i].is_sql or steps[i].lapses:
                 break
-            thens["outage"][i] = "down"
+            thens["outage"][i] = down
         wanted = [name for name in thens if draw.random() < SHARES.get(name, 1)]
         wanted = [name for name in wanted if name in self.options.schedules]
         if self.seed % self.options.faults_every != 0:

@@ -110,6 +110,9 @@ class Cluster:
         self.receive()
         return [reply for reply, in replies]
 
+    def lags(self, name: str) -> list[Any]:
+        return [lag[lag.index(name) + 1] for lag in self.in_all_groups("WB.LAG")]
+
     def catch_up(self) -> None:
         """Wait until the leaders know of all SQL commits.
 
@@ -124,7 +127,7 @@ class Cluster:
         """Returns the quarantine: SQLSTATEs by key."""
         if set(replies := self.in_all_groups("WB.WAITFLUSH", "100000")) != {1}:
             raise RuntimeError(f"the flush does not end: {replies}")
-        if not any(lag[lag.index("quarantined") + 1] for lag in self.in_all_groups("WB.LAG")):
+        if not any(self.lags("quarantined")):
             return {}
         rows = map(json.loads, self.client("--json", "quarantine", "list").splitlines())
         return {row["key"]: row["sqlstate"] for row in rows}
@@ -158,7 +161,8 @@ class Cluster:
         self.tool("pg-start")
         self.connect_to_postgres()
 
-        def all_load() -> bool:
+        def is_noticed() -> bool:
             self.in_all_groups("WB.FORGET")
-            return set(self.in_all_groups("SCARD")) == {0}
-        wait_until(all_load, "the nodes load rows again")
+            return set(self.in_all_groups("SCARD")) == {0} and not any(self.lags("flush-error"))
+        wait_until(is_noticed, "the nodes load and flush again")
+        self.catch_up()

@@ -188,6 +188,8 @@ class Reference:
         once = [column.name for column in table.columns if column.role == "once"]
         self.update(row, {name: v for name, v in (values | expressions).items() if name not in once}, ["*"])
         self.emptied.pop(row.name, None)
+        if once or any(column.is_computed for column in table.by_name.values()):
+            self.effects.may_flush = True
 
     def delete(self, row: Row) -> None:
         if row.table.deletes_softly:

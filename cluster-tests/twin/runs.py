@@ -75,9 +75,10 @@ def with_needed_flushes(schema: Schema, steps: list[Step], expected: Expected) -
         tables = {schema.table_of(command[1]).name for command in step.commands}
         if step.is_sql:
             (table,), column = tables, step.commands[0][3]
-            if unflushed and column == "*" or overwritten & {(table, column), (table, "*")}:
+            conflicts = unflushed and column == "*" or overwritten & {(table, column), (table, "*")}
+            if conflicts and "flush" not in steps[i - 1].then:
                 steps[i - 1] = replace(steps[i - 1], then="flush")
-        if lapsed and tables != {"parent"}:
+        if lapsed and (tables != {"parent"} or step.is_sql):
             steps[i - 1], lapsed = replace(steps[i - 1], then="flush catch-up"), set()
         if i > 0 and "flush" in steps[i - 1].then:
             unflushed, overwritten = False, set()
@@ -86,8 +87,8 @@ def with_needed_flushes(schema: Schema, steps: list[Step], expected: Expected) -
             lapsed.add(step.commands[0][1])
         elif not step.form and ("parent", "*") in effects.overwritten:
             lapsed.discard(step.commands[0][1])
-    if steps:
-        steps[-1] = replace(steps[-1], then=steps[-1].then + " catch-up" * bool(lapsed))
+    if lapsed and "catch-up" not in steps[-1].then:
+        steps[-1] = replace(steps[-1], then=f"{steps[-1].then} catch-up".strip())
     return steps
 
 
@@ -210,6 +211,8 @@ class Run:
             yield Wait.LEADER_TURN
         elif "down" in thens:
             yield Wait.OUTAGE_TURN
+            if "warm" in thens:
+                yield from self.ask(self.expected.reads)
         begin = 0
         for end, i in enumerate(indexes, 1):
             is_down = "down" in self.steps[i].then
