@@ -151,13 +151,14 @@ class Check:
                            for (name, _), finding in zip(timed, findings))
         if not (finding := next(filter(None, findings), None)):
             return
+        names = dict.fromkeys(name for (name, _), found in zip(timed, findings) if found)
         aspect = next(iter(finding.differences))
         self.totals[f"differ in: {aspect}"] += 1
         if self.session.shrunk[str(self.seed)] < self.options.shrink:
             self.session.shrunk[str(self.seed)] += 1
-            self.report((yield from self.shrink(finding, aspect)))
+            self.report((yield from self.shrink(finding, aspect)), ", ".join(names))
 
-    def report(self, finding: Finding) -> None:
+    def report(self, finding: Finding, schedules: str) -> None:
         names = {self.schema.table_of(command[1]).name for step in finding.steps for command in step.commands}
         names.update(re.findall(r"^\w+", finding.differences.get("table", "")))
         tables = [table for table in self.schema.tables if table.name in names]
@@ -166,5 +167,6 @@ class Check:
         lines += [f"  {step}" + ("" if "refused" in step.then else f"  -> {next(replies)}")
                   for step in finding.steps]
         lines += [f"{aspect}: {text}" for aspect, text in finding.differences.items()]
-        print(f"\n== program {self.seed}/{self.number}", "\n".join(lines).replace("@", ""),
+        print(f"\n== program {self.seed}/{self.number} differs under: {schedules}",
+              "\n".join(lines).replace("@", ""),
               f"again: {self.options.again} --seed {self.seed} --program {self.number}", sep="\n", flush=True)

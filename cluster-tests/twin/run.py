@@ -27,6 +27,7 @@ def parse_options() -> argparse.Namespace:
     add("--groups", type=int, default=1)
     add("--seed", type=int, default=int(os.environ.get("WBCACHE_TEST_SEED", 1)),
         help="of the first schema; the next has seed + 1")
+    add("--skip", type=int, default=0, metavar="N", help="begin with the schema of seed + N")
     add("--schemas", type=int, default=10)
     add("--programs", type=int, default=100, help="for each schema")
     add("--program", type=int, help="run only this program of the first schema, ten times")
@@ -39,6 +40,7 @@ def parse_options() -> argparse.Namespace:
     add("--expect-difference", action="store_true", help="succeed at the first difference, and else fail")
     options = parser.parse_args()
     options.build, options.repeat = os.path.abspath(options.build), 1
+    options.seed += options.skip
     if options.program is not None:  # Which keys share a group differs from run to run.
         options.schemas, options.repeat = 1, 10
     again = [sys.argv[0], "--build", options.build, "--groups", str(options.groups)]
