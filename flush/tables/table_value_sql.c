@@ -266,6 +266,12 @@ static void put_as_sent(
     buf_printf(out, " COLLATE \"C\"");
 }
 
+static bool may_hold_interval(const Wbmap__Field *field)
+{
+    return field->type_oid == MAP_TYPE_INTERVAL || field->type_oid == MAP_TYPE_INTERVAL_ARRAY ||
+           (field->type_oid >= MAP_TYPE_BUILT_IN_END && field->role != WBMAP__FIELD__ROLE__KEY);
+}
+
 void table_value_is_exact(struct buf *out, const struct map *map, const char *schema, enum exact_form form)
 {
     const Wbmap__Map *def = map->def;
@@ -279,6 +285,9 @@ void table_value_is_exact(struct buf *out, const struct map *map, const char *sc
             buf_printf(out, " AND coalesce(t.%s::int8 = r.%s, t.%s IS NULL AND r.%s IS NULL)", column, name,
                 column, name);
             continue;
+        }
+        if (may_hold_interval(map->fields[i].def)) { /* a load has this style, but a flush may have another */
+            buf_printf(out, " AND current_setting('IntervalStyle') = 'postgres'");
         }
         buf_printf(out, " AND coalesce(");
         if (map->kind->columns == MAP_COLUMNS_SCORE && i == map->n_keys) {

@@ -237,6 +237,15 @@ TEST_WITH(the_zone_is_the_given_one_or_the_former_one_or_the_callers, catalog_re
     assert_non_null(strstr(def->sql_call, "time_zone => 'UTC'"));
 }
 
+TEST_WITH(moved_dates_and_intervals_mean_what_they_mean_to_the_caller, catalog_reset, NULL)
+{
+    catalog_run(ALTER "ADD day date, ADD span interval;" ENTRY
+                      "(1, 'u:1', NULL, '{\"day\":\"03.04.2027\", \"span\":\"-1 2:00\"}', NULL);"
+                      "SET LOCAL DateStyle = DMY; SET LOCAL IntervalStyle = sql_standard;"
+                      "SELECT wb.map(" USERS "'{day, span}', moves => true)");
+    assert_text("SELECT (day = '2027-04-03', span = '-26 hours') FROM users WHERE id = 1", "(t,t)");
+}
+
 TEST_WITH(entries_move_in_the_zone_of_the_mapping, catalog_reset, NULL)
 {
     catalog_run(ALTER "ADD ends timestamp, ADD made timestamp DEFAULT now();" ENTRY

@@ -94,7 +94,9 @@ SELECT group_id, cluster_id, group_count, term, xmin::pg_catalog.text::pg_catalo
 
 -- SCHEMA_OPEN_MAPS
 -- Read the mappings; the lock of SCHEMA_ACQUIRE_FENCE keeps them from changing. A block and a cursor, because
--- a plain statement cannot name what older schemas lack. With mappings, fix the settings for texts.
+-- a plain statement cannot name what older schemas lack. With mappings, fix the settings for texts, but
+-- keep those that decide what a client's text means: the order of day and month, and the style sql_standard,
+-- in which the sign of '-1 2:00' also holds for the hours.
 DO $$
 DECLARE
     generation bigint := (SELECT pg_catalog.to_jsonb(m) OPERATOR(pg_catalog.->>) 'maps' FROM wb.meta AS m);
@@ -108,8 +110,10 @@ BEGIN
         encoded := wb.map_encode_all();
         IF EXISTS (SELECT FROM wb.mapping) THEN
             SET TimeZone = 'UTC';
-            SET DateStyle = 'ISO, MDY';
-            SET IntervalStyle = postgres;
+            SET DateStyle = ISO;
+            IF pg_catalog.current_setting('IntervalStyle') OPERATOR(pg_catalog.<>) 'sql_standard' THEN
+                SET IntervalStyle = postgres;
+            END IF;
             SET bytea_output = hex;
             SET extra_float_digits = 1;
             SET standard_conforming_strings = on;

@@ -322,6 +322,28 @@ WRITE_TEST(in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time)
     write_commit("10");
 }
 
+WRITE_TEST(dates_and_intervals_mean_what_they_mean_in_the_database)
+{
+    write_open("CREATE TABLE t (id int PRIMARY KEY, day date, span interval);"
+               "SELECT wb.map('t:<id>', 't', '{day, span}')");
+    write_make("t:1", "day=03.04.2027");
+    write_make("t:2", "day=2027-04-03|span=-1 days +02:00:00");
+    write_commit("01");
+
+    struct flush_identity id = probe_cluster(1, 0, 0);
+    char dsn[512];
+    snprintf(dsn, sizeof dsn, "%s options='-c DateStyle=SQL,YMD -c IntervalStyle=sql_standard'", server.dsn);
+    probe_close(&writer);
+    probe_open(&writer, dsn, 0, NULL);
+    probe_acquire(&writer, &id, 1);
+    write_make("t:3", "day=27/04/03|span=-1 2:00");
+    write_make("t:4", "span=-1 2:00:00"); /* a load would spell it in another way */
+    write_make("t:5", "span=-1 days +02:00:00");
+    write_commit("000");
+    assert_rows("SELECT id, day - '2027-04-03', extract(epoch FROM span)::int / 3600 FROM t",
+        "(1,0,) (2,0,-22) (3,0,-26) (4,,-26) (5,,-22)");
+}
+
 WRITE_TEST(an_expiry_may_be_milliseconds)
 {
     const uint64_t time_ms = 1500000000123;

@@ -196,7 +196,7 @@ $$;
 -- writers wait meanwhile, so the number is limited. p_path is the search_path for the application's triggers.
 CREATE OR REPLACE FUNCTION wb.map_move_entries(m wb.mapping, p_moves boolean, p_path text) RETURNS bigint
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp
-SET TimeZone = 'UTC' SET DateStyle = 'ISO, MDY' SET IntervalStyle = postgres SET bytea_output = hex
+SET TimeZone = 'UTC' SET DateStyle = ISO SET bytea_output = hex
 SET extra_float_digits = 1 SET standard_conforming_strings = on AS $$
 DECLARE
     t wb.map_table := wb.map_facts(m, (wb.map_home()).nodes);
