@@ -213,6 +213,7 @@ struct flush_published {
  * COMMIT of an isolated batch. */
 struct flush_heartbeat_state {
     uint64_t due_ms, sent_ms;
+    uint64_t checked_ms; /* sent_ms of the last one that has succeeded: the mappings were current then */
     bool pending;
     bool answered;           /* a heartbeat has succeeded since the caller last cleared this flag */
     bool copied;             /* the database has a quarantine copy from this term */

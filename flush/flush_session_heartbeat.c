@@ -124,6 +124,7 @@ void session_on_heartbeat(void *data, int64_t clock_us)
 {
     struct flush_session *s = data;
     s->heartbeat.pending = false;
+    s->heartbeat.checked_ms = s->heartbeat.sent_ms;
     s->heartbeat.answered = true;
     session_confirm_contact(s);
     s->freshness.clock_us = clock_us;

@@ -5,7 +5,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   collections/large_sweep.c collections/large_trees.c
   requests/large_read.c requests/large_write.c
   collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
-  requests/budget_wait.c requests/watch_wait.c requests/young_id_wait.c
+  requests/budget_wait.c requests/type_wait.c requests/watch_wait.c requests/young_id_wait.c
   requests/cascade_wait.c requests/transaction_internal.c requests/transaction_read.c
   database/recent_cascades.c
   database/aside.c database/bloom.c database/change_watch.c database/database_reads.c database/expiry.c

@@ -130,7 +130,9 @@ static void visit_group(struct group_host *host, struct group *group)
     struct group_context *g = &group->context;
     watch_wait_review(&group->evaluator.watch_wait, &host->watch);
     young_id_wait_review(&group->evaluator.young_id_wait, &host->watch);
+    type_wait_review(&group->evaluator.type_wait, host->siblings.now_ms);
     group_turn(group, host->siblings.now_ms, host->siblings.wall_ms);
+    type_wait_hurry(&group->evaluator.type_wait);
     young_id_wait_hurry(&group->evaluator.young_id_wait);
     watch_wait_hurry(&group->evaluator.watch_wait, &host->watch);
     if (host->turned != NULL) {

@@ -245,6 +245,7 @@ struct group_request {
         bool load_for_order;  /* it goes on if its load fails: it needs no row, e.g. only keeps order */
         bool follows_cascade; /* cascade_wait.c has held it up; it stays a blocker during a load */
         bool relies_on_copy;  /* see transaction_rely_on_copy */
+        bool relies_on_type;  /* a column's type has rounded or refused a value: see type_wait.h */
         bool answered;        /* its answer is computed, and waits for writes to apply or for the lease */
         bool lease_proved;    /* a barrier that was proposed after its evaluation has applied */
         bool in_quarantine;   /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */

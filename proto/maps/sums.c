@@ -9,6 +9,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/decimal.h"
+#include "proto/base/integer.h"
 #include "proto/base/varint.h"
 #include "proto/fields.h"
 #include "proto/maps/map_types.h"
@@ -156,6 +157,26 @@ bool sum_parse(const struct map_field *field, struct bytes text, bool wide, stru
     }
     return amount_parse(
         text, SUM_INCREMENT_DIGITS, column_decimals(def, AMOUNT_FRACTION_DECIMALS), &out->added);
+}
+
+bool sum_is_rounded(const struct map_field *field, struct bytes text, const struct sum *sum)
+{
+    const Wbmap__Field *def = field->def;
+    struct amount exact;
+    int64_t whole;
+    bool parsed;
+    if (!merge_compares(field->merge) && column_decimals(def, 0) == 0 && integer_parse(text, &whole)) {
+        return false; /* the usual increment */
+    }
+    if (column_is_time(def)) {
+        uint32_t type = def->type_oid == MAP_TYPE_DATE ? MAP_TYPE_TIMESTAMP : def->type_oid;
+        parsed = amount_parse_time(text, type, &exact);
+    } else if (column_is_float(def)) {
+        parsed = amount_parse_float(text, AMOUNT_DIGITS_MAX, &exact);
+    } else {
+        parsed = amount_parse(text, AMOUNT_DIGITS_MAX, AMOUNT_DECIMALS, &exact);
+    }
+    return parsed && amount_compare(exact, merge_compares(field->merge) ? sum->bound : sum->added) != 0;
 }
 
 struct sum sum_following(const struct map_field *field, struct bytes text, const struct sum *lead)

@@ -69,6 +69,8 @@ struct sums_room {
  * is rounded as the column rounds. @wide: LEVEL_WIDE_SUMS is in force. False: @text is no finite number or
  * time, or has more than SUM_INCREMENT_DIGITS before the point, and the column is no floating-point one. */
 bool sum_parse(const struct map_field *field, struct bytes text, bool wide, struct sum *out);
+/* Might a column of a wider type keep more of @text than @sum, which sum_parse has made of it? */
+bool sum_is_rounded(const struct map_field *field, struct bytes text, const struct sum *sum);
 /* The sum of writing @text to the following @field. @lead is the command's sum for the followed field. */
 struct sum sum_following(const struct map_field *field, struct bytes text, const struct sum *lead);
 /* Does the text of @sum reach the following @field, in a row whose followed column has @followed_text? */

@@ -83,6 +83,30 @@ TEST(an_increment_is_rounded_as_its_column_rounds)
     }
 }
 
+TEST(a_sum_is_rounded_only_if_a_wider_type_would_keep_more)
+{
+    static const struct {
+        uint32_t type;
+        int scale;
+        enum merge merge;
+        const char *exact, *rounded;
+    } rows[] = {{MAP_TYPE_INT4, NO_SCALE, ADDS, "7", "0.4"}, {MAP_TYPE_INT8, NO_SCALE, LOWEST, "7.0", "7.5"},
+        {MAP_TYPE_NUMERIC, 2, NONNEGATIVE, "-0.250", "-0.251"}, {MAP_TYPE_NUMERIC, -2, ADDS, "300", "350"},
+        {MAP_TYPE_NUMERIC, NO_SCALE, ADDS, "0.123456789012345678901", NULL},
+        {MAP_TYPE_FLOAT8, NO_SCALE, ADDS, "0.1", NULL}, {MAP_TYPE_FLOAT8, NO_SCALE, ADDS, "1e25", NULL},
+        {MAP_TYPE_FLOAT4, NO_SCALE, HIGHEST, "0.1", "16777217"},
+        {MAP_TYPE_TIMESTAMPTZ, NO_SCALE, HIGHEST, "2027-01-05T10:00:00.123456+01:00", NULL},
+        {MAP_TYPE_DATE, NO_SCALE, HIGHEST, "2027-01-05", "2027-01-05 10:00"}};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const struct map_field *field = column_of(rows[i].type, rows[i].scale, rows[i].merge);
+        const char *exact = rows[i].exact, *rounded = rows[i].rounded;
+        if (sum_is_rounded(field, bytes_from_text(exact), sum_for(field, exact)) ||
+            (rounded != NULL && !sum_is_rounded(field, bytes_from_text(rounded), sum_for(field, rounded)))) {
+            fail_msg("row %zu", i);
+        }
+    }
+}
+
 TEST(below_level_6_a_sum_has_only_the_parts_that_older_nodes_read)
 {
     const struct map_field *field = column_of(MAP_TYPE_FLOAT8, NO_SCALE, ADDS);

@@ -14,6 +14,7 @@ void evaluator_init(struct evaluator *e, struct open_entry *entry)
 {
     *e = (struct evaluator){.context = entry->context, .order = entry->order, .entry = entry};
     e->budget_wait.order = entry->order;
+    e->type_wait.order = entry->order;
     e->watch_wait.order = entry->order;
     e->young_id_wait.order = entry->order;
     buf_init(&e->outcome_buf);
@@ -713,7 +714,7 @@ static bool postpone_if_incomplete(struct evaluator *e, struct transaction *t, e
     } else if (status == STATUS_AGAIN) { /* it needs the version of a write in the open entry */
         CHECK(t->seen != NULL && t->seen == e->context->overlay.open);
         request_order_postpone(e->order, t->request, REQUEST_WAIT_OVERLAY, &t->seen->readers);
-    } else {
+    } else if (!type_wait_if_needed(&e->type_wait, t->request)) {
         return !transaction_is_refused(t) && (young_id_wait_if_needed(&e->young_id_wait, t) ||
                                                  watch_wait_if_needed(&e->watch_wait, t->request));
     }

@@ -15,6 +15,7 @@
 
 #include "node/group/requests/budget_wait.h"
 #include "node/group/requests/open_entry.h"
+#include "node/group/requests/type_wait.h"
 #include "node/group/requests/watch_wait.h"
 #include "node/group/requests/young_id_wait.h"
 
@@ -24,6 +25,7 @@ struct evaluator {
     struct open_entry *entry;
     struct budget_wait budget_wait;
     struct watch_wait watch_wait;
+    struct type_wait type_wait;
     struct young_id_wait young_id_wait;
     struct buf outcome_buf;
     uint64_t hits; /* reads that were answered without a load */

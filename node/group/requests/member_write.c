@@ -123,6 +123,7 @@ static bool write_member_row(
         .value = text.data != NULL ? member_make_row(map, key, copy, text) : NULL,
         .wide_sums = w->t->context->state.level >= LEVEL_WIDE_SUMS,
         .arena = &w->t->writes.arena,
+        .relies_on_type = &w->t->request->progress.relies_on_type,
         .sums = &sums};
     row.old = existed ? row.value : NULL; /* for a partial change it matters only whether there is one */
     bool accepted = row_write_check(&row);

@@ -126,7 +126,11 @@ static bool row_add_sum(struct row_write *w, const struct map_field *field, stru
         return row_refuse(w, "the field \"%s\" cannot be compared while its mapping is broken: %s",
             field->def->name, w->map->def->broken);
     }
-    if (sum_parse(field, text, w->wide_sums, &sum)) {
+    bool parsed = sum_parse(field, text, w->wide_sums, &sum);
+    if (!parsed || sum_is_rounded(field, text, &sum)) {
+        *w->relies_on_type = true;
+    }
+    if (parsed) {
         sums_add(w->sums, field->bit, &sum);
         return true;
     }
@@ -188,6 +192,7 @@ static bool row_check_text(struct row_write *w, const struct map_field *field, s
     if (w->map->def->broken != NULL || column_may_hold(field->def, text, needs)) {
         return true;
     }
+    *w->relies_on_type = true;
     return row_refuse(w, "the %s \"%s\" of %s takes %s%s", field->bit == 0 ? "key's column" : "field",
         field->def->name, w->map->def->sql_table, needs,
         text.len == 0 && w->type == VALUE_HASH ? "; for NULL, delete the field" : "");

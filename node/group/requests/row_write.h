@@ -27,6 +27,7 @@ struct row_write {
     bool clears;              /* out: the write removes the field of a nullable column, and leaves others */
     struct arena *arena;      /* for the texts in `sums` */
     struct sums *sums;        /* out: gets what the write does to merged columns */
+    bool *relies_on_type;     /* out: set if a column's type rounds or refuses a value */
     char refusal[LIMIT_REFUSAL_BYTES + 1];
 };
 

@@ -313,6 +313,7 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
         .value = u->value,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
         .arena = &t->writes.arena,
+        .relies_on_type = &t->request->progress.relies_on_type,
         .sums = &sums};
     if (!transaction_check_row(t, &row)) {
         return false;
@@ -491,6 +492,7 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
         .key = key,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
         .arena = &t->writes.arena,
+        .relies_on_type = &t->request->progress.relies_on_type,
         .sums = &sums};
     const char *refusal = addition_refusal(t, row.map, key);
     if (refusal != NULL) {
@@ -523,7 +525,8 @@ bool transaction_append_row(
     struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n, char id[MAP_EVENT_ID_BYTES])
 {
     CHECK(!request_is_read_only(t->request));
-    struct row_write row = {.map = transaction_map(t, key), .key = key};
+    struct row_write row = {
+        .map = transaction_map(t, key), .key = key, .relies_on_type = &t->request->progress.relies_on_type};
     if (!map_allows(row.map, MAP_USE_EVENT)) {
         transaction_refuse_unmapped(
             t, key, "the key is not a stream of a table: wb.map needs appends => '{column}'");
