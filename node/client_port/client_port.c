@@ -422,7 +422,8 @@ static void handle_set(struct client_port *port, struct rpc_request *rpc, const 
             .condition = (enum operation_condition)msg->condition,
             .if_version = msg->version,
             .return_old = msg->return_old,
-            .keep_expiry = msg->keep_expiry};
+            .keep_expiry = msg->keep_expiry,
+            .no_default_expiry = msg->no_default_expiry};
         set_expiry(&ops[i], msg->has_expire_after_ms, msg->expire_after_ms, msg->has_expire_at_ms,
             msg->expire_at_ms);
         if (!check_value_size(rpc, &ops[i])) {
@@ -524,7 +525,8 @@ static void handle_hash_write(
         .delta = msg->delta,
         .condition = (enum operation_condition)msg->condition,
         .if_version = msg->version,
-        .keep_expiry = msg->keep_expiry};
+        .keep_expiry = msg->keep_expiry,
+        .no_default_expiry = msg->no_default_expiry};
     set_expiry(&op, msg->has_expire_after_ms, msg->expire_after_ms, msg->has_expire_at_ms, msg->expire_at_ms);
     if (!operation_hash_valid(&op)) {
         client_port_answer(

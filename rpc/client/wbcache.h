@@ -238,13 +238,16 @@ enum wbcache_condition {
     WBCACHE_IF_PRESENT,
     WBCACHE_IF_VERSION, /* the key's version is if_version; 0 means that the key does not exist */
 };
-/* The condition of WBCACHE_OP_EXPIRE. */
+/* The condition of WBCACHE_OP_EXPIRE, or an option of another write. */
 enum wbcache_expire_if {
     WBCACHE_EXPIRE_ALWAYS,
     WBCACHE_EXPIRE_IF_NONE,  /* the key has no expiry */
     WBCACHE_EXPIRE_IF_ANY,   /* the key has an expiry */
     WBCACHE_EXPIRE_IF_LATER, /* the new expiry is later; a key without one counts as expiring last */
     WBCACHE_EXPIRE_IF_EARLIER,
+    /* For set, hset and hreplace of a mapped row: if the write removes the expiry, or creates the row without
+     * one, the expiry's column does not get its computed DEFAULT. Nodes before 0.6 ignore this. */
+    WBCACHE_EXPIRE_NO_DEFAULT,
 };
 /* When a write is acknowledged: once a quorum of nodes has it on disk, or only once it is in PostgreSQL
  * too. */

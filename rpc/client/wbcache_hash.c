@@ -99,6 +99,7 @@ static void hash_pack_write(struct buf *body, const struct wbcache_op *op, struc
     msg.has_version = op->condition == WBCACHE_IF_VERSION;
     msg.version = op->if_version;
     msg.has_keep_expiry = msg.keep_expiry = op->keep_expiry;
+    msg.has_no_default_expiry = msg.no_default_expiry = op->expire_if == WBCACHE_EXPIRE_NO_DEFAULT;
     msg.has_expire_after_ms = op->expire_after_ms != 0;
     msg.expire_after_ms = op->expire_after_ms;
     msg.has_expire_at_ms = op->expire_at_ms != 0;

@@ -77,6 +77,7 @@ static void op_pack_set(struct buf *body, const struct wbcache_op *op, ProtobufC
     set.version = op->if_version;
     set.has_return_old = set.return_old = op->return_old;
     set.has_keep_expiry = set.keep_expiry = op->keep_expiry;
+    set.has_no_default_expiry = set.no_default_expiry = op->expire_if == WBCACHE_EXPIRE_NO_DEFAULT;
     set.has_expire_after_ms = op->expire_after_ms != 0;
     set.expire_after_ms = op->expire_after_ms;
     set.has_expire_at_ms = op->expire_at_ms != 0;
@@ -160,7 +161,9 @@ static void op_pack(
 static int op_check(struct wbcache *cache, const char *what, const struct wbcache_op *op)
 {
     if (op == NULL || (unsigned)op->kind >= OPS || (unsigned)op->condition > WBCACHE_IF_VERSION ||
-        (unsigned)op->expire_if > WBCACHE_EXPIRE_IF_EARLIER || (unsigned)op->level > WBCACHE_FLUSHED) {
+        (unsigned)op->expire_if > WBCACHE_EXPIRE_NO_DEFAULT ||
+        (op->expire_if == WBCACHE_EXPIRE_NO_DEFAULT && op->kind == WBCACHE_OP_EXPIRE) ||
+        (unsigned)op->level > WBCACHE_FLUSHED) {
         return client_fail(cache, WBCACHE_INVALID, "%s: the operation is none that the library knows", what);
     }
     if (op->expire_after_ms != 0 && op->expire_at_ms != 0) {

@@ -188,15 +188,20 @@ static struct transaction_change describe_change(const struct operation *op, str
     return change;
 }
 
-/* Write @effect, the effect of @op, to @t, which takes over the reference to its value. False: the key's
- * mapping forbids the write. */
-static bool write_effect(struct transaction *t, const struct operation *op, struct operation_effect *effect)
+/* Write @effect, the effect of @op, to @t, which takes over the reference to its value. @existed: the key had
+ * a value. False: the key's mapping forbids the write. */
+static bool write_effect(
+    struct transaction *t, const struct operation *op, bool existed, struct operation_effect *effect)
 {
     if (effect->kind == EFFECT_DELETE && op->expires) {
         effect->expires_at_ms = 1; /* pass on the past expiry, so that a mapping without expiry refuses it */
     }
     struct bytes *names = NULL;
     struct transaction_change change = describe_change(op, &names);
+    if (op->no_default_expiry && op->map != NULL && op->map->def->expires_by_default &&
+        (change.expiry || !existed)) {
+        change.expiry = change.persists = true;
+    }
     char increment[INTEGER_CHARS_MAX + 1];
     if (op->map != NULL &&
         (op->kind == OPERATION_INCR || (op->kind == OPERATION_HASH && op->hash == HASH_INCR))) {
@@ -275,7 +280,7 @@ static enum status execute_operation(struct group_request *r, uint32_t i, struct
         return STATUS_INVALID;
     }
     if (status == STATUS_OK && effect.kind != EFFECT_NONE) {
-        if (!write_effect(t, &op, &effect)) {
+        if (!write_effect(t, &op, now.value != NULL, &effect)) {
             return STATUS_INVALID; /* the evaluator knows the cause */
         }
         report_future_version(t, op.key, result);

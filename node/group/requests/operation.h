@@ -62,6 +62,7 @@ struct operation {
     bool return_old;                    /* set, del */
     bool expires;                       /* set, expire: expire_ms is given; else the expiry is removed */
     bool keep_expiry;                   /* set, without expire_ms: the expiry stays */
+    bool no_default_expiry;             /* set, hash: see Set in proto/client.proto */
     uint64_t expire_ms;                 /* milliseconds since 1970, unless expire_relative */
     bool expire_relative;               /* expire_ms counts from the time of the evaluation */
     enum operation_expire_if only_if;   /* expire */

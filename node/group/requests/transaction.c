@@ -294,7 +294,7 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
     static const struct transaction_change value_only = {.whole = true};
     /* A whole value that comes without an expiry must not clear one that the column's DEFAULT has given. */
     if (u->value != NULL && map->def->expires_by_default && u->expires_at_ms == 0 &&
-        !transaction_change_is_partial(u->change)) {
+        (u->change == NULL || (u->change->whole && !u->change->persists))) {
         struct transaction_value old;
         transaction_get(t, u->key, &old);
         u->expires_at_ms = old.expires_at_ms;

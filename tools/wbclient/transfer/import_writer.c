@@ -385,6 +385,9 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
     w->writes[w->sets.n] = write;
     call.op.expire_at_ms = record->expires_at_ms;
     call.op.expire_after_ms = record->ttl_ms;
+    if (!record->omits_expiry) {
+        call.op.expire_if = WBCACHE_EXPIRE_NO_DEFAULT;
+    }
     if (record->type != VALUE_STRING) {
         call.op.kind = merge ? WBCACHE_OP_HSET : key_call_replace_kind(record->type);
         batch_add_fields(&w->sets, call, row->map, record->value);

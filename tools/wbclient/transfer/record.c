@@ -355,10 +355,12 @@ static const char *record_parse_expiry(struct record *record, enum record_field 
     return NULL;
 }
 
-static void record_read_expiry(struct record_reader *r)
+static void record_read_expiry(struct record_reader *r, bool is_row)
 {
     bool seen = false;
+    r->record.omits_expiry = is_row && !r->names_expiry;
     for (enum record_field field = FIELD_EXPIRES_AT; field <= FIELD_TTL_MS; field++) {
+        r->record.omits_expiry = r->record.omits_expiry && !r->given[field];
         struct bytes text = words_trim(buf_bytes(&r->fields[field]));
         if (text_is_null(text) || args_is(text, "-1") || args_is(text, "infinity")) {
             continue;
@@ -397,7 +399,7 @@ enum record_result record_finish(struct record_reader *r, bool is_row)
         record_read_value(r);
     }
     r->record.nulls = r->record.type == VALUE_HASH ? buf_bytes(&r->nulls) : bytes_of(NULL, 0);
-    record_read_expiry(r);
+    record_read_expiry(r, is_row);
     return r->problem[0] == '\0' ? RECORD_READ : RECORD_REFUSED;
 }
 

@@ -31,6 +31,7 @@ struct record {
     struct bytes nulls; /* the names of the fields that have no value, encoded as a hash; may be empty */
     /* For reading only: */
     bool is_row;            /* the record is a row of a table; if no cell has a value, `value` is empty */
+    bool omits_expiry;      /* it is a row without an expiry column, so it may get a DEFAULT expiry */
     struct bytes key_cells; /* the cells that --pattern has put into the key, in order, encoded as a hash */
     char delimiter;         /* the delimiter of the CSV file; 0 for JSON */
 };
@@ -111,7 +112,7 @@ struct record_reader {
     struct buf fields[FIELD_NONE];
     bool given[FIELD_NONE];
     bool names_value;  /* the record has a member or column for its value, even if that is null */
-    bool names_expiry; /* the JSON object has expires_at or `expires_name`, even if that is null */
+    bool names_expiry; /* the JSON object has `expires_name` or else any expiry, even if that is null */
     struct buf hash, nulls, key_cells;
     struct buf type; /* the text of a member or column `type`, which counts only beside fields */
     struct {

@@ -252,7 +252,8 @@ void record_read_members(struct record_reader *r, struct bytes json, bool hex)
 static void record_on_member(struct record_reader *r, struct bytes name, struct bytes text)
 {
     enum record_field field = record_field_of(r, name);
-    r->names_expiry = r->names_expiry || field == FIELD_EXPIRES_AT;
+    r->names_expiry = r->names_expiry || field == FIELD_EXPIRES_AT ||
+                      (r->expires_name == NULL && field > FIELD_EXPIRES_AT && field <= FIELD_TTL_MS);
     if (field == FIELD_NONE) {
         record_note_type(r, words_trim(name), text);
         record_add_cell(r, words_trim(name), text);
