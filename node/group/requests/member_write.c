@@ -176,6 +176,7 @@ static bool write_set_member(struct member_write *w, struct bytes name, double b
         return true;
     }
     if (!isnan(score) && w->map->kind->columns == MAP_COLUMNS_SCORE && score_is_rounded(w, before, score)) {
+        w->t->request->progress.relies_on_type = true;
         transaction_refuse(w->t, "a score for the column \"%s\" of %s must be a whole number below 2^53",
             map_value_field(w->map)->def->name, w->map->def->sql_table);
         return false;
