@@ -102,6 +102,10 @@ class Check:
             return None
         if not (differences := compare(accepted, without_refused, got)):
             return None
+        if any("down" in step.then and e.may_flush for step, e in zip(accepted, without_refused.effects)):
+            self.totals["runs that differ after a command that an outage kept from waiting"] += 1
+            if self.options.allow_unordered_outages:
+                return None
         steps = [replace(step, then=step.then + ", refused" * (i in refused)) for i, step in enumerate(steps)]
         return Finding(steps, without_refused, differences)
 

@@ -35,6 +35,8 @@ def parse_options() -> argparse.Namespace:
     add("--schedules", nargs="+", default=schedules, choices=schedules)
     add("--faults-every", type=int, default=2, metavar="N",
         help="change the leader and stop PostgreSQL with each N-th schema")
+    add("--allow-unordered-outages", action="store_true",
+        help="only count a difference if an outage has accepted a command that otherwise waits for a flush")
     add("--without", nargs="+", default=[], choices=FEATURES, help="do not draw these")
     add("--shrink", type=int, default=3, metavar="N", help="shrink and print at most N programs of a schema")
     add("--expect-difference", action="store_true", help="succeed at the first difference, and else fail")
@@ -44,6 +46,7 @@ def parse_options() -> argparse.Namespace:
     if options.program is not None:  # Which keys share a group differs from run to run.
         options.schemas, options.repeat = 1, 10
     again = [sys.argv[0], "--build", options.build, "--groups", str(options.groups)]
+    again += ["--allow-unordered-outages"] * options.allow_unordered_outages
     for name in "wbnode", "schedules", "faults_every", "without":
         if (value := getattr(options, name)) != parser.get_default(name):
             again += ["--" + name.replace("_", "-"), *(value if isinstance(value, list) else [str(value)])]
