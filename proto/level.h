@@ -78,7 +78,7 @@ enum {
     /* A mapped key that is deleted and written again before a flush has its row deleted, and then
      * inserted. */
     LEVEL_REMAKES = 6,
-    /* A write to a row that a delete may cascade to comes after that delete (cascade_wait.h). */
+    /* A write to a row that a delete may cascade to comes after that delete (row_order.h). */
     LEVEL_CASCADE_WAITS = 6,
     /* A node without a vote votes in the groups in which it has caught up. It only must be able to run this
      * level. */
@@ -120,6 +120,10 @@ enum {
     LEVEL_SOFT_EXPIRIES = 7,
 
     LEVEL_RELEASE_0_6 = 8,
+    /* Leaders ask each other to flush before a write that does not commute (flush_rounds.h). */
+    LEVEL_FLUSH_ROUNDS = 8,
+    /* A soft delete carries the unflushed writes of its row (state_last_copy.h). */
+    LEVEL_LAST_COPIES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

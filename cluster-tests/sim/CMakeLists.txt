@@ -13,7 +13,7 @@ target_link_libraries(fake_db PUBLIC sim_io flush_core PRIVATE PkgConfig::JANSSO
 add_library(sim_cluster STATIC
             sim.c sim_answer.c sim_cases.c sim_client.c sim_defects.c sim_end.c sim_faults.c sim_level.c
             sim_links.c sim_node.c sim_op.c sim_operator.c sim_outcome.c sim_request.c sim_roster.c sim_rows.c
-            sim_scan.c sim_transaction.c sim_travel.c
+            sim_rounds.c sim_scan.c sim_transaction.c sim_travel.c
             checks/sim_check_collections.c checks/sim_check_counters.c checks/sim_check_database.c
             checks/sim_check_members.c checks/sim_check_relay.c checks/sim_check_results.c
             checks/sim_check_scale.c checks/sim_check_shop.c checks/sim_check_table.c

@@ -216,6 +216,7 @@ static void sim_tear_down(struct sim *sim)
     sim_collections_deinit(sim);
     sim_large_deinit(sim);
     sim_greetings_deinit(sim);
+    sim_rounds_deinit(sim);
     sim_ops_deinit(sim);
     sim_scripts_deinit(sim);
     for (unsigned i = 0; i < sim->n_clients; i++) {
@@ -297,6 +298,7 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     sim->db.refuses_data = sim;
     list_init(&sim->ops);
     list_init(&sim->greetings);
+    list_init(&sim->rounds);
     for (uint32_t g = 0; g < SIM_GROUPS_MAX; g++) {
         sim->levels[g] = LEVEL_MIN;
     }

@@ -153,6 +153,8 @@ struct sim_config {
 #define SIM_SHOP_COUNTS(X)                                                                                   \
     X(ordered_writes, "writes that were ordered by a flush")                                                 \
     X(rows_remade, "deleted rows made anew")                                                                 \
+    X(round_messages, "messages of rounds that have arrived")                                                \
+    X(trusted_docs, "documents whose flush their clerk has left to the rounds")                              \
     X(hasty_docs, "documents written before the flush of their remade folder")                               \
     X(rows_cascaded, "rows deleted by a cascade")                                                            \
     X(foreign_inserts, "inserts of the application")                                                         \
@@ -182,6 +184,7 @@ struct sim_config {
 /* The same for merges. */
 #define SIM_MERGE_COUNTS(X)                                                                                  \
     X(merged_rows, "merged rows that were as single statements make them")                                   \
+    X(hidden_rows_compared, "rows that were written and deleted softly in one batch")                        \
     X(merged_rows_expired, "merged rows that had expired instead")                                           \
     X(merged_answers, "reads, refusals and writes without effect that the model explains")                   \
     X(foreign_removals, "deletes and restores of merged rows by the application")                            \

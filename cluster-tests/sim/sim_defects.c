@@ -7,8 +7,8 @@
 
 #include "flush/flush_error.h"
 #include "node/group/admin/upgrade.h"
-#include "node/group/requests/cascade_wait.h"
 #include "node/group/requests/evaluator.h"
+#include "node/group/requests/row_order.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/rows/state_collections.h"
 #include "node/state/state_internal.h"
@@ -65,6 +65,8 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_GONE_STAYS_NAMED] = "gone-stays-named",
         [SIM_DELETE_FORGOTTEN] = "delete-forgotten",
         [SIM_CASCADE_UNAWAITED] = "cascade-unawaited",
+        [SIM_DELETE_OVERTAKES] = "delete-overtakes",
+        [SIM_LAST_COPY_FORGOTTEN] = "last-copy-forgotten",
         [SIM_ABOVE_LAST_ID] = "above-last-id",
         [SIM_GAP_IGNORED] = "gap-ignored",
         [SIM_EPOCH_IGNORED] = "epoch-ignored",
@@ -377,10 +379,25 @@ void __wrap_state_remake_begun(struct state_row *row)
     __real_state_remake_begun(row);
 }
 
-__typeof__(cascade_wait_if_needed) __real_cascade_wait_if_needed, __wrap_cascade_wait_if_needed;
-bool __wrap_cascade_wait_if_needed(struct request_order *o, struct transaction *t)
+__typeof__(row_order_wait_before_log) __real_row_order_wait_before_log, __wrap_row_order_wait_before_log;
+bool __wrap_row_order_wait_before_log(struct flush_rounds *f, struct transaction *t)
 {
-    return active != SIM_CASCADE_UNAWAITED && __real_cascade_wait_if_needed(o, t);
+    return active != SIM_CASCADE_UNAWAITED && __real_row_order_wait_before_log(f, t);
+}
+
+__typeof__(flush_rounds_wait) __real_flush_rounds_wait, __wrap_flush_rounds_wait;
+bool __wrap_flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r)
+{
+    return active != SIM_CASCADE_UNAWAITED && (active != SIM_DELETE_OVERTAKES || kind != ROUND_FLUSH) &&
+           __real_flush_rounds_wait(f, kind, r);
+}
+
+__typeof__(state_apply_last_copy) __real_state_apply_last_copy, __wrap_state_apply_last_copy;
+void __wrap_state_apply_last_copy(struct state *s, struct bytes key)
+{
+    if (active != SIM_LAST_COPY_FORGOTTEN) {
+        __real_state_apply_last_copy(s, key);
+    }
 }
 
 /* The flush holds such a child back, too, but only on a node that has applied the parent's group. */

@@ -37,6 +37,9 @@ enum sim_defect {
     SIM_GONE_STAYS_NAMED,  /* columns stay named when others have deleted their row */
     SIM_DELETE_FORGOTTEN,  /* a write cancels the unflushed delete of its row */
     SIM_CASCADE_UNAWAITED, /* a parent is written before its delete's flush, unseen by other groups */
+    SIM_DELETE_OVERTAKES,  /* a delete that cascades does not wait for the flush of earlier writes */
+    /* only in runs with merges */
+    SIM_LAST_COPY_FORGOTTEN, /* a soft delete discards the unflushed writes of its row */
     /* only in runs with the watch: see sim_check_watch.c */
     SIM_ABOVE_LAST_ID, /* a node asks for the changes above the last id, and forgets running transactions */
     SIM_GAP_IGNORED,   /* it ignores complete_from */

@@ -273,7 +273,7 @@ struct sim {
     struct sim_relay *relay;             /* NULL: the nodes have no Redis port */
     struct sim_recover *recover;         /* NULL: no majority is lost on purpose */
     struct list ops;
-    struct list greetings;
+    struct list greetings, rounds;
     uint32_t levels[SIM_GROUPS_MAX]; /* in force, by the log */
     bool level_held;
     unsigned evict_permille;     /* the chance of an eviction in a turn of the loop */
@@ -344,6 +344,12 @@ bool sim_replica_has_group(const struct sim_replica *s);
 uint64_t sim_node_now_ms(const struct sim_node *n);
 /* The time of day on a clock that is @offset_ms ahead. */
 uint64_t sim_wall_ms(const struct sim *sim, int64_t offset_ms);
+
+/* ---- sim_rounds.c ---- */
+
+/* group_env.send_round. */
+void sim_rounds_send(void *replica, uint64_t node_id, struct bytes message);
+void sim_rounds_deinit(struct sim *sim);
 
 /* ---- sim_roster.c: greetings, and lost folders ---- */
 

@@ -567,6 +567,7 @@ static void node_group_create(struct sim_replica *s)
         .seed = env_seed,
         .leader_report = env_leader_report,
         .last_heard = env_last_heard,
+        .send_round = sim_rounds_send,
         .flusher = &fake_flusher_ops,
         .flusher_data = &s->flusher,
         .loader = &fake_loader_ops,

@@ -95,7 +95,7 @@ static void write_add_entries(struct table_write *w, const struct flush_batch *b
 enum { PARAM_PLACE, PARAM_CONDITION, PARAM_FIELDS }; /* see table_write_sql.h */
 
 /* Added to the place of a row that must not be reported as stored exactly: the reader of the result ignores
- * so high a place. If a row is deleted and then inserted again, only the insert may report it. */
+ * so high a place. If a row has both a write and a delete, only the later one may report it. */
 enum { PLACE_IGNORED = 1 << 30 };
 
 /* The write or the delete of a row. Steps with the same `statement` form one part. */
@@ -320,7 +320,8 @@ static void write_add_table_row(
     struct table_write_row *row = write_add_row(w, part);
     row->key = copy ? write_copy(w, from->row.key) : from->row.key;
     row->place = from->place;
-    uint32_t place = part->deletes && !from->row.deleted ? from->place + PLACE_IGNORED : from->place;
+    const bool is_last_step = part->deletes ? from->row.deleted : from->last_writes == 0;
+    uint32_t place = is_last_step ? from->place : from->place + PLACE_IGNORED;
     row->elements[PARAM_PLACE] = write_number(w, place, 4);
     if (from->place >= w->places) {
         w->places = from->place + 1;
@@ -503,6 +504,17 @@ static int write_compare_steps(const void *a, const void *b)
     return (x->statement > y->statement) - (x->statement < y->statement);
 }
 
+/* The write that precedes the soft delete @row. */
+static const struct flush_table_row *write_of_last_copy(
+    struct table_write *w, const struct flush_table_row *row)
+{
+    struct flush_table_row *write = arena_alloc(&w->arena, sizeof *write);
+    *write = *row;
+    write->row.deleted = false;
+    write->changed_columns = row->last_writes;
+    return write;
+}
+
 /* Fill @steps with those of @batch, in their order, and list the tables. Returns the number of steps. */
 static uint32_t write_list_steps(
     struct table_write *w, const struct flush_batch *batch, const struct maps *maps, struct step *steps)
@@ -517,6 +529,9 @@ static uint32_t write_list_steps(
         if (!listed[map->index]) {
             listed[map->index] = true;
             write_list_table(w, &maps->all[map->index]);
+        }
+        if (row->last_writes != 0) {
+            steps[n++] = step_of(write_of_last_copy(w, row), false);
         }
         if (flush_table_row_deletes(row)) {
             steps[n++] = step_of(row, true);
@@ -541,21 +556,20 @@ static void write_add_tables(struct table_write *w, const struct flush_batch *ba
     }
 }
 
-static void write_link_inserts(struct table_write *w)
+static void write_link_followers(struct table_write *w)
 {
-    uint32_t *written =
-        xcalloc((size_t)w->places + 1, sizeof *written); /* by place: the index of the write */
-    w->inserts = arena_alloc(&w->arena, ((size_t)w->n_rows + 1) * sizeof *w->inserts);
+    uint32_t *later =
+        xcalloc((size_t)w->places + 1, sizeof *later); /* by place: the index of its next step */
+    w->followers = arena_alloc(&w->arena, ((size_t)w->n_rows + 1) * sizeof *w->followers);
     for (uint32_t i = w->n_rows; i-- > 0;) {
         const struct table_write_row *row = &w->rows[i];
-        w->inserts[i] = 0;
-        if (row->part->map != NULL && row->part->deletes) {
-            w->inserts[i] = written[row->place];
-        } else if (row->part->map != NULL && !row->part->map->kind->appended) {
-            written[row->place] = i;
+        w->followers[i] = 0;
+        if (row->part->map != NULL && !row->part->map->kind->appended) {
+            w->followers[i] = later[row->place];
+            later[row->place] = i;
         }
     }
-    free(written);
+    free(later);
 }
 
 void table_write_init(struct table_write *w, const struct flush_batch *batch, const struct maps *maps)
@@ -580,7 +594,7 @@ void table_write_init(struct table_write *w, const struct flush_batch *batch, co
     write_add_entries(w, batch, true);
     write_add_tables(w, batch, maps, steps + first_writes, n - first_writes);
     free(steps);
-    write_link_inserts(w);
+    write_link_followers(w);
     write_mark_final_parts(w);
 }
 

@@ -36,8 +36,9 @@ struct table_write_row {
 struct table_write {
     struct table_write_row *rows; /* sorted by statement, then by key; events by version */
     uint32_t n_rows;
-    uint32_t
-        *inserts; /* for each row that is the delete before an insert: the index of that insert; else 0 */
+    /* For the delete before an insert, and the write before a soft delete: the index of that second step.
+     * Else 0. */
+    uint32_t *followers;
     struct table_part *parts;
     uint32_t n_parts;
     const struct map *tables[MAPS_MAX]; /* the batch's tables, sorted by oid: the order of locking */

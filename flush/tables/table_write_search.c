@@ -66,13 +66,6 @@ void table_search_deinit(struct table_search *s)
     free(s->rows);
 }
 
-/* Whether @sqlstate is the violation of a foreign key, a unique constraint or an exclusion constraint. */
-static bool concerns_another_row(const char *sqlstate)
-{
-    return strcmp(sqlstate, SQLSTATE_ORPHAN) == 0 || strcmp(sqlstate, SQLSTATE_DUPLICATE) == 0 ||
-           strcmp(sqlstate, SQLSTATE_RESTRICT) == 0 || strcmp(sqlstate, "23P01") == 0;
-}
-
 void table_search_refuse(
     struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent)
 {
@@ -96,7 +89,7 @@ static void search_count_streak(struct table_search *s, uint32_t row)
     s->streak = like ? s->streak + 1 : 1;
     s->streak_row = row;
     bool discards = s->tables[row] < MAPS_MAX && (s->discarding >> s->tables[row] & 1) != 0 &&
-                    concerns_another_row(error->sqlstate);
+                    sqlstate_concerns_another_row(error->sqlstate);
     if (s->streak < TABLE_SEARCH_STREAK || discards || (s->tables[row] >= s->thorough_from && !locked)) {
         return;
     }
@@ -130,7 +123,7 @@ static void search_on_range(struct table_search *s, const struct flush_error *er
         }
     } else if (s->n == 1) {
         bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
-        bool dependent = !locked && (deferred || concerns_another_row(error->sqlstate));
+        bool dependent = !locked && (deferred || sqlstate_concerns_another_row(error->sqlstate));
         table_search_refuse(s, s->rows[0], error, dependent);
         if (s->followers != NULL && s->followers[s->rows[0]] != 0) {
             table_search_refuse(s, s->followers[s->rows[0]], error, dependent);

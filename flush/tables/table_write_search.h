@@ -7,7 +7,7 @@
  *      tried alone: leave those rows out, and try the rest again.
  *   3. If the delete of a row was accepted, but the insert that follows it was refused, refuse the delete,
  *      too, roll all tries back, and begin again. The retry repeats both, and would otherwise delete a row
- *      that the application has inserted meanwhile.
+ *      that the application has inserted meanwhile. A write before a refused soft delete is undone likewise.
  *
  * Step 1 gives up on a table after TABLE_SEARCH_STREAK consecutive refusals with one SQLSTATE, as when a
  * partition is missing. The table's remaining rows are then refused without a try. */
@@ -30,7 +30,7 @@ struct table_search {
     bool rewind;    /* roll back all earlier tries first */
     /* Set by the owner, after init. */
     const uint8_t *tables; /* the table number of each row; borrowed. NULL: never give up on a table */
-    /* For each delete: its insert, or 0. Both are refused if one is. Borrowed; may be NULL. */
+    /* See table_write.followers. Both are refused if one is. Borrowed; may be NULL. */
     const uint32_t *followers;
     uint8_t thorough_from; /* from this table number on, only a streak of locked rows gives a table up */
     /* A bit for each table below 64 whose orphans and duplicates are each tried: they may be discarded. */

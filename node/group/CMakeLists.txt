@@ -6,8 +6,8 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   requests/large_read.c requests/large_write.c
   collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
   requests/budget_wait.c requests/type_wait.c requests/watch_wait.c requests/young_id_wait.c
-  requests/cascade_wait.c requests/transaction_internal.c requests/transaction_read.c
-  database/recent_cascades.c
+  requests/flush_rounds.c requests/row_defaults.c requests/row_order.c
+  requests/transaction_internal.c requests/transaction_read.c
   database/aside.c database/bloom.c database/change_watch.c database/database_reads.c database/expiry.c
   database/flush_driver.c database/flush_due.c database/heartbeat.c database/invalidation.c
   database/key_lease.c database/key_scan.c database/loads.c
@@ -43,7 +43,7 @@ foreach(name group_admin_test group_command_test group_expiry_test group_flush_r
              change_watch_test group_new_mapping_test type_wait_test
              group_retry_test group_counters_test group_events_test group_batch_size_test
              group_collections_test group_split_test group_recovery_test group_lost_rows_test
-             group_remake_test group_sizes_test group_budget_wait_test)
+             group_remake_test group_row_order_test group_sizes_test group_budget_wait_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_test_help)
 endforeach()
 wb_test(row_texts_pg_test SOURCES requests/test/row_texts_pg_test.c LIBS group_core pg_test_server LABELS

@@ -24,8 +24,11 @@ struct group *group_create(const struct group_config *config, const struct group
     request_queue_init(queue, g);
     request_order_init(&group->order, queue);
     flush_waiters_init(&group->flush_waiters, &g->state);
-    group->entry =
-        (struct open_entry){.context = g, .order = &group->order, .flush_waiters = &group->flush_waiters};
+    flush_rounds_init(&group->rounds, &group->order, &group->flush_waiters);
+    group->entry = (struct open_entry){.context = g,
+        .order = &group->order,
+        .flush_waiters = &group->flush_waiters,
+        .rounds = &group->rounds};
     evaluator_init(&group->evaluator, &group->entry);
     group->scans = (struct scans){.context = g, .queue = queue};
 
@@ -176,6 +179,9 @@ static uint64_t find_urgent_index(const struct group *group)
     if (group->splitter.urgent_index > index) {
         index = group->splitter.urgent_index;
     }
+    if (group->rounds.urgent_index > index) {
+        index = group->rounds.urgent_index;
+    }
     return group->queue.cascades_index > index ? group->queue.cascades_index : index;
 }
 
@@ -245,6 +251,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     large_trees_turn(&group->trees);
     read_through_turn(&group->read_through);
 
+    flush_rounds_turn(&group->rounds, group->host != NULL ? &group->host->watch : NULL);
     flush_waiters_answer(&group->flush_waiters);
     splitter_turn(&group->splitter);
     flush_driver_turn(&group->flush, find_urgent_index(group));
@@ -294,6 +301,7 @@ void group_on_leader_ended(struct group *group)
         }
     }
     request_queue_on_leader_ended(&group->queue);
+    flush_rounds_on_leader_ended(&group->rounds);
     collections_drop_all(&g->collections);
     struct proposal *p;
     while ((p = overlay_abandon(&g->overlay)) != NULL) {

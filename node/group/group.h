@@ -62,6 +62,9 @@ struct group_env {
     const struct group_report *(*leader_report)(void *data, uint32_t group);
     /* May be NULL, which means all zeros. */
     struct last_heard (*last_heard)(void *data, uint32_t group);
+    /* Pass @message to group_host_on_round of @node_id, or for 0 of all nodes, this one included. The message
+     * may get lost. The function may be NULL. */
+    void (*send_round)(void *data, uint64_t node_id, struct bytes message);
     const struct flusher_ops *flusher;
     void *flusher_data;
     const struct loader_ops *loader;

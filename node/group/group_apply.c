@@ -79,6 +79,8 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
             /* For a mapped key, a delete without changed columns comes from a reload: another program has
              * deleted the row. */
             state_apply_row_gone(&g->state, key);
+        } else if (value == NULL && g->state.maps != NULL) {
+            state_apply_last_copy(&g->state, key);
         }
         collections_on_row_applied(&g->collections, g->state.maps, key, value, (uint8_t)w->type, p != NULL);
         if (value != NULL && value_type_is_large(w->type)) {
@@ -162,7 +164,6 @@ static void note_flushed_rows(struct group *group, const struct state_batch *bat
         quarantine_retries_on_flushed(&group->flush.retries, batch, true);
         return;
     }
-    recent_cascades_add(&group->host->siblings, batch);
     for (uint32_t i = 0; i < group->host->siblings.n; i++) {
         struct group *other = group->host->groups[i];
         quarantine_retries_on_flushed(&other->flush.retries, batch, other == group);

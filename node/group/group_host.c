@@ -67,6 +67,18 @@ static const struct change_watch_ops watch_ops = {.invalidate_key = group_host_i
     .doubt_copies = host_doubt_copies,
     .reflected_ms = host_reflected_ms};
 
+/* ---- Rounds ---- */
+
+void group_host_on_round(struct group_host *host, uint64_t node_id, struct bytes message)
+{
+    struct round_message m;
+    for (uint32_t i = 0, n = round_message_decode(message, &m) ? host->siblings.n : 0; i < n; i++) {
+        if (!m.is_answer || m.asker == i) {
+            flush_rounds_on_message(&host->groups[i]->rounds, node_id, &m);
+        }
+    }
+}
+
 /* ---- Groups and their turns ---- */
 
 void group_host_init(
@@ -162,11 +174,6 @@ uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall
     }
     uint64_t wake_ms = earlier(expiry_search_turn(&host->expiry_search), key_scan_turn(&host->key_scan));
     wake_ms = earlier(wake_ms, change_watch_turn(&host->watch));
-    if (recent_cascades_turn(&host->watch)) {
-        for (uint32_t i = 0; i < host->siblings.n; i++) {
-            request_queue_review_cascades(&host->groups[i]->queue);
-        }
-    }
     struct list due, *link;
     list_init(&due);
     list_splice_back(&due, &host->siblings.awake);
@@ -176,9 +183,6 @@ uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall
         list_push_back(&host->siblings.awake, link);
         visit_group(host, host->groups[g->config.group]);
         wake_ms = earlier(wake_ms, g->wake_ms);
-    }
-    if (recent_cascades_are_awaited(&host->siblings.cascades)) {
-        wake_ms = earlier(wake_ms, now_ms + 1);
     }
     bool again = host->siblings.woken || host->servers_changes != host->siblings.servers.changes ||
                  change_watch_must_wake(&host->watch);

@@ -39,5 +39,7 @@ uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall
 void group_host_wake_all(struct group_host *host);
 /* As group_invalidate_key, for the group that has @key on this node. */
 void group_host_invalidate_key(struct group_host *host, struct bytes key);
+/* @node_id, which may be this node, has passed @message to group_env.send_round. */
+void group_host_on_round(struct group_host *host, uint64_t node_id, struct bytes message);
 
 #endif

@@ -25,6 +25,7 @@ struct group {
     struct request_queue queue;
     struct request_order order;
     struct flush_waiters flush_waiters;
+    struct flush_rounds rounds;
     struct open_entry entry;
     struct evaluator evaluator;
     struct scans scans;

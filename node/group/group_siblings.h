@@ -5,7 +5,6 @@
 #include <stdint.h>
 
 #include "node/group/database/key_filter.h"
-#include "node/group/database/recent_cascades.h"
 #include "proto/base/list.h"
 #include "proto/limits.h"
 #include "proto/maps/table_counts.h"
@@ -24,7 +23,6 @@ struct group_siblings {
     bool lag_grew;            /* a group has found that its copies may be older than the lag says */
     const struct id_marks *young_ids; /* borrowed; see young_id_wait.h. NULL: all are young */
     struct key_filter filter;
-    struct recent_cascades cascades;
     struct table_counts tables;
     struct servers servers; /* the node's list: what its replicas, flushes and peers know */
 };

@@ -8,8 +8,8 @@
  *   WAIT_APPLY    the log entry with its writes                         WAIT_FLUSH, with GROUP_FLUSHED
  *   WAIT_OVERLAY  the log entry of a write that the request has read    READY
  *   WAIT_LEASE    a barrier that proves that this node still leads      READY
- *   WAIT_FLUSH    the flushed index                                     DONE
- *   WAIT_CASCADE  see requests/cascade_wait.h and watch_wait.h          READY
+ *   WAIT_FLUSH    a round (requests/row_order.h); the flushed index     DONE
+ *   WAIT_CASCADE  see requests/row_order.h and watch_wait.h             READY
  *   WAIT_BUDGET   room in the dirty budget: see requests/budget_wait.h  READY
  *   WAIT_ADMIN    see admin/group_admin.h                               READY
  *   PAUSED        group_resume: see transaction_pause                   READY
@@ -243,7 +243,7 @@ struct group_request {
         bool awaits_tree;     /* its function needs the tree of a large value: see large_read.h */
         bool missed;          /* it was counted as a cache miss */
         bool load_for_order;  /* it goes on if its load fails: it needs no row, e.g. only keeps order */
-        bool follows_cascade; /* cascade_wait.c has held it up; it stays a blocker during a load */
+        bool follows_cascade; /* row_order.c has held it up; it stays a blocker during a load */
         bool relies_on_copy;  /* see transaction_rely_on_copy */
         bool relies_on_type;  /* a column's type has rounded or refused a value: see type_wait.h */
         bool answered;        /* its answer is computed, and waits for writes to apply or for the lease */
@@ -254,8 +254,14 @@ struct group_request {
         uint8_t large_waits, stagings;
         uint32_t keys_counted; /* as hits or loads of their tables */
         uint32_t writes_made;  /* see transaction_writes_made */
-        uint64_t insert_index; /* of a delete that has waited for the insert of its row: see cascade_wait.h */
-        uint64_t flush_index;  /* WAIT_FLUSH: the flushed index that it waits for */
+        /* See row_order.h. */
+        bool needs_stored_rows; /* its function has decided on something that only the database knows */
+        bool loads_rows;        /* it loads its mapped rows before its next evaluation */
+        uint8_t row_loads;      /* how often it has done so */
+        bool holds_answer;      /* its answer waits for the flush of its writes */
+        uint64_t round;         /* the ROUND_FLUSH that it needs; 0: none so far */
+        uint64_t deleted_table; /* with holds_answer: the id of the only mapping that it has deleted from */
+        uint64_t flush_index;   /* WAIT_FLUSH: the flushed index that it waits for */
         uint64_t quarantine_changes; /* state.quarantine.changes when `in_quarantine` was set */
         struct large_id awaited_tree;
         uint32_t awaited_first, awaited_end; /* unless equal: it needs only these buckets of that tree */
@@ -264,7 +270,7 @@ struct group_request {
     struct list live;       /* in request_queue.live */
     struct list load_waits; /* of struct load_wait: the loads that it waits for */
     struct list blocking;   /* in request_order.blockers, or empty */
-    struct list related;    /* in request_order.parents or .children, or empty */
+    struct list related;    /* in request_order.parents, .children or .deletes, or empty */
 };
 
 /* The @i'th key of a read, an update or a transaction. */

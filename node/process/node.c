@@ -20,6 +20,7 @@
 #include "proto/base/clock.h"
 #include "proto/cluster/mode.h"
 #include "raft/disk/data_dir.h"
+#include "raft/peer/links.h"
 
 enum {
     HAND_OVER_MS = 2000,
@@ -94,6 +95,11 @@ static void node_on_prepare(uv_prepare_t *prepare)
 }
 
 /* ---- Start ---- */
+
+static void node_on_round(void *data, uint64_t node_id, struct bytes message)
+{
+    group_host_on_round(&((struct node *)data)->host, node_id, message);
+}
 
 /* The cluster has refused this node. The process ends at once, as in a crash, because it must neither apply
  * another entry nor take a snapshot. */
@@ -170,6 +176,7 @@ static enum status node_start_raft(struct node *n, struct node_flags flags, char
         n->raft = NULL;
         return status;
     }
+    links_serve_rounds(raft_host_links(n->raft), node_on_round, n);
     n->replaying = true;
     status = raft_host_start(n->raft, errmsg, len);
     n->replaying = false;

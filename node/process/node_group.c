@@ -11,6 +11,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
+#include "raft/peer/links.h"
 
 enum { LOAD_TOKEN_BITS = 48 };
 /* One mapped collection may take this part of memory_max. */
@@ -108,6 +109,15 @@ static void node_group_seed(
     memcpy(seed.voters, split->voters, sizeof seed.voters);
     buf_init(snapshot);
     roster_seed(raft_host_roster(g->node->raft), split->child, &seed);
+}
+
+static void node_group_send_round(void *data, uint64_t node_id, struct bytes message)
+{
+    struct node *n = ((struct node_group *)data)->node;
+    links_send_round(raft_host_links(n->raft), node_id, message);
+    if (node_id == 0 || node_id == n->config->node_id) {
+        group_host_on_round(&n->host, n->config->node_id, message);
+    }
 }
 
 static const struct group_report *node_group_leader_report(void *data, uint32_t group)
@@ -545,6 +555,7 @@ static void node_create_group(struct node *n, uint32_t i)
         .seed = node_group_seed,
         .leader_report = node_group_leader_report,
         .last_heard = node_group_last_heard,
+        .send_round = node_group_send_round,
         .flusher = &pg_flusher_ops,
         .loader = &node_group_loader_ops,
         .loader_data = g,

@@ -55,19 +55,17 @@ struct redis_conn {
 
     /* At the front, instead of pending commands. */
     unsigned relays;                /* the relayed commands without a reply, except WB.WAITFLUSH */
-    unsigned parent_writes;         /* among them; see relay/cascade_order.h */
     unsigned database_before_multi; /* SELECT inside MULTI takes effect for good only if EXEC runs */
 
     /* Reasons for later commands to wait. */
     struct redis_login *login; /* not NULL while a password is being checked */
     /* The number of pending commands that no later command may overtake: WB.FORGET, a long script without
-     * keys, an EXEC with local commands, which may read or change the connection's settings, and a write that
-     * may wait for a cascade. */
+     * keys, and an EXEC with local commands, which may read or change the connection's settings. */
     unsigned run_alone;
-    unsigned jobs;     /* pending commands with scripts; the user must not change until they have run */
-    unsigned cascades; /* deletes that can cascade, since the connection last had all its replies */
-    bool walking;      /* SCAN, KEYS or FLUSHDB is in progress */
-    bool watching;     /* a WATCH has no reply yet */
+    unsigned jobs;        /* pending commands with scripts; the user must not change until they have run */
+    unsigned order_class; /* of the commands without a reply: see delete_order.h */
+    bool walking;         /* SCAN, KEYS or FLUSHDB is in progress */
+    bool watching;        /* a WATCH has no reply yet */
 
     /* Held commands: the first command that must wait, and all that arrived after it. */
     struct list held; /* of the dispatcher's struct held_request */

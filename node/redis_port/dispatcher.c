@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/redis_port/delete_order.h"
 #include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/local/local.h"
 #include "node/redis_port/access.h"
@@ -398,23 +399,8 @@ static bool is_for_queue(const struct redis_client *client, struct route route)
     return client->in_multi && (route.rules & RUN_IN_MULTI) == 0;
 }
 
-/* Each of them may wait for a flush, after which the group looks at all later commands of the connection. */
-enum { CASCADES_IN_FLIGHT_MAX = 128 };
-
-static void count_cascades(const struct redis_dispatch *d)
-{
-    struct redis_conn *c = d->conn;
-    if (c->cascades > 0 && list_empty(&c->pending) && c->relays == 0) {
-        c->cascades = 0;
-    }
-    if (d->command->run == redis_del && redis_key_starts_cascades(d->context, d->request->args[1])) {
-        c->cascades++;
-    }
-}
-
 /* Return whether the command must wait for earlier replies on its connection. */
-static bool must_wait_for_replies(
-    const struct redis_front *front, const struct redis_dispatch *d, struct route route)
+static bool must_wait_for_replies(const struct redis_dispatch *d, struct route route, unsigned order_class)
 {
     const struct redis_conn *c = d->conn;
     if (is_for_queue(c->client, route)) {
@@ -426,11 +412,9 @@ static bool must_wait_for_replies(
     if ((route.rules & RUN_AFTER_WATCH) != 0 && c->watching) {
         return true;
     }
-    if (cascade_order_holds(&front->cascades, d, route.target == TO_EXEC ? c->client->queue : NULL)) {
-        return true;
-    }
     return (!list_empty(&c->pending) || c->relays > 0) &&
-           ((route.rules & RUN_AFTER_REPLIES) != 0 || c->cascades >= CASCADES_IN_FLIGHT_MAX ||
+           ((route.rules & RUN_AFTER_REPLIES) != 0 || order_class != c->order_class ||
+               order_class == ORDER_ALONE ||
                (route.target == TO_EXEC && c->client->multi_lists_keys && !c->client->relayed));
 }
 
@@ -596,14 +580,17 @@ static bool dispatch_request(
         c->resume = true;
         dispatcher->conns->resume = true;
     }
-    if (over_budget || must_wait_for_replies(dispatcher->front, &d, route)) {
+    const unsigned order_class = is_for_queue(client, route)
+                                     ? c->order_class
+                                     : redis_order_class(&d, route.target == TO_EXEC ? client->queue : NULL);
+    if (over_budget || must_wait_for_replies(&d, route, order_class)) {
         client->skip_next = skipped;
         return false;
     }
     if (client->relayed) {
         dispatch_relayed(dispatcher, &d, route);
     } else if (enter_database(&d) && redis_admit(&d)) {
-        count_cascades(&d);
+        c->order_class = order_class;
         dispatch_command(dispatcher, &d, route);
     }
     /* ASKING holds for one command, or for a whole transaction. */

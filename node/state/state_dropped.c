@@ -189,6 +189,9 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
     if (s->level < LEVEL_DROP_RECORDS || !state_entry_dirty(e)) {
         return;
     }
+    if (e->pin->row != NULL && columns == DROP_ALL_COLUMNS) {
+        state_last_copy_give_up(s, e->pin->row, reason, detail);
+    }
     const struct state_row *row = e->pin->row; /* also of a key that has just lost its mapping */
     struct dropped_write w = {.reason = reason,
         .detail = detail,

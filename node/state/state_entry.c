@@ -311,6 +311,10 @@ static void entry_destroy(void *unused, struct state_entry *e)
             list_for_each (link, tmp, &e->pin->row->additions) {
                 state_addition_free_memory(list_entry(link, struct state_addition, link));
             }
+            if (e->pin->row->last_copy != NULL) {
+                value_unref(e->pin->row->last_copy->value);
+                free(e->pin->row->last_copy);
+            }
             pool_free(e->pin->row);
         }
         pool_free(e->pin);
@@ -423,6 +427,10 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     if (state_entry_row(e) != NULL) {
         e->pin->row->needs_reload = e->pin->row->incomplete = e->pin->row->blind = e->pin->row->missing =
             false;
+        if (value != NULL && e->pin->row->last_copy != NULL) {
+            state_last_copy_end(s, e->pin->row);
+            e->pin->row->past.nulls = 0;
+        }
     }
     /* These two differences may be negative: unsigned addition wraps to the right sum. */
     uint64_t longer = (uint64_t)(value != NULL ? value->len : 0) - state_entry_value_len(e);

@@ -132,6 +132,7 @@ bool state_apply_quarantine(
     }
     if (state_entry_row(e) != NULL) {
         state_order_refused(s, e->pin->row);
+        state_last_copy_refused(s, e);
     }
     return true;
 }

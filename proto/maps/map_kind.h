@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "proto/maps.pb-c.h"
 
@@ -43,6 +44,13 @@ static inline uint64_t nulls_among(uint64_t nulls, uint64_t field_bits)
 #define SQLSTATE_RESTRICT "23001"
 /* An addition waits for its row, which the mapping may not create. */
 #define SQLSTATE_MISSING "WB008"
+
+/* Whether @sqlstate is the violation of a foreign key, a unique constraint or an exclusion constraint. */
+static inline bool sqlstate_concerns_another_row(const char *sqlstate)
+{
+    return strcmp(sqlstate, SQLSTATE_ORPHAN) == 0 || strcmp(sqlstate, SQLSTATE_DUPLICATE) == 0 ||
+           strcmp(sqlstate, SQLSTATE_RESTRICT) == 0 || strcmp(sqlstate, "23P01") == 0;
+}
 
 /* Combine the masks of two writes of one key that are flushed as one row. CHANGED_NEW is kept only from the
  * first write: a row that was deleted and then created again must replace the row that is still in the

@@ -10,7 +10,6 @@
 #include "proto/fields.h"
 #include "proto/maps/map_types.h"
 #include "proto/pb.h"
-#include "proto/slot.h"
 
 static bool constraints_are_valid(const Wbmap__Map *def)
 {
@@ -132,27 +131,6 @@ static uint64_t map_hash_definition(const Wbmap__Map *def)
     return hash;
 }
 
-/* Is each row of @map in the slot of all its parents? Tries a row whose fields have their names as texts. */
-static bool map_shares_slots_of_parents(const struct map *map)
-{
-    struct bytes texts[MAP_FIELDS_MAX];
-    struct buf key = {0}, parent = {0};
-    for (uint32_t i = 0; i < map->n_fields; i++) {
-        texts[i] = map->fields[i].name;
-    }
-    map_join_key(map, texts, &key);
-    bool shares = map->def->n_references > 0;
-    for (size_t i = 0; shares && i < map->def->n_references; i++) {
-        buf_clear(&parent);
-        map_parent_key(map, i, texts, &parent);
-        shares = parent.len > 0 &&
-                 bytes_equal(slot_hashed_part(buf_bytes(&key)), slot_hashed_part(buf_bytes(&parent)));
-    }
-    buf_deinit(&key);
-    buf_deinit(&parent);
-    return shares;
-}
-
 static bool map_is_written_child_of(const struct map *child, const struct map *parent)
 {
     for (size_t i = 0; child->def->cascades && child->def->writes && i < child->def->n_references; i++) {
@@ -163,19 +141,37 @@ static bool map_is_written_child_of(const struct map *child, const struct map *p
     return false;
 }
 
+static bool map_column_rounds(const Wbmap__Field *def)
+{
+    return def->type_oid == MAP_TYPE_FLOAT4 || def->type_oid == MAP_TYPE_FLOAT8 ||
+           (def->type_oid == MAP_TYPE_NUMERIC && def->has_typmod);
+}
+
 static void maps_note_cascades(struct maps *maps, struct map *map)
 {
     for (uint32_t i = 0; map_starts_cascades(map) && !map->has_children && i < maps->n; i++) {
         map->has_children = map_is_written_child_of(&maps->all[i], map);
     }
-    if (map_starts_cascades(map)) {
-        maps->any_start_cascades = true;
+    for (size_t i = 0; i < map->def->n_references; i++) {
+        map->references_itself = map->references_itself || map->def->references[i]->parent == map->def->id;
     }
-    if (map->has_children && map->def->sql_expires != NULL) {
-        maps->any_parents_expire = true;
+    maps->any_dependents = maps->any_dependents || map_has_dependents(map);
+}
+
+/* Note the columns whose writes do not simply replace each other. */
+static void map_note_columns(struct map *map)
+{
+    map->computed_bits = map->def->expires_by_default ? CHANGED_EXPIRY : 0;
+    for (const struct map_field *f = map->fields + map->n_keys; f < map->fields + map->n_fields; f++) {
+        map->keeps_columns = map->keeps_columns || f->bit == 0 || f->merge->only_inserted;
+        map->rounds = map->rounds || (f->bit != 0 && map_column_rounds(f->def));
+        map->unique_bits |= f->def->is_unique ? f->bit : 0;
+        map->computed_bits |= f->def->sql_default != NULL && f->initial.data == NULL ? f->bit : 0;
     }
-    if (map->def->cascades && !map->def->appends && !map_shares_slots_of_parents(map)) {
-        maps->cascades_cross_slots = true;
+    for (size_t i = 0; i < map->def->n_constraints; i++) {
+        for (size_t k = 0; k < map->def->constraints[i]->n_fields; k++) {
+            map->discarded_bits |= map->fields[map->def->constraints[i]->fields[k]].bit;
+        }
     }
 }
 
@@ -221,6 +217,7 @@ static bool maps_read(struct maps *maps)
     }
     for (uint32_t i = 0; i < maps->n; i++) {
         maps_note_cascades(maps, &all[i]);
+        map_note_columns(&all[i]);
         maps_note_sequences(maps, &all[i]);
     }
     return true;

@@ -59,8 +59,14 @@ struct map {
     uint64_t sum_bits;    /* of the fields whose writes are sums (sums.h) */
     bool needs_old_texts; /* some field does: see merge_needs_old_text */
     bool has_children;    /* its deletes cascade to a mapping that is written, and that references it */
-    size_t added_bytes;   /* the most that key columns and initial values add to a new hash */
-    uint64_t hash;        /* of `def` */
+    bool references_itself;
+    bool keeps_columns;      /* some field is only read, or only inserted, so no update sets it */
+    bool rounds;             /* the column of some written field rounds numbers */
+    uint64_t unique_bits;    /* of the fields with wbmap.Field.is_unique */
+    uint64_t discarded_bits; /* of the fields in the constraints that `discards` covers */
+    uint64_t computed_bits;  /* of the fields whose DEFAULT is no constant; also CHANGED_EXPIRY */
+    size_t added_bytes;      /* the most that key columns and initial values add to a new hash */
+    uint64_t hash;           /* of `def` */
     /* Only in a mapping of collections: the pattern of their keys. It has no fields but those of the key. */
     const struct map *collections;
 };
@@ -70,11 +76,9 @@ struct maps {
     uint64_t generation;
     const struct map *all;
     uint32_t n;
-    bool any_appends, any_collections, any_start_cascades;
-    bool any_parents_expire;   /* a mapping has_children, and an expiry */
-    bool any_sequences;        /* some field has a wbmap.Field.sequence */
-    bool cascades_cross_slots; /* a cascade may reach a readable row that is not in the slot of its parent */
-    struct bytes encoded;      /* a wbmap.Maps */
+    bool any_appends, any_collections, any_dependents;
+    bool any_sequences;   /* some field has a wbmap.Field.sequence */
+    struct bytes encoded; /* a wbmap.Maps */
     struct arena arena;
 };
 
@@ -136,6 +140,18 @@ static inline bool map_deletes_rows(const struct map *map)
 static inline bool map_starts_cascades(const struct map *map)
 {
     return map_deletes_rows(map) && map->def->deletes_cascade;
+}
+
+/* Can the delete of a row of @map (may be NULL) change other rows, or be refused because of them? */
+static inline bool map_has_dependents(const struct map *map)
+{
+    return map != NULL && map_deletes_rows(map) && (map->def->deletes_cascade || map->def->is_referenced);
+}
+
+/* May a write to @map (may be NULL) find its row expired, and have to cascade its delete first? */
+static inline bool map_expiry_cascades(const struct map *map)
+{
+    return map != NULL && map->def->sql_expires != NULL && map_starts_cascades(map);
 }
 
 /* Split @key into the texts of its columns; @parts borrow from @key. Returns false if @key is not of @map.

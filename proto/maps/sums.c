@@ -138,6 +138,21 @@ static int column_compare(const Wbmap__Field *def, struct bytes text, struct amo
     return is_low ? -1 : 1;
 }
 
+struct bytes map_round_text(const struct map_field *field, struct bytes text, char room[SUM_TEXT_BYTES])
+{
+    const Wbmap__Field *def = field->def;
+    const bool single = def->type_oid == MAP_TYPE_FLOAT4;
+    struct amount exact, rounded;
+    if (column_is_float(def) && text.len > (single ? FLT_DIG : DBL_DIG)) {
+        return float_add_to_text(single, text, (struct amount){0}, room);
+    }
+    if (column_has_scale(def) && amount_parse(text, AMOUNT_DIGITS_MAX, AMOUNT_DECIMALS, &exact) &&
+        column_parse(def, text, AMOUNT_DIGITS_MAX, &rounded) && amount_compare(exact, rounded) != 0) {
+        return amount_print(rounded, column_decimals(def, AMOUNT_DECIMALS), room);
+    }
+    return text;
+}
+
 /* ---- One sum ---- */
 
 bool sum_parse(const struct map_field *field, struct bytes text, bool wide, struct sum *out)

@@ -87,6 +87,9 @@ struct bytes sum_print(const struct map_field *field, const struct sum *sum, cha
 struct bytes sum_apply(
     const struct map_field *field, struct bytes text, const struct sum *sum, char room[SUM_TEXT_BYTES]);
 
+/* @text, or in @room the number that the column of @field makes of it, if that is another number. */
+struct bytes map_round_text(const struct map_field *field, struct bytes text, char room[SUM_TEXT_BYTES]);
+
 /* The sum of the column @bit, or NULL. */
 static inline const struct sum *sums_find(const struct sums *sums, uint64_t bit)
 {

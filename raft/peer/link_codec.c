@@ -140,10 +140,10 @@ void link_encode_status(struct bytes status, struct buf *out)
     buf_append(out, status.data, status.len);
 }
 
-void link_encode_report(struct bytes report, struct buf *out)
+void link_encode_opaque(enum link_kind kind, struct bytes body, struct buf *out)
 {
-    encode_frame_head(0, LINK_REPORT, report.len, out);
-    buf_append(out, report.data, report.len);
+    encode_frame_head(0, kind, body.len, out);
+    buf_append(out, body.data, body.len);
 }
 
 /* ---- Decoding ---- */
@@ -322,7 +322,7 @@ enum status link_decode(struct link_decoder *d, struct bytes *input, struct link
     size_t body_len = link_read_number(&r, 4, 0, LINK_BODY_BYTES_MAX);
     memset(out, 0, sizeof *out);
     out->group = (uint32_t)link_read_number(&r, 2, 0, d->group_count - 1);
-    out->kind = (enum link_kind)link_read_number(&r, 1, LINK_MESSAGE, LINK_BUSY);
+    out->kind = (enum link_kind)link_read_number(&r, 1, LINK_MESSAGE, LINK_ROUND);
     if (r.failed) {
         return STATUS_CORRUPT;
     }
@@ -340,6 +340,7 @@ enum status link_decode(struct link_decoder *d, struct bytes *input, struct link
         return decode_part(d, body, out);
     case LINK_STATUS:
     case LINK_REPORT:
+    case LINK_ROUND:
         out->status = body;
         return body.len <= LINK_STATUS_BYTES_MAX ? STATUS_OK : STATUS_CORRUPT;
     default:

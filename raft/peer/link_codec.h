@@ -9,6 +9,7 @@
  *              Each group has its own sequence of parts; offset 0 abandons an unfinished one
  *   STATUS     the answer to a STATUS_REQUEST, whose bytes this module does not interpret
  *   REPORT     a report (proto/cluster/report.h), which this module does not interpret either
+ *   ROUND      likewise, a message of node/group/requests/flush_rounds.h
  *
  * The other kinds have no body. Numbers are big endian. A new kind must be negotiated in the greeting. */
 #ifndef WB_RAFT_LINK_CODEC_H
@@ -43,6 +44,7 @@ enum link_kind {
     LINK_PART,   /* only to a peer with greeting.supports_parts */
     LINK_REPORT, /* only to a node that can run a feature level that has it */
     LINK_BUSY,   /* likewise; see raft_host_announce_work */
+    LINK_ROUND,  /* likewise */
 };
 
 struct link_frame {
@@ -52,7 +54,7 @@ struct link_frame {
     /* server_id and server_address are not set. The payload is from malloc, like libraft's own memory. Pass
      * the message to libraft, or to link_message_release. */
     struct raft_message message;
-    struct bytes status; /* the body of a STATUS or REPORT, borrowed from the input */
+    struct bytes status; /* the body of a STATUS, REPORT or ROUND, borrowed from the input */
 };
 
 /* Set the first two fields, and zero the rest. */
@@ -77,7 +79,8 @@ bool link_encode_part(struct bytes frame, size_t *offset, struct buf *out);
 /* Append a frame without a body. */
 void link_encode_signal(uint32_t group, enum link_kind kind, struct buf *out);
 void link_encode_status(struct bytes status, struct buf *out);
-void link_encode_report(struct bytes report, struct buf *out);
+/* Append a REPORT or a ROUND. */
+void link_encode_opaque(enum link_kind kind, struct bytes body, struct buf *out);
 
 /* Take a frame from the front of @input. AGAIN: the frame is not complete yet. CORRUPT: the frame is
  * malformed, or exceeds a limit. NOMEM: there is no memory for a message that comes in pieces or parts. */

@@ -240,10 +240,10 @@ void link_stream_request_status(struct link_stream *s)
     schedule_flush(s);
 }
 
-void link_stream_send_report(struct link_stream *s, struct bytes report)
+void link_stream_send_opaque(struct link_stream *s, enum link_kind kind, struct bytes body)
 {
     if (s->output.len < LINK_QUEUE_BYTES) {
-        link_encode_report(report, &s->output);
+        link_encode_opaque(kind, body, &s->output);
         schedule_flush(s);
     }
 }
@@ -285,8 +285,9 @@ static void stream_on_frame(struct link_stream *s, struct link_frame *frame)
         stream_send_status(s);
     } else if (frame->kind == LINK_STATUS && s->status_wanted) {
         s->config.ops->on_status(s->config.data, frame->status);
-    } else if (frame->kind == LINK_REPORT && s->config.ops->on_report != NULL) {
-        s->config.ops->on_report(s->config.data, frame->status);
+    } else if ((frame->kind == LINK_REPORT || frame->kind == LINK_ROUND) &&
+               s->config.ops->on_opaque != NULL) {
+        s->config.ops->on_opaque(s->config.data, frame->kind, frame->status);
     } else if (frame->kind == LINK_SNAPSHOT_ACK) {
         list_for_each (node, tmp, &s->unacked) {
             if (list_entry(node, struct outgoing_snapshot, link)->group == frame->group) {

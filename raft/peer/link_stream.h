@@ -35,8 +35,8 @@ struct link_stream_ops {
     void (*write_status)(void *data, struct buf *out);
     /* The answer to link_stream_request_status, borrowed until return. */
     void (*on_status)(void *data, struct bytes status);
-    /* The peer has called link_stream_send_report; borrowed until return. May be NULL. */
-    void (*on_report)(void *data, struct bytes report);
+    /* The peer has called link_stream_send_opaque; borrowed until return. May be NULL. */
+    void (*on_opaque)(void *data, enum link_kind kind, struct bytes body);
 };
 
 struct link_stream_config {
@@ -67,7 +67,7 @@ void link_stream_tell_busy(struct link_stream *s);
 void link_stream_request_status(struct link_stream *s);
 
 /* @report is copied, or lost if the peer does not read. */
-void link_stream_send_report(struct link_stream *s, struct bytes report);
+void link_stream_send_opaque(struct link_stream *s, enum link_kind kind, struct bytes body);
 
 /* Write what waits, as far as the socket takes it. Call this in each turn, before the loop sleeps. */
 void link_stream_flush(struct link_stream *s);

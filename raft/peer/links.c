@@ -42,6 +42,8 @@ struct links {
     uv_prepare_t turn_end;
     const struct links_status_ops *status_ops; /* may be NULL */
     void *status_data;
+    links_on_round *on_round; /* may be NULL */
+    void *round_data;
     unsigned open; /* counts the handle turn_end and the running dials; the struct is freed at 0 */
 };
 
@@ -144,11 +146,13 @@ static void link_on_status(void *data, struct bytes status)
     l->links->status_ops->receive(l->links->status_data, l->node_id, status);
 }
 
-static void link_on_report(void *data, struct bytes report)
+static void link_on_opaque(void *data, enum link_kind kind, struct bytes body)
 {
     struct peer_link *l = data;
     const struct links_config *c = &l->links->config;
-    if (!roster_on_report(c->roster, l->node_id, report, clock_boot_ms())) {
+    if (kind == LINK_ROUND && l->links->on_round != NULL) {
+        l->links->on_round(l->links->round_data, l->node_id, body);
+    } else if (kind == LINK_REPORT && !roster_on_report(c->roster, l->node_id, body, clock_boot_ms())) {
         link_disconnect(l, "the peer sent a malformed report");
     }
 }
@@ -157,7 +161,23 @@ void links_send_report(struct links *links, uint64_t node_id, struct bytes repor
 {
     const struct peer_link *l = link_to(links, node_id);
     if (l != NULL && l->stream != NULL) {
-        link_stream_send_report(l->stream, report);
+        link_stream_send_opaque(l->stream, LINK_REPORT, report);
+    }
+}
+
+void links_serve_rounds(struct links *links, links_on_round *on_round, void *data)
+{
+    links->on_round = on_round;
+    links->round_data = data;
+}
+
+void links_send_round(struct links *links, uint64_t node_id, struct bytes message)
+{
+    for (unsigned i = 0; i < links->n_peers; i++) {
+        const struct peer_link *l = links->peers[i];
+        if (l->stream != NULL && (node_id == 0 || node_id == l->node_id)) {
+            link_stream_send_opaque(l->stream, LINK_ROUND, message);
+        }
     }
 }
 
@@ -205,7 +225,7 @@ static void link_attach(struct peer_link *l, struct peer_socket *socket, const s
         .term = link_group_term,
         .write_status = link_write_status,
         .on_status = link_on_status,
-        .on_report = link_on_report,
+        .on_opaque = link_on_opaque,
     };
     const struct links_config *c = &l->links->config;
     link_disconnect(l, "a newer connection replaces it");

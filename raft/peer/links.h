@@ -61,6 +61,11 @@ void links_send(
     struct links *links, uint32_t group, struct raft_io_send *req, const struct raft_message *message);
 /* See roster_ops.send_report. */
 void links_send_report(struct links *links, uint64_t node_id, struct bytes report);
+/* The leaders of groups exchange the messages of rounds, whose bytes the links only carry. Node 0 stands for
+ * all peers. Without a link, the message is dropped. */
+typedef void links_on_round(void *data, uint64_t node_id, struct bytes message);
+void links_serve_rounds(struct links *links, links_on_round *on_round, void *data);
+void links_send_round(struct links *links, uint64_t node_id, struct bytes message);
 /* See raft_host_announce_work. */
 void links_tell_busy(struct links *links);
 /* See raft_host_flush. */

@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "proto/base/alloc.h"
-#include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/lines.h"
 #include "tools/wbclient/maps.h"
@@ -17,19 +16,20 @@
 #include "tools/wbclient/words.h"
 
 enum { CHECKED_LINES_MAX = 1000 }; /* how many more lines are checked once the cluster is down */
-enum { DELETE_BUCKETS = 1 << 20, MAPS_VALID_MS = 60000 };
+enum { MAPS_VALID_MS = 60000 };
 
 struct pipe {
     struct session *s;
     struct lines lines;
     struct words words;
     struct batch batch;
-    uint64_t last_run;            /* the number of the last line that was run */
-    bool away;                    /* the cluster is down, so further lines are checked but not run */
-    bool skipped;                 /* some line was not run because the cluster is down */
-    int worst;                    /* the highest exit code so far */
-    bool deleted[DELETE_BUCKETS]; /* some line may have deleted a key with this hash */
-    struct maps *maps;            /* fetched when a deleted key is used again; may be NULL */
+    uint64_t last_run;     /* the number of the last line that was run */
+    bool away;             /* the cluster is down, so further lines are checked but not run */
+    bool skipped;          /* some line was not run because the cluster is down */
+    int worst;             /* the highest exit code so far */
+    uint64_t parent_table; /* of all operations in the batch: see pipe_find_parent_table */
+    struct maps *maps;     /* fetched at the first delete or expiry; may be NULL */
+    bool maps_known;
     uint64_t maps_until_ms;
 };
 
@@ -48,36 +48,24 @@ static void pipe_run_batch(struct pipe *p)
     fflush(stdout);
 }
 
-/* Note the keys that the command in @words may delete. @op is its operation, or NULL if it is not batched. */
-static void pipe_note_deletes(
-    struct pipe *p, const struct wbcache_op *op, const struct bytes *words, size_t n)
+/* The delete of a row on which others may depend must keep its place, also among the keys of other groups. A
+ * write deletes its row first if that has expired. Returns a number for the table of such an @op, else 0. */
+static uint64_t pipe_find_parent_table(struct pipe *p, const struct wbcache_op *op)
 {
-    if (op == NULL) {
-        for (size_t i = 1; i < n && (args_is(words[0], "del") || args_is(words[0], "mdel")); i++) {
-            p->deleted[bytes_hash(words[i], 0) % DELETE_BUCKETS] = true;
-        }
-    } else if (op->kind == WBCACHE_OP_DEL || op->expire_after_ms != 0 || op->expire_at_ms != 0) {
-        p->deleted[bytes_hash(bytes_of(op->key, op->key_len), 0) % DELETE_BUCKETS] = true;
-    }
-}
-
-/* After `del order:7`, a write of order:7 waits at its leader for the cascade. A later write of a child, in
- * another group, must not be sent meanwhile: the cascade would remove the child. */
-static bool pipe_may_await_cascade(struct pipe *p, const struct wbcache_op *op)
-{
-    struct bytes key = bytes_of(op->key, op->key_len);
-    if (op->kind == WBCACHE_OP_DEL || !p->deleted[bytes_hash(key, 0) % DELETE_BUCKETS]) {
-        return false;
-    }
-    if (session_now_ms() >= p->maps_until_ms) {
+    const bool may_delete = op->kind == WBCACHE_OP_DEL || op->expire_after_ms != 0 || op->expire_at_ms != 0;
+    if (may_delete && session_now_ms() >= p->maps_until_ms) {
         maps_unref(p->maps);
-        if (maps_fetch(p->s, &p->maps) != WBCACHE_OK) {
-            return true;
-        }
+        p->maps_known = maps_fetch(p->s, &p->maps) == WBCACHE_OK;
         p->maps_until_ms = session_now_ms() + MAPS_VALID_MS;
     }
-    const struct map *map = maps_find(p->maps, key);
-    return map != NULL && map_starts_cascades(map);
+    if (!p->maps_known) {
+        return op->kind == WBCACHE_OP_DEL ? UINT64_MAX : 0;
+    }
+    const struct map *map = maps_find(p->maps, bytes_of(op->key, op->key_len));
+    if (!map_has_dependents(map) || (op->kind != WBCACHE_OP_DEL && !map_expiry_cascades(map))) {
+        return 0;
+    }
+    return map->references_itself ? p->lines.number : map->def->id;
 }
 
 /* Returns false if the line is `quit` or `exit`. */
@@ -92,9 +80,11 @@ static bool pipe_handle_line(struct pipe *p, struct bytes line)
     }
     struct plan plan = {.flushed = s->flushed, .call.line = p->lines.number};
     bool batched = problem == NULL && s->cache != NULL && !s->no_pipeline && command_plan(&plan, words, n);
-    if (!batched || batch_is_closed_to(&p->batch, &plan.call.op)) {
+    const uint64_t parent_table = batched && !p->away ? pipe_find_parent_table(p, &plan.call.op) : 0;
+    if (!batched || batch_is_closed_to(&p->batch, &plan.call.op) || parent_table != p->parent_table) {
         pipe_run_batch(p);
     }
+    p->parent_table = parent_table;
     s->line = p->lines.number;
     if (problem != NULL) {
         p->worst = output_worse(p->worst, session_usage(s, "%s", problem));
@@ -103,12 +93,7 @@ static bool pipe_handle_line(struct pipe *p, struct bytes line)
         p->skipped = true;
     } else if (batched) {
         batch_add(&p->batch, &plan.call);
-        if (pipe_may_await_cascade(p, &plan.call.op)) {
-            pipe_run_batch(p);
-        }
-        pipe_note_deletes(p, &plan.call.op, words, n);
     } else {
-        pipe_note_deletes(p, NULL, words, n);
         p->worst = output_worse(p->worst, command_run(s, words, n));
         fflush(stdout);
         p->last_run = p->lines.number;

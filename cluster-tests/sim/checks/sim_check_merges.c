@@ -95,12 +95,16 @@ static struct row_text describe_columns(const int64_t columns[MERGED_COLUMNS])
 
 static struct row_text describe_row(const struct merged_row *row)
 {
-    if (!merged_row_is_live(row)) {
-        return row->exists ? (struct row_text){" a hidden row"} : (struct row_text){" no row"};
+    if (!row->exists) {
+        return (struct row_text){" no row"};
     }
     struct row_text text = describe_columns(row->columns);
     size_t len = strlen(text.chars);
-    if (row->expires_ms != 0) {
+    if (row->hidden) {
+        const struct row_text columns = text;
+        snprintf(text.chars, sizeof text.chars, " a hidden row of%.*s", (int)sizeof text.chars - 20,
+            columns.chars);
+    } else if (row->expires_ms != 0) {
         snprintf(text.chars + len, sizeof text.chars - len, " until %" PRIu64, row->expires_ms);
     }
     return text;
@@ -133,6 +137,7 @@ void sim_merges_log(struct sim_counters *c, const struct counter_proposal *propo
     command->row = logged_at(c, command->id, log->newest)->row;
     sim_merges_execute(c, command, &command->row);
     command->index = proposal->index;
+    command->level = c->sim->levels[log->group];
     command->position = ++log->newest;
     log->commands[log->newest] = proposal->command;
     sim_trace(c->sim, "page:{%u}: at %" PRIu64 " of group %u, command %u %s%s; clients have made%s",
@@ -232,6 +237,20 @@ static void keep_bounds_beyond(struct merged_row *row, const struct merged_row *
     }
 }
 
+/* A row that is marked as deleted has the writes before its delete, unless the database has refused them or
+ * has gone back in time. */
+static bool hidden_row_lacks_writes(struct sim_counters *c, unsigned id, uint32_t first, uint32_t last,
+    const struct merged_row *row, const struct merged_row *stored)
+{
+    bool must_have =
+        row->hidden && id < PAGES_UNSHARED && !c->sim->history.travelled && c->logs[id].refused_until_us == 0;
+    for (uint32_t position = first; must_have && position <= last; position++) {
+        must_have = logged_at(c, id, position)->level >= LEVEL_LAST_COPIES;
+    }
+    c->sim->result->hidden_rows_compared += must_have && first < last;
+    return must_have && memcmp(row->columns, stored->columns, MERGED_ORIGIN * sizeof *row->columns) != 0;
+}
+
 /* Check that the page @id becomes @stored by the commands up to @last that the database lacks. Some of the
  * first ones may have vanished. */
 static void check_page_becomes(
@@ -252,7 +271,8 @@ static void check_page_becomes(
             c->sim->result->merged_rows_expired++;
             return;
         }
-        if (merged_rows_look_equal(&row, stored)) {
+        if (merged_rows_look_equal(&row, stored) &&
+            !hidden_row_lacks_writes(c, id, first, last, &row, stored)) {
             c->sim->result->merged_rows++;
             return;
         }

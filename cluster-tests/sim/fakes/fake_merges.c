@@ -187,7 +187,9 @@ static int64_t merged_of_amount(unsigned column, struct amount a)
 
 struct merged_write merged_write_of(const struct flush_table_row *row)
 {
-    struct merged_write w = {.changed_columns = row->changed_columns,
+    struct merged_write w = {
+        .changed_columns = row->last_writes != 0 ? row->last_writes : row->changed_columns,
+        .later_delete = row->last_writes != 0 ? row->changed_columns : 0,
         .expired_by_ms = row->expired_by_ms,
         .sent = merged_row_of_hash(row->row.value, row->row.expires_at_ms)};
     struct sums sums;
@@ -277,13 +279,18 @@ static void write_update(const struct merged_write *w, struct merged_row *row)
     }
 }
 
-void merged_write_apply(const struct merged_write *w, struct merged_mapping mapping, struct merged_row *row)
+static void write_delete(
+    const struct merged_write *w, uint64_t marks, struct merged_mapping mapping, struct merged_row *row)
 {
     bool has_expired = row->expires_ms != 0 && row->expires_ms <= w->expired_by_ms;
-    if ((w->changed_columns & CHANGED_DELETED) != 0 ||
-        ((w->changed_columns & CHANGED_EXPIRED) != 0 && has_expired)) {
+    if ((marks & CHANGED_DELETED) != 0 || ((marks & CHANGED_EXPIRED) != 0 && has_expired)) {
         row->exists = row->hidden = row->exists && mapping.hides;
     }
+}
+
+void merged_write_apply(const struct merged_write *w, struct merged_mapping mapping, struct merged_row *row)
+{
+    write_delete(w, w->changed_columns, mapping, row);
     if (!w->sent.exists) {
         return;
     }
@@ -297,4 +304,5 @@ void merged_write_apply(const struct merged_write *w, struct merged_mapping mapp
         *row = write_new_row(w, mapping.follows);
         row->columns[MERGED_ORIGIN] = origin;
     }
+    write_delete(w, w->later_delete, mapping, row);
 }

@@ -31,6 +31,7 @@ struct merged_write {
     bool follows;           /* MERGED_LOW has a following sum, whose bound is a time */
     int64_t following;      /* the text of that sum */
     uint64_t changed_columns, expired_by_ms;
+    uint64_t later_delete; /* the mask of a soft delete that follows this write; or 0 */
     int64_t added[MERGED_COLUMNS], bounds[MERGED_COLUMNS]; /* of the sums; MERGED_NULL: there is none */
 };
 

@@ -45,6 +45,7 @@ struct counter_command {
     /* in runs with merges */
     int64_t values[MERGED_COLUMNS]; /* MERGED_NULL: it does not name the column */
     uint64_t stamp_ms;              /* when it was evaluated */
+    uint32_t level;                 /* in force when it applied */
     struct merged_row row;          /* like `after` */
     bool may_vanish;                /* its row may have been deleted or discarded before the flush */
 };

@@ -65,6 +65,20 @@ static enum status evaluate_write(struct group_request *request, struct transact
     return STATUS_OK;
 }
 
+/* In the middle of a time without faults, no round is given up. So the delete of a folder itself waits for the
+ * documents that were moved out of it. */
+static bool rounds_are_reliable(const struct sim *sim)
+{
+    enum { FROM_US = 3000 * 1000, UNTIL_US = 6000 * 1000 };
+    bool reliable = sim->fault_free && sim->db.n_locked_keys == 0 && !sim_shop_deletes_may_wait(sim) &&
+                    sim->clock.now_us > sim->fault_free_us + FROM_US &&
+                    sim->clock.now_us < sim->fault_free_us + UNTIL_US;
+    for (uint32_t g = 0; g < sim->n_groups; g++) {
+        reliable = reliable && sim->levels[g] >= LEVEL_FLUSH_ROUNDS;
+    }
+    return reliable;
+}
+
 static void on_request_done(struct group_request *request)
 {
     struct shop_clerk *c = list_entry(request, struct shop_clerk, request);
@@ -80,7 +94,9 @@ static void on_request_done(struct group_request *request)
     if (c->step == CLERK_WRITES) {
         sim_trace(sim, "%s: acknowledged at %llu", c->name.chars, (unsigned long long)request->index);
         c->shop->wishes[c->id].acknowledged_us = sim->clock.now_us;
-        c->step = c->id >= SHOP_FIRST_ORDER || c->hasty ? CLERK_IDLE : CLERK_AWAITS_FLUSH;
+        bool trusts = shop_is_doc(c->id) && rounds_are_reliable(sim);
+        sim->result->trusted_docs += trusts;
+        c->step = c->id >= SHOP_FIRST_ORDER || c->hasty || trusts ? CLERK_IDLE : CLERK_AWAITS_FLUSH;
     } else if (state_owns_key(group_state(c->group), c->key) &&
                (e == NULL || state_entry_quarantine(e) == NULL)) {
         sim_trace(sim, "%s: answered as flushed", c->name.chars);

@@ -178,7 +178,7 @@ struct pg_table_batch *pg_table_batch_create(struct pg_tables *t, const struct f
         }
     }
     b->search.tables = b->row_tables;
-    b->search.followers = b->write.inserts; /* without its delete, an insert would update the old row */
+    b->search.followers = b->write.followers;
     b->search.thorough_from = batch->retry ? 0 : MAPS_MAX;
     return b;
 }
@@ -558,6 +558,9 @@ static void batch_set_orphan(struct pg_table_batch *b, uint32_t row)
         "the row of %s violates a foreign key: its parent is missing",
         b->write.rows[row].part->map->def->sql_table);
     table_search_refuse(&b->search, row, &error, false);
+    if (b->write.followers[row] != 0) {
+        table_search_refuse(&b->search, b->write.followers[row], &error, false);
+    }
 }
 
 /* Read an int4[] result. A probe or a search for orphans returns indexes of rows; a write returns the

@@ -45,4 +45,6 @@ CREATE TYPE wb.map_table AS (
     lacking_policy text,
     has_foreign_part boolean,
     parents text[],
-    may_skip_inserts boolean);
+    may_skip_inserts boolean,
+    is_referenced boolean,
+    unique_columns int2[]);

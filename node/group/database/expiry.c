@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/group/requests/cascade_wait.h"
 #include "node/group/requests/open_entry.h"
+#include "node/group/requests/row_order.h"
 #include "node/state/state_split.h"
 #include "proto/base/alloc.h"
 
@@ -38,7 +38,7 @@ void expiry_on_loaded(struct open_entry *entry, const struct load_batch *batch)
         }
         struct key_lookup k;
         key_lookup(entry->context, load->key, VIEW_NEWEST, stamp_ms, &k);
-        if (key_must_expire(&k) && !cascade_await_insert(entry->order, k.entry)) {
+        if (key_must_expire(&k) && row_order_may_expire(entry->rounds, k.entry, !list_empty(&load->waits))) {
             /* If the log has no room, the key is loaded again later. */
             open_entry_expire_key(entry, load->key);
         }
@@ -62,7 +62,7 @@ static bool expire_entry(struct open_entry *entry, const struct state_entry *e, 
     struct bytes key = state_entry_key(e);
     struct key_lookup k;
     key_lookup(g, key, VIEW_NEWEST, stamp_ms, &k);
-    if (k.pending != NULL || cascade_await_insert(entry->order, e)) {
+    if (k.pending != NULL || !row_order_may_expire(entry->rounds, e, false)) {
         return true;
     }
     if (key_must_load(&k)) { /* another program may have changed the expiry in the database */

@@ -222,6 +222,19 @@ static void retry_wake_children(struct quarantine_retries *rs, struct bytes key)
     }
 }
 
+/* @q (may be NULL), of any group, has passed. If it was a duplicate, other duplicates may have waited for the
+ * value that its row had. */
+static void retry_note_freed_value(struct quarantine_retries *rs, const struct state_quarantine *q)
+{
+    struct retry_table *table = q != NULL ? retry_table_of(rs, q) : NULL;
+    if (table != NULL && strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0 &&
+        strcmp(table->sqlstate, SQLSTATE_DUPLICATE) == 0) {
+        table->mended_stamp_ms = group_stamp(rs->context) + 1;
+        rs->plan->outdated = true;
+        group_wake(rs->context);
+    }
+}
+
 void quarantine_retries_on_flushed(struct quarantine_retries *rs, const struct state_batch *batch, bool own)
 {
     if (rs->plan == NULL) {
@@ -232,6 +245,7 @@ void quarantine_retries_on_flushed(struct quarantine_retries *rs, const struct s
         if (own) {
             retry_note_passed(rs, state_entry_quarantine(e));
         }
+        retry_note_freed_value(rs, state_entry_quarantine(e));
         if (state_entry_row(e) != NULL && row_may_insert(state_entry_row(e), state_entry_row(e)->batched)) {
             retry_wake_children(rs, state_entry_key(e));
         }

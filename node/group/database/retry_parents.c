@@ -26,8 +26,9 @@ bool row_may_insert(const struct state_row *row, uint64_t changed_columns)
 
 static bool entry_is_to_be_inserted(const struct state_entry *e)
 {
-    const struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
-    return row != NULL && row_may_insert(row, row->changed | row->batched);
+    const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
+    return row != NULL && state_entry_sent_value(e) != NULL &&
+           row_may_insert(row, row->changed | row->batched);
 }
 
 const struct state_entry *retry_missing_parent(const struct retry *r)
@@ -88,14 +89,15 @@ bool quarantine_is_orphan(const struct state_quarantine *q)
 void retry_find_parents(struct quarantine_retries *rs, struct retry *r)
 {
     const struct state_entry *e = r->q->entry;
-    if (!quarantine_is_orphan(r->q) || !e->has_value || e->type != state_entry_row(e)->map->kind->row_type) {
+    if (!quarantine_is_orphan(r->q) || state_entry_sent_value(e) == NULL ||
+        (e->has_value && e->type != state_entry_row(e)->map->kind->row_type)) {
         return;
     }
     const struct map *map = state_entry_row(e)->map;
     struct bytes texts[MAP_FIELDS_MAX];
     struct buf key = {0};
     bool references = false;
-    map_split_value(map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
+    map_split_value(map, state_entry_key(e), value_bytes(state_entry_sent_value(e)), texts);
     for (size_t i = 0; i < map->def->n_references; i++) {
         if (map_parent_key(map, i, texts, &key)) {
             references = true;

@@ -62,7 +62,12 @@ static struct flush_table_row describe_row(
         /* The row may have been made long ago, and deleted by others since. */
         uint64_t made_ms = state_entry_row(e)->past.made_ms, dirty_ms = e->pin->batched.dirty_stamp_ms;
         out.made_ms = made_ms > dirty_ms ? made_ms : dirty_ms;
-        if (e->has_value && out.map->sum_bits != 0) {
+        out.last_writes = out.changed_columns != 0 ? state_row_last_writes(e) : 0;
+        if (out.last_writes != 0) {
+            out.row.value = copy_bytes(arena, value_bytes(state_entry_sent_value(e)));
+            out.row.expires_at_ms = state_entry_row(e)->last_copy->expires_at_ms;
+        }
+        if ((e->has_value || out.last_writes != 0) && out.map->sum_bits != 0) {
             struct sums sums;
             struct sums_room room;
             state_row_sums(state_entry_row(e), &sums);

@@ -81,6 +81,8 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         struct transaction_write *to = write_set_put(&t->writes, key, value, from->type, from->expires_at_ms);
         to->partial = from->partial;
         to->put = from->put;
+        to->revives = from->revives;
+        to->pinned = from->pinned;
         to->blind = from->blind;
         to->changed_columns = from->changed_columns;
         sums_join(&to->sums, from->sums, &t->writes.arena);

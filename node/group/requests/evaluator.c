@@ -1,9 +1,9 @@
 #include "node/group/requests/evaluator.h"
 
-#include "node/group/requests/cascade_wait.h"
 #include "node/group/requests/large_write.h"
 #include "node/group/requests/native.h"
 #include "node/group/requests/outcome.h"
+#include "node/group/requests/row_order.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
 
@@ -568,12 +568,15 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     }
     const bool is_large =
         need.bytes > LIMIT_SMALL_TRANSACTION_BYTES && (t->writes.n != 1 || !t->writes.all[0].partial);
-    if (cascade_wait_if_needed(e->order, t) || stop_if_over_budget(e, t) ||
+    if (row_order_wait_before_log(e->entry->rounds, t) || stop_if_over_budget(e, t) ||
         (is_large && budget_wait_large(&e->budget_wait, r, need.bytes))) {
         return EVALUATED;
     }
     if (!make_room_in_log(e, t, need)) {
         return NO_ROOM;
+    }
+    if (e->context->state.maps != NULL) {
+        row_order_note_writes(e->entry->rounds, t);
     }
     const bool spans_slots = writes_span_slots(t);
     for (uint32_t i = 0; i < t->writes.n; i++) {
@@ -715,8 +718,9 @@ static bool postpone_if_incomplete(struct evaluator *e, struct transaction *t, e
         CHECK(t->seen != NULL && t->seen == e->context->overlay.open);
         request_order_postpone(e->order, t->request, REQUEST_WAIT_OVERLAY, &t->seen->readers);
     } else if (!type_wait_if_needed(&e->type_wait, t->request)) {
-        return !transaction_is_refused(t) && (young_id_wait_if_needed(&e->young_id_wait, t) ||
-                                                 watch_wait_if_needed(&e->watch_wait, t->request));
+        return row_order_wait_after_function(e->entry->rounds, t) ||
+               (!transaction_is_refused(t) && (young_id_wait_if_needed(&e->young_id_wait, t) ||
+                                                  watch_wait_if_needed(&e->watch_wait, t->request)));
     }
     return true;
 }
@@ -728,7 +732,7 @@ static enum evaluated evaluate_transaction(struct evaluator *e, struct transacti
     const struct key_lookup *only = t->has_one_key ? transaction_lookup(t, request_key(r, 0)) : NULL;
     count_new_keys(t);
     if (request_order_wait_for_keys(e->order, r, t->stamp_ms, only) ||
-        cascade_wait_before_expiry(e->order, t)) {
+        row_order_wait_before_expiry(e->entry->rounds, t)) {
         return EVALUATED;
     }
     enum status status;

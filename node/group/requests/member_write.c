@@ -67,12 +67,12 @@ static bool find_member_fields(
     return !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE;
 }
 
-/* If a merge has given the member @name another text in its @row than the command has, follow the row. */
+/* If a merge or rounding has given the member @name another text in its @row than the command has, follow the row. */
 static void note_merged_text(
     struct member_write *w, struct bytes name, struct bytes text, const struct value *row)
 {
     struct field member = {.name = name, .value = member_text_of_row(w->map, row, VALUE_HASH)};
-    if (row != NULL && w->map->needs_old_texts && !bytes_equal(member.value, text)) {
+    if (row != NULL && (w->map->needs_old_texts || w->map->rounds) && !bytes_equal(member.value, text)) {
         w->merged = members_put(w->map, w->merged != NULL ? w->merged : value_ref(w->new), &member, 1);
     }
 }
@@ -137,7 +137,8 @@ static bool write_member_row(
     }
     note_merged_text(w, name, text, row.value);
     struct write_set *writes = &w->t->writes;
-    if (write_set_find(writes, key) == NULL) {
+    if (write_set_find(writes, key) == NULL || write_set_find(writes, key)->pinned ||
+        (row.value == NULL && transaction_keep_before_delete(w->t, map, key))) {
         key = write_set_copy_key(writes, key);
     }
     struct transaction_write *written =

@@ -250,6 +250,21 @@ static enum status execute_addition(
     return STATUS_OK;
 }
 
+static void await_defaults_of(
+    struct transaction *t, const struct operation *op, struct transaction_value *now)
+{
+    if (op->map == NULL || op->map->computed_bits == 0) {
+        return;
+    }
+    if (op->kind == OPERATION_EXPIRE && (!op->expires || op->only_if != 0)) {
+        transaction_await_expiry(t, op->key, now);
+    }
+    struct bytes *names = NULL;
+    const struct transaction_change change = describe_change(op, &names);
+    transaction_await_fields(t, op->key, change.fields, change.n_fields, 1, true);
+    free(names);
+}
+
 /* Execute the @i'th operation of @r. */
 static enum status execute_operation(struct group_request *r, uint32_t i, struct transaction *t)
 {
@@ -261,6 +276,7 @@ static enum status execute_operation(struct group_request *r, uint32_t i, struct
     op.map = transaction_map(t, op.key);
     struct transaction_value now;
     transaction_get(t, op.key, &now);
+    await_defaults_of(t, &op, &now);
     if (value_type_is_large(now.type) && op.kind == OPERATION_HASH && !operation_replaces_value(&op)) {
         transaction_get_members(t, op.key, &now);
     }

@@ -239,7 +239,11 @@ void open_entry_on_applied(struct open_entry *e, struct proposal *p, uint64_t in
             request_finish(r, STATUS_OK, NULL);
         } else {
             resolve_versions(r, first_version);
-            flush_waiters_add_or_finish(e->flush_waiters, r, index);
+            if (r->progress.holds_answer) {
+                flush_rounds_hold_answer(e->rounds, r, index);
+            } else {
+                flush_waiters_add_or_finish(e->flush_waiters, r, index);
+            }
         }
     }
     while ((link = list_pop_front(&p->readers)) != NULL) {

@@ -5,13 +5,14 @@
 #define WB_NODE_OPEN_ENTRY_H
 
 #include "node/group/requests/commit_delay.h"
-#include "node/group/requests/flush_waiters.h"
+#include "node/group/requests/flush_rounds.h"
 #include "node/group/requests/request_order.h"
 
 struct open_entry {
     struct group_context *context;
     struct request_order *order;
     struct flush_waiters *flush_waiters;
+    struct flush_rounds *rounds;
     struct commit_delay delay;
     uint64_t expired; /* keys whose delete was added because they had expired */
 };

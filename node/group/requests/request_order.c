@@ -16,6 +16,8 @@ void request_order_init(struct request_order *o, struct request_queue *queue)
         list_init(&o->blockers[i]);
         list_init(&o->parents[i]);
         list_init(&o->children[i]);
+        list_init(&o->deletes[i]);
+        o->written_in_round[i] = 0;
     }
 }
 
@@ -102,13 +104,18 @@ void request_order_postpone(
 
 /* ---- Parents and children ---- */
 
+static bool map_is_dependent(const struct map *map)
+{
+    return map->def->cascades || map->def->n_references > 0;
+}
+
 /* The write @r waits for the load of its only key, which is of @map (may be NULL). */
 static void add_related(struct request_order *o, struct group_request *r, const struct map *map)
 {
-    if (map == NULL || !(map_starts_cascades(map) || map->def->cascades)) {
+    if (map == NULL || !(map_has_dependents(map) || map_is_dependent(map))) {
         return;
     }
-    struct list *list = &(map_starts_cascades(map) ? o->parents : o->children)[r->conn_id % BLOCKER_LISTS];
+    struct list *list = &(map_has_dependents(map) ? o->parents : o->children)[r->conn_id % BLOCKER_LISTS];
     struct list *place = list;
     while (place->prev != list &&
            list_entry(place->prev, struct group_request, related)->progress.number > r->progress.number) {
@@ -137,8 +144,8 @@ static bool wait_behind_related(struct request_order *o, struct group_request *r
 bool request_order_wait_for_related(
     struct request_order *o, struct group_request *r, const struct map *map, bool deletes)
 {
-    bool starts_cascade = deletes && map_starts_cascades(map);
-    return ((starts_cascade || map->def->cascades) && wait_behind_related(o, r, o->parents)) ||
+    bool starts_cascade = deletes && map_has_dependents(map);
+    return ((starts_cascade || map_is_dependent(map)) && wait_behind_related(o, r, o->parents)) ||
            (starts_cascade && wait_behind_related(o, r, o->children));
 }
 
@@ -185,7 +192,8 @@ static bool addition_yields_to_reader(
 }
 
 /* Should an addition try to load the row of @k, which others have changed? If they have deleted it, the copy
- * must not keep the values that only an insert sets. */
+ * must not keep the values that only an insert sets. And a collection must not get a member whose row is
+ * marked as deleted. */
 static bool addition_wants_key(const struct group_context *g, const struct group_request *r,
     const struct map *map, const struct key_lookup *k)
 {
@@ -193,7 +201,9 @@ static bool addition_wants_key(const struct group_context *g, const struct group
     for (uint32_t i = map->n_keys; map->needs_old_texts && i < map->n_fields; i++) {
         inserts_once = inserts_once || map->fields[i].merge->only_inserted;
     }
-    return inserts_once && k->pending == NULL && k->entry != NULL && k->entry->maybe_changed &&
+    const bool may_be_hidden = map_allows(map, MAP_USE_MEMBERS) && map->def->sql_deleted != NULL;
+    return k->pending == NULL &&
+           (k->entry != NULL ? inserts_once && k->entry->maybe_changed : may_be_hidden) &&
            !r->progress.loaded && !group_table_is_away(g, map);
 }
 
@@ -216,9 +226,8 @@ static bool request_needs_key(
     if ((map != NULL && !map->def->creates) || key_is_misleading(g->state.maps, map, key, NULL)) {
         return true; /* such a key may be written only if it exists */
     }
-    if (map != NULL && map->def->sql_expires != NULL && map_starts_cascades(map) &&
-        g->state.level >= LEVEL_CASCADE_WAITS) {
-        return true; /* if the row has expired, its cascade must come before the write: see cascade_wait.h */
+    if (map_expiry_cascades(map) && g->state.level >= LEVEL_CASCADE_WAITS) {
+        return true; /* if the row has expired, its cascade must come before the write: see row_order.h */
     }
     return request_reads_key(r, i);
 }
@@ -321,8 +330,8 @@ static bool wait_for_load(struct loads *loads, struct group_request *r, struct b
     return true;
 }
 
-/* May @r, which waits for the load of its only key, then have to wait for a cascade (cascade_wait.h)? The
- * delete may be unflushed or just flushed, or may be an earlier request that waits for the same load. */
+/* May @r, which waits for the load of its only key, then have to wait for a cascade (row_order.h)? The
+ * delete may be unflushed, or may be an earlier request that waits for the same load. */
 static bool request_may_follow_cascade(const struct group_context *g, const struct group_request *r)
 {
     if (r->n != 1 || request_is_read_only(r)) {
@@ -332,7 +341,6 @@ static bool request_may_follow_cascade(const struct group_context *g, const stru
     const struct map *map = maps_find(g->state.maps, key);
     return map != NULL && map_starts_cascades(map) &&
            (state_entry_awaits_cascade(state_find(&g->state, key)) ||
-               (g->siblings != NULL && recent_cascades_await(&g->siblings->cascades, key)) ||
                earlier_request_waits_for_load(g, key, r));
 }
 
@@ -374,6 +382,13 @@ static bool wait_for_large_value(struct group_context *g, struct group_request *
     return waits;
 }
 
+static bool key_is_loadable_row(const struct group_context *g, struct bytes key)
+{
+    const struct map *map = maps_find(g->state.maps, key);
+    return map != NULL && map->kind->read_back && maps_find_collection(g->state.maps, key) == NULL &&
+           !group_table_is_away(g, map);
+}
+
 /* Like request_order_wait_for_keys, but without regard to blockers. */
 static bool wait_for_loads(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
@@ -381,6 +396,8 @@ static bool wait_for_loads(
     struct group_context *g = o->context;
     enum load_need strongest = LOAD_NOT_NEEDED;
     bool has_member = false;
+    const bool loads_rows = r->progress.loads_rows;
+    r->progress.loads_rows = false;
     for (uint32_t i = 0; i < r->n; i++) {
         struct key_lookup k;
         if (only == NULL) {
@@ -388,7 +405,8 @@ static bool wait_for_loads(
         }
         enum load_need need = find_load_need(g, r, i, only != NULL ? only : &k);
         bool only_checks_maps = need == LOAD_NOT_NEEDED && r->progress.checks_maps && !r->progress.loaded;
-        if (only_checks_maps) {
+        if (only_checks_maps ||
+            (need == LOAD_NOT_NEEDED && loads_rows && key_is_loadable_row(g, request_key(r, i)))) {
             need = LOAD_OPTIONAL;
         }
         if (need != LOAD_NOT_NEEDED && !wait_for_load(&g->loads, r, request_key(r, i))) {

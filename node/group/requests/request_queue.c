@@ -72,9 +72,8 @@ static bool request_may_move(enum request_state from, enum request_state to)
     case REQUEST_PAUSED:
         return to == REQUEST_READY || to == REQUEST_DONE;
     case REQUEST_WAIT_APPLY:
-        return to == REQUEST_WAIT_FLUSH || to == REQUEST_DONE;
     case REQUEST_WAIT_FLUSH:
-        return to == REQUEST_DONE;
+        return to == REQUEST_WAIT_FLUSH || to == REQUEST_DONE;
     case REQUEST_DONE:
         return false;
     }
@@ -176,10 +175,14 @@ void request_abort(struct group_request *r, enum status status, const char *mess
     }
 }
 
-/* Fail @r, which waits for the flush: its write is replicated, but may not be in the database. */
-static void request_fail_not_flushed(struct group_request *r)
+/* End the wait of @r for the flush: its write is replicated, but may not be in the database. */
+static void request_end_not_flushed(struct group_request *r)
 {
     const struct group_context *g = r->progress.queue->context;
+    if (r->progress.holds_answer && r->durability != GROUP_FLUSHED) {
+        request_finish(r, r->status, NULL);
+        return;
+    }
     if (r->op == GROUP_WAIT) {
         r->index = state_flushed_index(&g->state);
     }
@@ -350,7 +353,7 @@ static void request_time_out(struct group_request *r)
         request_finish(
             r, STATUS_UNKNOWN, "no quorum acknowledged the write in time; it may still be executed");
     } else if (state == REQUEST_WAIT_FLUSH) {
-        request_fail_not_flushed(r);
+        request_end_not_flushed(r);
     } else if (state == REQUEST_WAIT_LOAD && r->progress.large_waits > 0) {
         request_abort(r, STATUS_TIMEOUT, "a large value was not loaded or copied in time: try again");
     } else if (state == REQUEST_WAIT_LOAD || (r->op == GROUP_ADMIN && r->admin->token != 0)) {
@@ -407,7 +410,7 @@ void request_queue_end_turn(struct request_queue *q)
     q->stopwatches.fresh = false;
 }
 
-/* Is a read or a write from before the hand-over unanswered? One that waits for the flush has run. */
+/* Is a read or a write from before the hand-over unanswered? One that waits for the flushed index has run. */
 static bool has_begun_requests(const struct request_queue *q)
 {
     for (const struct list *it = q->live.next; it != &q->live; it = it->next) {
@@ -416,7 +419,7 @@ static bool has_begun_requests(const struct request_queue *q)
             break;
         }
         bool has_keys = r->op == GROUP_READ || r->op == GROUP_UPDATE || r->op == GROUP_TRANSACTION;
-        if (has_keys && r->progress.state != REQUEST_WAIT_FLUSH) {
+        if (has_keys && (r->progress.state != REQUEST_WAIT_FLUSH || !list_empty(&r->related))) {
             return true;
         }
     }
@@ -450,8 +453,8 @@ void request_queue_on_leader_ended(struct request_queue *q)
         if (state == REQUEST_WAIT_APPLY) {
             request_finish(r, STATUS_UNKNOWN,
                 "leadership ended before the write was acknowledged; it may still be executed");
-        } else if (state == REQUEST_WAIT_FLUSH && r->op == GROUP_UPDATE) {
-            request_fail_not_flushed(r);
+        } else if (state == REQUEST_WAIT_FLUSH && r->op != GROUP_WAIT) {
+            request_end_not_flushed(r);
         } else if (state != REQUEST_READY && state != REQUEST_WAIT_LOAD) {
             request_abort(r, STATUS_NOT_LEADER, NULL);
         }

@@ -225,9 +225,8 @@ static bool insert_lacks_text(const struct map_field *field, struct bytes text)
     return text.data == NULL && field->def->not_null && field->def->sql_default == NULL;
 }
 
-/* HDEL gives a NOT NULL column its DEFAULT. The copy of a merged one gets it at once, so that later writes
- * are merged with it whether or not a flush lies between. A missing counter counts as 0 anyway. */
-static bool row_reset_merged_text(struct row_write *w, const struct map_field *field, struct bytes *text)
+/* HDEL gives a NOT NULL column its DEFAULT. */
+static bool row_reset_text(struct row_write *w, const struct map_field *field, struct bytes *text)
 {
     if (field->initial.data == NULL && field->def->sql_default != NULL &&
         map_following_bits(w->map, field->bit) != 0) {
@@ -235,10 +234,27 @@ static bool row_reset_merged_text(struct row_write *w, const struct map_field *f
             "the field \"%s\" of %s cannot be deleted, as its DEFAULT is no constant: use SQL",
             field->def->name, w->map->def->sql_table);
     }
-    if (!field->merge->adds || !bytes_equal(field->initial, bytes_from_text("0"))) {
-        *text = field->initial;
-    }
+    *text = field->initial;
     return true;
+}
+
+/* If @old is the DEFAULT of @field, and beats the written value, a new row must get it, too. */
+static void row_note_beaten_bound(struct row_write *w, const struct map_field *field, struct bytes old)
+{
+    struct sum initial;
+    if (old.data == NULL || field->initial.data == NULL || !bytes_equal(old, field->initial) ||
+        !sum_parse(field, old, w->wide_sums, &initial)) {
+        return;
+    }
+    int order = amount_compare(initial.bound, sums_find(w->sums, field->bit)->bound);
+    if (field->merge->bound == BOUND_AT_LEAST ? order <= 0 : order >= 0) {
+        return;
+    }
+    if (w->is_new) {
+        sums_add(w->sums, field->bit, &initial);
+    } else {
+        w->loses_to_default = true;
+    }
 }
 
 /* Turn the written *@text of @field into what the copy has after the write. @old is its text so far. */
@@ -246,13 +262,16 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
     struct bytes *text, char room[SUM_TEXT_BYTES])
 {
     const struct map_merge *merge = field->merge;
+    if (w->map->rounds && text->data != NULL && !merge_compares(merge)) {
+        *text = map_round_text(field, *text, room);
+        *w->relies_on_type = *w->relies_on_type || text->data == (const uint8_t *)room;
+    }
     if (merge->only_inserted) {
         *text = w->copy != NULL && !insert_lacks_text(field, old) ? old : *text;
         return true;
     }
-    if (text->data == NULL && row_write_is_partial(w) && field->def->not_null &&
-        (merge->adds || merge_compares(merge))) {
-        return row_reset_merged_text(w, field, text);
+    if (text->data == NULL && row_write_is_partial(w) && field->def->not_null && !merge->follows) {
+        return row_reset_text(w, field, text);
     }
     if (merge_compares(merge) && text->data != NULL) {
         w->changed_columns &= ~field->bit;
@@ -260,6 +279,7 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
             return false;
         }
         *text = sum_apply(field, old, sums_find(w->sums, field->bit), room);
+        row_note_beaten_bound(w, field, old);
     } else if (merge_compares(merge) && !row_write_is_partial(w)) {
         w->changed_columns &= ~field->bit; /* only HDEL and DEL reset such a column */
         *text = old;
@@ -324,14 +344,15 @@ static bool row_merge_following(struct row_write *w, uint32_t i, const struct by
     return true;
 }
 
-/* A transaction that deletes a key and writes it again keeps the row, and so its columns of `once`. */
+/* A transaction that deletes a key and writes it again keeps the row, and so its columns of `once` and
+ * `reads`. */
 static void row_keep_first_texts(const struct row_write *w, struct bytes *texts)
 {
     struct bytes first[MAP_FIELDS_MAX];
     map_split_value(w->map, w->key, value_bytes(w->replaced), first);
     for (uint32_t i = w->map->n_keys; i < w->map->n_fields; i++) {
         const struct map_field *field = &w->map->fields[i];
-        if (field->merge->only_inserted && !insert_lacks_text(field, first[i])) {
+        if (field->bit == 0 || (field->merge->only_inserted && !insert_lacks_text(field, first[i]))) {
             texts[i] = first[i];
         }
     }
@@ -362,7 +383,7 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
             return false;
         }
     }
-    if (map->needs_old_texts && w->replaced != NULL) {
+    if (map->keeps_columns && w->replaced != NULL) {
         row_keep_first_texts(w, texts);
     }
     return true;
@@ -406,7 +427,7 @@ static bool row_complete_value(struct row_write *w)
     if (unknown.data != NULL) {
         return row_refuse_unknown(w, unknown);
     }
-    if (w->type != VALUE_HASH && map->sum_bits == 0) {
+    if (w->type != VALUE_HASH && map->sum_bits == 0 && !map->rounds) {
         return row_check_texts(w, texts);
     }
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
@@ -460,7 +481,7 @@ bool row_write_check(struct row_write *w)
         return true;
     }
     enum map_write write = MAP_WRITE_PUT;
-    if (w->absent) {
+    if (w->absent && !w->null_row) {
         write = row_must_spare_hidden_row(w) ? MAP_WRITE_ADD : MAP_WRITE_CREATE;
     } else if (w->old != NULL && is_partial) {
         write = MAP_WRITE_CHANGE;

@@ -18,6 +18,7 @@ struct row_write {
     bool absent;                             /* the key is known not to exist; false below feature level 5 */
     bool null_row;                           /* the key is absent, but has a row, whose value is NULL */
     bool hidden;                             /* the key is absent, but has a row that is marked as deleted */
+    bool is_new;                             /* this transaction has made the row of an absent key */
     bool blind;                              /* for the caller: the new copy is blind (state_row.blind) */
     bool wide_sums;                          /* see sum_parse */
     uint8_t type;
@@ -25,6 +26,7 @@ struct row_write {
     struct value *value;      /* in and out: a reference, or NULL for a delete */
     uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps/maps.h) */
     bool clears;              /* out: the write removes the field of a nullable column, and leaves others */
+    bool loses_to_default;    /* out: a compared column keeps its DEFAULT instead of the written value */
     struct arena *arena;      /* for the texts in `sums` */
     struct sums *sums;        /* out: gets what the write does to merged columns */
     bool *relies_on_type;     /* out: set if a column's type rounds or refuses a value */

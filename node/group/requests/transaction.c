@@ -189,6 +189,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
+    row->is_new = own != NULL && own->made && !own->revives;
     row->replaced =
         own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
@@ -289,6 +290,11 @@ static bool update_unmapped_key(struct transaction *t, struct update *u)
     return true;
 }
 
+void transaction_rely_on_type(struct transaction *t)
+{
+    t->request->progress.relies_on_type = true;
+}
+
 static bool update_mapped_row(struct transaction *t, const struct map *map, struct update *u)
 {
     static const struct transaction_change value_only = {.whole = true};
@@ -322,12 +328,17 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
         t->context->incremented_fields[map->index] |= row.changed_columns & map->field_bits;
     }
     u->value = row.value;
+    transaction_await_merge(t, &row);
+    const bool follows_write = update_deletes(t, u) && transaction_keep_before_delete(t, map, u->key);
     struct transaction_write *w = update_store(t, u);
     uint64_t changed_columns = u->value != NULL ? row.changed_columns : CHANGED_DELETED;
     if (row.clears && t->context->state.level >= LEVEL_INSERTED_NULLS) {
         changed_columns |= CHANGED_CLEARS;
     }
-    w->made = w->made || (row.absent && (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0);
+    w->made =
+        w->made || (row.absent && !row.null_row && (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0);
+    w->put = w->put || follows_write;
+    w->revives = w->revives || (row.hidden && row.replaced == NULL && u->value != NULL);
     w->blind = row.blind && u->value != NULL;
     transaction_join_changes(t, w, changed_columns, &sums);
     return !map_allows(map, MAP_USE_MEMBERS) || transaction_follow_member(t, map, u->key, u->value);
@@ -390,6 +401,17 @@ static void transaction_refuse_unmapped(struct transaction *t, struct bytes key,
     }
 }
 
+/* May another command of @t read @key? */
+static bool transaction_reads_key(const struct transaction *t, struct bytes key)
+{
+    for (uint32_t i = 0; i < t->request->n; i++) {
+        if (bytes_equal(request_key(t->request, i), key) && request_reads_key(t->request, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Set the copy that an addition to the key of @row builds on. Returns whether the row is known, and sets
  * *@expires_at_ms. */
 static bool transaction_find_base(struct transaction *t, struct row_write *row, uint64_t *expires_at_ms)
@@ -407,6 +429,7 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     }
     row->replaced = own && now.value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old = now.value;
+    row->is_new = own && k.state == KEY_ABSENT;
     row->type = now.value != NULL ? now.type : row->map->kind->row_type;
     row->null_row = now.null_row;
     row->hidden = now.value == NULL && row_is_hidden(t, row, &k);
@@ -416,7 +439,8 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     }
     /* No row is inserted. Unless a client has deleted the row, another program may have made it by now, or
      * have brought it back. */
-    return own || t->reads != NULL || (lookup_marks(t, &k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+    return own || t->reads != NULL || (row->hidden && transaction_reads_key(t, row->key)) ||
+           (lookup_marks(t, &k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
 }
 
 /* Write the record of the addition @row, which has no row to go to. */
@@ -456,6 +480,7 @@ static bool transaction_write_addition(
         value_unref(row->value);
         return true;
     }
+    transaction_await_merge(t, row);
     struct transaction_write *w = write_set_put(&t->writes, row->key, row->value, row->type, expires_at_ms);
     w->put = w->partial = true;
     w->blind = row->blind;

@@ -114,6 +114,16 @@ void transaction_rely_on_copy(struct transaction *t, struct bytes key);
 uint32_t transaction_writes_made(const struct transaction *t);
 /* Is @key, which @t has only read, a mapped row whose absent fields are known to be NULL? */
 bool transaction_row_has_defaults(struct transaction *t, struct bytes key);
+/* A new row lacks the DEFAULTs that PostgreSQL computes. Call this before deciding on the fields names[0],
+ * names[step], ... of @key: on their values if @needs_values, and else on whether they exist. If the copy
+ * cannot tell, the function is called again after the flush. Returns how many of the fields the row will have
+ * although the copy lacks them, for the case that it cannot wait. */
+uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const struct bytes *names,
+    size_t n, size_t step, bool needs_values);
+/* Likewise for the expiry in *@now, which becomes the latest possible time if it is not known. */
+void transaction_await_expiry(struct transaction *t, struct bytes key, struct transaction_value *now);
+/* The function has rounded a value as its column's type would (type_wait.h). */
+void transaction_rely_on_type(struct transaction *t);
 /* The mapping of @key, or NULL. */
 const struct map *transaction_map(const struct transaction *t, struct bytes key);
 

@@ -130,6 +130,17 @@ static bool write_follows_cascade(
     return gives_value && transaction_row_follows_cascade(t, map, w->key, texts);
 }
 
+bool transaction_keep_before_delete(struct transaction *t, const struct map *map, struct bytes key)
+{
+    struct transaction_write *own = write_set_find(&t->writes, key);
+    if (own == NULL || own->value == NULL || map->def->sql_deleted == NULL ||
+        t->context->state.level < LEVEL_LAST_COPIES) {
+        return false;
+    }
+    own->pinned = true;
+    return true;
+}
+
 void transaction_join_changes(
     struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums)
 {

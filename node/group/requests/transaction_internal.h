@@ -68,9 +68,22 @@ static inline const char *transaction_level_cause(const struct transaction *t)
 {
     return transaction_may_be_large(t) ? "" : " below feature level 6: see `wbclient upgrade`";
 }
+/* The row @key is about to be deleted. If the delete is a soft one, have the write that @t has made to the
+ * row logged before it, instead of being replaced. Returns whether there is such a write. */
+bool transaction_keep_before_delete(struct transaction *t, const struct map *map, struct bytes key);
 /* Add the changes of one command to @w, a write of a mapped row. */
 void transaction_join_changes(
     struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums);
+
+/* ---- row_defaults.c ---- */
+
+/* The masks of the logged and the pending writes of the mapped @key that are not flushed. */
+uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key);
+/* May these writes be going to insert the row? */
+bool transaction_row_is_unborn(struct transaction *t, struct bytes key);
+/* Like transaction_await_fields, for the columns that the accepted @row compares. */
+struct row_write;
+void transaction_await_merge(struct transaction *t, const struct row_write *row);
 
 /* ---- member_write.c ---- */
 

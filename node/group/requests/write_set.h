@@ -15,7 +15,8 @@ struct transaction_write {
     bool partial;      /* its last command changed a part of the value */
     bool put;          /* a command gave the key a value, even if a later one deleted it */
     bool made;         /* its first command made a mapped row of a key that was known not to exist */
-    bool pinned;       /* a client gets its version, so a later write of the key must not replace it */
+    bool revives;      /* a command brought back a row that was marked as deleted */
+    bool pinned;       /* no later write replaces it: a client gets its version, or a soft delete follows */
     bool blind;        /* see state_row.blind */
     bool null_row;     /* only in what a draft has read: see transaction_value */
     bool is_copy;      /* likewise: the draft has built on the copy, without reading the key */

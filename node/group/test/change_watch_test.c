@@ -536,67 +536,44 @@ WATCH_TEST(a_silent_database_delays_only_the_first_write_that_changes_nothing)
 
 /* ---- Cascades ---- */
 
-/* Flush a delete of user:1, during a question that is too early for its cascade, and @set the key again. */
-static void remake_parent(struct world *w, struct call *set)
+/* Flush a delete of user:1, during a question that is too early for its cascade. */
+static void delete_parent(struct world *w, struct call *del)
 {
     struct fixture *f = &w->f;
     tables_begin(f, (struct test_table[]){{.prefix = "user:", .fields = "name2"},
                         {.prefix = "post:", .fields = "user2", .has_parent = true}, {0}});
-    call_init_update(set, "del user:1");
-    call_submit(f, set);
-    loader_answer_row(f, "name Ann", 0);
-    call_end(f, set, STATUS_OK, NULL);
-    assert_sends(f, "user:1 deleted;");
+    w->answer.triggers.on_tables = true;
+    tell(w, 10, 5, NULL, 0);
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "post:1", "user 1");
+    call_update(f, del, "del user:1");
+    pass(w, 1);
+    fixture_commit(f, UINT32_MAX);
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
     await_question(w);
     settle_batches(f);
-    call_init_update(set, "set user:1 name Bo");
-    call_submit(f, set);
-    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
     tell(w, 10, 5, NULL, 0);
-    fixture_commit(f, UINT32_MAX);
-    assert_false(set->done);
-    pass(w, 1);
-    assert_true(w->host.watch.asking);
+    pass(w, 5);
+    assert_true(w->host.watch.asking && !del->done);
 }
 
-static void assert_done_after(struct world *w, struct call *call, uint64_t not_yet_ms)
-{
-    pass(w, not_yet_ms);
-    fixture_commit(&w->f, UINT32_MAX);
-    assert_false(call->done);
-    pass(w, 20);
-    call_end(&w->f, call, STATUS_OK, NULL);
-}
-
-WATCH_TEST(a_parent_is_written_again_when_the_watch_has_reported_its_cascade)
+WATCH_TEST(a_delete_is_answered_when_the_watch_has_reported_its_cascade)
 {
     struct world *w = *state;
-    struct call set;
-    remake_parent(w, &set);
+    struct call del;
+    delete_parent(w, &del);
     tell(w, 11, 5, (struct change[]){change(10, "post:1")}, 1);
-    call_end(&w->f, &set, STATUS_OK, NULL);
+    call_end(&w->f, &del, STATUS_OK, NULL);
+    assert_null(entry(&w->f, "post:1"));
 }
 
-WATCH_TEST(a_parent_waits_for_the_promise_if_another_node_may_lead_its_children)
+WATCH_TEST(a_delete_does_not_wait_long_for_a_silent_watch)
 {
-    static struct fixture follower;
     struct world *w = *state;
-    struct call set;
-    remake_parent(w, &set);
-    fixture_init(&follower, 1, false, false);
-    group_host_add(&w->host, follower.group);
-    group_on_leader_ended(follower.group);
-    tell(w, 11, 5, NULL, 0);
-    assert_done_after(w, &set, WATCH_PROMISE_MS - 10);
-    list_remove(&follower.group->context.awake_link);
-    w->host.siblings.n = 1;
-    follower.group->context.siblings = NULL;
-    fixture_deinit(&follower);
-}
-
-WATCH_TEST(a_parent_does_not_wait_long_for_a_silent_watch)
-{
-    struct call set;
-    remake_parent(*state, &set);
-    assert_done_after(*state, &set, 1990);
+    struct call del;
+    delete_parent(w, &del);
+    pass(w, 950);
+    assert_false(del.done);
+    pass(w, 60);
+    call_end(&w->f, &del, STATUS_OK, NULL);
 }

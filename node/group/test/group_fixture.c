@@ -84,11 +84,11 @@ static void print_table_row(FILE *out, const struct flush_table_row *r)
     assert_true(sums_add_encoded(&sums, r->sums));
     map_split_value(r->map, r->row.key, r->row.value, texts);
     fwrite(r->row.key.data, 1, r->row.key.len, out);
-    fprintf(out, "%s%s%s%s%s", r->changed_columns & CHANGED_MADE ? " made" : "",
-        r->changed_columns & CHANGED_BARE ? " bare" : "",
-        r->changed_columns & CHANGED_EXPIRY ? " expiry" : "",
-        r->changed_columns & CHANGED_DELETED ? " deleted" : "",
-        r->changed_columns & CHANGED_EXPIRED ? " expired" : "");
+    const uint64_t mask = r->last_writes != 0 ? r->last_writes : r->changed_columns;
+    fputs(r->last_writes != 0 ? " deleted after" : "", out);
+    fprintf(out, "%s%s%s%s%s", mask & CHANGED_MADE ? " made" : "", mask & CHANGED_BARE ? " bare" : "",
+        mask & CHANGED_EXPIRY ? " expiry" : "", mask & CHANGED_DELETED ? " deleted" : "",
+        mask & CHANGED_EXPIRED ? " expired" : "");
     for (uint32_t i = 0; i < r->map->n_fields; i++) {
         struct bytes text = texts[i].data != NULL ? texts[i] : bytes_from_text("NULL");
         const struct sum *sum = sums_find(&sums, r->map->fields[i].bit);
@@ -96,7 +96,7 @@ static void print_table_row(FILE *out, const struct flush_table_row *r)
         if (sum != NULL) {
             text = amount_print(sum->added, 0, room);
         }
-        if ((r->changed_columns & r->map->fields[i].bit) != 0) {
+        if ((mask & r->map->fields[i].bit) != 0) {
             fprintf(out, " %s%s", r->map->fields[i].def->name, sum != NULL ? "+=" : "=");
             fwrite(text.data, 1, text.len, out);
         }

@@ -2,25 +2,11 @@
 #include "node/group/group_host.h"
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
-#include "node/state/state_aside.h"
-#include "node/state/test/state_check.h"
-#include "node/state/snapshots/state_snapshot.h"
 
 #define USERS .prefix = "user:", .fields = "name2 +visits3"
 #define POSTS .prefix = "post:", .fields = "user2", .has_parent = true
 #define OWNED .prefix = "post:", .fields = "user2", .has_parent = true, .restricts = true
 #define ANEW  "user:1 made deleted name=Bo visits=NULL"
-
-/* Read @key into memory. The database has its @fields. */
-static void load(struct fixture *f, const char *key, const char *fields)
-{
-    struct call c;
-    char text[32];
-    snprintf(text, sizeof text, "get %s", key);
-    call_begin(f, &c, text);
-    loader_answer_row(f, fields, group_state(f->group)->flush.last_batch);
-    call_end(f, &c, STATUS_OK, NULL);
-}
 
 /* Run the updates in @texts, which ends with NULL, as requests that share one log entry. */
 static void pipeline(struct fixture *f, const char *const *texts)
@@ -37,27 +23,9 @@ static void pipeline(struct fixture *f, const char *const *texts)
 
 static void remake_user(struct fixture *f)
 {
-    load(f, "user:1", "name Ann visits 5");
+    load_row(f, "user:1", "name Ann visits 5");
     update_now(f, "del user:1", STATUS_OK, NULL);
     update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
-}
-
-static void pass_through_snapshot(struct fixture *f)
-{
-    struct buf snapshot = {0};
-    state_snapshot(group_state(f->group), &snapshot);
-    assert_int_equal(state_restore(&f->group->context.state, buf_bytes(&snapshot)), STATUS_OK);
-    buf_deinit(&snapshot);
-    state_check_invariants(group_state(f->group));
-}
-
-/* The batch in flight fails with @class, and the flush connects again. */
-static void fail_batch(struct fixture *f, enum flush_error_class class)
-{
-    flush_batch_deinit(&f->sent[--f->sent_n]);
-    db_failed(f, class, "failed");
-    fixture_pass(f, 20);
-    db_taken(f, group_state(f->group)->flush.last_batch);
 }
 
 TABLES_TEST(a_delete_and_a_write_are_both_sent_and_only_once, {USERS})
@@ -72,7 +40,7 @@ TABLES_TEST(a_delete_and_a_write_are_both_sent_and_only_once, {USERS})
 
 TABLES_TEST(one_log_entry_keeps_them_apart, {USERS})
 {
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
     PIPELINE(f, "set user:1 name Al", "del user:1", "set user:1 name Bo");
     assert_sends(f, ANEW " rounds 0/1;");
 }
@@ -81,7 +49,7 @@ TABLES_TEST(
     the_record_of_a_late_addition_does_not_replace_the_pending_delete, {USERS, .without_creates = true})
 {
     f->group->context.state.level = LEVEL_DROP_RECORDS;
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
     PIPELINE(f, "del user:1", "add user:1 visits 1");
     assert_sends(f, "user:1 deleted;");
 }
@@ -89,7 +57,7 @@ TABLES_TEST(
 TABLES_TEST(in_one_transaction_they_are_an_update, {USERS})
 {
     struct call c;
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
     call_begin(f, &c, "del user:1; add user:1 name Bo");
     call_end(f, &c, STATUS_OK, NULL);
     assert_sends(f, "user:1 made bare name=Bo visits=NULL;");
@@ -104,7 +72,7 @@ TABLES_TEST(below_level_6_they_are_an_update, {USERS})
 
 TABLES_TEST(a_counter_begins_anew, {USERS})
 {
-    load(f, "user:1", "name Ann visits 5");
+    load_row(f, "user:1", "name Ann visits 5");
     PIPELINE(f, "incr user:1 visits 1", "del user:1", "add user:1 visits 2", "incr user:1 visits 1");
     assert_sends(f, "user:1 made deleted name=NULL visits=3 rounds 0/1;");
 }
@@ -120,7 +88,7 @@ TABLES_TEST(an_aborted_batch_keeps_the_delete, {USERS})
 
 TABLES_TEST(a_write_joins_the_delete_of_an_aborted_batch_but_not_of_a_flushed_one, {USERS})
 {
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
     update_now(f, "del user:1", STATUS_OK, NULL);
     assert_sends(f, "user:1 deleted;");
     update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
@@ -152,7 +120,7 @@ TABLES_TEST(a_rewind_repeats_the_delete_only_if_the_database_lacks_it, {USERS})
 /* The application may have inserted a row between the two deletes. */
 TABLES_TEST(a_rewind_repeats_a_delete_although_the_cache_had_left_no_row_before_it, {USERS})
 {
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
     update_now(f, "del user:1", STATUS_OK, NULL);
     uint64_t deleted = assert_sends(f, "user:1 deleted;");
     settle_batches(f);
@@ -173,11 +141,11 @@ TABLES_TEST(a_rewind_repeats_a_delete_although_the_cache_had_left_no_row_before_
 TABLES_TEST(a_delete_that_a_rewind_cannot_repeat_for_an_insert_of_others_is_counted,
     {.prefix = "user:", .fields = "name2"})
 {
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
     update_now(f, "del user:1", STATUS_OK, NULL);
     assert_sends(f, "user:1 deleted;");
     settle_batches(f);
-    load(f, "user:1", "name Other");
+    load_row(f, "user:1", "name Other");
     rewind_group(f, 0);
     assert_int_equal(group_state(f->group)->lost.rows, 1);
 }
@@ -256,10 +224,10 @@ TABLES_TEST(a_delete_after_a_blind_set_has_no_condition, {SESSIONS})
 
 TABLES_TEST(only_a_child_that_is_written_after_the_delete_follows_the_insert, {USERS}, {OWNED})
 {
-    load(f, "user:1", "name Ann");
-    load(f, "post:old", NULL);
-    load(f, "post:new", NULL);
-    load(f, "post:moved", "user 1");
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "post:old", NULL);
+    load_row(f, "post:new", NULL);
+    load_row(f, "post:moved", "user 1");
     PIPELINE(f, "set post:old user 1", "set post:new user 1", "del user:1", "set user:1 name Bo",
         "set post:new user 1", "set post:moved user 2");
     assert_sends(
@@ -268,8 +236,8 @@ TABLES_TEST(only_a_child_that_is_written_after_the_delete_follows_the_insert, {U
 
 TABLES_TEST(a_delete_follows_the_child_that_was_moved_away_from_it, {USERS}, {OWNED})
 {
-    load(f, "user:2", "name Al");
-    load(f, "post:1", "user 2");
+    load_row(f, "user:2", "name Al");
+    load_row(f, "post:1", "user 2");
     remake_user(f);
     PIPELINE(f, "set post:1 user 1", "del user:2");
     assert_sends(f, ANEW " rounds 0/1;post:1 user=1 rounds 0/1;user:2 deleted rounds 1/0;");
@@ -277,7 +245,7 @@ TABLES_TEST(a_delete_follows_the_child_that_was_moved_away_from_it, {USERS}, {OW
 
 TABLES_TEST(a_child_waits_for_a_parent_of_a_later_batch, {USERS}, {OWNED})
 {
-    load(f, "post:1", NULL);
+    load_row(f, "post:1", NULL);
     update_now(f, "set post:1 user 2", STATUS_OK, NULL);
     remake_user(f);
     update_now(f, "set post:1 user 1", STATUS_OK, NULL);
@@ -294,7 +262,7 @@ static void assert_child_waits_for_other_group(
     fixture_init(&other, 0, false, true);
     tables_begin(&other, tables);
     change_user(&other);
-    load(f, "post:1", NULL);
+    load_row(f, "post:1", NULL);
     update_now(f, "set post:1 user 1", STATUS_OK, NULL);
     struct group_siblings siblings = {.n = 1, .all = {&other.group->context}};
     fixture_pass(f, 100);
@@ -312,108 +280,33 @@ TABLES_TEST(a_child_waits_for_a_parent_of_another_group, {USERS}, {OWNED})
     assert_child_waits_for_other_group(f, (struct test_table[]){{USERS}, {OWNED}, {0}}, remake_user);
 }
 
-/* ---- Deletes that cascade ---- */
+/* ---- Deletes that cascade, while commands cannot wait for the flush ---- */
 
 #define CASCADE_TEST(name) TABLES_TEST(name, {USERS}, {POSTS})
 
-static void submit(struct fixture *f, struct call *c, const char *text)
+static void pause_flush(struct fixture *f, bool paused)
 {
-    call_init_update(c, text);
-    call_submit(f, c);
-    fixture_commit(f, UINT32_MAX);
+    f->group->context.state.control.paused = paused;
+    fixture_turn(f);
 }
 
 static void delete_user(struct fixture *f)
 {
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
+    pause_flush(f, true);
     update_now(f, "del user:1", STATUS_OK, NULL);
-}
-
-CASCADE_TEST(a_write_and_its_connection_wait_for_the_delete_which_is_flushed_at_once)
-{
-    struct call del, set, child, other;
-    load(f, "user:1", "name Ann");
-    load(f, "user:2", "name Al");
-    load(f, "post:1", NULL);
-    call_init_update(&del, "del user:1");
-    call_init_update(&set, "set user:1 name Bo");
-    group_submit(f->group, &del.r);
-    group_submit(f->group, &set.r);
-    submit(f, &child, "set post:1 user 1");
-    assert_string_equal(f->sent_rows, "user:1 deleted;");
-    call_init_update(&other, "set user:2 name Cy");
-    other.r.conn_id = 2;
-    call_submit(f, &other);
-    call_end(f, &other, STATUS_OK, NULL);
-    assert_true(del.done && !set.done && !child.done);
-    settle_batches(f);
-    fixture_turn(f);
-    fixture_commit(f, UINT32_MAX);
-    assert_false(child.done); /* the delete was not reported as exact, so user:1 is being loaded */
-    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
-    fixture_commit(f, UINT32_MAX);
-    call_end(f, &set, STATUS_OK, NULL);
-    call_end(f, &child, STATUS_OK, NULL);
-    assert_sends(f, "user:2 name=Cy;user:1 made name=Bo;post:1 made user=1;");
-}
-
-CASCADE_TEST(a_child_does_not_overtake_a_delete_and_a_write_that_wait_for_their_row)
-{
-    struct call del, set, child;
-    load(f, "post:1", "user 1");
-    submit(f, &del, "del user:1");
-    submit(f, &set, "set user:1 name Bo");
-    submit(f, &child, "set post:1 user 1");
-    assert_true(!del.done && !set.done);
-    assert_false(child.done);
-    loader_answer_row(f, "name Ann", group_state(f->group)->flush.last_batch);
-    fixture_commit(f, UINT32_MAX);
-    assert_string_equal(f->sent_rows, "user:1 deleted;");
-    assert_false(child.done);
-    settle_batches(f);
-    fixture_turn(f);
-    fixture_commit(f, UINT32_MAX);
-    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
-    fixture_commit(f, UINT32_MAX);
-    call_end(f, &set, STATUS_OK, NULL);
-    call_end(f, &child, STATUS_OK, NULL);
-    assert_sends(f, "user:1 made name=Bo;post:1 made bare user=1;");
-}
-
-CASCADE_TEST(a_delete_does_not_overtake_a_child_that_waits_for_its_row)
-{
-    struct call child, del;
-    load(f, "user:1", "name Ann");
-    load(f, "user:2", "name Al");
-    submit(f, &child, "set post:1 user 1");
-    update_now(f, "set user:2 name Cy", STATUS_OK, NULL);
-    submit(f, &del, "del user:1");
-    assert_false(del.done);
-    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
-    call_end(f, &del, STATUS_OK, NULL);
-    assert_sends(f, "user:2 name=Cy;post:1 made user=1;user:1 deleted;");
-}
-
-CASCADE_TEST(a_child_does_not_overtake_a_delete_that_waits_for_its_row)
-{
-    struct call del, child;
-    load(f, "post:1", NULL);
-    submit(f, &del, "del user:1");
-    submit(f, &child, "set post:1 user 1");
-    assert_false(child.done);
-    loader_answer_row(f, "name Ann", group_state(f->group)->flush.last_batch);
-    call_end(f, &child, STATUS_OK, NULL);
-    assert_sends(f, "user:1 deleted;post:1 made user=1 waits;");
+    f->group->context.state.control.paused = false;
+    f->group->rounds.of[ROUND_REFLECT].ended_index = UINT64_MAX; /* the tests begin after the round */
 }
 
 CASCADE_TEST(a_read_does_not_overtake_a_write_that_loads_a_row_with_an_unflushed_delete)
 {
     struct call set, read;
-    load(f, "post:1", "user 1");
+    load_row(f, "post:1", "user 1");
     delete_user(f);
     struct state_row *row = state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
     row->needs_reload = true;
-    submit(f, &set, "set user:1 name Bo");
+    call_update(f, &set, "set user:1 name Bo");
     assert_int_equal(set.r.progress.state, REQUEST_WAIT_LOAD);
     call_begin(f, &read, "get post:1");
     assert_int_equal(read.r.progress.state, REQUEST_WAIT_LOAD);
@@ -424,9 +317,11 @@ CASCADE_TEST(a_read_does_not_overtake_a_write_that_loads_a_row_with_an_unflushed
 TABLES_TEST(a_read_after_the_delete_does_not_make_a_child_a_later_one, {USERS},
     {.prefix = "post:", .fields = "user2 +likes3", .has_parent = true})
 {
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
+    pause_flush(f, true);
     PIPELINE(f, "add post:1 user 1 likes 1", "del user:1");
-    load(f, "post:1", "user 1 likes 5");
+    load_row(f, "post:1", "user 1 likes 5");
+    pause_flush(f, false);
     fixture_pass(f, 100);
     fixture_commit(f, UINT32_MAX);
     assert_non_null(strstr(f->sent_rows, "post:1 made"));
@@ -435,8 +330,8 @@ TABLES_TEST(a_read_after_the_delete_does_not_make_a_child_a_later_one, {USERS},
 
 CASCADE_TEST(the_expiry_of_a_queued_parent_shares_its_batch_with_the_children_behind_it)
 {
-    load(f, "user:1", "name Ann");
-    load(f, "post:1", NULL);
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "post:1", NULL);
     update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
     update_now(f, "set post:1 user 1", STATUS_OK, NULL);
     assert_true(open_entry_expire_key(&f->group->entry, bytes_from_text("user:1")));
@@ -447,76 +342,33 @@ CASCADE_TEST(the_expiry_of_a_queued_parent_shares_its_batch_with_the_children_be
     assert_int_equal(state_apply_flush_begin(s, 1, UINT32_MAX)->rows, 2);
 }
 
-static void delete_new_parent(struct fixture *f, struct call *del)
-{
-    load(f, "user:1", NULL);
-    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
-    submit(f, del, "del user:1");
-    assert_string_equal(f->sent_rows, "user:1 made name=Bo;");
-    assert_false(del->done);
-}
-
-CASCADE_TEST(a_delete_waits_for_the_insert_of_its_row_so_that_it_reaches_the_children)
-{
-    struct call del;
-    delete_new_parent(f, &del);
-    settle_batches(f);
-    fixture_turn(f);
-    loader_answer_row(f, "name Bo", group_state(f->group)->flush.last_batch);
-    fixture_commit(f, UINT32_MAX);
-    fixture_turn(f);
-    call_end(f, &del, STATUS_OK, NULL);
-    assert_sends(f, "user:1 deleted;");
-}
-
-CASCADE_TEST(a_delete_waits_for_an_insert_that_is_set_aside)
-{
-    struct call del;
-    struct bytes key = bytes_from_text("user:1");
-    delete_new_parent(f, &del);
-    state_apply_set_aside(&f->group->context.state, f->sent[0].id, &key, 1);
-    request_queue_review_cascades(&f->group->queue);
-    fixture_turn(f);
-    assert_int_equal(del.r.progress.state, REQUEST_WAIT_CASCADE);
-    group_on_leader_ended(f->group);
-}
-
-CASCADE_TEST(a_delete_stops_waiting_for_the_insert_when_the_database_goes_away)
-{
-    struct call del;
-    delete_new_parent(f, &del);
-    flush_batch_deinit(&f->sent[--f->sent_n]);
-    db_failed(f, FLUSH_ERROR_OUTAGE, "failed");
-    fixture_pass(f, 100);
-    fixture_turn(f);
-    call_end(f, &del, STATUS_OK, NULL);
-}
-
 CASCADE_TEST(a_write_to_an_old_child_inserts_it_after_the_cascade)
 {
-    load(f, "post:1", "user 1");
+    load_row(f, "post:1", "user 1");
     delete_user(f);
     assert_sends(f, "user:1 deleted;");
     settle_batches(f);
-    load(f, "user:1", NULL);
+    load_row(f, "user:1", NULL);
     PIPELINE(f, "set user:1 name Bo", "set post:1 user 1");
     assert_sends(f, "user:1 made name=Bo;post:1 made bare user=1;");
 }
 
 CASCADE_TEST(only_a_child_that_is_inserted_after_the_delete_is_kept_from_the_cascade)
 {
-    load(f, "user:1", "name Ann");
-    load(f, "post:old", NULL);
-    load(f, "post:new", NULL);
-    load(f, "post:kept", "user 1");
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "post:old", NULL);
+    load_row(f, "post:new", NULL);
+    load_row(f, "post:kept", "user 1");
+    pause_flush(f, true);
     PIPELINE(f, "set post:old user 1", "del user:1", "set post:new user 1", "set post:kept user 1");
+    pause_flush(f, false);
     assert_sends(f, "post:old made user=1;user:1 deleted;post:new made user=1 waits;post:kept user=1;");
 }
 
 CASCADE_TEST(a_transaction_replaces_a_parent_without_waiting)
 {
     struct call c;
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
     call_begin(f, &c, "del user:1; add user:1 name Bo");
     call_end(f, &c, STATUS_OK, NULL);
 }
@@ -530,18 +382,19 @@ CASCADE_TEST(a_write_is_refused_while_its_delete_cannot_be_flushed)
     assert_sends(f, "user:1 deleted;");
     flush_batch_deinit(&f->sent[--f->sent_n]);
     db_failed(f, FLUSH_ERROR_OUTAGE, "failed");
+    fixture_pass(f, 300);
     update_now(f, "set user:1 name Bo", STATUS_DATABASE_DOWN, "the table cannot be written");
 }
 
 CASCADE_TEST(a_write_that_times_out_releases_its_connection)
 {
     struct call set, next;
-    load(f, "user:2", "name Al");
+    load_row(f, "user:2", "name Al");
     delete_user(f);
     call_init_update(&set, "set user:1 name Bo");
     set.r.deadline_ms = f->now_ms + 50;
     call_submit(f, &set);
-    submit(f, &next, "set user:2 name Cy");
+    call_update(f, &next, "set user:2 name Cy");
     assert_false(next.done);
     fixture_pass(f, 100);
     call_end(f, &set, STATUS_TIMEOUT, "a delete that cascades");
@@ -560,9 +413,9 @@ CASCADE_TEST(a_write_waits_for_a_delete_that_a_rewind_has_undone)
     delete_user(f);
     assert_sends(f, "user:1 deleted;");
     settle_batches(f);
-    load(f, "user:1", NULL);
+    load_row(f, "user:1", NULL);
     rewind_group(f, 0);
-    submit(f, &set, "set user:1 name Bo");
+    call_update(f, &set, "set user:1 name Bo");
     assert_string_equal(f->sent_rows, "user:1 deleted;");
     assert_false(set.done);
     group_on_leader_ended(f->group);
@@ -574,14 +427,14 @@ static void assert_rewind_deletes_unseen_life(struct fixture *f)
     delete_user(f);
     uint64_t deleted = assert_sends(f, "user:1 deleted;");
     settle_batches(f);
-    load(f, "user:1", NULL);
+    load_row(f, "user:1", NULL);
     update_now(f, "set user:1 name Ann", STATUS_OK, NULL);
     assert_sends(f, "user:1 made name=Ann;");
     settle_batches(f);
     delete_user(f);
     assert_sends(f, "user:1 deleted;");
     settle_batches(f);
-    load(f, "user:1", NULL);
+    load_row(f, "user:1", NULL);
     update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
     assert_sends(f, "user:1 made name=Bo;");
     settle_batches(f);
@@ -608,7 +461,7 @@ static void remake_on_standby_and_return(struct fixture *f)
     delete_user(f);
     uint64_t old_primary = assert_sends(f, "user:1 deleted;");
     settle_batches(f);
-    load(f, "user:1", NULL);
+    load_row(f, "user:1", NULL);
     update_now(f, "set user:1 name Ann", STATUS_OK, NULL);
     update_now(f, "del user:1", STATUS_OK, NULL);
     update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
@@ -638,12 +491,12 @@ CASCADE_TEST(a_child_that_was_flushed_after_the_cascade_is_only_updated)
     delete_user(f);
     assert_sends(f, "user:1 deleted;");
     settle_batches(f);
-    load(f, "user:1", NULL);
-    load(f, "post:1", NULL);
+    load_row(f, "user:1", NULL);
+    load_row(f, "post:1", NULL);
     update_now(f, "set post:1 user 1", STATUS_OK, NULL);
     assert_sends(f, "post:1 made user=1;");
     settle_batches(f);
-    load(f, "post:1", "user 1");
+    load_row(f, "post:1", "user 1");
     update_now(f, "set post:1 user 1", STATUS_OK, NULL);
     assert_sends(f, "post:1 user=1;");
 }
@@ -666,7 +519,7 @@ TABLES_TEST(a_busy_new_row_may_lack_its_defaults_until_it_is_reloaded, {USERS})
 {
     struct call recreate;
     f->group->context.state.level = LEVEL_INSERTED_NULLS;
-    load(f, "user:1", "name Ann");
+    load_row(f, "user:1", "name Ann");
     assert_true(read_has_defaults(f));
 
     call_init_update(&recreate, "del user:1; set user:1 name Bo");
@@ -690,12 +543,12 @@ TABLES_TEST(a_busy_new_row_may_lack_its_defaults_until_it_is_reloaded, {USERS})
 TABLES_TEST(a_row_that_an_addition_has_inserted_may_lack_its_defaults_until_the_merge_applies, {USERS})
 {
     f->group->context.state.level = LEVEL_INSERTED_NULLS;
-    load(f, "user:1", "visits 1");
+    load_row(f, "user:1", "visits 1");
     update_now(f, "add user:1 visits 1", STATUS_OK, NULL);
     fixture_pass(f, 100);
     fixture_commit(f, UINT32_MAX);
     settle_batches(f);
-    load(f, "user:1", "visits 2");
+    load_row(f, "user:1", "visits 2");
     update_now(f, "add user:1 visits 1", STATUS_OK, NULL);
     assert_true(read_has_defaults(f));
 

@@ -444,9 +444,11 @@ static void split_node_init(struct fixture *f, struct split_node *n)
 static void delete_row(struct fixture *f)
 {
     struct call del;
+    f->group->context.state.control.paused = true; /* else the answer would wait for the flush */
     call_begin(f, &del, "del user:{b}");
     loader_answer_row(f, "name x", 0);
     call_end(f, &del, STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
 }
 
 static void split_and_delete_row(struct fixture *f, struct split_node *n)

@@ -2,6 +2,9 @@
 
 #include <inttypes.h>
 
+#include "node/group/group_private.h"
+#include "node/state/snapshots/state_snapshot.h"
+#include "node/state/test/state_check.h"
 #include "proto/fields.h"
 
 /* ---- Mappings ---- */
@@ -210,6 +213,13 @@ void call_end(struct fixture *f, struct call *c, enum status status, const char 
     }
 }
 
+void call_update(struct fixture *f, struct call *c, const char *text)
+{
+    call_init_update(c, text);
+    call_submit(f, c);
+    fixture_commit(f, UINT32_MAX);
+}
+
 void update_now(struct fixture *f, const char *text, enum status status, const char *answer)
 {
     struct call c;
@@ -271,6 +281,33 @@ void loader_answer_null(struct fixture *f)
     deliver_rows(
         f, &(struct load_result){
                .null_rows = &row, .null_rows_n = 1, .last_batch = group_state(f->group)->flush.last_batch});
+}
+
+void load_row(struct fixture *f, const char *key, const char *fields)
+{
+    struct call c;
+    char text[32];
+    snprintf(text, sizeof text, "get %s", key);
+    call_begin(f, &c, text);
+    loader_answer_row(f, fields, group_state(f->group)->flush.last_batch);
+    call_end(f, &c, STATUS_OK, NULL);
+}
+
+void pass_through_snapshot(struct fixture *f)
+{
+    struct buf snapshot = {0};
+    state_snapshot(group_state(f->group), &snapshot);
+    assert_int_equal(state_restore(&f->group->context.state, buf_bytes(&snapshot)), STATUS_OK);
+    buf_deinit(&snapshot);
+    state_check_invariants(group_state(f->group));
+}
+
+void fail_batch(struct fixture *f, enum flush_error_class class)
+{
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    db_failed(f, class, "failed");
+    fixture_pass(f, 20);
+    db_taken(f, group_state(f->group)->flush.last_batch);
 }
 
 uint64_t assert_sends(struct fixture *f, const char *rows)

@@ -52,6 +52,8 @@ void call_init_update(struct call *c, const char *text);
 void call_init_transaction(struct call *c, const char *text);
 /* Submit @c, and take a turn. */
 void call_submit(struct fixture *f, struct call *c);
+/* Submit an update, take a turn, and commit the log. */
+void call_update(struct fixture *f, struct call *c, const char *text);
 /* Submit a transaction, and take a turn. */
 void call_begin(struct fixture *f, struct call *c, const char *text);
 /* The same for a transaction that works on a draft, and pauses until group_resume after each draft. */
@@ -69,6 +71,11 @@ void assert_row(struct fixture *f, const char *key, const char *expected);
 void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batch);
 /* Answer it with a row whose value is NULL. */
 void loader_answer_null(struct fixture *f);
+/* Read @key into memory. The database has its @fields. */
+void load_row(struct fixture *f, const char *key, const char *fields);
+/* The batch in flight fails with @class, and the flush connects again. */
+void fail_batch(struct fixture *f, enum flush_error_class class);
+void pass_through_snapshot(struct fixture *f);
 /* Let the next batch be sent, which must have the @rows (see fixture.sent_rows). Returns its id. */
 uint64_t assert_sends(struct fixture *f, const char *rows);
 /* Let the database go back to @batch, and apply the Rewind. */

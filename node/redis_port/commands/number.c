@@ -83,19 +83,22 @@ size_t redis_format_float(long double number, char *out)
     return len;
 }
 
-void redis_format_counter(
+bool redis_format_counter(
     const struct map_field *field, struct bytes before, struct bytes increment, char *out, size_t *len)
 {
     struct sum sum;
-    if (field == NULL || !field->merge->adds || !sum_parse(field, increment, true, &sum)) {
-        return;
+    if (field == NULL || (field->merge->adds && !sum_parse(field, increment, true, &sum))) {
+        return false;
     }
     char room[SUM_TEXT_BYTES];
-    struct bytes text = sum_apply(field, before, &sum, room);
-    if (text.data != before.data) {
-        memcpy(out, text.data, text.len);
-        *len = text.len;
+    struct bytes text = field->merge->adds ? sum_apply(field, before, &sum, room)
+                                           : map_round_text(field, bytes_of(out, *len), room);
+    if (text.data == before.data || text.data == (const uint8_t *)out) {
+        return false;
     }
+    memcpy(out, text.data, text.len);
+    *len = text.len;
+    return !field->merge->adds;
 }
 
 uint64_t redis_random_next(uint64_t *state)

@@ -18,8 +18,8 @@ enum { REDIS_FLOAT_CHARS = 5 * 1024 };
 size_t redis_format_float(long double number, char *out);
 /* If @field (may be NULL) is a counter, replace @out and *@len by the text that its column has when
  * @increment is added to @before (data NULL: 0). A long double would show digits that the column never gets.
- * @out is as for redis_format_float. */
-void redis_format_counter(
+ * Any other column may round @out, and then true is returned. @out is as for redis_format_float. */
+bool redis_format_counter(
     const struct map_field *field, struct bytes before, struct bytes increment, char *out, size_t *len);
 /* Return the next pseudo-random number (splitmix64, by Steele, Lea and Flood) from any 64-bit @state. */
 uint64_t redis_random_next(uint64_t *state);

@@ -46,7 +46,6 @@ static void finish_relay(struct redis_relay *relay, const struct relay_message *
     if (relay->awaited) {
         c->relays--;
     }
-    cascade_order_end(c, relay->parent_writes);
     redis_conn_resume(c);
     const struct latency_waits waits = {answer->disk_us, answer->quorum_us, answer->database_us};
     struct redis_answered answered = {.request = d.request,
@@ -98,10 +97,6 @@ static void count_relay(struct redis_relay *relay)
     enum redis_part_kind kind = relay->part.kind;
     relay->d.request->read_only = kind == REDIS_PART_READ || kind == REDIS_PART_LONG_READ;
     c->refs++;
-    if (cascade_order_begin(
-            &relay->front->cascades, &relay->d, relay->part.commands.queue, &relay->parent_writes)) {
-        relay->runs_alone = true;
-    }
     if (relay->runs_alone) {
         c->run_alone++;
     }

@@ -3,7 +3,6 @@
 #ifndef WB_NODE_REDIS_PORT_FRONT_H
 #define WB_NODE_REDIS_PORT_FRONT_H
 
-#include "node/redis_port/relay/cascade_order.h"
 #include "node/redis_port/relay/lane.h"
 #include "node/redis_port/relay/split.h"
 
@@ -11,7 +10,6 @@
 struct redis_front {
     struct redis_lanes lanes;
     size_t piece_bytes; /* the replies of pieces that wait for other pieces */
-    struct cascade_order cascades;
 };
 
 /* A command from its dispatch to its reply. Lives in the request's arena. */
@@ -26,7 +24,6 @@ struct redis_relay {
 
     /* private */
     struct redis_front *front;
-    struct parent_write *parent_writes;
     bool awaited; /* counted in redis_conn.relays */
 };
 

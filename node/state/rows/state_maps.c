@@ -116,7 +116,7 @@ static void row_convert_counters(struct state *s, struct state_row *row, const s
 {
     uint64_t sum_bits = row->map->sum_bits;
     state_additions_convert(s, row, changes);
-    if ((row->changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+    if ((row->changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 && row->last_copy == NULL) {
         row->changed |= sum_bits;
     }
     if ((row->kept & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
@@ -354,6 +354,18 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
     state_row_request_reload(s, row, true);
 }
 
+/* Can a last copy (state_last_copy.h) be sent under @to as it is? */
+static bool maps_share_fields(const struct map *from, const struct map *to)
+{
+    bool same = from->n_fields == to->n_fields && to->def->sql_deleted != NULL &&
+                (from->def->sql_expires == NULL) == (to->def->sql_expires == NULL);
+    for (uint32_t i = 0; same && i < to->n_fields; i++) {
+        same = bytes_equal(from->fields[i].name, to->fields[i].name) &&
+               from->fields[i].bit == to->fields[i].bit && from->fields[i].merge == to->fields[i].merge;
+    }
+    return same;
+}
+
 /* Adapt the dirty or retained entry @e to the current mappings. It may move, or be freed. */
 static void entry_remap(struct state *s, struct state_entry *e)
 {
@@ -374,6 +386,10 @@ static void entry_remap(struct state *s, struct state_entry *e)
     if (shared && !e->has_value && s->level >= LEVEL_DROP_RECORDS && to->def->broken == NULL) {
         /* A delete that was to mark its row must not remove it. */
         shared = from->def->sql_deleted == NULL || to->def->sql_deleted != NULL;
+    }
+    if (from != NULL && (!shared || !maps_share_fields(from, to))) {
+        state_last_copy_give_up(
+            s, e->pin->row, DROP_MAPPING, "the row was deleted, and its mapping has changed");
     }
     if (shared && state_row_misfit(e) == NULL && maps_find_collection(s->maps, state_entry_key(e)) == NULL) {
         row_convert(s, e, to);

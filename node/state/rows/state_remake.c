@@ -96,14 +96,21 @@ static int compare_steps(const void *a, const void *b)
 }
 
 /* Fill @steps with those of @b, in the order of the log. Returns their number. */
-static uint32_t list_steps(const struct state_batch *b, struct step *steps)
+static uint32_t list_steps(const struct state *s, const struct state_batch *b, struct step *steps)
 {
     uint32_t n = 0;
     list_for_each (link, tmp, &b->places) {
         const struct state_entry *e = state_batch_entry(link);
         struct state_row *row = state_entry_row(e);
+        if (row != NULL && row->last_copy != NULL) {
+            steps[n] = (struct step){.version = e->version, .row = row, .place = n};
+            n++;
+        }
         if (row != NULL && (row->past.flags & PAST_DELETING) != 0) {
             uint64_t version = e->has_value ? row->past.remake.batched : e->version;
+            if (e->has_value && row->map->def->sql_deleted != NULL && s->level >= LEVEL_LAST_COPIES) {
+                version = 0; /* no child hinders a soft delete, and all may need the insert */
+            }
             steps[n] = (struct step){.version = version, .row = row, .place = n, .deletes = true};
             n++;
         }
@@ -126,7 +133,7 @@ static void follow_parents(const struct state *s, struct state_row *child, struc
 {
     const struct state_entry *e = child->entry;
     struct bytes texts[MAP_FIELDS_MAX];
-    map_split_value(child->map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
+    map_split_value(child->map, state_entry_key(e), value_bytes(state_entry_sent_value(e)), texts);
     for (size_t i = 0; i < child->map->def->n_references; i++) {
         const struct state_entry *parent =
             map_parent_key(child->map, i, texts, key) ? state_find(s, buf_bytes(key)) : NULL;
@@ -154,13 +161,13 @@ void state_remake_assign_rounds(const struct state *s, struct state_batch *b)
     }
     struct step *steps = xmalloc(2 * (size_t)b->rows * sizeof *steps);
     struct buf key = {0};
-    uint32_t n = list_steps(b, steps), children_round = 0, events_round[MAPS_MAX] = {0};
+    uint32_t n = list_steps(s, b, steps), children_round = 0, events_round[MAPS_MAX] = {0};
     for (uint32_t i = 0; i < n; i++) {
         struct state_row *row = steps[i].row;
         struct row_remake *r = &row->past.remake;
         if (steps[i].deletes) {
             r->delete_round = children_round;
-            r->write_round = row->entry->has_value ? children_round + 1 : 0;
+            r->write_round = row->entry->has_value ? children_round + 1 : r->write_round;
         } else if (row->map->def->n_references > 0) {
             follow_parents(s, row, &key);
             if (row->map->kind->appended) { /* events keep their order */

@@ -4,7 +4,7 @@
  * that is no remake, but an update of all columns.
  *
  * If the delete can cascade, there is no remake: the second write waits until the delete is flushed
- * (requests/cascade_wait.h). Other foreign keys would refuse the delete, so a child that is written after the
+ * (requests/row_order.h). Other foreign keys would refuse the delete, so a child that is written after the
  * delete should reach the database after the remake:
  *
  *   - In one batch, the rows get rounds. Each round writes, parents first, and then deletes, children first.

@@ -27,6 +27,7 @@ void state_row_attach(struct state *s, struct state_entry *e)
 void state_row_detach(struct state *s, struct state_entry *e)
 {
     if (e->pin->row != NULL) {
+        state_last_copy_end(s, e->pin->row);
         state_additions_give_up(s, e->pin->row);
         list_remove(&e->pin->row->reload);
         list_remove(&e->pin->row->undone);
@@ -83,7 +84,7 @@ bool state_entry_has_defaults(const struct state_entry *e)
 
 static void row_note_nulls(struct state_row *row, uint64_t changed_columns)
 {
-    if ((changed_columns & BEGINS_ROW) != 0) {
+    if ((changed_columns & BEGINS_ROW) != 0 && row->last_copy == NULL) {
         row->past.nulls = 0;
     }
     if ((changed_columns & CHANGED_CLEARS) != 0 && row->entry->has_value) {
@@ -151,7 +152,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         row->batched &= ~(CHANGED_NEW | CHANGED_UNCHECKED);
         e->pin->created = false;
     }
-    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 && row->last_copy == NULL) {
         changed_columns |= row->map->sum_bits; /* if the key is written again, its counters are set */
     }
     if (row->map->kind->appended) {
@@ -212,6 +213,27 @@ static uint64_t columns_of_new_life(const struct state_entry *e, uint64_t all)
     return gets_default ? all & ~CHANGED_EXPIRY : all;
 }
 
+static uint64_t columns_of_table(const struct map *map)
+{
+    return map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);
+}
+
+static uint64_t write_to_send(uint64_t changed_columns, uint64_t all)
+{
+    if ((changed_columns & (CHANGED_BARE | CHANGED_MADE)) == CHANGED_BARE) {
+        return (changed_columns & all) | CHANGED_BARE | CHANGED_MADE;
+    }
+    return changed_columns & (all | CHANGED_MADE | CHANGED_NEW);
+}
+
+uint64_t state_row_last_writes(const struct state_entry *e)
+{
+    const struct state_row *row = e->pin->row;
+    return row->last_copy != NULL
+               ? write_to_send(row->batched | row_summed_counters(row), columns_of_table(row->map))
+               : 0;
+}
+
 /* The mask with which the value of @e is sent, if the row is no remake. @all: the columns of its table. */
 static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
 {
@@ -223,10 +245,7 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
     if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
         changed_columns |= columns_of_new_life(e, all) & ~row->map->sum_bits;
     }
-    if ((changed_columns & (CHANGED_BARE | CHANGED_MADE)) == CHANGED_BARE) {
-        return (changed_columns & all) | CHANGED_BARE | CHANGED_MADE;
-    }
-    return changed_columns & (all | CHANGED_MADE | CHANGED_NEW);
+    return write_to_send(changed_columns, all);
 }
 
 uint64_t state_row_to_send(const struct state_entry *e)
@@ -236,7 +255,7 @@ uint64_t state_row_to_send(const struct state_entry *e)
         return state_row_has_due_addition(e->pin->row) ? CHANGED_MADE : 0;
     }
     uint64_t changed_columns = e->pin->row->batched;
-    uint64_t all = map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);
+    uint64_t all = columns_of_table(map);
     bool deleted = (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
     if (state_row_is_remake(e->pin->row)) {
         bool only_expired = ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED ||
@@ -251,7 +270,7 @@ uint64_t state_row_to_send(const struct state_entry *e)
     if (!deleted) {
         return 0; /* others have deleted the row, or the delete is older than the mapping */
     }
-    if ((changed_columns & CHANGED_NEW) != 0) {
+    if ((changed_columns & CHANGED_NEW) != 0 && e->pin->row->last_copy == NULL) {
         return 0; /* we never inserted it, so a row with this key belongs to another program */
     }
     /* CHANGED_EXPIRED deletes a row only if its own expiry column has passed. If the expiry was changed since
@@ -363,6 +382,9 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b)
 
 void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
+    if ((row->changed & (CHANGED_DELETED | CHANGED_EXPIRED)) == 0) {
+        state_last_copy_end(s, row);
+    }
     /* A new row that was deleted before its flush has left nothing that a rewind could undo. */
     bool sent = (row->batched & CHANGED_NEW) == 0 || (row->past.flags & PAST_STORING) != 0;
     /* A rewind would write the kept columns from the copy. While a key is busy, its copy must therefore

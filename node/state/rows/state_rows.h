@@ -5,6 +5,7 @@
 #ifndef WB_NODE_STATE_ROWS_H
 #define WB_NODE_STATE_ROWS_H
 
+#include "node/state/rows/state_last_copy.h"
 #include "node/state/state_split.h"
 
 /* The bits of row_past.flags. They are in snapshots. */
@@ -63,8 +64,9 @@ struct state_row {
     uint64_t kept;           /* of the flushed writes that a rewind would have to repeat */
     uint64_t commanded;      /* local: the version of its newest write that was no mere reload; 0: unknown */
     uint64_t overwritten_at; /* local: the index of a rewind that found a flushed field set anew */
-    struct list additions;   /* of state_addition.link */
-    struct list reload;      /* local: in state.reloads, or empty */
+    struct last_copy *last_copy; /* owned, or NULL: see state_last_copy.h */
+    struct list additions;       /* of state_addition.link */
+    struct list reload;          /* local: in state.reloads, or empty */
     /* with PAST_AWAITED: in state.rewinds.remakes if PAST_DELETE_AGAIN, else in state.rewinds.rewrites */
     struct list undone;
     /* local, and only in a member of a collection: see state_collections.h */
@@ -149,6 +151,8 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
 /* The mask with which @e, which has just entered a batch, is sent: see flush_table_row. 0: there is nothing
  * to send. */
 uint64_t state_row_to_send(const struct state_entry *e);
+/* Likewise, the mask of the writes that are sent from the last copy of @e, before its delete. */
+uint64_t state_row_last_writes(const struct state_entry *e);
 
 /* Is @e a clean copy or an absence from before the mappings changed or the database went back in time,
  * or of a key that has gone to a child? Then it must not be used. */

@@ -204,6 +204,17 @@ static bool read_additions(struct state *s, struct state_row *row, const Wbsnap_
     return true;
 }
 
+static bool read_last_copy(struct state *s, struct state_row *row, const Wbsnap__Entry *m)
+{
+    if (m->has_value || row->map->def->sql_deleted == NULL ||
+        m->last_copy.len > row->map->kind->row_bytes_max ||
+        ((row->changed | row->batched) & (CHANGED_DELETED | CHANGED_EXPIRED)) == 0) {
+        return false;
+    }
+    state_last_copy_keep(s, row, pb_bytes(m->last_copy), m->last_expires_at_ms);
+    return true;
+}
+
 /* Add the entry that @m describes. NULL: it is invalid, or its key exists already. */
 static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
 {
@@ -239,7 +250,7 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
         } else if (m->needs_reload != 0) {
             state_row_request_reload(s, state_entry_row(e), m->needs_reload == 2);
         }
-        if (!read_additions(s, e->pin->row, m)) {
+        if (!read_additions(s, e->pin->row, m) || (m->has_last_copy && !read_last_copy(s, e->pin->row, m))) {
             return NULL;
         }
     }

@@ -121,7 +121,7 @@ static size_t size_row(const struct state_row *row)
     list_for_each (link, tmp, &row->additions) {
         size += size_field_message(size_addition(list_entry(link, struct state_addition, link)));
     }
-    return size;
+    return size + (row->last_copy != NULL ? 1 + size_field_message(row->last_copy->value->len) + 10 : 0);
 }
 
 static uint8_t *put_row(uint8_t *at, const struct state_row *row)
@@ -140,6 +140,10 @@ static uint8_t *put_row(uint8_t *at, const struct state_row *row)
     }
     list_for_each (link, tmp, &row->additions) {
         at = put_addition(at, list_entry(link, struct state_addition, link));
+    }
+    if (row->last_copy != NULL) {
+        at = put_field_bytes(at, 17, value_bytes(row->last_copy->value));
+        at = put_field_fixed64(at, 18, row->last_copy->expires_at_ms);
     }
     return at;
 }

@@ -26,9 +26,10 @@ static void describe_test_field(Wbmap__Field *field, char *word, const char *ini
     field->has_number = field->has_type_oid = true;
     field->number = (uint32_t)(*number - '0');
     *number = '\0';
-    field->name = word + strspn(word, "+$=#");
+    field->name = word + strspn(word, "+$=#!");
     field->role = sign == '=' ? WBMAP__FIELD__ROLE__READ : WBMAP__FIELD__ROLE__WRITTEN;
     field->has_adds = field->adds = sign == '+' || sign == '$';
+    field->has_is_unique = field->is_unique = sign == '!';
     if (sign == '+' || sign == '#') {
         field->type_oid = MAP_TYPE_INT8;
     } else if (sign == '$') {
@@ -57,6 +58,8 @@ static void describe_test_table(struct table_message *m, const struct test_table
     def->has_is_string = def->is_string = table->is_string;
     def->sql_expires = table->expires ? (char *)"expires" : NULL;
     def->has_cascades = def->cascades = def->has_deletes_cascade = def->deletes_cascade = table->cascades;
+    def->sql_deleted = table->deletes_softly ? (char *)"deleted_at" : NULL;
+    def->has_is_referenced = def->is_referenced = table->is_referenced;
     def->fields = m->list;
     snprintf(m->words, sizeof m->words, "id1 %s", table->fields);
     for (char *rest = m->words, *word; (word = strsep(&rest, " ")) != NULL; def->n_fields++) {

@@ -9,14 +9,15 @@ struct test_table {
     const char *prefix; /* NULL ends a list of tables */
     /* Such as "title2 +views3 $cost4 =slug5": each name with the number of its column. Without a sign the
      * field is a text, and with # a bigint. + is a bigint counter, $ a numeric(9,2) counter, = a field of
-     * reads. */
+     * reads, ! a unique text. */
     const char *fields;
     const char *initial; /* the default of all columns, or NULL */
     const char *table;   /* NULL: named like the prefix */
-    bool appends, is_string, without_creates, expires;
-    bool has_parent; /* the first of `fields` references the first table, with a cascade */
-    bool restricts;  /* ... or with this, without a cascade */
-    bool cascades;   /* a delete can cascade to other rows of the table */
+    bool appends, is_string, without_creates, expires, deletes_softly;
+    bool is_referenced; /* by a table that is not mapped */
+    bool has_parent;    /* the first of `fields` references the first table, with a cascade */
+    bool restricts;     /* ... or with this, without a cascade */
+    bool cascades;      /* a delete can cascade to other rows of the table */
     /* The enum value_type of collections. Their keys are the prefix, "id" and "}", and the first of `fields`
      * is the member. */
     uint8_t collection;

@@ -76,19 +76,19 @@ TEST(a_field_beyond_its_limit_is_refused)
     static const struct {
         uint8_t message, at, value;
     } cases[] = {
-        {TEST_RESULT, 0, 3},             /* length */
-        {TEST_RESULT, 5, 3},             /* group */
-        {TEST_RESULT, 6, LINK_BUSY + 1}, /* kind */
-        {TEST_RESULT, 6, LINK_PIECE},    /* without a snapshot */
-        {TEST_RESULT, 7, 7},             /* type */
-        {TEST_APPEND, 41, 255},          /* count of entries */
-        {TEST_APPEND, 53, 4},            /* an entry's type */
-        {TEST_APPEND, 109, 2},           /* more servers than the configuration has */
-        {TEST_APPEND, 116, 1},           /* likewise */
-        {TEST_APPEND, 129, 3},           /* a server's role */
-        {TEST_SNAPSHOT, 48, 12},         /* size */
-        {TEST_SNAPSHOT, 48, 10},         /* less than its piece */
-        {TEST_SNAPSHOT, 5, 1},           /* another group than its piece's */
+        {TEST_RESULT, 0, 3},              /* length */
+        {TEST_RESULT, 5, 3},              /* group */
+        {TEST_RESULT, 6, LINK_ROUND + 1}, /* kind */
+        {TEST_RESULT, 6, LINK_PIECE},     /* without a snapshot */
+        {TEST_RESULT, 7, 7},              /* type */
+        {TEST_APPEND, 41, 255},           /* count of entries */
+        {TEST_APPEND, 53, 4},             /* an entry's type */
+        {TEST_APPEND, 109, 2},            /* more servers than the configuration has */
+        {TEST_APPEND, 116, 1},            /* likewise */
+        {TEST_APPEND, 129, 3},            /* a server's role */
+        {TEST_SNAPSHOT, 48, 12},          /* size */
+        {TEST_SNAPSHOT, 48, 10},          /* less than its piece */
+        {TEST_SNAPSHOT, 5, 1},            /* another group than its piece's */
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct buf wire = {0};

@@ -111,6 +111,8 @@ BEGIN
     t.key_has_sequence := false;
     t.cascades_itself := false;
     t.deletes_cascade := false;
+    t.is_referenced := false;
+    t.unique_columns := NULL;
     t.has_rules_or_heirs := EXISTS (SELECT FROM pg_rewrite WHERE ev_class = t.oid);
     t.has_foreign_part := EXISTS (SELECT FROM pg_class WHERE oid = ANY (p_family[2:]) AND relkind = 'f');
     -- 7 is BEFORE INSERT FOR EACH ROW. With heirs, such a trigger moves the row to one of them.
@@ -202,12 +204,20 @@ BEGIN
       FROM pg_constraint WHERE conrelid = ANY (family) AND contype = 'f'
        AND (confupdtype NOT IN ('a', 'r') OR confdeltype NOT IN ('a', 'r'));
     -- No index finds the foreign keys that reference a table, but each has a trigger on it. Bit 8 is DELETE.
-    t.deletes_cascade := EXISTS (
-        SELECT FROM pg_trigger
-         WHERE tgrelid = ANY (family) AND tgtype & 8 <> 0 AND CASE
-               WHEN tgisinternal AND tgconstraint <> 0
+    SELECT bool_or(tgisinternal AND tgconstraint <> 0) IS TRUE,
+           bool_or(CASE WHEN tgisinternal AND tgconstraint <> 0
                    THEN (SELECT confdeltype NOT IN ('a', 'r') FROM pg_constraint WHERE oid = tgconstraint)
-               ELSE tgenabled <> 'D' AND tgname <> 'wbcache_changed' END);
+                   ELSE tgenabled <> 'D' AND tgname <> 'wbcache_changed' END) IS TRUE
+      INTO t.is_referenced, t.deletes_cascade
+      FROM pg_trigger WHERE tgrelid = ANY (family) AND tgtype & 8 <> 0;
+    -- Two rows cannot conflict in a unique index that has all columns of the key.
+    t.unique_columns := ARRAY(
+        SELECT DISTINCT number FROM pg_index, unnest((indkey::int2[])[:indnkeyatts - 1] || ARRAY(
+                   SELECT used[1]::int2
+                     FROM regexp_matches(concat(indexprs, indpred), ':varattno ([0-9]+)', 'g') AS used)) AS number
+         WHERE indrelid = t.oid
+           AND (indisexclusion OR indisunique AND NOT keys <@ (indkey::int2[])[:indnkeyatts - 1])
+         ORDER BY 1);
     t.parents := wb.map_parents(t);
     IF m.appends THEN
         t := wb.map_event_facts(t, family);

@@ -82,6 +82,7 @@ static bool set_fields(struct redis_call *c, uint32_t *added)
     }
     struct value *value = value_hash_set(hash.value, changes, n, added);
     free(changes);
+    *added -= transaction_await_fields(c->t, c->args[1], c->args + 2, n, 2, false);
     hash_write(c, &hash, value, 2, bytes_of(NULL, 0));
     return true;
 }
@@ -109,7 +110,8 @@ void redis_hsetnx(struct redis_call *c)
     if (!hash_read(c, &hash)) {
         return;
     }
-    if (value_hash_find(hash.value, c->args[2], &there)) {
+    if (value_hash_find(hash.value, c->args[2], &there) ||
+        transaction_await_fields(c->t, c->args[1], c->args + 2, 1, 1, true) > 0) {
         resp_integer(c->out, 0);
         return;
     }
@@ -126,6 +128,7 @@ void redis_hdel(struct redis_call *c)
     }
     uint32_t removed;
     struct value *value = value_hash_remove(hash.value, c->args + 2, c->n - 2, &removed);
+    removed += transaction_await_fields(c->t, c->args[1], c->args + 2, c->n - 2, 1, false);
     /* For a mapped row, the delete is written even if no field was removed here: the row in the database may
      * have fields that the cached copy lacks. */
     const struct map *map = transaction_map(c->t, c->args[1]);

@@ -11,6 +11,7 @@
  * default. */
 static bool find_number(const struct redis_call *c, const struct hash *hash, struct bytes *text)
 {
+    transaction_await_fields(c->t, c->args[1], c->args + 2, 1, 1, true);
     if (hash->value == NULL) {
         return map_initial_text(transaction_map(c->t, c->args[1]), c->args[1], c->args[2], text);
     }
@@ -75,7 +76,9 @@ void redis_hincrbyfloat(struct redis_call *c)
         resp_error(c->out, "ERR increment would produce NaN or Infinity");
         return;
     }
-    redis_format_counter(find_column(c), before, c->args[3], text, &len);
+    if (redis_format_counter(find_column(c), before, c->args[3], text, &len)) {
+        transaction_rely_on_type(c->t);
+    }
     hash_write_field(c, &hash, bytes_of(text, len), c->args[3]);
     resp_bulk(c->out, bytes_of(text, len));
 }

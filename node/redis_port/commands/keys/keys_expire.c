@@ -73,6 +73,9 @@ static void set_key_expiry(struct redis_call *c, struct redis_expiry_unit unit)
     }
     struct transaction_value now;
     transaction_get(c->t, c->args[1], &now);
+    if (conditions != 0) {
+        transaction_await_expiry(c->t, c->args[1], &now);
+    }
     if (now.value == NULL || !conditions_hold(conditions, now.expires_at_ms, at_ms)) {
         resp_integer(c->out, 0);
         return;
@@ -146,6 +149,7 @@ void redis_persist(struct redis_call *c)
 {
     struct transaction_value now;
     transaction_get(c->t, c->args[1], &now);
+    transaction_await_expiry(c->t, c->args[1], &now);
     bool has_one = now.value != NULL && now.expires_at_ms != 0;
     if (has_one) {
         transaction_update(c->t, c->args[1], now.type, value_ref(now.value), 0,

@@ -137,19 +137,21 @@ static bool zadd_allows(const struct zadd *z, double old, double score)
     return !z->nx && !(z->gt && score <= old) && !(z->lt && score >= old);
 }
 
-/* Return @old, which may be SET_ABSENT, plus @by, whose text is @increment. If @column (may be NULL) is a
- * counter, that is the sum that the column gets: 0.1 + 0.2 is 0.3 in a numeric. */
+/* Return @old, which may be SET_ABSENT, plus @by, whose text is @increment. With a @column (may be NULL),
+ * that is the sum that the column gets: 0.1 + 0.2 is 0.3 in a numeric. */
 static double add_to_score(const struct map_field *column, double old, double by, struct bytes increment)
 {
     double score = isnan(old) ? by : old + by;
+    char old_room[SCORE_TEXT_BYTES], sum_room[SUM_TEXT_BYTES];
+    double stored;
     if (column == NULL || !column->merge->adds) {
-        return score;
+        bool rounds = column != NULL && isfinite(score) &&
+                      score_parse(map_round_text(column, score_print(score, old_room), sum_room), &stored);
+        return rounds ? stored : score;
     }
     uint32_t type = column->def->type_oid;
     bool is_integer = type == MAP_TYPE_INT2 || type == MAP_TYPE_INT4 || type == MAP_TYPE_INT8;
-    char old_room[SCORE_TEXT_BYTES], sum_room[SUM_TEXT_BYTES];
     struct sum sum;
-    double stored;
     if (!is_integer && sum_parse(column, increment, true, &sum) &&
         score_parse(
             sum_apply(column, score_print(isnan(old) ? 0 : old, old_room), &sum, sum_room), &stored)) {
@@ -167,6 +169,9 @@ static void zadd_increment(
     const struct map *map = transaction_map(c->t, set->key);
     const struct map_field *column = map != NULL ? map_value_field(map) : NULL;
     double score = add_to_score(column, old, by, increment);
+    if (column != NULL && !column->merge->adds && score != (isnan(old) ? by : old + by)) {
+        transaction_rely_on_type(c->t);
+    }
     if (!zadd_allows(z, old, score)) {
         resp_null(c->out);
         return;

@@ -119,7 +119,10 @@ void redis_incrbyfloat(struct redis_call *c)
         resp_error(c->out, "ERR increment would produce NaN or Infinity");
         return;
     }
-    redis_format_counter(map_find_column(map, c->args[1], (struct bytes){0}), before, c->args[2], text, &len);
+    if (redis_format_counter(
+            map_find_column(map, c->args[1], (struct bytes){0}), before, c->args[2], text, &len)) {
+        transaction_rely_on_type(c->t);
+    }
     put_number_text(c, bytes_of(text, len), &now, c->args[2]);
     resp_bulk(c->out, bytes_of(text, len));
 }

@@ -301,6 +301,9 @@ void redis_getex(struct redis_call *c)
         return;
     }
     resp_bulk(c->out, value_bytes(now.value));
+    if (o.persist) {
+        transaction_await_expiry(c->t, c->args[1], &now);
+    }
     if (o.expiry != NULL || (o.persist && now.expires_at_ms != 0)) {
         transaction_update(c->t, c->args[1], VALUE_STRING, value_ref(now.value), expires_at_ms,
             &(struct transaction_change){.expiry = true});

@@ -157,6 +157,20 @@ void transaction_rely_on_copy(struct transaction *t, struct bytes key)
 {
 }
 
+uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const struct bytes *names,
+    size_t n, size_t step, bool needs_values)
+{
+    return 0;
+}
+
+void transaction_await_expiry(struct transaction *t, struct bytes key, struct transaction_value *now)
+{
+}
+
+void transaction_rely_on_type(struct transaction *t)
+{
+}
+
 uint32_t transaction_writes_made(const struct transaction *t)
 {
     return (uint32_t)t->writes;

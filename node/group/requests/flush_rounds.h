@@ -1,0 +1,79 @@
+/* A *round* brings the database up to date for requests that depend on it (row_order.h). Pure.
+ *
+ *   1. The leader flushes all that it had accepted when the round began.
+ *   2. It asks the leaders of all groups, and each answers when it has done its part:
+ *        ROUND_FLUSH    it has flushed all that it had acknowledged when the question came
+ *        ROUND_REFLECT  its copies reflect all commits before the question, and so the cascades of step 1
+ *
+ * One round of each kind runs at a time, and serves all requests that wait. Lost messages and changes of
+ * leaders only make the question come again.
+ *
+ * An outage must not refuse writes. So a group whose flush is paused or failing counts as done, and nothing
+ * waits for a round that has taken ROUND_LATE_MS. */
+#ifndef WB_NODE_FLUSH_ROUNDS_H
+#define WB_NODE_FLUSH_ROUNDS_H
+
+#include "node/group/requests/flush_waiters.h"
+#include "node/group/requests/request_order.h"
+
+struct change_watch;
+
+enum round_kind { ROUND_FLUSH, ROUND_REFLECT, ROUND_KINDS };
+enum { ROUND_LATE_MS = 2000, ROUND_MESSAGE_BYTES = 18 };
+
+/* A question to all groups, or the answer of one. */
+struct round_message {
+    enum round_kind kind;
+    bool is_answer;
+    uint32_t asker, answerer; /* groups */
+    uint64_t token;           /* names the round among those of the asker and the kind */
+};
+
+/* One group's work for a round: its own first step, or a question. */
+struct round_work {
+    uint64_t begun_ms;
+    uint64_t seq;   /* of the newest proposal that it must flush */
+    uint64_t index; /* the flushed index that it needs; 0: that proposal has not applied yet */
+};
+
+struct flush_round {
+    uint64_t begun, ended; /* numbers of rounds; equal if none runs */
+    struct list waiting;   /* of requests */
+    bool wanted;           /* begin a round although no request waits */
+    struct round_work own;
+    uint64_t last_request; /* the number of the last request that had arrived when it began */
+    uint64_t stamp_ms;     /* the log's time then */
+    uint64_t asked_ms;     /* 0: it is in step 1 */
+    bool answered[LIMIT_GROUPS];
+    uint64_t ended_index, ended_stamp_ms; /* `own.index` and `stamp_ms` of the last round that has ended */
+};
+
+struct flush_rounds {
+    struct request_order *order;
+    struct flush_waiters *flush_waiters;
+    struct flush_round of[ROUND_KINDS];
+    struct list questions; /* that this leader has yet to answer */
+    uint64_t urgent_index; /* the writes up to this index are due at once */
+};
+
+void flush_rounds_init(struct flush_rounds *f, struct request_order *order, struct flush_waiters *waiters);
+/* Call this after the requests have ended. */
+void flush_rounds_on_leader_ended(struct flush_rounds *f);
+
+/* Is a round of @kind worth waiting for? */
+bool flush_rounds_work(const struct flush_rounds *f, enum round_kind kind);
+/* Let @r wait as a blocker, and be evaluated anew when the next round of @kind ends. False: such rounds do
+ * not work now. */
+bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r);
+/* The writes of @r have applied at @index. Pass @r on to the flush's waiters after a ROUND_REFLECT. */
+void flush_rounds_hold_answer(struct flush_rounds *f, struct group_request *r, uint64_t index);
+
+/* Call after the turn's requests. @watch may be NULL. */
+void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch);
+/* @m is a question, or an answer for this group. @node_id has sent it. */
+void flush_rounds_on_message(struct flush_rounds *f, uint64_t node_id, const struct round_message *m);
+
+struct bytes round_message_encode(const struct round_message *m, uint8_t room[ROUND_MESSAGE_BYTES]);
+bool round_message_decode(struct bytes encoded, struct round_message *out);
+
+#endif

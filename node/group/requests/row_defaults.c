@@ -1,0 +1,130 @@
+/* What a transaction can know about the DEFAULTs of a mapped row. Constant ones are in the copy at once
+ * (row_write.c). PostgreSQL computes the others at the flush, and the copy lacks them until its reload. */
+#include "node/group/requests/row_write.h"
+#include "node/group/requests/transaction_internal.h"
+
+uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key)
+{
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
+    const uint64_t marks = overlay_changed_columns(&t->context->overlay, k->pending);
+    return row != NULL ? marks | row->changed | row->batched : marks;
+}
+
+/* Each addition has CHANGED_BARE, but most find the row that an earlier flush has left. */
+bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
+{
+    const uint64_t marks = transaction_unflushed_marks(t, key);
+    const struct state_entry *e = transaction_lookup(t, key)->entry;
+    const bool has_row = e != NULL && state_entry_row(e) != NULL && state_entry_flushed(e) != NULL &&
+                         ((marks | state_entry_row(e)->kept) & (CHANGED_DELETED | CHANGED_EXPIRED)) == 0;
+    return (marks & CHANGED_MADE) != 0 || ((marks & CHANGED_BARE) != 0 && !has_row);
+}
+
+/* Have the function called again when its rows are flushed and loaded, if that is possible now. */
+static void transaction_need_stored_row(struct transaction *t)
+{
+    t->request->progress.needs_stored_rows = true;
+}
+
+/* The @columns that @copy lacks, sorted by what they may be. */
+struct lacking {
+    uint64_t not_null;
+    uint64_t nullable; /* also the expiry */
+    uint64_t counted;  /* the copy has only the increments of a counter */
+};
+
+static struct lacking find_lacking(
+    const struct map *map, struct bytes key, const struct transaction_value *copy, uint64_t columns)
+{
+    struct lacking lacking = {.nullable = copy->expires_at_ms == 0 ? columns & CHANGED_EXPIRY : 0};
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(map, key, value_bytes(copy->value), texts);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        if (texts[i].data == NULL) {
+            *(field->def->not_null ? &lacking.not_null : &lacking.nullable) |= field->bit & columns;
+        } else if (field->merge->adds) {
+            lacking.counted |= field->bit & columns;
+        }
+    }
+    return lacking;
+}
+
+/* Returns those of the @columns that the row will have although its copy lacks them. */
+static uint64_t await_defaults(
+    struct transaction *t, const struct map *map, struct bytes key, uint64_t columns, bool needs_values)
+{
+    const uint64_t deletes = CHANGED_DELETED | CHANGED_EXPIRED;
+    struct transaction_value copy = {0};
+    if ((columns & map->computed_bits) != 0) {
+        transaction_find_copy(t, key, &copy);
+    }
+    if (copy.value == NULL || copy.type != map->kind->row_type) {
+        return 0;
+    }
+    struct lacking lacking = find_lacking(map, key, &copy, columns & map->computed_bits);
+    const struct transaction_write *own = write_set_find(&t->writes, key);
+    const uint64_t logged = transaction_unflushed_marks(t, key);
+    const uint64_t own_marks = own != NULL ? own->changed_columns : 0;
+    const uint64_t named =
+        ((logged & deletes) == 0 ? logged : 0) | ((own_marks & deletes) == 0 ? own_marks : 0);
+    lacking.nullable &= ~named;
+    lacking.counted &= ~named;
+
+    const struct state_entry *e = transaction_lookup(t, key)->entry;
+    const bool unloaded =
+        transaction_row_is_unborn(t, key) ||
+        (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
+    /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. */
+    const bool inserted = own != NULL && own->made
+                              ? !own->revives && (own_marks & deletes) == 0
+                              : (logged & CHANGED_MADE) != 0 && ((logged | own_marks) & deletes) == 0 &&
+                                    map->def->sql_deleted == NULL;
+    const uint64_t maybe =
+        unloaded || (own_marks & (CHANGED_MADE | CHANGED_BARE)) != 0 ? lacking.nullable : 0;
+    const uint64_t sure = lacking.not_null | (inserted ? maybe : maybe & CHANGED_EXPIRY);
+    if (needs_values ? (lacking.not_null & ~own_marks) != 0 || (unloaded && (maybe | lacking.counted) != 0)
+                     : unloaded && (maybe & ~sure) != 0) {
+        transaction_need_stored_row(t);
+    }
+    return sure;
+}
+
+uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const struct bytes *names,
+    size_t n, size_t step, bool needs_values)
+{
+    const struct map *map = transaction_map(t, key);
+    if (map == NULL || map->computed_bits == 0 || maps_find_collection(map->owner, key) != NULL) {
+        return 0;
+    }
+    uint64_t columns = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct map_field *field = map_find_field(map, names[i * step]);
+        columns |= field != NULL ? field->bit : 0;
+    }
+    return (uint32_t)__builtin_popcountll(await_defaults(t, map, key, columns, needs_values));
+}
+
+void transaction_await_expiry(struct transaction *t, struct bytes key, struct transaction_value *now)
+{
+    const struct map *map = transaction_map(t, key);
+    if (map != NULL && now->value != NULL && await_defaults(t, map, key, CHANGED_EXPIRY, true) != 0) {
+        now->expires_at_ms = OPERATION_EXPIRES_AT_MAX_MS;
+    }
+}
+
+/* An insert stores a bound as it is. So a bound that loses against the DEFAULT must follow the insert. */
+void transaction_await_merge(struct transaction *t, const struct row_write *row)
+{
+    const struct transaction_write *own = row->loses_to_default ? write_set_find(&t->writes, row->key) : NULL;
+    if (row->loses_to_default && ((own != NULL && own->blind) || transaction_row_is_unborn(t, row->key))) {
+        transaction_need_stored_row(t);
+    }
+    uint64_t compared = 0;
+    for (uint32_t i = row->map->n_keys; row->map->computed_bits != 0 && i < row->map->n_fields; i++) {
+        compared |=
+            merge_compares(row->map->fields[i].merge) ? row->map->fields[i].bit & row->sums->counters : 0;
+    }
+    await_defaults(t, row->map, row->key, compared, true);
+}

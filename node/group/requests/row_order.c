@@ -1,0 +1,304 @@
+#include "node/group/requests/row_order.h"
+
+#include "node/group/requests/transaction_internal.h"
+#include "node/state/rows/state_remake.h"
+
+enum {
+    EXPIRY_ROUND_MS = 500, /* a round flushes all keys, so expiries share few of them */
+    ROW_LOADS_MAX = 3,     /* a flush makes a load of a busy key useless */
+};
+
+static bool group_orders_rows(const struct group_context *g)
+{
+    return maps_count(g->state.maps) > 0 && g->state.level >= LEVEL_CASCADE_WAITS;
+}
+
+/* Let @r wait until all groups have flushed what was written before @r. A round that began after the arrival
+ * of @r will do, unless its connection has written since. So a pipeline of deletes shares one round. */
+static bool wait_for_earlier_writes(struct flush_rounds *f, struct group_request *r)
+{
+    const struct flush_round *round = &f->of[ROUND_FLUSH];
+    if (r->progress.round == 0) {
+        bool shares = r->progress.number <= round->last_request &&
+                      f->order->written_in_round[r->conn_id % BLOCKER_LISTS] < round->begun;
+        r->progress.round = shares ? round->begun : round->begun + 1;
+    }
+    return round->ended < r->progress.round && flush_rounds_wait(f, ROUND_FLUSH, r);
+}
+
+/* ---- Expiry ---- */
+
+bool row_order_wait_before_expiry(struct flush_rounds *f, struct transaction *t)
+{
+    if (!group_orders_rows(t->context) || !t->context->state.maps->any_dependents || t->request->stale) {
+        return false;
+    }
+    for (uint32_t i = 0; i < t->request->n; i++) {
+        struct bytes key = request_key(t->request, i);
+        const struct map *map = transaction_map(t, key);
+        if (map_has_dependents(map) && key_must_expire(transaction_lookup(t, key))) {
+            return wait_for_earlier_writes(f, t->request);
+        }
+    }
+    return false;
+}
+
+bool row_order_may_expire(struct flush_rounds *f, const struct state_entry *e, bool awaited)
+{
+    const struct group_context *g = f->order->context;
+    struct flush_round *round = &f->of[ROUND_FLUSH];
+    if (e == NULL || !group_orders_rows(g) ||
+        !map_has_dependents(maps_find(g->state.maps, state_entry_key(e))) ||
+        state_entry_expires_at_ms(e) <= round->ended_stamp_ms || !flush_rounds_work(f, ROUND_FLUSH)) {
+        return true;
+    }
+    if (round->begun == round->ended && (awaited || g->now_ms >= round->own.begun_ms + EXPIRY_ROUND_MS)) {
+        round->wanted = true;
+    }
+    return false;
+}
+
+/* ---- After a delete ---- */
+
+/* Is @key absent because of a delete whose cascade may be missing from the copies? */
+static bool key_has_unreflected_delete(const struct flush_rounds *f, struct transaction *t, struct bytes key)
+{
+    const struct key_lookup *k = transaction_lookup(t, key);
+    if (k->pending != NULL) {
+        return k->pending->value == NULL && k->pending->changed_columns != 0;
+    }
+    return k->entry != NULL && !k->entry->has_value && state_entry_row(k->entry) != NULL &&
+           state_entry_written(&t->context->state, k->entry) > f->of[ROUND_REFLECT].ended_index;
+}
+
+/* The table of @t, if @t has keys of only that table, and at most deletes them; else NULL. Such requests
+ * commute, unless the rows of the table reference each other. */
+static const struct map *find_only_deleted_table(const struct transaction *t)
+{
+    const struct map *map = t->request->n > 0 ? transaction_map(t, request_key(t->request, 0)) : NULL;
+    for (uint32_t i = 1; map != NULL && i < t->request->n; i++) {
+        map = transaction_map(t, request_key(t->request, i)) == map ? map : NULL;
+    }
+    for (uint32_t i = 0; map != NULL && i < t->writes.n; i++) {
+        map = t->writes.all[i].value == NULL ? map : NULL;
+    }
+    return map != NULL && !map->references_itself ? map : NULL;
+}
+
+static bool connection_has_unanswered_delete(const struct flush_rounds *f, const struct transaction *t)
+{
+    const struct list *deletes = &f->order->deletes[t->request->conn_id % BLOCKER_LISTS];
+    for (const struct list *it = deletes->prev; it != deletes; it = it->prev) {
+        const struct group_request *other = list_entry(it, const struct group_request, related);
+        if (other->conn_id == t->request->conn_id) {
+            const struct map *map = find_only_deleted_table(t);
+            return map == NULL || map->def->id != other->progress.deleted_table;
+        }
+    }
+    return false;
+}
+
+static bool wait_for_deletes(struct flush_rounds *f, struct transaction *t)
+{
+    bool waits = connection_has_unanswered_delete(f, t);
+    for (uint32_t i = 0; !waits && t->context->state.maps->any_dependents && i < t->request->n; i++) {
+        struct bytes key = request_key(t->request, i);
+        waits = map_has_dependents(transaction_map(t, key)) && key_has_unreflected_delete(f, t, key);
+    }
+    return waits && flush_rounds_wait(f, ROUND_REFLECT, t->request);
+}
+
+/* ---- Values that only the database knows ---- */
+
+static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r)
+{
+    struct group_context *g = f->order->context;
+    const bool needed = r->progress.needs_stored_rows;
+    r->progress.needs_stored_rows = false;
+    if (!needed || r->progress.row_loads == ROW_LOADS_MAX || !flush_rounds_work(f, ROUND_FLUSH)) {
+        return false;
+    }
+    if (!wait_for_earlier_writes(f, r)) {
+        r->progress.row_loads++;
+        r->progress.loads_rows = true;
+        request_order_postpone(f->order, r, REQUEST_READY, &f->order->queue->ready.requests);
+        group_wake_at(g, g->now_ms);
+    }
+    return true;
+}
+
+bool row_order_wait_after_function(struct flush_rounds *f, struct transaction *t)
+{
+    return group_orders_rows(t->context) && !t->request->stale &&
+           (wait_for_deletes(f, t) || wait_for_stored_rows(f, t->request));
+}
+
+/* ---- Writes that do not commute ---- */
+
+static bool marks_have_delete(uint64_t marks)
+{
+    return (marks & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+}
+
+/* Does @w change one of the fields @bits in the copy of its row? Without a copy it does not. */
+static bool write_changes_fields(
+    struct transaction *t, const struct map *map, const struct transaction_write *w, uint64_t bits)
+{
+    const struct key_lookup *k = transaction_lookup(t, w->key);
+    const struct value *old = k->pending != NULL ? k->pending->value : NULL;
+    if (k->pending == NULL && state_entry_present(k->entry) && k->entry->type == w->type) {
+        old = state_entry_value(k->entry);
+    }
+    if (old == NULL) {
+        return false;
+    }
+    struct bytes before[MAP_FIELDS_MAX], after[MAP_FIELDS_MAX];
+    map_split_value(map, w->key, value_bytes(old), before);
+    map_split_value(map, w->key, value_bytes(w->value), after);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        if ((map->fields[i].bit & bits) != 0 &&
+            ((before[i].data == NULL) != (after[i].data == NULL) || !bytes_equal(before[i], after[i]))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A row that gives up a unique value must do so before another row takes it. An insert gives up nothing: if
+ * it comes too early, its retry succeeds. But an insert that `discards` may give up must not carry a later
+ * command's value. */
+static bool write_reorders_values(
+    struct transaction *t, const struct map *map, const struct transaction_write *w)
+{
+    if ((map->unique_bits | map->discarded_bits) == 0) {
+        return false;
+    }
+    const uint64_t marks = transaction_unflushed_marks(t, w->key);
+    if (w->value == NULL) { /* a soft delete sends the row's writes, too */
+        return map->def->sql_deleted != NULL && (marks & map->unique_bits) != 0;
+    }
+    if (map->unique_bits != 0 && (marks_have_delete(marks) || w->revives)) {
+        return true;
+    }
+    const uint64_t bits = map->unique_bits | (transaction_row_is_unborn(t, w->key) ? map->discarded_bits : 0);
+    const bool may_change =
+        (w->changed_columns & (bits | CHANGED_DELETED)) != 0 || (bits & map->sum_bits) != 0;
+    return bits != 0 && may_change && write_changes_fields(t, map, w, bits);
+}
+
+/* Is the answer to @w held back? The copy of a row that comes back lacks the columns that stay as they are. */
+static bool write_needs_its_flush(const struct map *map, const struct transaction_write *w)
+{
+    return w->value == NULL ? map_has_dependents(map) : w->revives && map->keeps_columns;
+}
+
+/* An insert that follows a delete in one batch gives a row without an expiry the DEFAULT of its column. */
+static bool write_clears_expiry_of_remake(
+    struct transaction *t, const struct map *map, const struct transaction_write *w)
+{
+    if (!map->def->expires_by_default || w->value == NULL || w->expires_at_ms != 0 ||
+        (w->changed_columns & CHANGED_EXPIRY) == 0) {
+        return false;
+    }
+    return marks_have_delete(transaction_unflushed_marks(t, w->key));
+}
+
+/* Why the delete @e will not be flushed soon; or NULL. */
+static const char *find_flush_obstacle(const struct group_context *g, const struct state_entry *e)
+{
+    const struct state_quarantine *q = state_entry_quarantine(e);
+    if (q != NULL && q->refused_version == e->version && state_entry_batch(e) == NULL) {
+        return "the delete is in quarantine: see `wbclient quarantine list`";
+    }
+    if (g->state.control.paused) {
+        return "the flush is paused: `wbclient flush resume` continues it";
+    }
+    if (group_table_is_away(g, state_entry_row(e)->map)) {
+        return "the table cannot be written now: see `wbclient status`";
+    }
+    return NULL;
+}
+
+/* Let the request of @t wait for the flush of the delete of @key, however long that takes, or refuse it.
+ * @why completes "a delete in the table". */
+static void wait_for_own_delete(
+    struct request_order *o, struct transaction *t, struct bytes key, const char *why)
+{
+    struct group_request *r = t->request;
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const struct state_entry *e = k->entry;
+    if (k->pending != NULL) {
+        request_order_postpone(o, r, REQUEST_WAIT_OVERLAY, &k->pending->proposal->readers);
+        return;
+    }
+    const char *obstacle = find_flush_obstacle(o->context, e);
+    if (obstacle != NULL) {
+        group_explain_refusal(r, "a delete in %s %s only after the flush, but %s",
+            state_entry_row(e)->map->def->sql_table, why, obstacle);
+        request_finish(r, STATUS_DATABASE_DOWN, r->progress.refusal);
+        return;
+    }
+    if (state_entry_queued(e) && e->pin->queued.first_dirty > o->queue->cascades_index) {
+        o->queue->cascades_index = e->pin->queued.first_dirty;
+    }
+    r->progress.follows_cascade = true;
+    request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades);
+}
+
+static bool write_precedes_cascade(
+    struct transaction *t, const struct map *map, const struct transaction_write *w)
+{
+    if (w->value == NULL || !map_starts_cascades(map)) {
+        return false;
+    }
+    const struct key_lookup *k = transaction_lookup(t, w->key);
+    return k->pending != NULL ? k->pending->value == NULL : state_entry_awaits_cascade(k->entry);
+}
+
+static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const struct transaction_write *w)
+{
+    struct group_request *r = t->request;
+    const struct map *map = transaction_map(t, w->key);
+    if (map == NULL) {
+        return false;
+    }
+    const bool needs_its_flush = write_needs_its_flush(map, w);
+    if (request_order_wait_for_related(f->order, r, map, w->value == NULL) ||
+        ((needs_its_flush || write_reorders_values(t, map, w)) && wait_for_earlier_writes(f, r))) {
+        return true;
+    }
+    if (write_precedes_cascade(t, map, w)) {
+        wait_for_own_delete(f->order, t, w->key, "cascades, so its key can be written again");
+        return true;
+    }
+    if (write_clears_expiry_of_remake(t, map, w)) {
+        wait_for_own_delete(f->order, t, w->key, "is unflushed, so the new row can lose its expiry");
+        return true;
+    }
+    r->progress.holds_answer = r->progress.holds_answer || needs_its_flush;
+    return false;
+}
+
+bool row_order_wait_before_log(struct flush_rounds *f, struct transaction *t)
+{
+    t->request->progress.holds_answer = false;
+    for (uint32_t i = 0; i < t->writes.n && group_orders_rows(t->context); i++) {
+        if (write_must_wait(f, t, &t->writes.all[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
+{
+    struct group_request *r = t->request;
+    const struct map *only_deleted = r->progress.holds_answer ? find_only_deleted_table(t) : NULL;
+    if (only_deleted == NULL) {
+        f->order->written_in_round[r->conn_id % BLOCKER_LISTS] = f->of[ROUND_FLUSH].begun;
+    }
+    if (r->progress.holds_answer) {
+        r->progress.deleted_table = only_deleted != NULL ? only_deleted->def->id : UINT64_MAX;
+        list_push_back(&f->order->deletes[r->conn_id % BLOCKER_LISTS], &r->related);
+    }
+}

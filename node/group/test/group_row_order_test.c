@@ -1,0 +1,382 @@
+/* Commands that do not commute with other writes: what they wait for, and what their batches contain. */
+#include "node/group/group_private.h"
+#include "node/group/test/group_tables_test_help.h"
+
+#define USERS   .prefix = "user:", .fields = "name2 +visits3"
+#define POSTS   .prefix = "post:", .fields = "user2", .has_parent = true
+#define HANDLES .prefix = "user:", .fields = "name2 !handle3"
+
+#define CASCADE_TEST(name) TABLES_TEST(name, {USERS}, {POSTS})
+
+/* Let the group do all that needs no answer of the database. */
+static void run(struct fixture *f)
+{
+    for (int i = 0; i < 3; i++) {
+        fixture_pass(f, 1);
+        fixture_commit(f, UINT32_MAX);
+    }
+}
+
+/* A batch with @rows must be sent long before the flush is due. It commits. */
+static void assert_flushes_at_once(struct fixture *f, const char *rows)
+{
+    run(f);
+    assert_int_equal(f->sent_n, 1);
+    assert_string_equal(f->sent_rows, rows);
+    settle_batches(f);
+    run(f);
+}
+
+static void answer_load(struct fixture *f, const char *fields)
+{
+    loader_answer_row(f, fields, group_state(f->group)->flush.last_batch);
+    run(f);
+}
+
+/* ---- Deletes ---- */
+
+CASCADE_TEST(a_delete_follows_the_flush_of_earlier_writes_and_is_answered_after_its_own)
+{
+    struct call del;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "post:1", "user 1");
+    update_now(f, "set post:1 user 2", STATUS_OK, NULL);
+    call_update(f, &del, "del user:1");
+    assert_flushes_at_once(f, "post:1 user=2;");
+    assert_false(del.done);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    call_end(f, &del, STATUS_OK, NULL);
+}
+
+TABLES_TEST(so_does_a_delete_whose_dependents_are_not_mapped, {USERS, .is_referenced = true})
+{
+    struct call del;
+    load_row(f, "user:1", "name Ann");
+    call_update(f, &del, "del user:1");
+    assert_false(del.done);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    call_end(f, &del, STATUS_OK, NULL);
+}
+
+CASCADE_TEST(a_delete_of_a_row_without_dependents_does_not_wait)
+{
+    load_row(f, "post:1", "user 1");
+    update_now(f, "del post:1", STATUS_OK, NULL);
+    assert_int_equal(f->sent_n, 0);
+}
+
+CASCADE_TEST(only_its_key_and_its_connection_wait_for_a_delete)
+{
+    struct call del, child, rewrite, other;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "user:2", "name Al");
+    load_row(f, "post:1", NULL);
+    call_update(f, &del, "del user:1");
+    call_update(f, &child, "set post:1 user 2");
+    run(f);
+    call_init_update(&rewrite, "set user:1 name Bo");
+    call_init_update(&other, "set user:2 name Cy");
+    rewrite.r.conn_id = 2;
+    other.r.conn_id = 3;
+    call_submit(f, &rewrite);
+    call_submit(f, &other);
+    call_end(f, &other, STATUS_OK, NULL);
+    assert_true(!del.done && !child.done && !rewrite.done);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    call_end(f, &del, STATUS_OK, NULL);
+    group_on_leader_ended(f->group);
+}
+
+CASCADE_TEST(a_pipeline_of_deletes_shares_its_batches)
+{
+    struct call first, second;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "user:2", "name Al");
+    call_init_update(&first, "del user:1");
+    group_submit(f->group, &first.r);
+    call_update(f, &second, "del user:2");
+    assert_flushes_at_once(f, "user:1 deleted;user:2 deleted;");
+    assert_true(first.done && second.done);
+}
+
+CASCADE_TEST(a_delete_does_not_overtake_a_child_that_waits_for_its_row)
+{
+    struct call child, del;
+    load_row(f, "user:1", "name Ann");
+    call_update(f, &child, "set post:1 user 1");
+    call_update(f, &del, "del user:1");
+    run(f);
+    assert_int_equal(f->sent_n, 0);
+    answer_load(f, NULL);
+    assert_flushes_at_once(f, "post:1 made user=1;");
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(child.done && del.done);
+}
+
+CASCADE_TEST(a_child_does_not_overtake_a_delete_that_waits_for_its_row)
+{
+    struct call del, child;
+    load_row(f, "post:1", NULL);
+    call_update(f, &del, "del user:1");
+    call_update(f, &child, "set post:1 user 2");
+    answer_load(f, "name Ann");
+    assert_false(child.done);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(child.done && del.done);
+}
+
+/* ---- When the flush does not come ---- */
+
+static void delete_behind_batch(struct fixture *f, struct call *del)
+{
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    call_init_update(del, "del user:1");
+    del->r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, del);
+    run(f);
+    assert_string_equal(f->sent_rows, "user:1 made name=Bo;");
+    assert_false(del->done);
+}
+
+CASCADE_TEST(a_delete_stops_waiting_when_the_database_stays_away)
+{
+    struct call del;
+    delete_behind_batch(f, &del);
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "failed");
+    run(f);
+    assert_false(del.done);
+    fixture_pass(f, 250);
+    run(f);
+    call_end(f, &del, STATUS_OK, NULL);
+}
+
+CASCADE_TEST(a_delete_stops_waiting_for_a_flush_that_hangs)
+{
+    struct call del;
+    delete_behind_batch(f, &del);
+    fixture_pass(f, ROUND_LATE_MS - 50);
+    run(f);
+    assert_false(del.done);
+    fixture_pass(f, 50);
+    run(f);
+    assert_int_equal(del.r.progress.state, REQUEST_WAIT_FLUSH);
+    fixture_pass(f, ROUND_LATE_MS);
+    call_end(f, &del, STATUS_OK, NULL);
+}
+
+CASCADE_TEST(a_delete_that_has_run_succeeds_although_its_leader_ends)
+{
+    struct call del;
+    load_row(f, "user:1", "name Ann");
+    call_update(f, &del, "del user:1");
+    run(f);
+    assert_int_equal(del.r.progress.state, REQUEST_WAIT_FLUSH);
+    group_on_leader_ended(f->group);
+    assert_true(del.done);
+    assert_int_equal(del.r.status, STATUS_OK);
+}
+
+/* ---- Other groups ---- */
+
+static struct {
+    struct fixture other;
+    struct group_siblings siblings;
+    struct fixture *own;
+    unsigned messages_to_lose;
+} pair;
+
+static void deliver_round(void *data, uint64_t node_id, struct bytes message)
+{
+    struct round_message m;
+    assert_true(round_message_decode(message, &m));
+    if (pair.messages_to_lose > 0) {
+        pair.messages_to_lose--;
+        return;
+    }
+    for (uint32_t group = 0; group < 2; group++) {
+        if (!m.is_answer || m.asker == group) {
+            flush_rounds_on_message(&(group == 0 ? pair.own : &pair.other)->group->rounds, 1, &m);
+        }
+    }
+}
+
+static void run_pair(void)
+{
+    for (int i = 0; i < 2; i++) {
+        run(pair.own);
+        run(&pair.other);
+    }
+}
+
+/* The other group has an unflushed child when @del deletes the parent. */
+static void pair_init(struct fixture *f, struct call *del, unsigned messages_to_lose)
+{
+    pair.own = f;
+    pair.messages_to_lose = messages_to_lose;
+    fixture_init(&pair.other, 0, false, true);
+    tables_begin(&pair.other, (struct test_table[]){{USERS}, {POSTS}, {0}});
+    load_row(&pair.other, "post:1", "user 1");
+    update_now(&pair.other, "set post:1 user 2", STATUS_OK, NULL);
+    load_row(f, "user:1", "name Ann");
+    pair.siblings = (struct group_siblings){.n = 2, .all = {&f->group->context, &pair.other.group->context}};
+    list_init(&pair.siblings.awake);
+    for (uint32_t group = 0; group < 2; group++) {
+        struct group_context *g = pair.siblings.all[group];
+        g->config.group = group;
+        list_init(&g->awake_link);
+        g->siblings = &pair.siblings;
+        g->state.level = LEVEL_FLUSH_ROUNDS;
+        g->env.send_round = deliver_round;
+    }
+    call_update(f, del, "del user:1");
+    run_pair();
+}
+
+static void pair_end_delete(struct call *del)
+{
+    assert_int_equal(pair.own->sent_n, 0);
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    assert_flushes_at_once(pair.own, "user:1 deleted;");
+    assert_false(del->done); /* the other group has yet to drop the copies of children */
+    run_pair();
+    call_end(pair.own, del, STATUS_OK, NULL);
+    for (uint32_t group = 0; group < 2; group++) {
+        list_remove(&pair.siblings.all[group]->awake_link);
+        pair.siblings.all[group]->siblings = NULL;
+    }
+    maps_unref(pair.other.db_maps);
+    fixture_deinit_idle(&pair.other);
+}
+
+CASCADE_TEST(a_delete_waits_for_the_writes_of_another_group)
+{
+    struct call del;
+    pair_init(f, &del, 0);
+    pair_end_delete(&del);
+}
+
+CASCADE_TEST(a_lost_question_is_asked_again)
+{
+    struct call del;
+    pair_init(f, &del, 1);
+    assert_int_equal(pair.other.sent_n, 0);
+    fixture_pass(f, 100);
+    pair_end_delete(&del);
+}
+
+/* ---- Unique values ---- */
+
+TABLES_TEST(a_change_of_a_unique_column_follows_the_flush_of_earlier_writes, {HANDLES})
+{
+    struct call take;
+    load_row(f, "user:1", "handle a");
+    load_row(f, "user:2", "handle b");
+    call_update(f, &take, "set user:1 handle spare");
+    run(f);
+    call_end(f, &take, STATUS_OK, NULL);
+    call_update(f, &take, "set user:2 handle a");
+    assert_false(take.done);
+    assert_flushes_at_once(f, "user:1 handle=spare;");
+    call_end(f, &take, STATUS_OK, NULL);
+}
+
+TABLES_TEST(inserts_and_writes_that_keep_a_unique_value_do_not_wait, {HANDLES})
+{
+    load_row(f, "user:1", "handle a");
+    load_row(f, "user:2", NULL);
+    update_now(f, "set user:2 handle b", STATUS_OK, NULL);
+    update_now(f, "set user:1 handle a name Ann", STATUS_OK, NULL);
+    update_now(f, "set user:2 name Bo", STATUS_OK, NULL);
+    assert_int_equal(f->sent_n, 0);
+}
+
+/* ---- Soft deletes ---- */
+
+#define SOFT_TEST(name)   TABLES_TEST(name, {USERS, .deletes_softly = true})
+#define WRITES_AND_DELETE "user:1 deleted after name=Bo visits+=2;"
+
+static void write_and_delete(struct fixture *f, uint32_t level)
+{
+    f->group->context.state.level = level;
+    load_row(f, "user:1", "name Ann visits 5");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "incr user:1 visits 2", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+}
+
+SOFT_TEST(a_soft_delete_sends_the_writes_before_it_once)
+{
+    write_and_delete(f, LEVEL_LAST_COPIES);
+    pass_through_snapshot(f);
+    assert_sends(f, WRITES_AND_DELETE);
+    pass_through_snapshot(f);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, WRITES_AND_DELETE);
+    settle_batches(f);
+    assert_int_equal(group_state(f->group)->flush.dirty_bytes, 0);
+}
+
+SOFT_TEST(during_an_upgrade_it_sends_only_the_delete)
+{
+    write_and_delete(f, LEVEL_LAST_COPIES - 1);
+    assert_sends(f, "user:1 deleted;");
+}
+
+SOFT_TEST(a_row_that_comes_back_gets_none_of_those_writes)
+{
+    write_and_delete(f, LEVEL_LAST_COPIES);
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    pass_through_snapshot(f);
+    assert_sends(f, "user:1 made deleted name=Cy visits=NULL rounds 0/1;");
+}
+
+SOFT_TEST(a_new_row_is_inserted_before_its_soft_delete)
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    assert_sends(f, "user:1 deleted after made name=Bo;");
+}
+
+/* Another remake in the batch moves later deletes to round 1. */
+TABLES_TEST(that_insert_precedes_its_children, {USERS, .deletes_softly = true}, {POSTS, .restricts = true})
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", NULL);
+    load_row(f, "post:1", NULL);
+    load_row(f, "post:2", "user 2");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    update_now(f, "del post:2", STATUS_OK, NULL);
+    update_now(f, "set post:2 user 2", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    assert_sends(f, "user:1 deleted after made name=Bo rounds 1/0;post:1 made user=1;"
+                    "post:2 made deleted user=2 rounds 0/1;");
+}
+
+TABLES_TEST(
+    so_does_the_insert_of_a_row_that_comes_back, {USERS, .deletes_softly = true}, {POSTS, .restricts = true})
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", NULL);
+    load_row(f, "post:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made deleted name=Cy visits=NULL rounds 0/1;post:1 made user=1 rounds 0/1;");
+}
+
+SOFT_TEST(a_mapping_with_other_fields_sends_only_the_delete)
+{
+    write_and_delete(f, LEVEL_LAST_COPIES);
+    tables_define(
+        f, (struct test_table[]){
+               {.prefix = "user:", .fields = "admin4 +visits3 name2", .deletes_softly = true}, {0}});
+    tables_adopt(f);
+    pass_through_snapshot(f);
+    assert_sends(f, "user:1 deleted;");
+}

@@ -1,0 +1,60 @@
+#include "node/redis_port/delete_order.h"
+
+#include <string.h>
+
+#include "node/redis_port/keyed.h"
+
+static const struct maps *find_node_maps(const struct redis_context *context)
+{
+    const struct maps *maps = NULL;
+    for (uint32_t g = 0; maps == NULL && g < context->map.groups; g++) {
+        maps = group_state(redis_group_at(context, g))->maps;
+    }
+    return maps;
+}
+
+/* HDEL has the flag, too, but leaves the row of a hash. */
+static bool command_may_delete_row(const struct redis_command *command, const struct map *map)
+{
+    return command->script != REDIS_NO_SCRIPT ||
+           (command->key_flags != NULL && strstr(command->key_flags, "delete") != NULL &&
+               (command->run != redis_hdel || map_allows(map, MAP_USE_MEMBERS)));
+}
+
+static unsigned class_of_command(const struct maps *maps, const struct redis_queued *q, bool one_group)
+{
+    const uint32_t n =
+        redis_command_may_write(q->command) ? redis_command_keys(q->command, q->args, q->n, NULL, 0) : 0;
+    unsigned class = ORDER_ORDINARY;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct map *map = maps_find(maps, q->args[redis_command_key_at(q->command, i)]);
+        unsigned of_key = ORDER_ORDINARY;
+        const bool may_delete = map_has_dependents(map) && command_may_delete_row(q->command, map);
+        if (may_delete || (!one_group && map_expiry_cascades(map))) {
+            bool commutes = (!may_delete || q->command->run == redis_del) && !map->references_itself;
+            of_key = commutes ? ORDER_FIRST_TABLE + map->index : ORDER_ALONE;
+        }
+        class = i == 0 || of_key == class ? of_key : ORDER_ALONE;
+    }
+    return class;
+}
+
+unsigned redis_order_class(const struct redis_dispatch *d, const struct redis_queued *queue)
+{
+    const struct maps *maps = find_node_maps(d->context);
+    /* Most scripts and transactions delete no row, so they wait only where the group cannot decide. */
+    const bool one_group = d->context->map.groups == 1;
+    const bool may_not_delete = queue != NULL || d->command->script != REDIS_NO_SCRIPT;
+    if (maps == NULL || !maps->any_dependents || d->conn->client->relayed || (may_not_delete && one_group)) {
+        return ORDER_ORDINARY;
+    }
+    if (queue == NULL) {
+        return class_of_command(maps,
+            &(struct redis_queued){.command = d->command, .args = d->request->args, .n = d->request->n},
+            one_group);
+    }
+    while (queue != NULL && class_of_command(maps, queue, one_group) == ORDER_ORDINARY) {
+        queue = queue->next;
+    }
+    return queue != NULL ? ORDER_ALONE : ORDER_ORDINARY;
+}

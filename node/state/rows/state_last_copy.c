@@ -1,0 +1,99 @@
+#include "node/state/rows/state_last_copy.h"
+
+#include <stdlib.h>
+
+#include "node/state/state_internal.h"
+#include "proto/base/alloc.h"
+
+#define DELETES (CHANGED_DELETED | CHANGED_EXPIRED)
+
+enum { REFUSALS_MAX = 3 }; /* of writes that may only have overtaken another row */
+
+uint64_t state_last_copy_bytes(const struct state_row *row)
+{
+    return row->last_copy == NULL ? 0
+                                  : state_alloc_bytes(sizeof *row->last_copy) +
+                                        state_alloc_bytes(value_alloc_bytes(row->last_copy->value->len));
+}
+
+const struct value *state_entry_sent_value(const struct state_entry *e)
+{
+    const struct last_copy *last = state_entry_row(e)->last_copy;
+    return last != NULL ? last->value : state_entry_value(e);
+}
+
+void state_last_copy_keep(struct state *s, struct state_row *row, struct bytes value, uint64_t expires_at_ms)
+{
+    row->last_copy = xmalloc(sizeof *row->last_copy);
+    *row->last_copy = (struct last_copy){expires_at_ms, value_create(value)};
+    s->memory.bytes += state_last_copy_bytes(row);
+    s->flush.dirty_bytes += state_last_copy_bytes(row);
+}
+
+void state_last_copy_end(struct state *s, struct state_row *row)
+{
+    if (row->last_copy == NULL) {
+        return;
+    }
+    s->memory.bytes -= state_last_copy_bytes(row);
+    s->flush.dirty_bytes -= state_last_copy_bytes(row);
+    value_unref(row->last_copy->value);
+    free(row->last_copy);
+    row->last_copy = NULL;
+    /* Like any delete, this one now sets the counters if the key is written again. */
+    row->changed |= (row->changed & DELETES) != 0 ? row->map->sum_bits : 0;
+    row->batched |= (row->batched & DELETES) != 0 ? row->map->sum_bits : 0;
+}
+
+void state_last_copy_give_up(
+    struct state *s, struct state_row *row, enum drop_reason reason, const char *detail)
+{
+    const struct last_copy *last = row->last_copy;
+    if (last == NULL) {
+        return;
+    }
+    struct dropped_write w = {.reason = reason,
+        .detail = detail,
+        .key = state_entry_key(row->entry),
+        .map = row->map,
+        .type = row->map->kind->row_type,
+        .value = last->value,
+        .expires_at_ms = last->expires_at_ms,
+        .earlier_ms = s->stamp_ms > 0 ? 1 : 0, /* than a record of the delete */
+        .changed_columns = (row->changed | row->batched) & ~DELETES};
+    state_row_sums(row, &w.sums);
+    if (((w.changed_columns & (row->map->field_bits | CHANGED_MADE)) | w.sums.counters) != 0) {
+        state_add_record(s, &w, row->entry->version + 1 + (s->applied_index << 32));
+    }
+    state_last_copy_end(s, row);
+}
+
+static bool refusal_is_final(const struct state_row *row, const struct state_quarantine *q)
+{
+    return row->map->def->broken == NULL &&
+           (!sqlstate_concerns_another_row(q->sqlstate) || q->attempts > REFUSALS_MAX);
+}
+
+void state_last_copy_refused(struct state *s, struct state_entry *e)
+{
+    struct state_quarantine *q = e->pin->quarantine;
+    if (e->pin->row->last_copy != NULL && refusal_is_final(e->pin->row, q)) {
+        state_last_copy_give_up(s, e->pin->row, DROP_DELETED, q->message);
+        q->refused_version = 0; /* as if the key was written since: it is retried soon */
+    }
+}
+
+void state_apply_last_copy(struct state *s, struct bytes key)
+{
+    struct state_entry *e = s->level >= LEVEL_LAST_COPIES ? state_find(s, key) : NULL;
+    struct state_row *row = state_entry_present(e) && state_entry_dirty(e) ? state_entry_row(e) : NULL;
+    if (row == NULL || row->map->def->sql_deleted == NULL ||
+        ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
+        return;
+    }
+    if (((row->changed | row->batched) & DELETES) != 0) { /* the key was written again after a delete */
+        row->changed |= row->map->field_bits & ~row->map->sum_bits;
+        row->changed |= row->map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0;
+    }
+    state_last_copy_keep(s, row, value_bytes(state_entry_value(e)), state_entry_expires_at_ms(e));
+}

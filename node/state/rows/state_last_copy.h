@@ -1,0 +1,34 @@
+/* A soft delete leaves its row in the table, so the row must still get the writes before that delete. From
+ * level 8 on, a key that is deleted softly while it has unflushed writes keeps its *last copy*. Its batch
+ * sends these writes from that copy, and then the delete. The masks and additions are those of any row.
+ *
+ * The last copy ends when the delete is flushed, or when the key is written again, which sets all columns. If
+ * PostgreSQL refuses the writes, they are given up, so that the delete can pass. */
+#ifndef WB_NODE_STATE_LAST_COPY_H
+#define WB_NODE_STATE_LAST_COPY_H
+
+#include "node/state/state_dropped.h"
+
+struct last_copy {
+    uint64_t expires_at_ms;
+    struct value *value; /* a reference */
+};
+
+/* Call this before a command or an expiry deletes @key. */
+void state_apply_last_copy(struct state *s, struct bytes key);
+/* Give @row, which has none, a last copy with the bytes of @value. */
+void state_last_copy_keep(struct state *s, struct state_row *row, struct bytes value, uint64_t expires_at_ms);
+/* End the last copy of @row, if there is one. Its writes are stored, or need not be. */
+void state_last_copy_end(struct state *s, struct state_row *row);
+/* The same, but record the writes as given up. */
+void state_last_copy_give_up(
+    struct state *s, struct state_row *row, enum drop_reason reason, const char *detail);
+/* @e, a mapped row, has just entered the quarantine. */
+void state_last_copy_refused(struct state *s, struct state_entry *e);
+
+/* The memory of the last copy of @row, which also counts as dirty bytes; or 0. */
+uint64_t state_last_copy_bytes(const struct state_row *row);
+/* What the batch of the mapped @e writes from: its value, or its last copy. NULL: it has neither. */
+const struct value *state_entry_sent_value(const struct state_entry *e);
+
+#endif
