@@ -49,4 +49,5 @@ endforeach()
 wb_test(row_texts_pg_test SOURCES requests/test/row_texts_pg_test.c LIBS group_core pg_test_server LABELS
         database)
 wb_fuzz(requests/test/outcome_fuzz.c CORES group_core state_core flush_core proto_core)
+wb_fuzz(requests/test/round_message_fuzz.c CORES group_core state_core flush_core proto_core)
 wb_no_circles(group_core)
