@@ -10,6 +10,11 @@ function(wb_twin_test NAME NODE)
 endfunction()
 
 set(short --programs 20 --faults-every 4)
+wb_twin_test(twin_one_group_test wbnode ${short} --schemas 6)
+wb_twin_test(twin_three_groups_test wbnode ${short} --schemas 4 --skip 6 --groups 3)
+wb_twin_test(twin_one_group_long_test wbnode --schemas 30 --skip 100)
+wb_twin_test(twin_three_groups_long_test wbnode --schemas 30 --skip 200 --groups 3)
+wb_long(twin_one_group_long_test twin_three_groups_long_test)
 
 # A node in which defects/NAME.c replaces FUNCTION. The programs of twin_one_group_test must find the defect.
 function(wb_twin_defect NAME FUNCTION)
