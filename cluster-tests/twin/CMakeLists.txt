@@ -5,7 +5,7 @@ function(wb_twin_test NAME NODE)
   add_custom_target(${NAME})
   add_dependencies(${NAME} ${NODE} wbclient)
   add_test(NAME ${NAME} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/run.py
-                                --build ${CMAKE_BINARY_DIR} ${ARGN})
+                                --build ${CMAKE_BINARY_DIR} --allow-unordered-outages ${ARGN})
   set_tests_properties(${NAME} PROPERTIES LABELS cluster COST 30)
 endfunction()
 

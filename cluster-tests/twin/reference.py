@@ -180,7 +180,8 @@ class Reference:
     def replace(self, row: Row, expressions: Values) -> None:
         """Give a soft-deleted or emptied row only these fields."""
         table = row.table
-        values = {"unmapped": "unmapped"} | {c.name: first_value(table, c) for c in table.columns}
+        values = {"unmapped": "unmapped"} | {
+            c.name: "NULL" if c.is_computed and not c.not_null else first_value(table, c) for c in table.columns}
         if table.deletes_softly:
             values["deleted_at"] = "NULL"
         if "expires" in table.options:
@@ -196,7 +197,8 @@ class Reference:
             self.update(row, {"deleted_at": "now()"}, ["*"])
             return
         self.emptied.pop(row.name, None)
-        if any(command[0] in CREATING and self.row_of(command).name == row.name for command in self.later):
+        is_written_again = any(c[0] in CREATING and self.row_of(c).name == row.name for c in self.later)
+        if is_written_again and "creates" not in row.table.options:
             self.emptied[row.name] = row
             return
         self.change(row.table, f"DELETE FROM {row.table.name} WHERE {row.where}", ["*"])
@@ -218,7 +220,7 @@ class Reference:
             overwritten = [*values, *(name for name in amounts if columns[name].role != "adds")]
             self.update(row, assignments | extra, overwritten)
             return
-        if "creates" in table.options and row.name not in self.emptied:
+        if "creates" in table.options:
             raise Refused("the mapping creates no rows")
         expressions = {name: quote(value) for name, value in values.items()} | extra
         for name, amount in amounts.items():
@@ -310,7 +312,7 @@ class Reference:
     def do_add(self, row: Row, *words: str) -> str:
         table, given = row.table, pairs(words)
         self.decides_on(table, list(given))
-        is_missing = "creates" in table.options and not self.visible(row) and row.name not in self.emptied
+        is_missing = "creates" in table.options and not self.visible(row)
         if is_missing or self.is_buried(row):
             member = ":" + row.values["who"] if table.is_collection else ""
             self.expected.without_effect.add(mask(table.key_of(row.values) + member, RUN))

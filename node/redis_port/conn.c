@@ -30,6 +30,7 @@ void redis_conn_unref(struct redis_conn *c)
             free(c->flows[i]);
         }
         free(c->flows);
+        free(c->unique_keys);
         free(c);
     }
 }

@@ -62,10 +62,11 @@ struct redis_conn {
     /* The number of pending commands that no later command may overtake: WB.FORGET, a long script without
      * keys, and an EXEC with local commands, which may read or change the connection's settings. */
     unsigned run_alone;
-    unsigned jobs;        /* pending commands with scripts; the user must not change until they have run */
-    unsigned order_class; /* of the commands without a reply: see delete_order.h */
-    bool walking;         /* SCAN, KEYS or FLUSHDB is in progress */
-    bool watching;        /* a WATCH has no reply yet */
+    unsigned jobs;         /* pending commands with scripts; the user must not change until they have run */
+    unsigned order_class;  /* of the commands without a reply: see delete_order.h */
+    uint64_t *unique_keys; /* likewise; may be NULL */
+    bool walking;          /* SCAN, KEYS or FLUSHDB is in progress */
+    bool watching;         /* a WATCH has no reply yet */
 
     /* Held commands: the first command that must wait, and all that arrived after it. */
     struct list held; /* of the dispatcher's struct held_request */

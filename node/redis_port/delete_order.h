@@ -1,7 +1,10 @@
 /* Makes the delete of a row on which others may depend a barrier in its pipeline. A group keeps that order
  * among its own keys (group/requests/row_order.h), but a child may be in another group. Pure.
  *
- * Each command has a *class*. It starts only when no command of another class is unanswered. */
+ * Each command has a *class*. It starts only when no command of another class is unanswered.
+ *
+ * Rows in two groups can swap a unique value in any order, as long as each row changes once. So a second
+ * change of one row in a pipeline runs alone. */
 #ifndef WB_NODE_REDIS_PORT_DELETE_ORDER_H
 #define WB_NODE_REDIS_PORT_DELETE_ORDER_H
 

@@ -288,6 +288,7 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
     f->undone = true;
     while (!list_empty(&f->places)) {
         struct state_entry *e = state_retained_entry(f->places.prev);
+        state_count_lost(s, state_row_lacks_last_copy(s, state_entry_row(e)) ? 1 : 0, LOSS_DROPPED);
         state_row_rewound(s, e, true);
         entry_rewound(s, e, to, true);
         state_unretain(s, e);

@@ -147,15 +147,36 @@ static bool map_column_rounds(const Wbmap__Field *def)
            (def->type_oid == MAP_TYPE_NUMERIC && def->has_typmod);
 }
 
+/* Is the table @from the table @to, or does it reach that by foreign keys? *@seen has a bit for each index. */
+static bool table_reaches(const struct maps *maps, uint64_t from, uint64_t to, uint64_t *seen)
+{
+    for (uint32_t i = 0; i < maps->n && from != to; i++) {
+        const Wbmap__Map *def = maps->all[i].def;
+        const bool is_new = def->id == from && (*seen >> i & 1) == 0;
+        *seen |= (uint64_t)is_new << i;
+        for (size_t k = 0; is_new && k < def->n_references; k++) {
+            if (table_reaches(maps, def->references[k]->parent, to, seen)) {
+                return true;
+            }
+        }
+    }
+    return from == to;
+}
+
 static void maps_note_cascades(struct maps *maps, struct map *map)
 {
     for (uint32_t i = 0; map_starts_cascades(map) && !map->has_children && i < maps->n; i++) {
         map->has_children = map_is_written_child_of(&maps->all[i], map);
     }
     for (size_t i = 0; i < map->def->n_references; i++) {
-        map->references_itself = map->references_itself || map->def->references[i]->parent == map->def->id;
+        const Wbmap__Reference *r = map->def->references[i];
+        uint64_t seen = 0;
+        map->references_itself = map->references_itself || r->parent == map->def->id;
+        for (size_t k = 0, n = table_reaches(maps, r->parent, map->def->id, &seen) ? r->n_fields : 0; k < n;
+            k++) {
+            map->inserted_bits |= r->fields[k] < map->n_fields ? map->fields[r->fields[k]].bit : 0;
+        }
     }
-    maps->any_dependents = maps->any_dependents || map_has_dependents(map);
 }
 
 /* Note the columns whose writes do not simply replace each other. */
@@ -170,7 +191,7 @@ static void map_note_columns(struct map *map)
     }
     for (size_t i = 0; i < map->def->n_constraints; i++) {
         for (size_t k = 0; k < map->def->constraints[i]->n_fields; k++) {
-            map->discarded_bits |= map->fields[map->def->constraints[i]->fields[k]].bit;
+            map->inserted_bits |= map->fields[map->def->constraints[i]->fields[k]].bit;
         }
     }
 }
@@ -218,6 +239,7 @@ static bool maps_read(struct maps *maps)
     for (uint32_t i = 0; i < maps->n; i++) {
         maps_note_cascades(maps, &all[i]);
         map_note_columns(&all[i]);
+        maps->any_dependents = maps->any_dependents || map_has_dependents(&all[i]) || all[i].unique_bits != 0;
         maps_note_sequences(maps, &all[i]);
     }
     return true;

@@ -60,13 +60,15 @@ struct map {
     bool needs_old_texts; /* some field does: see merge_needs_old_text */
     bool has_children;    /* its deletes cascade to a mapping that is written, and that references it */
     bool references_itself;
-    bool keeps_columns;      /* some field is only read, or only inserted, so no update sets it */
-    bool rounds;             /* the column of some written field rounds numbers */
-    uint64_t unique_bits;    /* of the fields with wbmap.Field.is_unique */
-    uint64_t discarded_bits; /* of the fields in the constraints that `discards` covers */
-    uint64_t computed_bits;  /* of the fields whose DEFAULT is no constant; also CHANGED_EXPIRY */
-    size_t added_bytes;      /* the most that key columns and initial values add to a new hash */
-    uint64_t hash;           /* of `def` */
+    bool keeps_columns;   /* some field is only read, or only inserted, so no update sets it */
+    bool rounds;          /* the column of some written field rounds numbers */
+    uint64_t unique_bits; /* of the fields with wbmap.Field.is_unique */
+    /* Of the fields whose later values an insert must not carry: those in the constraints that `discards`
+     * covers, and those in a circle of foreign keys. */
+    uint64_t inserted_bits;
+    uint64_t computed_bits; /* of the fields whose DEFAULT is no constant; also CHANGED_EXPIRY */
+    size_t added_bytes;     /* the most that key columns and initial values add to a new hash */
+    uint64_t hash;          /* of `def` */
     /* Only in a mapping of collections: the pattern of their keys. It has no fields but those of the key. */
     const struct map *collections;
 };
@@ -76,7 +78,8 @@ struct maps {
     uint64_t generation;
     const struct map *all;
     uint32_t n;
-    bool any_appends, any_collections, any_dependents;
+    bool any_appends, any_collections;
+    bool any_dependents;  /* by foreign keys, triggers or unique columns */
     bool any_sequences;   /* some field has a wbmap.Field.sequence */
     struct bytes encoded; /* a wbmap.Maps */
     struct arena arena;
@@ -152,6 +155,12 @@ static inline bool map_has_dependents(const struct map *map)
 static inline bool map_expiry_cascades(const struct map *map)
 {
     return map != NULL && map->def->sql_expires != NULL && map_starts_cascades(map);
+}
+
+/* Can a write to @map (may be NULL) that is no delete change other rows? */
+static inline bool map_writes_cascade(const struct map *map)
+{
+    return map_expiry_cascades(map) || (map != NULL && map->def->updates_cascade);
 }
 
 /* Split @key into the texts of its columns; @parts borrow from @key. Returns false if @key is not of @map.

@@ -62,7 +62,7 @@ static uint64_t pipe_find_parent_table(struct pipe *p, const struct wbcache_op *
         return op->kind == WBCACHE_OP_DEL ? UINT64_MAX : 0;
     }
     const struct map *map = maps_find(p->maps, bytes_of(op->key, op->key_len));
-    if (!map_has_dependents(map) || (op->kind != WBCACHE_OP_DEL && !map_expiry_cascades(map))) {
+    if (!map_writes_cascade(map) && (op->kind != WBCACHE_OP_DEL || !map_has_dependents(map))) {
         return 0;
     }
     return map->references_itself ? p->lines.number : map->def->id;

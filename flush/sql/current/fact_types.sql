@@ -47,4 +47,5 @@ CREATE TYPE wb.map_table AS (
     parents text[],
     may_skip_inserts boolean,
     is_referenced boolean,
+    updates_cascade boolean,
     unique_columns int2[]);

@@ -246,7 +246,8 @@ void quarantine_retries_on_flushed(struct quarantine_retries *rs, const struct s
             retry_note_passed(rs, state_entry_quarantine(e));
         }
         retry_note_freed_value(rs, state_entry_quarantine(e));
-        if (state_entry_row(e) != NULL && row_may_insert(state_entry_row(e), state_entry_row(e)->batched)) {
+        if (state_entry_row(e) != NULL &&
+            state_row_may_insert(state_entry_row(e), state_entry_row(e)->batched)) {
             retry_wake_children(rs, state_entry_key(e));
         }
     }

@@ -18,24 +18,11 @@ struct list *retry_parent_bucket(const struct quarantine_retries *rs, struct byt
     return &rs->plan->parents[bytes_hash(key, rs->context->config.random_seed) % PARENT_BUCKETS];
 }
 
-bool row_may_insert(const struct state_row *row, uint64_t changed_columns)
-{
-    return (changed_columns & CHANGED_MADE) != 0 ||
-           ((changed_columns & CHANGED_BARE) != 0 && state_entry_flushed(row->entry) == NULL);
-}
-
-static bool entry_is_to_be_inserted(const struct state_entry *e)
-{
-    const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
-    return row != NULL && state_entry_sent_value(e) != NULL &&
-           row_may_insert(row, row->changed | row->batched);
-}
-
 const struct state_entry *retry_missing_parent(const struct retry *r)
 {
     for (const struct parent *p = r->parents; p != NULL; p = p->next) {
         const struct state_entry *e = list_empty(&p->link) ? NULL : state_find(p->state, retry_parent_key(p));
-        if (entry_is_to_be_inserted(e)) {
+        if (state_entry_is_to_be_inserted(e)) {
             const struct retry *other = retry_of(state_entry_quarantine(e));
             if (other == NULL || !other->chosen) {
                 return e;
@@ -71,7 +58,7 @@ static void retry_add_parent(struct quarantine_retries *rs, struct retry *r, str
     /* A group that this node does not hold is empty, so its rows count as parents that may be missing. */
     const struct group_context *owner = group_of_key(rs->context, key);
     const struct state_entry *e = state_find(&owner->state, key);
-    if (e == r->q->entry || (state_entry_present(e) && !entry_is_to_be_inserted(e))) {
+    if (e == r->q->entry || (state_entry_present(e) && !state_entry_is_to_be_inserted(e))) {
         return;
     }
     struct parent *p = xmalloc(sizeof *p + key.len);

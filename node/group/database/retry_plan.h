@@ -74,9 +74,6 @@ static inline struct retry *retry_of(const struct state_quarantine *q)
 
 struct bytes retry_parent_key(const struct parent *p);
 struct list *retry_parent_bucket(const struct quarantine_retries *rs, struct bytes key);
-/* May the @changed_columns of @row insert it? An addition may, unless the row is known from an earlier flush:
- * else a busy counter would make its refused children due with each of its batches. */
-bool row_may_insert(const struct state_row *row, uint64_t changed_columns);
 bool quarantine_is_orphan(const struct state_quarantine *q);
 void retry_find_parents(struct quarantine_retries *rs, struct retry *r);
 void retry_free_parents(struct retry *r);

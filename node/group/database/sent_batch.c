@@ -85,7 +85,8 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
         return false;
     }
     struct bytes texts[MAP_FIELDS_MAX];
-    const struct state_row *row = state_entry_row(state_find(&g->state, r->row.key));
+    const struct state_entry *e = state_find(&g->state, r->row.key);
+    const struct state_row *row = state_entry_row(e);
     bool inserts = (r->changed_columns & CHANGED_MADE) != 0 && list_empty(&row->undone);
     uint64_t version =
         row->commanded != 0 && row->commanded < r->row.version ? row->commanded : r->row.version;
@@ -93,8 +94,12 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
     for (size_t i = 0; i < r->map->def->n_references; i++) {
         const struct group_context *owner =
             map_parent_key(r->map, i, texts, key) ? group_of_key(g, buf_bytes(key)) : NULL;
-        if (owner != NULL && state_remake_holds_child(
-                                 state_find(&owner->state, buf_bytes(key)), version, inserts, owner == g)) {
+        const struct state_entry *parent = owner != NULL ? state_find(&owner->state, buf_bytes(key)) : NULL;
+        /* The deletes of a transaction follow its writes, whichever key it has named first. */
+        const bool ends_transaction =
+            owner == g && state_entry_awaits_cascade(parent) && parent->tied_batched && e->tied_batched &&
+            state_entry_written(&g->state, parent) == state_entry_written(&g->state, e);
+        if (!ends_transaction && state_remake_holds_child(parent, version, inserts, owner == g)) {
             return true;
         }
     }

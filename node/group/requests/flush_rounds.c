@@ -15,6 +15,7 @@ enum {
     /* A row that is refused because of another row is tried so often, with these pauses. */
     HOPEFUL_ATTEMPTS = 3,
     HOPEFUL_PAUSE_MS = 40,
+    HOPEFUL_AGE_MS = 10000,
     HOPEFUL_ROWS_MAX = 1000,
 };
 
@@ -30,7 +31,7 @@ struct round_question {
 struct bytes round_message_encode(const struct round_message *m, uint8_t room[ROUND_MESSAGE_BYTES])
 {
     room[0] = (uint8_t)m->kind;
-    room[1] = m->is_answer;
+    room[1] = (uint8_t)(m->is_answer + m->goes_on);
     store_be32(room + 2, m->asker);
     store_be32(room + 6, m->answerer);
     store_be32(room + 10, (uint32_t)(m->token >> 32));
@@ -40,11 +41,12 @@ struct bytes round_message_encode(const struct round_message *m, uint8_t room[RO
 
 bool round_message_decode(struct bytes encoded, struct round_message *out)
 {
-    if (encoded.len != ROUND_MESSAGE_BYTES || encoded.data[0] >= ROUND_KINDS || encoded.data[1] > 1) {
+    if (encoded.len != ROUND_MESSAGE_BYTES || encoded.data[0] >= ROUND_KINDS || encoded.data[1] > 2) {
         return false;
     }
     *out = (struct round_message){.kind = encoded.data[0],
         .is_answer = encoded.data[1] != 0,
+        .goes_on = encoded.data[1] == 2,
         .asker = load_be32(encoded.data + 2),
         .answerer = load_be32(encoded.data + 6),
         .token = load_be64(encoded.data + 10)};
@@ -79,31 +81,72 @@ static bool flush_is_stopped(const struct group_context *g)
                (class == FLUSH_ERROR_OUTAGE || class == FLUSH_ERROR_HALT || class == FLUSH_ERROR_FENCED));
 }
 
-static struct round_work work_begin(const struct group_context *g)
+static struct round_work work_begin(struct group_context *g)
 {
-    return (struct round_work){.begun_ms = g->now_ms, .seq = g->overlay.last_seq};
+    return (struct round_work){.begun_ms = g->now_ms,
+        .stamp_ms = group_stamp(g),
+        .seq = g->overlay.last_seq,
+        .progress_ms = g->now_ms};
 }
 
-/* Have the rows tried again that may only have overtaken another row, such as their parent. Returns whether
- * there are any that were written up to @index. */
-static bool retry_hopeful_rows(struct group_context *g, uint64_t index)
+/* May @q only have overtaken another row? An earlier round may have spent its attempts, even before that other
+ * row was written. So a young row is also tried until it fails well after the beginning of @w. */
+static bool quarantine_is_hopeful(const struct state_quarantine *q, const struct round_work *w)
 {
-    struct list *head = &g->state.quarantine.rows, *it = head->prev;
-    bool any = false;
-    for (unsigned i = 0; it != head && i < HOPEFUL_ROWS_MAX; it = it->prev, i++) {
-        struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
-        if (q->attempts >= HOPEFUL_ATTEMPTS || q->first_dirty > index || state_entry_row(q->entry) == NULL ||
-            !sqlstate_concerns_another_row(q->sqlstate)) {
+    const bool is_young = q->dirty_stamp_ms + HOPEFUL_AGE_MS > w->stamp_ms;
+    return state_entry_row(q->entry) != NULL && sqlstate_concerns_another_row(q->sqlstate) &&
+           (q->attempts < HOPEFUL_ATTEMPTS ||
+               (is_young && q->refused_stamp_ms < w->stamp_ms + 2 * (uint64_t)HOPEFUL_PAUSE_MS));
+}
+
+/* Has @e a parent, in any group, that is about to be inserted? */
+static bool parent_is_on_its_way(
+    const struct group_context *g, const struct state_entry *e, const struct round_work *w)
+{
+    const struct map *map = state_entry_row(e)->map;
+    const struct value *value = state_entry_sent_value(e);
+    if (value == NULL || map->def->n_references == 0 || (e->has_value && e->type != map->kind->row_type)) {
+        return false;
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    struct buf key = {0};
+    bool found = false;
+    map_split_value(map, state_entry_key(e), value_bytes(value), texts);
+    for (size_t i = 0; !found && i < map->def->n_references; i++) {
+        const struct group_context *owner =
+            map_parent_key(map, i, texts, &key) ? group_of_key(g, buf_bytes(&key)) : NULL;
+        const struct state_entry *parent = owner != NULL ? state_find(&owner->state, buf_bytes(&key)) : NULL;
+        if (!state_entry_is_to_be_inserted(parent) || parent->pin->aside != NULL ||
+            owner->state.control.paused) {
             continue;
         }
-        any = true;
-        const uint64_t due_ms = q->refused_stamp_ms + (uint64_t)(q->attempts - 1) * HOPEFUL_PAUSE_MS;
-        if (!q->retry_now && state_entry_batch(q->entry) == NULL && group_stamp(g) >= due_ms) {
+        const struct state_quarantine *q = state_entry_quarantine(parent);
+        found = parent != e && (q == NULL || quarantine_is_hopeful(q, w));
+    }
+    buf_deinit(&key);
+    return found;
+}
+
+/* Have the hopeful rows of @w tried again. Returns the sum of their attempts. With @follows_parents, a child
+ * saves its attempts until its parent has passed or failed. */
+static uint64_t retry_hopeful_rows(struct group_context *g, const struct round_work *w, bool follows_parents)
+{
+    struct list *head = &g->state.quarantine.rows, *it = head->prev;
+    uint64_t left = 0;
+    for (unsigned i = 0; it != head && i < HOPEFUL_ROWS_MAX; it = it->prev, i++) {
+        struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        if (q->first_dirty > w->index || !quarantine_is_hopeful(q, w)) {
+            continue;
+        }
+        left += q->attempts;
+        const uint64_t due_ms = q->refused_stamp_ms + (q->attempts > 1 ? HOPEFUL_PAUSE_MS : 0);
+        if (!q->retry_now && state_entry_batch(q->entry) == NULL && group_stamp(g) >= due_ms &&
+            !(follows_parents && parent_is_on_its_way(g, q->entry, w))) {
             q->retry_now = true;
             g->state.quarantine.changes++;
         }
     }
-    return any;
+    return left;
 }
 
 static bool rows_are_briefly_locked(struct group_context *g, const struct round_work *w)
@@ -114,7 +157,7 @@ static bool rows_are_briefly_locked(struct group_context *g, const struct round_
                group_stamp(g);
 }
 
-static bool work_flush(struct flush_rounds *f, struct round_work *w)
+static bool work_flush(struct flush_rounds *f, struct round_work *w, enum round_kind kind)
 {
     struct group_context *g = f->order->context;
     if (w->index == 0 && overlay_newest_upto(&g->overlay, w->seq) != NULL) {
@@ -126,8 +169,14 @@ static bool work_flush(struct flush_rounds *f, struct round_work *w)
     if (w->index > f->urgent_index) {
         f->urgent_index = w->index;
     }
-    return flush_is_stopped(g) || (state_passed_index(&g->state) >= w->index &&
-                                      !retry_hopeful_rows(g, w->index) && !rows_are_briefly_locked(g, w));
+    const uint64_t passed = state_passed_index(&g->state);
+    const uint64_t left =
+        passed < w->index ? passed - w->index : retry_hopeful_rows(g, w, kind == ROUND_FLUSH);
+    if (left != w->left) {
+        w->left = left;
+        w->progress_ms = g->now_ms;
+    }
+    return flush_is_stopped(g) || (left == 0 && !rows_are_briefly_locked(g, w));
 }
 
 static bool work_reflect(
@@ -178,16 +227,23 @@ static void answer_questions(struct flush_rounds *f, struct change_watch *watch)
         if (q->work.begun_ms == 0) {
             q->work = work_begin(g); /* not before: between turns, the group's clock stands still */
         }
-        if (!(q->message.kind == ROUND_FLUSH ? work_flush(f, &q->work) : work_reflect(g, &q->work, watch))) {
+        const uint64_t left = q->work.left;
+        struct round_message answer = q->message;
+        answer.is_answer = true;
+        answer.answerer = g->config.group;
+        answer.goes_on = !(answer.kind == ROUND_FLUSH ? work_flush(f, &q->work, ROUND_FLUSH)
+                                                      : work_reflect(g, &q->work, watch));
+        if (answer.goes_on) {
+            if (left != 0 && q->work.left != left) {
+                send_message(f, q->node_id, &answer);
+            }
             continue;
         }
         if (q->message.asker != g->config.group && !g->env.lease_valid(g->env.data)) {
             request_queue_want_barrier(f->order->queue);
             continue;
         }
-        q->message.is_answer = true;
-        q->message.answerer = g->config.group;
-        send_message(f, q->node_id, &q->message);
+        send_message(f, q->node_id, &answer);
         question_free(q);
     }
 }
@@ -206,7 +262,8 @@ void flush_rounds_on_message(struct flush_rounds *f, uint64_t node_id, const str
         return;
     }
     if (m->is_answer && m->token == round_token(f, m->kind)) {
-        f->of[m->kind].answered[m->answerer] = true;
+        f->of[m->kind].answered[m->answerer] |= !m->goes_on;
+        f->of[m->kind].heard = true;
     } else if (!m->is_answer && (m->kind == ROUND_REFLECT || m->asker != g->config.group)) {
         take_question(f, node_id, m);
     }
@@ -219,7 +276,7 @@ bool flush_rounds_work(const struct flush_rounds *f, enum round_kind kind)
     const struct group_context *g = f->order->context;
     const struct flush_round *round = &f->of[kind];
     return !flush_is_stopped(g) &&
-           (round->begun == round->ended || g->now_ms < round->own.begun_ms + ROUND_LATE_MS);
+           (round->begun == round->ended || g->now_ms < round->own.progress_ms + ROUND_LATE_MS);
 }
 
 bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r)
@@ -264,10 +321,9 @@ static void round_begin(struct flush_rounds *f, enum round_kind kind)
     round->wanted = false;
     round->own = work_begin(g);
     round->last_request = f->order->queue->last_number;
-    round->stamp_ms = group_stamp(g);
     round->asked_ms = 0;
     memset(round->answered, 0, sizeof round->answered);
-    round->answered[g->config.group] = kind == ROUND_FLUSH;
+    round->flushed = false;
 }
 
 static bool round_has_answers(const struct group_context *g, const struct flush_round *round)
@@ -280,13 +336,20 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
 {
     struct group_context *g = f->order->context;
     struct flush_round *round = &f->of[kind];
-    if (round->asked_ms == 0 && !work_flush(f, &round->own)) {
+    if (round->heard) {
+        round->heard = false;
+        round->own.progress_ms = g->now_ms;
+    }
+    round->flushed = round->flushed || work_flush(f, &round->own, kind);
+    if (kind == ROUND_FLUSH) {
+        round->answered[g->config.group] = round->flushed;
+    } else if (!round->flushed) {
         return;
     }
     if (round_has_answers(g, round)) {
         round->ended = round->begun;
         round->ended_index = round->own.index;
-        round->ended_stamp_ms = round->stamp_ms;
+        round->ended_stamp_ms = round->own.stamp_ms;
         release_requests(f, round, round->ended_index);
     } else if (round->asked_ms == 0 || g->now_ms >= round->asked_ms + ASK_AGAIN_MS) {
         round->asked_ms = g->now_ms;
@@ -314,7 +377,8 @@ void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch)
     answer_questions(f, watch);
     if (!list_empty(&f->questions)) {
         const struct round_question *newest = list_entry(f->questions.prev, struct round_question, link);
-        group_wake_at(g, g->now_ms + (g->now_ms < newest->work.begun_ms + ROUND_LATE_MS ? 1 : ASK_AGAIN_MS));
+        group_wake_at(
+            g, g->now_ms + (g->now_ms < newest->work.progress_ms + ROUND_LATE_MS ? 1 : ASK_AGAIN_MS));
     }
 }
 

@@ -1,15 +1,16 @@
 /* A *round* brings the database up to date for requests that depend on it (row_order.h). Pure.
  *
- *   1. The leader flushes all that it had accepted when the round began.
- *   2. It asks the leaders of all groups, and each answers when it has done its part:
- *        ROUND_FLUSH    it has flushed all that it had acknowledged when the question came
- *        ROUND_REFLECT  its copies reflect all commits before the question, and so the cascades of step 1
+ * The leader flushes all that it had accepted when the round began. It also asks the leaders of all groups,
+ * and each answers when it has done its part:
+ *
+ *   ROUND_FLUSH    asked at once: it has flushed all that it had acknowledged when the question came
+ *   ROUND_REFLECT  asked after that flush: its copies reflect all commits before the question
  *
  * One round of each kind runs at a time, and serves all requests that wait. Lost messages and changes of
  * leaders only make the question come again.
  *
  * An outage must not refuse writes. So a group whose flush is paused or failing counts as done, and nothing
- * waits for a round that has taken ROUND_LATE_MS. */
+ * waits for a round in which no group has made progress for ROUND_LATE_MS. */
 #ifndef WB_NODE_FLUSH_ROUNDS_H
 #define WB_NODE_FLUSH_ROUNDS_H
 
@@ -19,21 +20,24 @@
 struct change_watch;
 
 enum round_kind { ROUND_FLUSH, ROUND_REFLECT, ROUND_KINDS };
-enum { ROUND_LATE_MS = 2000, ROUND_MESSAGE_BYTES = 18 };
+enum { ROUND_LATE_MS = 3000, ROUND_MESSAGE_BYTES = 18 };
 
 /* A question to all groups, or the answer of one. */
 struct round_message {
     enum round_kind kind;
     bool is_answer;
+    bool goes_on;             /* the answer only reports progress */
     uint32_t asker, answerer; /* groups */
     uint64_t token;           /* names the round among those of the asker and the kind */
 };
 
 /* One group's work for a round: its own first step, or a question. */
 struct round_work {
-    uint64_t begun_ms;
-    uint64_t seq;   /* of the newest proposal that it must flush */
-    uint64_t index; /* the flushed index that it needs; 0: that proposal has not applied yet */
+    uint64_t begun_ms, stamp_ms; /* the second is the log's time then */
+    uint64_t seq;                /* of the newest proposal that it must flush */
+    uint64_t index;              /* the flushed index that it needs; 0: that proposal has not applied yet */
+    uint64_t left;               /* a measure of what remains, which changes with each progress */
+    uint64_t progress_ms;
 };
 
 struct flush_round {
@@ -42,10 +46,11 @@ struct flush_round {
     bool wanted;           /* begin a round although no request waits */
     struct round_work own;
     uint64_t last_request; /* the number of the last request that had arrived when it began */
-    uint64_t stamp_ms;     /* the log's time then */
-    uint64_t asked_ms;     /* 0: it is in step 1 */
+    bool flushed;          /* `own` is done */
+    uint64_t asked_ms;     /* 0: not yet */
+    bool heard;            /* a group has made progress since the last turn */
     bool answered[LIMIT_GROUPS];
-    uint64_t ended_index, ended_stamp_ms; /* `own.index` and `stamp_ms` of the last round that has ended */
+    uint64_t ended_index, ended_stamp_ms; /* from `own` of the last round that has ended */
 };
 
 struct flush_rounds {

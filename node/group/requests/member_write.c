@@ -126,6 +126,8 @@ static bool write_member_row(
         .relies_on_type = &w->t->request->progress.relies_on_type,
         .sums = &sums};
     row.old = existed ? row.value : NULL; /* for a partial change it matters only whether there is one */
+    row.is_new =
+        old != NULL && (write_set_find(&w->t->writes, key) != NULL || transaction_row_is_unborn(w->t, key));
     bool accepted = row_write_check(&row);
     value_unref(old);
     if (!accepted) {

@@ -361,9 +361,11 @@ static void request_time_out(struct group_request *r)
     } else if (state == REQUEST_WAIT_CASCADE) {
         request_queue_review_cascades(r->progress.queue); /* release the later requests of its connection */
         request_finish(r, STATUS_TIMEOUT,
-            r->progress.follows_cascade ? "a delete that cascades is flushed apart from the other writes of "
-                                          "its key, and the database did not finish in time"
-                                        : "the database did not answer in time");
+            r->progress.follows_cascade
+                ? "a delete that cascades is flushed apart from the other writes of "
+                  "its key, and the database did not finish in time"
+                : "the command must follow the flush of earlier writes, which is behind: "
+                  "see `wbclient status`");
     } else if (state == REQUEST_WAIT_BUDGET && !request_is_read_only(r)) {
         request_finish(r, STATUS_OVERLOADED, NULL);
     } else if (state == REQUEST_PAUSED) {

@@ -31,6 +31,7 @@ static void transaction_need_stored_row(struct transaction *t)
 struct lacking {
     uint64_t not_null;
     uint64_t nullable; /* also the expiry */
+    uint64_t once;     /* of those: only the insert can have set them */
     uint64_t counted;  /* the copy has only the increments of a counter */
 };
 
@@ -44,6 +45,7 @@ static struct lacking find_lacking(
         const struct map_field *field = &map->fields[i];
         if (texts[i].data == NULL) {
             *(field->def->not_null ? &lacking.not_null : &lacking.nullable) |= field->bit & columns;
+            lacking.once |= field->merge->only_inserted ? field->bit : 0;
         } else if (field->merge->adds) {
             lacking.counted |= field->bit & columns;
         }
@@ -69,7 +71,7 @@ static uint64_t await_defaults(
     const uint64_t own_marks = own != NULL ? own->changed_columns : 0;
     const uint64_t named =
         ((logged & deletes) == 0 ? logged : 0) | ((own_marks & deletes) == 0 ? own_marks : 0);
-    lacking.nullable &= ~named;
+    lacking.nullable &= ~named | lacking.once;
     lacking.counted &= ~named;
 
     const struct state_entry *e = transaction_lookup(t, key)->entry;
@@ -77,7 +79,9 @@ static uint64_t await_defaults(
         transaction_row_is_unborn(t, key) ||
         (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
     /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. */
-    const bool inserted = own != NULL && own->made
+    const bool added = own != NULL && !own->blind && (own_marks & CHANGED_BARE) != 0 &&
+                       transaction_lookup(t, key)->state == KEY_ABSENT;
+    const bool inserted = own != NULL && (own->made || added)
                               ? !own->revives && (own_marks & deletes) == 0
                               : (logged & CHANGED_MADE) != 0 && ((logged | own_marks) & deletes) == 0 &&
                                     map->def->sql_deleted == NULL;

@@ -165,12 +165,11 @@ static bool write_changes_fields(
 }
 
 /* A row that gives up a unique value must do so before another row takes it. An insert gives up nothing: if
- * it comes too early, its retry succeeds. But an insert that `discards` may give up must not carry a later
- * command's value. */
+ * it comes too early, its retry succeeds. But see map.inserted_bits. */
 static bool write_reorders_values(
     struct transaction *t, const struct map *map, const struct transaction_write *w)
 {
-    if ((map->unique_bits | map->discarded_bits) == 0) {
+    if ((map->unique_bits | map->inserted_bits) == 0) {
         return false;
     }
     const uint64_t marks = transaction_unflushed_marks(t, w->key);
@@ -180,7 +179,7 @@ static bool write_reorders_values(
     if (map->unique_bits != 0 && (marks_have_delete(marks) || w->revives)) {
         return true;
     }
-    const uint64_t bits = map->unique_bits | (transaction_row_is_unborn(t, w->key) ? map->discarded_bits : 0);
+    const uint64_t bits = map->unique_bits | (transaction_row_is_unborn(t, w->key) ? map->inserted_bits : 0);
     const bool may_change =
         (w->changed_columns & (bits | CHANGED_DELETED)) != 0 || (bits & map->sum_bits) != 0;
     return bits != 0 && may_change && write_changes_fields(t, map, w, bits);
@@ -262,9 +261,10 @@ static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const
     if (map == NULL) {
         return false;
     }
-    const bool needs_its_flush = write_needs_its_flush(map, w);
+    const bool reorders = write_reorders_values(t, map, w);
+    const bool needs_its_flush = write_needs_its_flush(map, w) || (reorders && map->def->updates_cascade);
     if (request_order_wait_for_related(f->order, r, map, w->value == NULL) ||
-        ((needs_its_flush || write_reorders_values(t, map, w)) && wait_for_earlier_writes(f, r))) {
+        ((needs_its_flush || reorders) && wait_for_earlier_writes(f, r))) {
         return true;
     }
     if (write_precedes_cascade(t, map, w)) {

@@ -3,7 +3,8 @@
  *
  *   a command that                                 waits before it runs    is answered after its flush
  *   deletes a row on which others may depend       yes                     yes, and after its cascade
- *   changes a unique column of an existing row     yes
+ *   changes a unique column of an existing row     yes                     only if that can cascade
+ *   changes a new row's foreign key in a circle    yes
  *   brings back a row with columns it cannot set   yes                     yes
  *   decides on a DEFAULT that is not known yet     yes, and loads the row
  *

@@ -166,6 +166,27 @@ CASCADE_TEST(a_delete_stops_waiting_for_a_flush_that_hangs)
     call_end(f, &del, STATUS_OK, NULL);
 }
 
+CASCADE_TEST(a_delete_keeps_waiting_for_a_slow_flush)
+{
+    struct call del;
+    f->group->context.config.flush.batch_rows = 1;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "post:1", "user 1");
+    load_row(f, "post:2", "user 1");
+    update_now(f, "set post:1 user 2", STATUS_OK, NULL);
+    update_now(f, "set post:2 user 2", STATUS_OK, NULL);
+    call_init_update(&del, "del user:1");
+    del.r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, &del);
+    run(f);
+    fixture_pass(f, ROUND_LATE_MS - 100);
+    settle_batch(f);
+    fixture_pass(f, ROUND_LATE_MS - 100);
+    run(f);
+    assert_int_equal(del.r.progress.state, REQUEST_WAIT_CASCADE);
+    group_on_leader_ended(f->group);
+}
+
 CASCADE_TEST(a_delete_that_has_run_succeeds_although_its_leader_ends)
 {
     struct call del;
@@ -292,6 +313,19 @@ TABLES_TEST(inserts_and_writes_that_keep_a_unique_value_do_not_wait, {HANDLES})
     assert_int_equal(f->sent_n, 0);
 }
 
+TABLES_TEST(a_new_row_is_inserted_before_its_foreign_key_can_close_a_circle, {POSTS, .restricts = true})
+{
+    struct call close;
+    load_row(f, "post:1", NULL);
+    load_row(f, "post:2", NULL);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    update_now(f, "set post:2 user 1", STATUS_OK, NULL);
+    call_update(f, &close, "set post:1 user 2");
+    assert_false(close.done);
+    assert_flushes_at_once(f, "post:1 made user=1;post:2 made user=1;");
+    group_on_leader_ended(f->group);
+}
+
 /* ---- Soft deletes ---- */
 
 #define SOFT_TEST(name)   TABLES_TEST(name, {USERS, .deletes_softly = true})
@@ -316,6 +350,17 @@ SOFT_TEST(a_soft_delete_sends_the_writes_before_it_once)
     assert_sends(f, WRITES_AND_DELETE);
     settle_batches(f);
     assert_int_equal(group_state(f->group)->flush.dirty_bytes, 0);
+}
+
+SOFT_TEST(a_rewind_counts_the_writes_before_a_flushed_soft_delete_as_lost)
+{
+    write_and_delete(f, LEVEL_LAST_COPIES);
+    load_row(f, "user:2", "name Al");
+    update_now(f, "del user:2", STATUS_OK, NULL);
+    assert_sends(f, WRITES_AND_DELETE "user:2 deleted;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_int_equal(group_state(f->group)->lost.rows, 1);
 }
 
 SOFT_TEST(during_an_upgrade_it_sends_only_the_delete)

@@ -83,6 +83,19 @@ void state_last_copy_refused(struct state *s, struct state_entry *e)
     }
 }
 
+bool state_row_lacks_last_copy(const struct state *s, const struct state_row *row)
+{
+    if (row == NULL || s->level < LEVEL_LAST_COPIES || row->entry->has_value || row->last_copy != NULL ||
+        row->map->def->sql_deleted == NULL || ((row->kept | row->changed | row->batched) & DELETES) == 0) {
+        return false;
+    }
+    bool written = (row->kept & (row->map->field_bits | CHANGED_MADE)) != 0;
+    for (const struct list *it = row->additions.next; it != &row->additions; it = it->next) {
+        written = written || list_entry(it, const struct state_addition, link)->len > 0;
+    }
+    return written;
+}
+
 void state_apply_last_copy(struct state *s, struct bytes key)
 {
     struct state_entry *e = s->level >= LEVEL_LAST_COPIES ? state_find(s, key) : NULL;

@@ -26,6 +26,9 @@ void state_last_copy_give_up(
 /* @e, a mapped row, has just entered the quarantine. */
 void state_last_copy_refused(struct state *s, struct state_entry *e);
 
+/* Has @row (may be NULL) retained writes before a soft delete, whose values a rewind no longer knows? */
+bool state_row_lacks_last_copy(const struct state *s, const struct state_row *row);
+
 /* The memory of the last copy of @row, which also counts as dirty bytes; or 0. */
 uint64_t state_last_copy_bytes(const struct state_row *row);
 /* What the batch of the mapped @e writes from: its value, or its last copy. NULL: it has neither. */

@@ -213,6 +213,19 @@ static uint64_t columns_of_new_life(const struct state_entry *e, uint64_t all)
     return gets_default ? all & ~CHANGED_EXPIRY : all;
 }
 
+bool state_row_may_insert(const struct state_row *row, uint64_t changed_columns)
+{
+    return (changed_columns & CHANGED_MADE) != 0 ||
+           ((changed_columns & CHANGED_BARE) != 0 && state_entry_flushed(row->entry) == NULL);
+}
+
+bool state_entry_is_to_be_inserted(const struct state_entry *e)
+{
+    const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
+    return row != NULL && state_entry_sent_value(e) != NULL &&
+           state_row_may_insert(row, row->changed | row->batched);
+}
+
 static uint64_t columns_of_table(const struct map *map)
 {
     return map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);

@@ -153,6 +153,11 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
 uint64_t state_row_to_send(const struct state_entry *e);
 /* Likewise, the mask of the writes that are sent from the last copy of @e, before its delete. */
 uint64_t state_row_last_writes(const struct state_entry *e);
+/* May the @changed_columns of @row insert it? An addition may, unless the row is known from an earlier flush:
+ * else a busy counter would make its refused children due with each of its batches. */
+bool state_row_may_insert(const struct state_row *row, uint64_t changed_columns);
+/* May the unflushed writes of @e (may be NULL) insert its row? */
+bool state_entry_is_to_be_inserted(const struct state_entry *e);
 
 /* Is @e a clean copy or an absence from before the mappings changed or the database went back in time,
  * or of a key that has gone to a child? Then it must not be used. */

@@ -90,9 +90,10 @@ BEGIN
         field := field
             || wb.map_put(6, CASE WHEN c.role = 'key' THEN NULL
                                   WHEN is_member_text AND NOT wb.map_has_member_fields(m) THEN NULL
-                                  WHEN from_zero OR c.name = ANY (m.adds) AND c.not_null AND c.sql_default IS NULL
-                                      THEN '0' ELSE wb.map_initial(c) END)
-            || wb.map_put(26, c.role = 'fields' AND c.number = ANY (t.unique_columns))
+                                  WHEN from_zero THEN '0'
+                                  WHEN c.name = ANY (m.adds) AND c.not_null AND c.sql_default IS NULL THEN '0'
+                                  ELSE wb.map_initial(c) END)
+            || wb.map_put(26, c.role = 'fields' AND (c.number = ANY (t.unique_columns)) IS TRUE)
             || wb.map_put(7, quote_ident(c.name)) || wb.map_put(8, c.sql_type)
             || wb.map_put(9, c.type::bigint) || wb.map_put(11, c.not_null)
             || wb.map_put(10, CASE WHEN from_zero THEN '0' ELSE c.sql_default END)
@@ -178,7 +179,7 @@ BEGIN
         || wb.map_put(52, CASE WHEN p_problem IS NULL AND 'orphans' = ANY (m.discards)
                                THEN wb.map_orphan_sql(m, t) END)
         || wb.map_put(53, true) || wb.map_put(54, t.may_skip_inserts) || wb.map_put(55, nullif(target, ''))
-        || coalesce(constraints, '') || wb.map_put(57, t.is_referenced);
+        || coalesce(constraints, '') || wb.map_put(57, t.is_referenced) || wb.map_put(58, t.updates_cascade);
 END
 $$;
 

@@ -100,6 +100,33 @@ BEGIN
 END
 $$;
 
+-- The columns that the stored expression p_tree reads.
+CREATE OR REPLACE FUNCTION wb.map_columns_read(p_tree text) RETURNS int2[]
+LANGUAGE sql IMMUTABLE SET search_path = pg_catalog, pg_temp AS $$
+    SELECT ARRAY(SELECT used[1]::int2 FROM regexp_matches(p_tree, ':varattno ([0-9]+)', 'g') AS used)
+$$;
+
+-- The columns of p_table by which two rows can conflict, also through a generated column or in an index of a
+-- partition. An index that has all columns p_keys does not count.
+CREATE OR REPLACE FUNCTION wb.map_unique_columns(p_table oid, p_family oid[], p_keys int2[]) RETURNS int2[]
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT DISTINCT (SELECT attnum FROM pg_attribute WHERE attrelid = p_table AND attname = (
+                             SELECT attname FROM pg_attribute WHERE attrelid = indrelid AND attnum = number))
+          FROM pg_index,
+               unnest((indkey::int2[])[:indnkeyatts - 1] || wb.map_columns_read(concat(indexprs, indpred)))
+                   AS indexed,
+               unnest(indexed || wb.map_columns_read(
+                   (SELECT adbin FROM pg_attrdef WHERE adrelid = indrelid AND adnum = indexed))) AS number
+         WHERE indrelid = ANY (p_family) AND (indisexclusion OR indisunique)
+           AND CASE WHEN indrelid <> p_table
+                        THEN NOT EXISTS (SELECT FROM pg_inherits WHERE inhrelid = indexrelid)
+                    ELSE indisexclusion OR NOT p_keys <@ (indkey::int2[])[:indnkeyatts - 1] END
+         ORDER BY 1);
+END
+$$;
+
 -- Correct the facts of a table of events, whose partitions and heirs are p_family. The nodes need no index
 -- of it, and neither update nor delete its rows. An INSERT ignores heirs. Only a table without a unique index
 -- can have a foreign partition.
@@ -112,6 +139,7 @@ BEGIN
     t.cascades_itself := false;
     t.deletes_cascade := false;
     t.is_referenced := false;
+    t.updates_cascade := false;
     t.unique_columns := NULL;
     t.has_rules_or_heirs := EXISTS (SELECT FROM pg_rewrite WHERE ev_class = t.oid);
     t.has_foreign_part := EXISTS (SELECT FROM pg_class WHERE oid = ANY (p_family[2:]) AND relkind = 'f');
@@ -204,20 +232,15 @@ BEGIN
       FROM pg_constraint WHERE conrelid = ANY (family) AND contype = 'f'
        AND (confupdtype NOT IN ('a', 'r') OR confdeltype NOT IN ('a', 'r'));
     -- No index finds the foreign keys that reference a table, but each has a trigger on it. Bit 8 is DELETE.
-    SELECT bool_or(tgisinternal AND tgconstraint <> 0) IS TRUE,
-           bool_or(CASE WHEN tgisinternal AND tgconstraint <> 0
-                   THEN (SELECT confdeltype NOT IN ('a', 'r') FROM pg_constraint WHERE oid = tgconstraint)
-                   ELSE tgenabled <> 'D' AND tgname <> 'wbcache_changed' END) IS TRUE
-      INTO t.is_referenced, t.deletes_cascade
-      FROM pg_trigger WHERE tgrelid = ANY (family) AND tgtype & 8 <> 0;
-    -- Two rows cannot conflict in a unique index that has all columns of the key.
-    t.unique_columns := ARRAY(
-        SELECT DISTINCT number FROM pg_index, unnest((indkey::int2[])[:indnkeyatts - 1] || ARRAY(
-                   SELECT used[1]::int2
-                     FROM regexp_matches(concat(indexprs, indpred), ':varattno ([0-9]+)', 'g') AS used)) AS number
-         WHERE indrelid = t.oid
-           AND (indisexclusion OR indisunique AND NOT keys <@ (indkey::int2[])[:indnkeyatts - 1])
-         ORDER BY 1);
+    SELECT count(k.oid) > 0,
+           bool_or(coalesce(k.confdeltype NOT IN ('a', 'r'),
+                            tgenabled <> 'D' AND tgname <> 'wbcache_changed')) IS TRUE,
+           bool_or(k.confupdtype NOT IN ('a', 'r') AND k.confrelid = t.oid AND NOT k.confkey <@ keys) IS TRUE
+      INTO t.is_referenced, t.deletes_cascade, t.updates_cascade
+      FROM pg_trigger LEFT JOIN LATERAL (SELECT oid, confrelid, confkey, confdeltype, confupdtype
+               FROM pg_constraint WHERE oid = tgconstraint AND tgisinternal OFFSET 0) AS k ON true
+     WHERE tgrelid = ANY (family) AND tgtype & 8 <> 0;
+    t.unique_columns := wb.map_unique_columns(t.oid, family, keys);
     t.parents := wb.map_parents(t);
     IF m.appends THEN
         t := wb.map_event_facts(t, family);

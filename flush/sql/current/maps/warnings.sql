@@ -57,7 +57,7 @@ SELECT wb.map_slot_warnings(m, parent) FROM wb.mapping AS parent
 UNION ALL
 SELECT wb.map_policy_warnings(t.oid)
 UNION ALL
-SELECT format('%I is not DEFERRABLE: two keys that exchange values stay in quarantine', relname)
+SELECT format('%I is not DEFERRABLE: two keys can exchange values only through a spare value', relname)
   FROM pg_index JOIN pg_class ON oid = indexrelid
  WHERE m.writes AND NOT m.appends AND indrelid = t.oid AND indisunique AND indimmediate
    AND (indkey::int2[])[:indnkeyatts - 1]
