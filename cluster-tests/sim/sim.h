@@ -154,7 +154,6 @@ struct sim_config {
     X(ordered_writes, "writes that were ordered by a flush")                                                 \
     X(rows_remade, "deleted rows made anew")                                                                 \
     X(round_messages, "messages of rounds that have arrived")                                                \
-    X(trusted_docs, "documents whose flush their clerk has left to the rounds")                              \
     X(hasty_docs, "documents written before the flush of their remade folder")                               \
     X(rows_cascaded, "rows deleted by a cascade")                                                            \
     X(foreign_inserts, "inserts of the application")                                                         \
@@ -294,6 +293,7 @@ struct sim_config {
     X(expired_in_first_batch, "values from before their mapping that expired during their batch")            \
     X(deeper_rewinds, "rows that still waited for one rewind when another reached further back")             \
     X(upserts_deleted_again, "deletes of upserted keys, repeated in a database without our row")             \
+    X(trusted_docs, "documents whose flush their clerk has left to the rounds")                              \
     X(unsent_rows_spared, "rows that sent nothing in a batch that failed at COMMIT")                         \
     X(reloads_outlived_writes, "outdated Reloads in flight when the log refused a write of their row")       \
     X(rows_beyond_split, "rows flushed by a group whose split a filter has not seen")                        \

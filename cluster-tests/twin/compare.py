@@ -66,7 +66,10 @@ def wrong_row(expected: Expected, got: Outcome) -> str:
 
 def stale_key(expected: Expected, got: Outcome) -> str:
     for read, reply in got.reads.items():
-        if read in expected.reads and not is_same_reply(read, expected.reads[read], reply, False):
+        wanted = expected.reads.get(read)
+        if ":m:" in read[1] and isinstance(wanted, dict) and isinstance(reply, dict):
+            wanted, reply = (row | {"v": respell(row.get("v"))} for row in (wanted, reply))
+        if read in expected.reads and not is_same_reply(read, wanted, reply, False):
             return f"{read[1]}: at the end the cache has {reply}, and SQL has {expected.reads[read]}"
     return ""
 

@@ -62,10 +62,10 @@ def first_value(table: Table, column: Column) -> str:
     return "0" if needs_value or starts_at_zero(table, column) else "DEFAULT"
 
 
-def first_count(table: Table, column: Column) -> str:
+def first_count(row: Row, column: Column) -> str:
     """The value from which an increment starts if it creates the row."""
-    is_absent_key = column.name == "v" and not column.counts  # which counts as 0, as in Redis
-    return "0" if is_absent_key or starts_at_zero(table, column) else column.default or "0"
+    is_absent_key = column.name == "v" and not column.counts and not row.has_members_key  # 0, as in Redis
+    return "0" if is_absent_key or starts_at_zero(row.table, column) else column.default or "0"
 
 
 def cleared(table: Table, column: Column) -> str:
@@ -104,11 +104,13 @@ class Reference:
         self.effects = Effects()  # of the current step
         self.later: list[Command] = []  # the remaining commands of the current MULTI or script
         self.emptied: dict[str, Row] = {}  # the rows that this transaction has deleted, and will write again
+        self.inserted: set[str] = set()  # by this transaction
+        self.deleted: dict[str, Table] = {}  # likewise, also softly
         sql.run("BEGIN; SAVEPOINT step")
 
     def attempt(self, step: Step) -> bool:
         """Run @step, or leave it out if PostgreSQL refuses it."""
-        self.effects, self.emptied = Effects(), {}
+        self.effects, self.emptied, self.inserted, self.deleted = Effects(), {}, set(), {}
         try:
             replies = []
             self.later = [tuple(word.replace("@", RUN) for word in command) for command in step.commands]
@@ -176,28 +178,35 @@ class Reference:
         values |= expressions
         statement = f"INSERT INTO {table.name} ({', '.join(values)}) VALUES ({', '.join(values.values())})"
         self.change(table, statement, ["*"])
+        self.inserted.add(row.name)
 
     def replace(self, row: Row, expressions: Values) -> None:
         """Give a soft-deleted or emptied row only these fields."""
         table = row.table
-        values = {"unmapped": "unmapped"} | {
-            c.name: "NULL" if c.is_computed and not c.not_null else first_value(table, c) for c in table.columns}
+        values = {"unmapped": "unmapped"} | {c.name: first_value(table, c) for c in table.columns}
+        values |= {c.name: "NULL" for c in table.columns if c.is_computed and not c.not_null}
         if table.deletes_softly:
             values["deleted_at"] = "NULL"
         if "expires" in table.options:
-            values["expires_at"] = "DEFAULT"
+            keeps_expiry = row.name in self.deleted and table.by_name["expires_at"].is_computed
+            values["expires_at"] = "expires_at" if keeps_expiry else "DEFAULT"
         once = [column.name for column in table.columns if column.role == "once"]
+        if once and row.name not in self.deleted and any(self.row_of(c).table is table for c in self.later):
+            raise Violation("left out: the transaction that brings a row back lacks its columns of once")
         self.update(row, {name: v for name, v in (values | expressions).items() if name not in once}, ["*"])
         self.emptied.pop(row.name, None)
         if once or any(column.is_computed for column in table.by_name.values()):
             self.effects.may_flush = True
 
     def delete(self, row: Row) -> None:
+        is_written_again = any(c[0] in CREATING and self.row_of(c).name == row.name for c in self.later)
+        if is_written_again and row.name in self.inserted:
+            raise Violation("left out: a transaction writes each row once, so it inserts none twice")
+        self.deleted[row.name] = row.table
         if row.table.deletes_softly:
             self.update(row, {"deleted_at": "now()"}, ["*"])
             return
         self.emptied.pop(row.name, None)
-        is_written_again = any(c[0] in CREATING and self.row_of(c).name == row.name for c in self.later)
         if is_written_again and "creates" not in row.table.options:
             self.emptied[row.name] = row
             return
@@ -212,6 +221,12 @@ class Reference:
         roles = {columns[name].role for name in values}
         if "follows" in roles and not roles & {"highest", "lowest"}:
             raise Refused("a column of follows is written alone")
+        gone = [other for name, other in self.deleted.items() if name not in self.emptied]
+        if any(other.on_delete and other is not table for other in gone):
+            raise Violation("left out: a transaction deletes last, so its trigger would see this write")
+        compares = any(columns[name].is_computed and columns[name].role != "fields" for name in values)
+        if compares and row.name in self.inserted:
+            raise Violation("left out: the transaction that creates a row lacks its computed DEFAULTs")
         extra = {"expires_at": expiry} if expiry else {}
         stored = self.stored(row)
         if stored and "deleted_at" not in stored and row.name not in self.emptied:
@@ -224,7 +239,7 @@ class Reference:
             raise Refused("the mapping creates no rows")
         expressions = {name: quote(value) for name, value in values.items()} | extra
         for name, amount in amounts.items():
-            start = f"({first_count(table, columns[name])})::{columns[name].type}"
+            start = f"({first_count(row, columns[name])})::{columns[name].type}"
             expressions[name] = added(columns[name], start, amount)
         if stored:
             self.replace(row, expressions)

@@ -156,7 +156,7 @@ class Row:
     def __init__(self, table: Table, key: str, member: str = "") -> None:
         parts = key.replace("}", "").split(":")
         found = {"p": parts[1], "id": parts[-1], "who": member or parts[-1]}
-        self.table = table
+        self.table, self.has_members_key = table, ":m:" in key
         self.values = {name: found[name] for name in table.key or ["p"]}
         self.name = f"{table.name} {'/'.join(self.values.values())}"
         self.where = " AND ".join(f"{name} = {quote(value)}" for name, value in self.values.items())

@@ -234,12 +234,15 @@ static bool request_needs_key(
 
 /* Should a blind write try to load its row of @map first? Yes, once, if an SQL sequence generates the table's
  * keys: a write that creates the row gets CHANGED_NEW, and so cannot overwrite a row that another program
- * inserts with the same key. Also if rows expire: an expired row must be deleted, and not updated. The write
- * goes on if that load fails. */
-static bool request_wants_key(
-    const struct group_context *g, const struct group_request *r, const struct map *map)
+ * inserts with the same key. Also if rows expire: an expired row must be deleted, and not updated. And if
+ * the value would be merged with an outdated copy. The write goes on if that load fails. */
+static bool request_wants_key(const struct group_context *g, const struct group_request *r,
+    const struct map *map, const struct key_lookup *k)
 {
-    return map != NULL && (map->def->key_has_sequence || map->def->sql_expires != NULL) &&
+    const bool is_outdated = k->pending == NULL && k->entry != NULL && k->entry->maybe_changed;
+    return map != NULL &&
+           (map->def->key_has_sequence || map->def->sql_expires != NULL ||
+               (map->needs_old_texts && is_outdated)) &&
            !r->progress.loaded && !group_table_is_away(g, map);
 }
 
@@ -277,7 +280,7 @@ static enum load_need find_load_need(
             return LOAD_REQUIRED;
         }
         if (adds ? addition_yields_to_reader(g, map, key, k) || addition_wants_key(g, r, map, k)
-                 : request_wants_key(g, r, map)) {
+                 : request_wants_key(g, r, map, k)) {
             return LOAD_OPTIONAL;
         }
     } else if (g->loads.written_n == 0 && g->state.maps == NULL) {

@@ -169,10 +169,14 @@ static bool write_changes_fields(
 static bool write_reorders_values(
     struct transaction *t, const struct map *map, const struct transaction_write *w)
 {
-    if ((map->unique_bits | map->inserted_bits) == 0) {
+    if ((map->unique_bits | map->inserted_bits | map->computed_bits) == 0) {
         return false;
     }
     const uint64_t marks = transaction_unflushed_marks(t, w->key);
+    if (w->value != NULL && (w->changed_columns & CHANGED_DELETED) != 0 && map->computed_bits != 0 &&
+        marks != 0) {
+        return true; /* a transaction replaces the row by an UPDATE, which computes no DEFAULT */
+    }
     if (w->value == NULL) { /* a soft delete sends the row's writes, too */
         return map->def->sql_deleted != NULL && (marks & map->unique_bits) != 0;
     }
@@ -186,9 +190,17 @@ static bool write_reorders_values(
 }
 
 /* Is the answer to @w held back? The copy of a row that comes back lacks the columns that stay as they are. */
-static bool write_needs_its_flush(const struct map *map, const struct transaction_write *w)
+static bool write_needs_its_flush(
+    struct transaction *t, const struct map *map, const struct transaction_write *w)
 {
-    return w->value == NULL ? map_has_dependents(map) : w->revives && map->keeps_columns;
+    if (w->value == NULL) {
+        return map_has_dependents(map);
+    }
+    if (map->def->sql_deleted == NULL || (!map->keeps_columns && map->computed_bits == 0)) {
+        return false;
+    }
+    const struct key_lookup *k = transaction_lookup(t, w->key); /* `revives` leaves out an expired row */
+    return w->revives || (k->state == KEY_ABSENT && (k->pending != NULL || !k->entry->absent));
 }
 
 /* An insert that follows a delete in one batch gives a row without an expiry the DEFAULT of its column. */
@@ -262,7 +274,7 @@ static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const
         return false;
     }
     const bool reorders = write_reorders_values(t, map, w);
-    const bool needs_its_flush = write_needs_its_flush(map, w) || (reorders && map->def->updates_cascade);
+    const bool needs_its_flush = write_needs_its_flush(t, map, w) || (reorders && map->def->updates_cascade);
     if (request_order_wait_for_related(f->order, r, map, w->value == NULL) ||
         ((needs_its_flush || reorders) && wait_for_earlier_writes(f, r))) {
         return true;
