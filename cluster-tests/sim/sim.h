@@ -39,6 +39,7 @@ struct sim_config {
     bool filter;                /* the nodes have a key filter: see sim_filter.h */
     bool relay;                 /* with clients of the plain port: see sim_relay.h */
     bool lean;                  /* short, with few requests and no faults of the database */
+    bool double_failovers;      /* a new primary is replaced before any node has used it */
     bool slow_connects;         /* a new leader takes the fence late, as its connection opens slowly */
     bool changing_age;          /* the flush age follows the load: see flush/flush_age.h */
     enum fake_db_defect defect; /* a defect of the database that the checks must find */

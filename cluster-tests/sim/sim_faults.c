@@ -315,6 +315,9 @@ static void lock_database(struct sim *sim)
 static void travel_in_time(struct sim *sim)
 {
     bool standby = sim_chance(&sim->clock, 300);
+    if (sim->config->double_failovers) {
+        sim_travel(sim, false);
+    }
     if (sim_travel(sim, standby) && sim_chance(&sim->clock, 400)) {
         sim_faults_crash(sim, leading_node(sim));
     }

@@ -15,6 +15,7 @@ static const char usage[] =
     "             [--members]\n"
     "             [--scale] [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
     "             [--scripts] [--forks] [--watch] [--relay] [--recover] [--slow-connects] [--changing-age]\n"
+    "             [--double-failovers]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
     "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters, --collections,\n"
@@ -38,6 +39,7 @@ static const char usage[] =
     "  --filter       with the key filter of sole_writer\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
     "  --slow-connects  a new leader takes the fence late, as its connection opens slowly\n"
+    "  --double-failovers  with --forks: a new primary is replaced before any node has used it\n"
     "  --changing-age   with a flush age that follows the load\n"
     "  --verbose      print the whole trace\n"
     "  --counts       print what the seeds reached together\n"
@@ -149,6 +151,7 @@ static const struct option options[] = {
     {"filter", no_argument, NULL, 'F'},
     {"lean", no_argument, NULL, 'l'},
     {"slow-connects", no_argument, NULL, 'k'},
+    {"double-failovers", no_argument, NULL, '2'},
     {"verbose", no_argument, NULL, 'v'},
     {"defect", required_argument, NULL, 'd'},
     {"counts", no_argument, NULL, 'c'},
@@ -249,6 +252,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'k':
             a->config.slow_connects = true;
             break;
+        case '2':
+            a->config.double_failovers = true;
+            break;
         case 'v':
             a->verbose = true;
             break;
@@ -318,6 +324,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     }
     if (a->config.filter) {
         printf(" --filter");
+    }
+    if (a->config.double_failovers) {
+        printf(" --double-failovers");
     }
     if (a->config.slow_connects) {
         printf(" --slow-connects");
