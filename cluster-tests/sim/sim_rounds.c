@@ -1,5 +1,5 @@
-/* The messages of rounds (node/group/requests/flush_rounds.h) between simulated nodes. Unlike on the product's
- * links, they can overtake each other. */
+/* The messages of rounds (node/group/requests/flush_rounds.h) between simulated nodes. Unlike on the
+ * product's links, they can overtake each other. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -5,7 +5,8 @@ BEGIN
       WHERE refclassid = 'pg_namespace'::regclass AND refobjid = (wb.map_home()).schema;
 END
 $$;
-ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE unique_columns int2[];
+ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE updates_cascade boolean,
+    ADD ATTRIBUTE unique_columns int2[];
 \ir current/functions.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where

@@ -214,9 +214,9 @@ static void put_new_value_or_default(struct buf *out, const struct map *map, con
 static bool field_needs_nulls(const struct map *map, uint32_t i)
 {
     const struct map_field *field = &map->fields[i];
-    return i >= map->n_keys && map->def->creates && !map->kind->appended &&
-           (field != map_value_field(map) || map_has_member_fields(map)) && !field->def->not_null &&
-           field_default(map, field->def) != NULL;
+    return i >= map->n_keys && map->def->creates && !map->kind->appended && !field->def->not_null &&
+           field_default(map, field->def) != NULL &&
+           (field != map_value_field(map) || map_has_member_fields(map));
 }
 
 bool table_value_needs_nulls(const struct map *map)

@@ -147,7 +147,7 @@ static bool map_column_rounds(const Wbmap__Field *def)
            (def->type_oid == MAP_TYPE_NUMERIC && def->has_typmod);
 }
 
-/* Is the table @from the table @to, or does it reach that by foreign keys? *@seen has a bit for each index. */
+/* Is the table @from the table @to, or does it reach that by foreign keys? *@seen has a bit for each map. */
 static bool table_reaches(const struct maps *maps, uint64_t from, uint64_t to, uint64_t *seen)
 {
     for (uint32_t i = 0; i < maps->n && from != to; i++) {

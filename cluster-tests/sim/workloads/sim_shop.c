@@ -65,8 +65,8 @@ static enum status evaluate_write(struct group_request *request, struct transact
     return STATUS_OK;
 }
 
-/* In the middle of a time without faults, no round is given up. So the delete of a folder itself waits for the
- * documents that were moved out of it. */
+/* In the middle of a time without faults, no round is given up. So the delete of a folder itself waits for
+ * the documents that were moved out of it. */
 static bool rounds_are_reliable(const struct sim *sim)
 {
     enum { FROM_US = 3000 * 1000, UNTIL_US = 6000 * 1000 };

@@ -3,7 +3,8 @@
  *
  *   - One moves documents out of a folder, deletes the folder, and may make it anew. It waits for the flush
  *     after each write, so that all its writes are in order, although they go to different groups.
- *     Without faults it leaves that to the cache. In haste it deletes a folder, makes it anew and writes a document, and waits only then.
+ *     Without faults it leaves that to the cache. In haste it deletes a folder, makes it anew and writes a
+ *     document, and waits only then.
  *   - One makes, changes and deletes orders, and waits for nothing. The application inserts the same keys.
  *
  * Each function that takes a `struct sim` does nothing in other runs. */

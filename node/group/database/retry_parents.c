@@ -22,7 +22,7 @@ const struct state_entry *retry_missing_parent(const struct retry *r)
 {
     for (const struct parent *p = r->parents; p != NULL; p = p->next) {
         const struct state_entry *e = list_empty(&p->link) ? NULL : state_find(p->state, retry_parent_key(p));
-        if (state_entry_is_to_be_inserted(e)) {
+        if (e != NULL && state_entry_is_to_be_inserted(e)) {
             const struct retry *other = retry_of(state_entry_quarantine(e));
             if (other == NULL || !other->chosen) {
                 return e;

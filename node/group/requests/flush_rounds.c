@@ -89,8 +89,8 @@ static struct round_work work_begin(struct group_context *g)
         .progress_ms = g->now_ms};
 }
 
-/* May @q only have overtaken another row? An earlier round may have spent its attempts, even before that other
- * row was written. So a young row is also tried until it fails well after the beginning of @w. */
+/* May @q only have overtaken another row? An earlier round may have spent its attempts, even before that
+ * other row was written. So a young row is also tried until it fails well after the beginning of @w. */
 static bool quarantine_is_hopeful(const struct state_quarantine *q, const struct round_work *w)
 {
     const bool is_young = q->dirty_stamp_ms + HOPEFUL_AGE_MS > w->stamp_ms;
@@ -116,7 +116,7 @@ static bool parent_is_on_its_way(
         const struct group_context *owner =
             map_parent_key(map, i, texts, &key) ? group_of_key(g, buf_bytes(&key)) : NULL;
         const struct state_entry *parent = owner != NULL ? state_find(&owner->state, buf_bytes(&key)) : NULL;
-        if (!state_entry_is_to_be_inserted(parent) || parent->pin->aside != NULL ||
+        if (parent == NULL || !state_entry_is_to_be_inserted(parent) || parent->pin->aside != NULL ||
             owner->state.control.paused) {
             continue;
         }
@@ -196,7 +196,7 @@ static bool work_reflect(
 
 /* ---- Questions of any group ---- */
 
-static void question_free(struct round_question *q)
+static void round_question_free(struct round_question *q)
 {
     list_remove(&q->link);
     free(q);
@@ -210,7 +210,7 @@ static void take_question(struct flush_rounds *f, uint64_t node_id, const struct
             if (q->message.token >= m->token) {
                 return;
             }
-            question_free(q);
+            round_question_free(q);
         }
     }
     struct round_question *q = xmalloc(sizeof *q);
@@ -244,7 +244,7 @@ static void answer_questions(struct flush_rounds *f, struct change_watch *watch)
             continue;
         }
         send_message(f, q->node_id, &answer);
-        question_free(q);
+        round_question_free(q);
     }
 }
 
@@ -394,7 +394,7 @@ void flush_rounds_init(struct flush_rounds *f, struct request_order *order, stru
 void flush_rounds_on_leader_ended(struct flush_rounds *f)
 {
     list_for_each (it, next, &f->questions) {
-        question_free(list_entry(it, struct round_question, link));
+        round_question_free(list_entry(it, struct round_question, link));
     }
     for (enum round_kind kind = 0; kind < ROUND_KINDS; kind++) {
         f->of[kind].ended = f->of[kind].begun;

@@ -67,7 +67,7 @@ static bool find_member_fields(
     return !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE;
 }
 
-/* If a merge or rounding has given the member @name another text in its @row than the command has, follow the row. */
+/* If a merge or rounding has given the member @name another text in its @row, follow the row. */
 static void note_merged_text(
     struct member_write *w, struct bytes name, struct bytes text, const struct value *row)
 {

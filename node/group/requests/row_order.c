@@ -189,7 +189,7 @@ static bool write_reorders_values(
     return bits != 0 && may_change && write_changes_fields(t, map, w, bits);
 }
 
-/* Is the answer to @w held back? The copy of a row that comes back lacks the columns that stay as they are. */
+/* Is the answer to @w held back? The copy of a row that comes back lacks the columns that stay. */
 static bool write_needs_its_flush(
     struct transaction *t, const struct map *map, const struct transaction_write *w)
 {
