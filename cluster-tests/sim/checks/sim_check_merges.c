@@ -315,8 +315,10 @@ void sim_merges_compare(struct sim_counters *c)
 {
     const struct fake_content *content = &c->sim->db.content;
     struct merged_mapping mapping = content->table.catalog.merged;
-    /* A copy is dropped when its row turns out to be missing, or is discarded. A rewind counts it as lost. */
-    bool may_lose = !c->retains_all || c->removes || !mapping.creates || mapping.discards;
+    /* A copy is dropped when its row turns out to be missing, or is discarded. A rewind counts it as lost,
+     * and also the writes before a flushed soft delete: see map-restore.md. */
+    bool may_lose = !c->retains_all || c->removes || !mapping.creates || mapping.discards ||
+                    (mapping.hides && c->sim->history.travelled);
     for (unsigned id = 0; id < COUNTER_PAGES; id++) {
         uint32_t group = c->logs[id].group;
         if (!group_has_lost(c, id)) {
