@@ -61,7 +61,7 @@ struct flush_table_row {
 
 static inline bool flush_table_row_deletes(const struct flush_table_row *r)
 {
-    return r->row.deleted || (r->changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+    return r->row.deleted || (r->changed_columns & CHANGED_DELETES) != 0;
 }
 
 /* The round in which @r is written. The insert of a row that is deleted first is never in the delete's

@@ -12,7 +12,8 @@ struct load_row {
     uint8_t type;           /* enum value_type */
     uint64_t version;       /* 0 for a row of a mapped table that has no version */
     uint64_t expires_at_ms; /* 0: never */
-    bool hidden;            /* only in load_result.null_rows: the row is marked as deleted */
+    /* Only in load_result.null_rows: the row is marked as deleted. With map.keeps_columns it has a value. */
+    bool hidden;
 };
 
 /* Rows of one mapped collection, in the order of the table's index. */

@@ -122,8 +122,10 @@ enum {
     LEVEL_RELEASE_0_6 = 8,
     /* Leaders ask each other to flush before a write that does not commute (flush_rounds.h). */
     LEVEL_FLUSH_ROUNDS = 8,
-    /* A soft delete carries the unflushed writes of its row (state_last_copy.h). */
+    /* A soft delete carries the writes before it (state_last_copy.h). */
     LEVEL_LAST_COPIES = 8,
+    /* A row that is deleted, written again and persisted before one flush gets no expiry (NULLS_EXPIRY). */
+    LEVEL_REMOVED_EXPIRIES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -29,3 +29,9 @@ endfunction()
 wb_twin_defect(unclamped sum_parse --schedules through)
 wb_twin_defect(kept_row state_row_is_remake --schedules late)
 wb_twin_defect(unordered row_order_wait_before_log --schedules late)
+
+add_custom_target(twin_scenarios_test)
+add_dependencies(twin_scenarios_test wbnode wbclient)
+add_test(NAME twin_scenarios_test
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/scenarios.py ${CMAKE_BINARY_DIR})
+set_tests_properties(twin_scenarios_test PROPERTIES LABELS cluster COST 60)

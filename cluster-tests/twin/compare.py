@@ -67,8 +67,6 @@ def wrong_row(expected: Expected, got: Outcome) -> str:
 def stale_key(expected: Expected, got: Outcome) -> str:
     for read, reply in got.reads.items():
         wanted = expected.reads.get(read)
-        if ":m:" in read[1] and isinstance(wanted, dict) and isinstance(reply, dict):
-            wanted, reply = (row | {"v": respell(row.get("v"))} for row in (wanted, reply))
         if read in expected.reads and not is_same_reply(read, wanted, reply, False):
             return f"{read[1]}: at the end the cache has {reply}, and SQL has {expected.reads[read]}"
     return ""
@@ -78,7 +76,8 @@ def compare(steps: list[Step], expected: Expected, got: Outcome) -> Differences:
     """The earliest sign of a fault comes first."""
     spared = expected.without_effect
     held = {key: state for key, state in got.quarantine.items() if state != "WB008" or key not in spared}
-    dropped = {key: reason for key, reason in got.dropped.items() if key not in spared}
+    dropped = {key: reason for key, reason in got.dropped.items()
+               if key not in spared and key[1:].partition("}")[0] not in expected.unborn}
     found = {"reply": wrong_reply(steps, expected, got.replies), "quarantine": str(held or ""),
              "table": wrong_row(expected, got), "stale": stale_key(expected, got),
              "dropped": str(dropped or "")}

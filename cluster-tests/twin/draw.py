@@ -223,7 +223,8 @@ class DrawProgram(Draw):
             is_free = c.role in ("fields", "") and not c.constraint  # no constraint ties it to other writes
             updates.append((c.name, quote(self.choice(c.values)), is_free))
         if table.deletes_softly:
-            updates.append(("deleted_at", self.choice(["NULL", "now()"]), False))
+            unexpired = ", expires_at = '2091-01-01'" * ("expires" in table.options)
+            updates.append(("deleted_at", self.choice(["NULL" + unexpired, "now()"]), False))
         shape = self.random()
         if shape < 0.12 and self.may("delete", 1):
             return ("SQL", key, f"DELETE FROM {table.name} WHERE {row.where}", "*")
@@ -241,6 +242,9 @@ class DrawProgram(Draw):
         column = self.choice([c for c in table.columns if c.constraint == "UNIQUE"])
         one, two = (table.key_of(seed) + (":" + seed["who"] if "who" in seed else "") for seed in table.seeds)
         first, second, _, spare = column.values
+        if column.name == "v":
+            words = [(key[:-2], key[-1]) for key in (one, two, one)]
+            return [Step((("HSET", *w, value),)) for w, value in zip(words, [spare, first, second])]
         return [Step((("HSET", key, column.name, value),))
                 for key, value in [(one, spare), (two, first), (one, second)]]
 

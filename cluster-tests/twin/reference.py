@@ -40,6 +40,7 @@ class Expected:
     rows: Rows = field(default_factory=dict)
     reads: dict[Command, Any] = field(default_factory=dict)  # of all keys of the program, at its end
     without_effect: set[str] = field(default_factory=set)  # the keys of writes that found no row
+    unborn: set[str] = field(default_factory=set)  # parents that one transaction creates and deletes
 
 
 def pairs(words: tuple[str, ...]) -> Values:
@@ -103,14 +104,16 @@ class Reference:
         self.sql, self.schema, self.expected = sql, schema, Expected()
         self.effects = Effects()  # of the current step
         self.later: list[Command] = []  # the remaining commands of the current MULTI or script
-        self.emptied: dict[str, Row] = {}  # the rows that this transaction has deleted, and will write again
+        self.emptied: dict[str, Row] = {}  # the rows that this transaction deletes at its end, if at all
         self.inserted: set[str] = set()  # by this transaction
-        self.deleted: dict[str, Table] = {}  # likewise, also softly
+        self.deleted: set[str] = set()  # likewise, also softly
+        self.reset: set[str] = set()  # likewise: HDEL has given a column its computed DEFAULT
         sql.run("BEGIN; SAVEPOINT step")
 
     def attempt(self, step: Step) -> bool:
         """Run @step, or leave it out if PostgreSQL refuses it."""
-        self.effects, self.emptied, self.inserted, self.deleted = Effects(), {}, set(), {}
+        self.effects, self.emptied = Effects(), {}
+        self.inserted, self.deleted, self.reset = set(), set(), set()
         try:
             replies = []
             self.later = [tuple(word.replace("@", RUN) for word in command) for command in step.commands]
@@ -184,7 +187,8 @@ class Reference:
         """Give a soft-deleted or emptied row only these fields."""
         table = row.table
         values = {"unmapped": "unmapped"} | {c.name: first_value(table, c) for c in table.columns}
-        values |= {c.name: "NULL" for c in table.columns if c.is_computed and not c.not_null}
+        values |= {c.name: "NULL" for c in table.columns
+                   if c.is_computed and not c.not_null and (row.name in self.deleted or not c.is_bound)}
         if table.deletes_softly:
             values["deleted_at"] = "NULL"
         if "expires" in table.options:
@@ -202,16 +206,19 @@ class Reference:
         is_written_again = any(c[0] in CREATING and self.row_of(c).name == row.name for c in self.later)
         if is_written_again and row.name in self.inserted:
             raise Violation("left out: a transaction writes each row once, so it inserts none twice")
-        self.deleted[row.name] = row.table
+        self.deleted.add(row.name)
         if row.table.deletes_softly:
             self.update(row, {"deleted_at": "now()"}, ["*"])
             return
         self.emptied.pop(row.name, None)
-        if is_written_again and "creates" not in row.table.options:
+        waits_for_end = row.table is self.schema.parent and self.later  # A transaction deletes last.
+        if waits_for_end or is_written_again and "creates" not in row.table.options:
             self.emptied[row.name] = row
             return
         self.change(row.table, f"DELETE FROM {row.table.name} WHERE {row.where}", ["*"])
         if row.table is self.schema.parent:
+            if row.name in self.inserted:
+                self.expected.unborn.add(mask(row.table.key_of(row.values), RUN))
             self.effects.may_flush = True
             self.effects.overwritten.update((table.name, "*") for table in self.schema.tables)
 
@@ -221,12 +228,9 @@ class Reference:
         roles = {columns[name].role for name in values}
         if "follows" in roles and not roles & {"highest", "lowest"}:
             raise Refused("a column of follows is written alone")
-        gone = [other for name, other in self.deleted.items() if name not in self.emptied]
-        if any(other.on_delete and other is not table for other in gone):
-            raise Violation("left out: a transaction deletes last, so its trigger would see this write")
         compares = any(columns[name].is_computed and columns[name].role != "fields" for name in values)
-        if compares and row.name in self.inserted:
-            raise Violation("left out: the transaction that creates a row lacks its computed DEFAULTs")
+        if compares and row.name in self.inserted | self.reset:
+            raise Violation("left out: a transaction lacks the DEFAULTs that its writes will compute")
         extra = {"expires_at": expiry} if expiry else {}
         stored = self.stored(row)
         if stored and "deleted_at" not in stored and row.name not in self.emptied:
@@ -315,6 +319,11 @@ class Reference:
         present = [name for name in names if name in before]
         if any(c.name in present and c.not_null and c.is_computed for c in table.reading):
             raise Refused("a reading cannot be reset to a computed DEFAULT")
+        if any(table.by_name[name].is_computed and table.by_name[name].not_null for name in present):
+            self.reset.add(row.name)
+        if before:  # Also an absent field is set to NULL.
+            self.effects.writes = True
+            self.effects.overwritten.update((table.name, name) for name in names)
         if changed := [name for name in present if table.by_name[name].role != "once"]:
             self.update(row, {name: cleared(table, table.by_name[name]) for name in changed}, changed)
         return len(present)

@@ -182,8 +182,11 @@ static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
     buf_printf(sql, "SELECT * FROM (SELECT true AS fits");
     sql_add_texts(sql, map, map->n_keys, map->n_fields);
     buf_printf(sql, " WHERE ");
-    sql_add_live(sql, map);
-    buf_printf(sql, " AND 0::pg_catalog.int8");
+    if (!map->keeps_columns) { /* else some columns of a deleted row survive its undelete */
+        sql_add_live(sql, map);
+        buf_printf(sql, " AND ");
+    }
+    buf_printf(sql, "0::pg_catalog.int8");
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         buf_printf(sql, " + COALESCE(pg_catalog.pg_column_size(t.%s), 0)", column_name(map, i));
     }

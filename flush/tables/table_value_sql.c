@@ -291,7 +291,8 @@ void table_value_is_exact(struct buf *out, const struct map *map, const char *sc
             buf_printf(out, " AND current_setting('IntervalStyle') = 'postgres'");
         }
         buf_printf(out, " AND coalesce(");
-        if (map->kind->columns == MAP_COLUMNS_SCORE && i == map->n_keys) {
+        /* The spelling of a score shows only in the key of a member that has fields. */
+        if (map->kind->columns == MAP_COLUMNS_SCORE && i == map->n_keys && !map_has_member_fields(map)) {
             table_sql_same_score(out, map->fields[i].def, column, table_value_sent(i).text);
             buf_printf(out, ", false)");
             continue;

@@ -69,6 +69,11 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
             merge_has_sums(map->fields[i].merge)) { /* a revived row counts anew */
             buf_printf(out, " WHEN t.%s IS NOT NULL THEN ", def->sql_deleted);
             table_value_of_new_row(out, map, schema, i);
+        } else if (def->sql_deleted != NULL &&
+                   field->initial.data != NULL) { /* an addition has no DEFAULTs */
+            buf_printf(out, " WHEN t.%s IS NOT NULL AND r.m & %" PRIu64 "::int8 = 0 THEN ", def->sql_deleted,
+                field->bit);
+            table_value_of_new_row(out, map, schema, i);
         }
         if (merge_has_sums(map->fields[i].merge)) {
             buf_printf(out, " WHEN ");

@@ -58,6 +58,9 @@ struct group_context {
     /* For each mapping, the bits of the fields that clients have incremented on this leader although they are
      * not in `adds`. */
     uint64_t incremented_fields[MAPS_MAX];
+    /* Deletes that can cascade are set aside (flush_rounds.h). The group that holds them up, or LIMIT_GROUPS. */
+    bool cascades_wait;
+    uint32_t cascades_awaited_group;
     struct state_entry *absence;     /* what key_lookup finds for a key that is absent without a load */
     uint64_t event_ms, events_in_ms; /* the time in the last event's id, and how many ids have that time */
     uint64_t writes_accepted;        /* as the leader, before they are coalesced */

@@ -73,7 +73,7 @@ void group_host_on_round(struct group_host *host, uint64_t node_id, struct bytes
 {
     struct round_message m;
     for (uint32_t i = 0, n = round_message_decode(message, &m) ? host->siblings.n : 0; i < n; i++) {
-        if (!m.is_answer || m.asker == i) {
+        if (m.answer == ROUND_NO_ANSWER || m.asker == i) {
             flush_rounds_on_message(&host->groups[i]->rounds, node_id, &m);
         }
     }

@@ -155,7 +155,7 @@ static bool select_changes(
     }
     if (map->kind->appended) {
         changed |= CHANGED_MADE;
-    } else if ((changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+    } else if ((changed & CHANGED_DELETES) != 0) {
         changed |= map->field_bits & ~map->sum_bits;
     }
     if (row->blind) {

@@ -23,10 +23,12 @@ static inline uint64_t state_alloc_bytes(uint64_t size)
 /* Memory of @e and its value, as state.memory.bytes counts it. A value with other references is counted in
  * full. */
 uint64_t state_entry_bytes(const struct state_entry *e);
-/* Key and value of @e, as dirty_bytes and a batch's bytes count it. */
+/* Key, value and last copy of @e, as dirty_bytes and a batch's bytes count it. */
 static inline uint64_t state_entry_weight(const struct state_entry *e)
 {
-    return (uint64_t)e->key_len + state_entry_value_len(e);
+    const struct state_row *row = e->pinned ? e->pin->row : NULL; /* also if it has just lost its mapping */
+    const uint64_t last_copy = row != NULL && row->last_copy != NULL ? row->last_copy->value->len : 0;
+    return (uint64_t)e->key_len + state_entry_value_len(e) + last_copy;
 }
 /* Memory of a batch in flight, as state.memory.bytes counts it. */
 enum { STATE_BATCH_BYTES = sizeof(struct state_batch) + STATE_ALLOC_BYTES };

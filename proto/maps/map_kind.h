@@ -23,6 +23,7 @@ struct map;
 #define CHANGED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
 #define CHANGED_FIRST_FIELD UINT64_C(128)
 #define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
+#define CHANGED_DELETES     (CHANGED_DELETED | CHANGED_EXPIRED)
 #define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
 /* Only in the log, which never has CHANGED_REFUSED. With the bits of fields: HDEL has removed some of them.
  * Alone: a load of the dirty key has found no row. */
@@ -31,6 +32,8 @@ struct map;
 /* A field that a copy lacks is inserted with its DEFAULT, unless it is in the row's mask of nulls. That mask
  * has the bits of fields, or this one for all fields. */
 #define NULLS_ALL UINT64_C(1)
+/* A command has removed the expiry of the row, so the column must not get its DEFAULT. */
+#define NULLS_EXPIRY UINT64_C(2)
 
 static inline uint64_t nulls_among(uint64_t nulls, uint64_t field_bits)
 {

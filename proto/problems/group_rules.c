@@ -707,12 +707,10 @@ static void rule_rows(const struct survey *s, struct problems *out)
         }
     }
     if (find_groups(s, PROBLEM_GROUP_AWAITED, awaits_group, out, &f)) {
-        buf_printf(&f.problem->title,
-            "group %" PRIu32
-            " holds up %s of %s in tables with cascades, because PostgreSQL may have gone back in time",
+        buf_printf(&f.problem->title, "group %" PRIu32 " holds up %s of %s in tables with cascades",
             f.first->status->awaited_group, phrase_count(f.set_aside, "row").s, f.names.s);
-        buf_printf(
-            &f.problem->text, "That group must first write again what PostgreSQL has lost, if anything.");
+        buf_printf(&f.problem->text,
+            "That group must first flush its earlier writes, and repeat any that PostgreSQL has lost.");
         buf_printf(&f.problem->todo, "See that it has a leader, and that its flush runs.");
     }
     if (find_groups(s, PROBLEM_ROWS_SET_ASIDE, has_rows_aside, out, &f)) {

@@ -237,13 +237,11 @@ static void keep_bounds_beyond(struct merged_row *row, const struct merged_row *
     }
 }
 
-/* A row that is marked as deleted has the writes before its delete, unless the database has refused them or
- * has gone back in time. */
+/* A row that is marked as deleted has the writes before its delete, unless the database has refused them. */
 static bool hidden_row_lacks_writes(struct sim_counters *c, unsigned id, uint32_t first, uint32_t last,
     const struct merged_row *row, const struct merged_row *stored)
 {
-    bool must_have =
-        row->hidden && id < PAGES_UNSHARED && !c->sim->history.travelled && c->logs[id].refused_until_us == 0;
+    bool must_have = row->hidden && id < PAGES_UNSHARED && c->logs[id].refused_until_us == 0;
     for (uint32_t position = first; must_have && position <= last; position++) {
         must_have = logged_at(c, id, position)->level >= LEVEL_LAST_COPIES;
     }
@@ -315,10 +313,11 @@ void sim_merges_compare(struct sim_counters *c)
 {
     const struct fake_content *content = &c->sim->db.content;
     struct merged_mapping mapping = content->table.catalog.merged;
-    /* A copy is dropped when its row turns out to be missing, or is discarded. A rewind counts it as lost,
-     * and also the writes before a flushed soft delete: see map-restore.md. */
-    bool may_lose = !c->retains_all || c->removes || !mapping.creates || mapping.discards ||
-                    (mapping.hides && c->sim->history.travelled);
+    /* A copy is dropped when its row turns out to be missing, or is discarded. A rewind counts it as lost. */
+    bool may_lose = !c->retains_all || c->removes || !mapping.creates || mapping.discards;
+    for (unsigned id = 0; mapping.hides && id < COUNTER_PAGES; id++) {
+        may_lose = may_lose || c->logs[id].refused_until_us != 0; /* so is a last copy that is refused */
+    }
     for (unsigned id = 0; id < COUNTER_PAGES; id++) {
         uint32_t group = c->logs[id].group;
         if (!group_has_lost(c, id)) {

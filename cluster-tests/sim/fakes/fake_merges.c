@@ -196,7 +196,7 @@ struct merged_write merged_write_of(const struct flush_table_row *row)
     sums.counters = 0;
     CHECK(w.changed_columns != 0 && sums_add_encoded(&sums, row->sums));
     CHECK((sums.counters & ~(w.changed_columns & row->map->sum_bits)) == 0);
-    CHECK(sums.counters == 0 || (w.changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == 0);
+    CHECK(sums.counters == 0 || (w.changed_columns & CHANGED_DELETES) == 0);
     for (unsigned i = 0; i < MERGED_COLUMNS; i++) {
         const struct sum *sum = sums_find(&sums, CHANGED_FIRST_FIELD << i);
         bool bounded = sum != NULL && sum->bound_kind != BOUND_NONE;

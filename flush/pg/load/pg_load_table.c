@@ -137,16 +137,18 @@ static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_lo
     struct buf *value = &a->built[a->n_built++];
     bool sent = table_answer_row(map, result, i, &row);
     pg_result_bool(result, i, TABLE_READ_TEXTS + (int)(map->n_fields - map->n_keys), &row.hidden);
-    if (row.hidden ||
-        (sent && map->kind->row_type == VALUE_STRING && pg_result_is_null(result, i, TABLE_READ_TEXTS))) {
-        a->null_rows[a->result.null_rows_n++] = row;
-        return;
-    }
-    if (sent) {
+    const bool is_null =
+        sent && map->kind->row_type == VALUE_STRING && pg_result_is_null(result, i, TABLE_READ_TEXTS);
+    if (sent && !is_null && (!row.hidden || map->keeps_columns)) {
         struct bytes texts[MAP_FIELDS_MAX];
         CHECK(map_split_key(map, key, texts));
         table_answer_texts(result, i, TABLE_READ_TEXTS, map->n_fields - map->n_keys, texts + map->n_keys);
         map_join_value(map, texts, value);
+    }
+    if (row.hidden || is_null) {
+        row.value = value->len > 0 ? buf_bytes(value) : row.value;
+        a->null_rows[a->result.null_rows_n++] = row;
+        return;
     }
     /* If the server has left the value out although this key was allowed LIMIT_VALUE_BYTES, it never fits. */
     bool too_long = sent ? value->len > LIMIT_VALUE_BYTES : r->value_bytes_max == LIMIT_VALUE_BYTES;

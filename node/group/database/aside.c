@@ -217,6 +217,9 @@ static struct state_order find_rewrite_order(const struct aside *a)
     for (uint32_t i = 0; i < count_groups(g); i++) {
         add_order_of(a, i, &order);
     }
+    if (g->cascades_wait && order.rewrites_us == UINT64_MAX) {
+        order.rewrites_us = UINT64_MAX - 1; /* no remake is later, so only deletes wait */
+    }
     return order;
 }
 
@@ -233,6 +236,9 @@ bool aside_awaits_other(const struct aside *a, uint32_t *other)
         if (i != g->config.group && (order.rewrites_us != UINT64_MAX || order.remakes_us != UINT64_MAX)) {
             *other = i;
         }
+    }
+    if (*other == NO_GROUP && g->cascades_wait && g->cascades_awaited_group != g->config.group) {
+        *other = g->cascades_awaited_group;
     }
     return *other != NO_GROUP;
 }

@@ -4,7 +4,7 @@
  * A key is set aside while another program has locked its row. After the database went back in time, a delete
  * that can cascade is also set aside, until all groups have rewritten the rows that it could reach. If such a
  * delete must be repeated, later writes of those tables are set aside until it is done
- * (node/state/rows/state_order.h).
+ * (node/state/rows/state_order.h). After an outage, such deletes wait for a round (flush_rounds.h).
  *
  * A group whose leader is not heard cannot say whether it has rows to rewrite. It has none if all groups were
  * settled in the present incarnation of the database (proto/cluster/report.h). Otherwise the rows wait for

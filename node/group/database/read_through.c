@@ -225,10 +225,14 @@ static void note_null_rows(
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);
         load->null_row = load->hidden_row = false;
+        load->hidden_value = bytes_of(NULL, 0);
     }
     for (uint32_t i = 0; i < result->null_rows_n; i++) {
         const struct load_row *row = &result->null_rows[i];
         struct load *load = loads_find(&g->loads, row->key);
+        if (load != NULL && row->hidden) {
+            load->hidden_value = row->value;
+        }
         if (load != NULL && (row->expires_at_ms == 0 || row->expires_at_ms > g->wall_ms)) {
             load->null_row = !row->hidden;
             load->hidden_row = row->hidden;

@@ -103,6 +103,16 @@ static void apply_following_sums(const struct map *map, const struct sums *sums,
     }
 }
 
+/* The flush will undelete the row of @load, whose columns of `once` and `reads` then keep their values. */
+static void take_kept_columns(const struct map *map, const struct load *load, struct bytes *texts)
+{
+    struct bytes hidden[MAP_FIELDS_MAX];
+    map_split_value(map, load->key, load->hidden_value, hidden);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        texts[i] = map->fields[i].bit == 0 || map->fields[i].merge->only_inserted ? hidden[i] : texts[i];
+    }
+}
+
 /* Merge the row of @load into the copy *@now. The columns that unflushed writes have changed keep their
  * values, and all others take those of the row. */
 static void merge_row(
@@ -136,6 +146,9 @@ static void merge_row(
         } else if (sum != NULL && sum->followed == 0) {
             theirs[i] = sum_apply(&map->fields[i], theirs[i], sum, rooms[used++]);
         }
+    }
+    if (row == NULL && load->hidden_value.data != NULL) {
+        take_kept_columns(map, load, theirs);
     }
     struct buf merged = {0};
     map_join_value(map, theirs, &merged);
@@ -253,11 +266,19 @@ static void propose_reload(struct reload_entry *pending)
     pending->bytes = 0;
 }
 
+/* With soft deletes, a tombstone stands for a row that is marked as deleted. But others may have removed it. */
+static bool tombstone_may_mislead(const struct state_row *row, const struct load *load)
+{
+    const bool is_purged =
+        !load->hidden_row && (row->kept & CHANGED_DELETED) != 0 && !state_row_has_expired_softly(row);
+    return row->map->def->sql_deleted != NULL && (row->kept == 0 || is_purged);
+}
+
 static void reload_retained(struct state_entry *e, struct load *load, struct reload_entry *pending)
 {
     const struct load_row *row = load->row;
-    bool may_be_hidden = state_entry_row(e)->map->def->sql_deleted != NULL && state_entry_row(e)->kept == 0;
-    if (!e->has_value && (load->null_row || (row == NULL && may_be_hidden))) {
+    if (!e->has_value &&
+        (load->null_row || (row == NULL && tombstone_may_mislead(state_entry_row(e), load)))) {
         /* Have the retained delete (tombstone) forgotten. It cannot record whether the row exists, with a
          * NULL value or marked as deleted; the entry that the next load makes (state_put_absent) can. */
         e->maybe_changed = load->differs = true;

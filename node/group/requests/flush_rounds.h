@@ -6,38 +6,33 @@
  *   ROUND_FLUSH    asked at once: it has flushed all that it had acknowledged when the question came
  *   ROUND_REFLECT  asked after that flush: its copies reflect all commits before the question
  *
+ * A ROUND_FLUSH gets further passes (round_work.h) for as long as rows are refused, and each pass stores some.
  * One round of each kind runs at a time, and serves all requests that wait. Lost messages and changes of
  * leaders only make the question come again.
  *
  * An outage must not refuse writes. So a group whose flush is paused or failing counts as done, and nothing
- * waits for a round in which no group has made progress for ROUND_LATE_MS. */
+ * waits for a round in which no group has made progress for ROUND_LATE_MS. A delete that was
+ * accepted in that way could cascade to a row with an earlier write in another group. So the flush then sets
+ * such deletes aside, until a later ROUND_FLUSH has ended in which no group was stopped with such writes. A new
+ * leader does so, too. */
 #ifndef WB_NODE_FLUSH_ROUNDS_H
 #define WB_NODE_FLUSH_ROUNDS_H
 
 #include "node/group/requests/flush_waiters.h"
 #include "node/group/requests/request_order.h"
-
-struct change_watch;
+#include "node/group/requests/round_work.h"
 
 enum round_kind { ROUND_FLUSH, ROUND_REFLECT, ROUND_KINDS };
-enum { ROUND_LATE_MS = 3000, ROUND_MESSAGE_BYTES = 18 };
+enum { ROUND_LATE_MS = 3000, ROUND_MESSAGE_BYTES = 26 };
 
 /* A question to all groups, or the answer of one. */
 struct round_message {
     enum round_kind kind;
-    bool is_answer;
-    bool goes_on;             /* the answer only reports progress */
+    enum round_answer answer; /* ROUND_NO_ANSWER: this is the question */
     uint32_t asker, answerer; /* groups */
     uint64_t token;           /* names the round among those of the asker and the kind */
-};
-
-/* One group's work for a round: its own first step, or a question. */
-struct round_work {
-    uint64_t begun_ms, stamp_ms; /* the second is the log's time then */
-    uint64_t seq;                /* of the newest proposal that it must flush */
-    uint64_t index;              /* the flushed index that it needs; 0: that proposal has not applied yet */
-    uint64_t left;               /* a measure of what remains, which changes with each progress */
-    uint64_t progress_ms;
+    uint32_t pass;
+    uint32_t refused; /* in an answer: round_work_count_refused */
 };
 
 struct flush_round {
@@ -45,11 +40,12 @@ struct flush_round {
     struct list waiting;   /* of requests */
     bool wanted;           /* begin a round although no request waits */
     struct round_work own;
-    uint64_t last_request; /* the number of the last request that had arrived when it began */
-    bool flushed;          /* `own` is done */
-    uint64_t asked_ms;     /* 0: not yet */
-    bool heard;            /* a group has made progress since the last turn */
-    bool answered[LIMIT_GROUPS];
+    uint64_t last_request;                /* the number of the last request that had arrived when it began */
+    bool flushed;                         /* `own` is done */
+    uint64_t asked_ms;                    /* 0: not yet */
+    bool heard;                           /* a group has made progress since the last turn */
+    uint8_t answers[LIMIT_GROUPS];        /* enum round_answer, but never ROUND_GOES_ON */
+    uint64_t refused, refused_before;     /* the sums of round_message.refused in this pass and the last */
     uint64_t ended_index, ended_stamp_ms; /* from `own` of the last round that has ended */
 };
 
@@ -57,8 +53,10 @@ struct flush_rounds {
     struct request_order *order;
     struct flush_waiters *flush_waiters;
     struct flush_round of[ROUND_KINDS];
-    struct list questions; /* that this leader has yet to answer */
+    struct list questions; /* the newest of each group and kind */
     uint64_t urgent_index; /* the writes up to this index are due at once */
+    uint64_t owed_round;   /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
+    bool ended_with_stop;  /* the last ROUND_FLUSH got a ROUND_STOPPED */
 };
 
 void flush_rounds_init(struct flush_rounds *f, struct request_order *order, struct flush_waiters *waiters);
@@ -67,6 +65,8 @@ void flush_rounds_on_leader_ended(struct flush_rounds *f);
 
 /* Is a round of @kind worth waiting for? */
 bool flush_rounds_work(const struct flush_rounds *f, enum round_kind kind);
+/* The opposite, for a caller that then goes on without a round. */
+bool flush_rounds_are_skipped(struct flush_rounds *f, enum round_kind kind);
 /* Let @r wait as a blocker, and be evaluated anew when the next round of @kind ends. False: such rounds do
  * not work now. */
 bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r);

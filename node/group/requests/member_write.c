@@ -63,8 +63,9 @@ static bool find_member_fields(
     if (known) {
         return *copy != NULL || !existed;
     }
-    /* A row that is no member has no fields to keep, unless only its value is NULL. */
-    return !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE;
+    /* A row that is no member has no fields to keep, unless only its value is NULL, or it is hidden. */
+    return !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE &&
+           !(w->map->def->sql_deleted != NULL && w->map->keeps_columns);
 }
 
 /* If a merge or rounding has given the member @name another text in its @row, follow the row. */

@@ -17,7 +17,7 @@ bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
     const uint64_t marks = transaction_unflushed_marks(t, key);
     const struct state_entry *e = transaction_lookup(t, key)->entry;
     const bool has_row = e != NULL && state_entry_row(e) != NULL && state_entry_flushed(e) != NULL &&
-                         ((marks | state_entry_row(e)->kept) & (CHANGED_DELETED | CHANGED_EXPIRED)) == 0;
+                         ((marks | state_entry_row(e)->kept) & CHANGED_DELETES) == 0;
     return (marks & CHANGED_MADE) != 0 || ((marks & CHANGED_BARE) != 0 && !has_row);
 }
 
@@ -57,7 +57,6 @@ static struct lacking find_lacking(
 static uint64_t await_defaults(
     struct transaction *t, const struct map *map, struct bytes key, uint64_t columns, bool needs_values)
 {
-    const uint64_t deletes = CHANGED_DELETED | CHANGED_EXPIRED;
     struct transaction_value copy = {0};
     if ((columns & map->computed_bits) != 0) {
         transaction_find_copy(t, key, &copy);
@@ -70,7 +69,7 @@ static uint64_t await_defaults(
     const uint64_t logged = transaction_unflushed_marks(t, key);
     const uint64_t own_marks = own != NULL ? own->changed_columns : 0;
     const uint64_t named =
-        ((logged & deletes) == 0 ? logged : 0) | ((own_marks & deletes) == 0 ? own_marks : 0);
+        ((logged & CHANGED_DELETES) == 0 ? logged : 0) | ((own_marks & CHANGED_DELETES) == 0 ? own_marks : 0);
     lacking.nullable &= ~named | lacking.once;
     lacking.counted &= ~named;
 
@@ -83,11 +82,14 @@ static uint64_t await_defaults(
     const bool added = own != NULL && !own->blind && (own_marks & CHANGED_BARE) != 0 &&
                        transaction_lookup(t, key)->state == KEY_ABSENT;
     const bool inserted = own != NULL && (own->made || added)
-                              ? !own->revives && (own_marks & deletes) == 0
-                              : (logged & CHANGED_MADE) != 0 && ((logged | own_marks) & deletes) == 0 &&
+                              ? !own->revives && (own_marks & CHANGED_DELETES) == 0
+                              : (logged & CHANGED_MADE) != 0 &&
+                                    ((logged | own_marks) & CHANGED_DELETES) == 0 &&
                                     map->def->sql_deleted == NULL;
-    const uint64_t maybe =
-        unloaded || (own_marks & (CHANGED_MADE | CHANGED_BARE)) != 0 ? lacking.nullable : 0;
+    const bool adds_to_row =
+        transaction_lookup(t, key)->now.value != NULL && (own_marks & CHANGED_DELETES) == 0;
+    const uint64_t making = adds_to_row ? CHANGED_MADE : CHANGED_MADE | CHANGED_BARE;
+    const uint64_t maybe = unloaded || (own_marks & making) != 0 ? lacking.nullable : 0;
     const uint64_t sure = lacking.not_null | (inserted ? maybe : maybe & CHANGED_EXPIRY);
     if (needs_values ? (lacking.not_null & ~own_marks) != 0 || (unloaded && (maybe | lacking.counted) != 0)
                      : unloaded && (maybe & ~sure) != 0) {

@@ -49,7 +49,7 @@ bool row_order_may_expire(struct flush_rounds *f, const struct state_entry *e, b
     struct flush_round *round = &f->of[ROUND_FLUSH];
     if (e == NULL || !group_orders_rows(g) ||
         !map_has_dependents(maps_find(g->state.maps, state_entry_key(e))) ||
-        state_entry_expires_at_ms(e) <= round->ended_stamp_ms || !flush_rounds_work(f, ROUND_FLUSH)) {
+        state_entry_expires_at_ms(e) <= round->ended_stamp_ms || flush_rounds_are_skipped(f, ROUND_FLUSH)) {
         return true;
     }
     if (round->begun == round->ended && (awaited || g->now_ms >= round->own.begun_ms + EXPIRY_ROUND_MS)) {
@@ -137,7 +137,7 @@ bool row_order_wait_after_function(struct flush_rounds *f, struct transaction *t
 
 static bool marks_have_delete(uint64_t marks)
 {
-    return (marks & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+    return (marks & CHANGED_DELETES) != 0;
 }
 
 /* Does @w change one of the fields @bits in the copy of its row? Without a copy it does not. */
@@ -203,20 +203,10 @@ static bool write_needs_its_flush(
     return w->revives || (k->state == KEY_ABSENT && (k->pending != NULL || !k->entry->absent));
 }
 
-/* An insert that follows a delete in one batch gives a row without an expiry the DEFAULT of its column. */
-static bool write_clears_expiry_of_remake(
-    struct transaction *t, const struct map *map, const struct transaction_write *w)
-{
-    if (!map->def->expires_by_default || w->value == NULL || w->expires_at_ms != 0 ||
-        (w->changed_columns & CHANGED_EXPIRY) == 0) {
-        return false;
-    }
-    return marks_have_delete(transaction_unflushed_marks(t, w->key));
-}
-
 /* Why the delete @e will not be flushed soon; or NULL. */
-static const char *find_flush_obstacle(const struct group_context *g, const struct state_entry *e)
+static const char *find_flush_obstacle(const struct flush_rounds *f, const struct state_entry *e)
 {
+    const struct group_context *g = f->order->context;
     const struct state_quarantine *q = state_entry_quarantine(e);
     if (q != NULL && q->refused_version == e->version && state_entry_batch(e) == NULL) {
         return "the delete is in quarantine: see `wbclient quarantine list`";
@@ -227,14 +217,16 @@ static const char *find_flush_obstacle(const struct group_context *g, const stru
     if (group_table_is_away(g, state_entry_row(e)->map)) {
         return "the table cannot be written now: see `wbclient status`";
     }
+    if (g->cascades_wait && f->ended_with_stop) {
+        return "the flush of another group has stopped: see `wbclient status`";
+    }
     return NULL;
 }
 
-/* Let the request of @t wait for the flush of the delete of @key, however long that takes, or refuse it.
- * @why completes "a delete in the table". */
-static void wait_for_own_delete(
-    struct request_order *o, struct transaction *t, struct bytes key, const char *why)
+/* Let the request of @t wait for the flush of the delete of @key, however long that takes, or refuse it. */
+static void wait_for_own_delete(struct flush_rounds *f, struct transaction *t, struct bytes key)
 {
+    struct request_order *o = f->order;
     struct group_request *r = t->request;
     const struct key_lookup *k = transaction_lookup(t, key);
     const struct state_entry *e = k->entry;
@@ -242,10 +234,11 @@ static void wait_for_own_delete(
         request_order_postpone(o, r, REQUEST_WAIT_OVERLAY, &k->pending->proposal->readers);
         return;
     }
-    const char *obstacle = find_flush_obstacle(o->context, e);
+    const char *obstacle = find_flush_obstacle(f, e);
     if (obstacle != NULL) {
-        group_explain_refusal(r, "a delete in %s %s only after the flush, but %s",
-            state_entry_row(e)->map->def->sql_table, why, obstacle);
+        group_explain_refusal(r,
+            "a delete in %s cascades, so its key can be written again only after the flush, but %s",
+            state_entry_row(e)->map->def->sql_table, obstacle);
         request_finish(r, STATUS_DATABASE_DOWN, r->progress.refusal);
         return;
     }
@@ -280,11 +273,7 @@ static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const
         return true;
     }
     if (write_precedes_cascade(t, map, w)) {
-        wait_for_own_delete(f->order, t, w->key, "cascades, so its key can be written again");
-        return true;
-    }
-    if (write_clears_expiry_of_remake(t, map, w)) {
-        wait_for_own_delete(f->order, t, w->key, "is unflushed, so the new row can lose its expiry");
+        wait_for_own_delete(f, t, w->key);
         return true;
     }
     r->progress.holds_answer = r->progress.holds_answer || needs_its_flush;

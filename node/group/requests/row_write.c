@@ -241,9 +241,10 @@ static bool row_reset_text(struct row_write *w, const struct map_field *field, s
 /* If @old is the DEFAULT of @field, and beats the written value, a new row must get it, too. */
 static void row_note_beaten_bound(struct row_write *w, const struct map_field *field, struct bytes old)
 {
-    struct sum initial;
-    if (old.data == NULL || field->initial.data == NULL || !bytes_equal(old, field->initial) ||
-        !sum_parse(field, old, w->wide_sums, &initial)) {
+    struct sum initial, present;
+    if (old.data == NULL || field->initial.data == NULL || !sum_parse(field, old, w->wide_sums, &present) ||
+        !sum_parse(field, field->initial, w->wide_sums, &initial) ||
+        amount_compare(present.bound, initial.bound) != 0) {
         return;
     }
     int order = amount_compare(initial.bound, sums_find(w->sums, field->bit)->bound);

@@ -151,8 +151,7 @@ static bool lookup_shows_hidden_row(
     if (k->pending == NULL && k->entry->absent) {
         return k->entry->type == ABSENCE_HIDDEN;
     }
-    return !lookup_shows_soft_expiry(t, k) &&
-           (lookup_marks(t, k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != CHANGED_EXPIRED;
+    return !lookup_shows_soft_expiry(t, k) && (lookup_marks(t, k) & CHANGED_DELETES) != CHANGED_EXPIRED;
 }
 
 /* The same for the key of @row, after the writes that @t has made so far. */
@@ -189,7 +188,8 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
-    row->is_new = own != NULL && own->made && !own->revives;
+    const bool is_added = own != NULL && (own->changed_columns & CHANGED_BARE) != 0 && k.state == KEY_ABSENT;
+    row->is_new = own != NULL && (own->made || is_added) && !own->revives;
     row->replaced =
         own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
@@ -440,7 +440,7 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     /* No row is inserted. Unless a client has deleted the row, another program may have made it by now, or
      * have brought it back. */
     return own || t->reads != NULL || (row->hidden && transaction_reads_key(t, row->key)) ||
-           (lookup_marks(t, &k) & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+           (lookup_marks(t, &k) & CHANGED_DELETES) != 0;
 }
 
 /* Write the record of the addition @row, which has no row to go to. */

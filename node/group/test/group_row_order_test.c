@@ -12,6 +12,9 @@
 static void run(struct fixture *f)
 {
     for (int i = 0; i < 3; i++) {
+        if (f->noting) {
+            db_heartbeat_done(f);
+        }
         fixture_pass(f, 1);
         fixture_commit(f, UINT32_MAX);
     }
@@ -217,7 +220,7 @@ static void deliver_round(void *data, uint64_t node_id, struct bytes message)
         return;
     }
     for (uint32_t group = 0; group < 2; group++) {
-        if (!m.is_answer || m.asker == group) {
+        if (m.answer == ROUND_NO_ANSWER || m.asker == group) {
             flush_rounds_on_message(&(group == 0 ? pair.own : &pair.other)->group->rounds, 1, &m);
         }
     }
@@ -231,8 +234,8 @@ static void run_pair(void)
     }
 }
 
-/* The other group has an unflushed child when @del deletes the parent. */
-static void pair_init(struct fixture *f, struct call *del, unsigned messages_to_lose)
+/* The other group has an unflushed child of user:1. */
+static void pair_init(struct fixture *f, unsigned messages_to_lose)
 {
     pair.own = f;
     pair.messages_to_lose = messages_to_lose;
@@ -251,8 +254,16 @@ static void pair_init(struct fixture *f, struct call *del, unsigned messages_to_
         g->state.level = LEVEL_FLUSH_ROUNDS;
         g->env.send_round = deliver_round;
     }
-    call_update(f, del, "del user:1");
-    run_pair();
+}
+
+static void pair_deinit(void)
+{
+    for (uint32_t group = 0; group < 2; group++) {
+        list_remove(&pair.siblings.all[group]->awake_link);
+        pair.siblings.all[group]->siblings = NULL;
+    }
+    maps_unref(pair.other.db_maps);
+    fixture_deinit_idle(&pair.other);
 }
 
 static void pair_end_delete(struct call *del)
@@ -263,28 +274,129 @@ static void pair_end_delete(struct call *del)
     assert_false(del->done); /* the other group has yet to drop the copies of children */
     run_pair();
     call_end(pair.own, del, STATUS_OK, NULL);
-    for (uint32_t group = 0; group < 2; group++) {
-        list_remove(&pair.siblings.all[group]->awake_link);
-        pair.siblings.all[group]->siblings = NULL;
-    }
-    maps_unref(pair.other.db_maps);
-    fixture_deinit_idle(&pair.other);
+    pair_deinit();
 }
 
 CASCADE_TEST(a_delete_waits_for_the_writes_of_another_group)
 {
     struct call del;
-    pair_init(f, &del, 0);
+    pair_init(f, 0);
+    call_update(f, &del, "del user:1");
+    run_pair();
     pair_end_delete(&del);
 }
 
 CASCADE_TEST(a_lost_question_is_asked_again)
 {
     struct call del;
-    pair_init(f, &del, 1);
+    pair_init(f, 1);
+    call_update(f, &del, "del user:1");
+    run_pair();
     assert_int_equal(pair.other.sent_n, 0);
     fixture_pass(f, 100);
     pair_end_delete(&del);
+}
+
+/* The database refuses @key, the only row of the batch in flight, as an orphan. */
+static void refuse_orphan(struct fixture *f, const char *key)
+{
+    assert_int_equal(f->sent_n, 1);
+    if (!f->sent[0].isolate) {
+        fail_batch(f, FLUSH_ERROR_ROW);
+        run(f);
+        assert_true(f->sent_n == 1 && f->sent[0].isolate);
+    }
+    db_isolated(f, f->sent[0].id,
+        &(struct flush_fault){.key = bytes_from_text(key), .sqlstate = "23503", .message = "no"}, 1);
+    fixture_commit(f, UINT32_MAX);
+    db_committed(f, f->sent[0].id);
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    fixture_commit(f, UINT32_MAX);
+}
+
+/* The child in the other group is refused, while this group is slow to insert its parent. */
+static void pair_overtake_parent(struct fixture *f, struct call *del)
+{
+    pair_init(f, 0);
+    load_row(f, "user:2", NULL);
+    update_now(f, "set user:2 name Bo", STATUS_OK, NULL);
+    call_init_update(del, "del user:1");
+    del->r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, del);
+    run_pair();
+    for (int i = 0; i < 20; i++) {
+        if (pair.other.sent_n > 0) {
+            refuse_orphan(&pair.other, "post:1");
+        }
+        fixture_pass(f, 50);
+        fixture_pass(&pair.other, 50);
+        run_pair();
+    }
+    assert_int_equal(group_state(pair.other.group)->quarantine.n, 1);
+    assert_flushes_at_once(f, "user:2 made name=Bo;");
+    for (int i = 0; i < 10 && pair.other.sent_n == 0; i++) {
+        run_pair();
+    }
+    assert_int_equal(del->r.progress.state, REQUEST_WAIT_CASCADE);
+}
+
+CASCADE_TEST(a_delete_waits_for_a_child_that_has_overtaken_a_slow_parent)
+{
+    struct call del;
+    pair_overtake_parent(f, &del);
+    pair_end_delete(&del);
+}
+
+CASCADE_TEST(it_stops_waiting_when_a_pass_has_stored_nothing)
+{
+    struct call del;
+    pair_overtake_parent(f, &del);
+    refuse_orphan(&pair.other, "post:1");
+    run_pair();
+    assert_flushes_at_once(f, "user:1 deleted;");
+    run_pair();
+    call_end(f, &del, STATUS_OK, NULL);
+    pair_deinit();
+}
+
+/* Let time pass, in which this group sends no row. */
+static void pair_pass(uint64_t ms)
+{
+    for (uint64_t passed = 0; passed < ms; passed += 100) {
+        fixture_pass(pair.own, 100);
+        fixture_pass(&pair.other, 100);
+        run_pair();
+        if (pair.own->sent_n > 0) {
+            assert_string_equal(pair.own->sent_rows, "");
+            settle_batches(pair.own);
+        }
+    }
+}
+
+CASCADE_TEST(a_delete_from_a_pause_is_flushed_after_the_earlier_writes_of_another_group)
+{
+    struct call again;
+    uint32_t awaited = 0;
+    pair_init(f, 0);
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    pair_pass(1500);
+    assert_true(group_awaits_other(f->group, &awaited) && awaited == 1);
+    call_update(f, &again, "set user:1 name Bo");
+    pair_pass(100);
+    call_end(f, &again, STATUS_DATABASE_DOWN, "the flush of another group has stopped");
+
+    pair.other.group->context.state.control.paused = false;
+    pair_pass(500);
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    for (int i = 0; i < 10 && strcmp(f->sent_rows, "") == 0; i++) {
+        settle_batches(f);
+        fixture_pass(f, 100);
+        run_pair();
+    }
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+    pair_deinit();
 }
 
 /* ---- Unique values ---- */
@@ -352,15 +464,36 @@ SOFT_TEST(a_soft_delete_sends_the_writes_before_it_once)
     assert_int_equal(group_state(f->group)->flush.dirty_bytes, 0);
 }
 
-SOFT_TEST(a_rewind_counts_the_writes_before_a_flushed_soft_delete_as_lost)
+SOFT_TEST(a_rewind_repeats_the_writes_before_a_flushed_soft_delete)
 {
     write_and_delete(f, LEVEL_LAST_COPIES);
-    load_row(f, "user:2", "name Al");
-    update_now(f, "del user:2", STATUS_OK, NULL);
-    assert_sends(f, WRITES_AND_DELETE "user:2 deleted;");
+    assert_sends(f, WRITES_AND_DELETE);
     settle_batches(f);
+    pass_through_snapshot(f);
     rewind_group(f, 0);
-    assert_int_equal(group_state(f->group)->lost.rows, 1);
+    assert_sends(f, "user:1 deleted after made bare name=Bo visits+=2;");
+    assert_int_equal(group_state(f->group)->lost.rows, 0);
+}
+
+SOFT_TEST(also_those_of_an_earlier_batch_but_no_increment_twice)
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", "name Ann visits 5");
+    update_now(f, "incr user:1 visits 1", STATUS_OK, NULL);
+    uint64_t survives = assert_sends(f, "user:1 visits+=1;");
+    settle_batches(f);
+    fixture_pass(f, 10);
+    answer_load(f, "name Ann visits 6");
+    update_now(f, "incr user:1 visits 2", STATUS_OK, NULL);
+    assert_sends(f, "user:1 visits+=2;");
+    settle_batches(f);
+    fixture_pass(f, 10);
+    answer_load(f, "name Ann visits 8");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    rewind_group(f, survives);
+    assert_sends(f, "user:1 deleted after made bare visits+=2;");
 }
 
 SOFT_TEST(during_an_upgrade_it_sends_only_the_delete)

@@ -260,7 +260,8 @@ void state_additions_store(struct state *s, struct state_row *row)
         }
     }
     uint64_t revival = state_row_guards_revival(s, row) ? CHANGED_MADE : 0;
-    state_additions_note_set(s, row, row->batched & (row->map->sum_bits | revival), batch);
+    uint64_t deletes = row->last_copy != NULL && row->map->sum_bits != 0 ? CHANGED_DELETES : 0;
+    state_additions_note_set(s, row, row->batched & (row->map->sum_bits | revival | deletes), batch);
 }
 
 /* ---- Rewinds ---- */
@@ -502,7 +503,7 @@ uint64_t state_describe_changes(const struct state_row *row, struct buf *out)
 {
     const struct map *map = row->map;
     uint64_t changed = row->changed | row->batched;
-    if ((changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+    if ((changed & CHANGED_DELETES) != 0) {
         changed |= map->field_bits & ~map->sum_bits;
     }
     struct bytes texts[MAP_FIELDS_MAX];

@@ -39,12 +39,12 @@ static const struct map_field *find_doubtful_field(
         return NULL;
     }
     const struct map *map = row->map;
-    bool has_fields = e->has_value && e->type == map->kind->row_type;
+    bool has_fields = e->has_value ? e->type == map->kind->row_type : row->last_copy != NULL;
     bool key_has_survived = doubt == ID_DOUBT_NEW_ROWS && state_entry_flushed(e) != NULL &&
                             row_lives_at(&row->past.lives, &s->timeline, s->flush.last_batch) == LIFE_CURRENT;
     struct bytes texts[MAP_FIELDS_MAX];
-    map_split_value(
-        map, state_entry_key(e), has_fields ? value_bytes(state_entry_value(e)) : bytes_of(NULL, 0), texts);
+    map_split_value(map, state_entry_key(e),
+        has_fields ? value_bytes(state_entry_sent_value(e)) : bytes_of(NULL, 0), texts);
     for (uint32_t i = key_has_survived ? map->n_keys : 0; i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
         bool is_sent = i < map->n_keys || (row->changed & (field->bit | CHANGED_MADE)) != 0 ||
@@ -73,6 +73,11 @@ static void give_up_if_doubtful(struct state *s, struct state_entry *e, const st
         char detail[STATE_FAULT_MESSAGE_MAX];
         snprintf(detail, sizeof detail,
             "sent before the failover: this is for the row that its %s meant then", field->def->name);
+        if (!e->has_value && field >= state_entry_row(e)->map->fields + state_entry_row(e)->map->n_keys) {
+            state_before_change(s, e);
+            state_last_copy_give_up(s, state_entry_row(e), DROP_IN_DOUBT, detail); /* the delete stays */
+            return;
+        }
         state_give_up(s, e, DROP_ALL_COLUMNS, DROP_IN_DOUBT, detail);
         if (state_entry_row(e)->overwritten_at == s->applied_index) {
             state_count_lost(s, 1, LOSS_DROPPED); /* the new value may be another owner's */

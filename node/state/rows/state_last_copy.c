@@ -5,9 +5,8 @@
 #include "node/state/state_internal.h"
 #include "proto/base/alloc.h"
 
-#define DELETES (CHANGED_DELETED | CHANGED_EXPIRED)
-
-enum { REFUSALS_MAX = 3 }; /* of writes that may only have overtaken another row */
+/* Writes that may only have overtaken another row are given up after both of these. */
+enum { REFUSALS_MAX = 3, REFUSED_AGE_MS = 5000 };
 
 uint64_t state_last_copy_bytes(const struct state_row *row)
 {
@@ -22,27 +21,41 @@ const struct value *state_entry_sent_value(const struct state_entry *e)
     return last != NULL ? last->value : state_entry_value(e);
 }
 
+/* Set the last copy of @row to @last, which may be NULL, and count its bytes. */
+static void row_set_last_copy(struct state *s, struct state_row *row, struct last_copy *last)
+{
+    const uint64_t old_weight = state_entry_weight(row->entry);
+    s->memory.bytes -= state_last_copy_bytes(row);
+    row->last_copy = last;
+    s->memory.bytes += state_last_copy_bytes(row);
+    const uint64_t heavier = state_entry_weight(row->entry) - old_weight; /* may wrap */
+    s->flush.dirty_bytes += state_entry_dirty(row->entry) ? heavier : 0;
+    s->retained.bytes += state_entry_flushed(row->entry) != NULL ? heavier : 0;
+}
+
 void state_last_copy_keep(struct state *s, struct state_row *row, struct bytes value, uint64_t expires_at_ms)
 {
-    row->last_copy = xmalloc(sizeof *row->last_copy);
-    *row->last_copy = (struct last_copy){expires_at_ms, value_create(value)};
-    s->memory.bytes += state_last_copy_bytes(row);
-    s->flush.dirty_bytes += state_last_copy_bytes(row);
+    struct last_copy *last = xmalloc(sizeof *last);
+    *last = (struct last_copy){expires_at_ms, value_create(value)};
+    row_set_last_copy(s, row, last);
 }
 
 void state_last_copy_end(struct state *s, struct state_row *row)
 {
-    if (row->last_copy == NULL) {
+    struct last_copy *last = row->last_copy;
+    if (last == NULL) {
         return;
     }
-    s->memory.bytes -= state_last_copy_bytes(row);
-    s->flush.dirty_bytes -= state_last_copy_bytes(row);
-    value_unref(row->last_copy->value);
-    free(row->last_copy);
-    row->last_copy = NULL;
+    row_set_last_copy(s, row, NULL);
+    value_unref(last->value);
+    free(last);
     /* Like any delete, this one now sets the counters if the key is written again. */
-    row->changed |= (row->changed & DELETES) != 0 ? row->map->sum_bits : 0;
-    row->batched |= (row->batched & DELETES) != 0 ? row->map->sum_bits : 0;
+    row->changed |= (row->changed & CHANGED_DELETES) != 0 ? row->map->sum_bits : 0;
+    row->batched |= (row->batched & CHANGED_DELETES) != 0 ? row->map->sum_bits : 0;
+    list_for_each (link, tmp, &row->additions) {
+        struct state_addition *a = list_entry(link, struct state_addition, link);
+        a->set = (a->set & CHANGED_DELETES) != 0 ? (a->set & ~CHANGED_DELETES) | row->map->sum_bits : a->set;
+    }
 }
 
 void state_last_copy_give_up(
@@ -60,7 +73,7 @@ void state_last_copy_give_up(
         .value = last->value,
         .expires_at_ms = last->expires_at_ms,
         .earlier_ms = s->stamp_ms > 0 ? 1 : 0, /* than a record of the delete */
-        .changed_columns = (row->changed | row->batched) & ~DELETES};
+        .changed_columns = (row->changed | row->batched) & ~CHANGED_DELETES};
     state_row_sums(row, &w.sums);
     if (((w.changed_columns & (row->map->field_bits | CHANGED_MADE)) | w.sums.counters) != 0) {
         state_add_record(s, &w, row->entry->version + 1 + (s->applied_index << 32));
@@ -70,15 +83,18 @@ void state_last_copy_give_up(
 
 static bool refusal_is_final(const struct state_row *row, const struct state_quarantine *q)
 {
-    return row->map->def->broken == NULL &&
-           (!sqlstate_concerns_another_row(q->sqlstate) || q->attempts > REFUSALS_MAX);
+    const bool is_hopeless =
+        q->attempts > REFUSALS_MAX && q->refused_stamp_ms > q->dirty_stamp_ms + REFUSED_AGE_MS;
+    return row->map->def->broken == NULL && (!sqlstate_concerns_another_row(q->sqlstate) || is_hopeless);
 }
 
 void state_last_copy_refused(struct state *s, struct state_entry *e)
 {
     struct state_quarantine *q = e->pin->quarantine;
-    if (e->pin->row->last_copy != NULL && refusal_is_final(e->pin->row, q)) {
-        state_last_copy_give_up(s, e->pin->row, DROP_DELETED, q->message);
+    struct state_row *row = e->pin->row;
+    const bool only_deletes = (row->changed & ~CHANGED_DELETES) == 0 && !state_row_has_due_addition(row);
+    if (row->last_copy != NULL && !only_deletes && refusal_is_final(row, q)) {
+        state_last_copy_give_up(s, row, DROP_DELETED, q->message);
         q->refused_version = 0; /* as if the key was written since: it is retried soon */
     }
 }
@@ -86,10 +102,11 @@ void state_last_copy_refused(struct state *s, struct state_entry *e)
 bool state_row_lacks_last_copy(const struct state *s, const struct state_row *row)
 {
     if (row == NULL || s->level < LEVEL_LAST_COPIES || row->entry->has_value || row->last_copy != NULL ||
-        row->map->def->sql_deleted == NULL || ((row->kept | row->changed | row->batched) & DELETES) == 0) {
+        row->map->def->sql_deleted == NULL ||
+        ((row->kept | row->changed | row->batched) & CHANGED_DELETES) == 0) {
         return false;
     }
-    bool written = (row->kept & (row->map->field_bits | CHANGED_MADE)) != 0;
+    bool written = (row->kept & row->map->field_bits) != 0;
     for (const struct list *it = row->additions.next; it != &row->additions; it = it->next) {
         written = written || list_entry(it, const struct state_addition, link)->len > 0;
     }
@@ -99,14 +116,15 @@ bool state_row_lacks_last_copy(const struct state *s, const struct state_row *ro
 void state_apply_last_copy(struct state *s, struct bytes key)
 {
     struct state_entry *e = s->level >= LEVEL_LAST_COPIES ? state_find(s, key) : NULL;
-    struct state_row *row = state_entry_present(e) && state_entry_dirty(e) ? state_entry_row(e) : NULL;
+    struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
     if (row == NULL || row->map->def->sql_deleted == NULL ||
         ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
         return;
     }
-    if (((row->changed | row->batched) & DELETES) != 0) { /* the key was written again after a delete */
-        row->changed |= row->map->field_bits & ~row->map->sum_bits;
-        row->changed |= row->map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0;
-    }
+    /* If the key was written again after an earlier delete, that write has set all columns. */
+    const uint64_t columns = state_row_columns_of_new_life(e) & ~row->map->sum_bits;
+    state_before_change(s, e);
+    row->changed |= ((row->changed | row->batched) & CHANGED_DELETES) != 0 ? columns : 0;
+    row->kept |= (row->kept & CHANGED_DELETES) != 0 ? columns : 0;
     state_last_copy_keep(s, row, value_bytes(state_entry_value(e)), state_entry_expires_at_ms(e));
 }

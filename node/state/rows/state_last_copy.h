@@ -1,8 +1,9 @@
 /* A soft delete leaves its row in the table, so the row must still get the writes before that delete. From
- * level 8 on, a key that is deleted softly while it has unflushed writes keeps its *last copy*. Its batch
- * sends these writes from that copy, and then the delete. The masks and additions are those of any row.
+ * level 8 on, a key that is deleted softly while it is dirty or retained keeps its *last copy*. Its batch
+ * sends the unflushed writes from that copy, and then the delete; so does the batch after a rewind. The masks
+ * and additions are those of any row, except that a flushed delete is noted in state_addition.set.
  *
- * The last copy ends when the delete is flushed, or when the key is written again, which sets all columns. If
+ * The last copy ends with the retention, or when the key is written again, which sets all columns. If
  * PostgreSQL refuses the writes, they are given up, so that the delete can pass. */
 #ifndef WB_NODE_STATE_LAST_COPY_H
 #define WB_NODE_STATE_LAST_COPY_H
@@ -26,10 +27,10 @@ void state_last_copy_give_up(
 /* @e, a mapped row, has just entered the quarantine. */
 void state_last_copy_refused(struct state *s, struct state_entry *e);
 
-/* Has @row (may be NULL) retained writes before a soft delete, whose values a rewind no longer knows? */
+/* Has @row (may be NULL) retained writes before a soft delete, but has given up its last copy? */
 bool state_row_lacks_last_copy(const struct state *s, const struct state_row *row);
 
-/* The memory of the last copy of @row, which also counts as dirty bytes; or 0. */
+/* The memory of the last copy of @row; or 0. */
 uint64_t state_last_copy_bytes(const struct state_row *row);
 /* What the batch of the mapped @e writes from: its value, or its last copy. NULL: it has neither. */
 const struct value *state_entry_sent_value(const struct state_entry *e);

@@ -101,9 +101,9 @@ static void row_set_texts(struct state *s, struct state_row *row, const struct b
 static void row_spell_out_delete(const struct state_entry *e, uint64_t *changed_columns)
 {
     const struct map *map = e->pin->row->map;
-    if (e->has_value && (*changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
-        *changed_columns = (*changed_columns & ~(CHANGED_DELETED | CHANGED_EXPIRED)) |
-                           (map->field_bits & ~map->sum_bits) | CHANGED_EXPIRY;
+    if (e->has_value && (*changed_columns & CHANGED_DELETES) != 0) {
+        *changed_columns =
+            (*changed_columns & ~CHANGED_DELETES) | (map->field_bits & ~map->sum_bits) | CHANGED_EXPIRY;
     }
     if (map->def->sql_expires == NULL) {
         *changed_columns &= ~CHANGED_EXPIRY;
@@ -116,10 +116,10 @@ static void row_convert_counters(struct state *s, struct state_row *row, const s
 {
     uint64_t sum_bits = row->map->sum_bits;
     state_additions_convert(s, row, changes);
-    if ((row->changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 && row->last_copy == NULL) {
+    if ((row->changed & CHANGED_DELETES) != 0 && row->last_copy == NULL) {
         row->changed |= sum_bits;
     }
-    if ((row->kept & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+    if ((row->kept & CHANGED_DELETES) != 0 && row->last_copy == NULL) {
         row->kept |= sum_bits;
     }
     if ((row->kept & sum_bits) != 0) {
@@ -179,9 +179,7 @@ static uint64_t row_give_up_unmapped_fields(
 /* Convert the value and the masks of @e to the mapping @to, under which its key means the same row. */
 static void row_convert(struct state *s, struct state_entry *e, const struct map *to)
 {
-    uint64_t deletes = state_row_follows_delete(e->pin->row)
-                           ? e->pin->row->changed & (CHANGED_DELETED | CHANGED_EXPIRED)
-                           : 0;
+    uint64_t deletes = state_row_follows_delete(e->pin->row) ? e->pin->row->changed & CHANGED_DELETES : 0;
     row_spell_out_delete(e, &e->pin->row->changed);
     e->pin->row->changed |= deletes; /* a remake takes nothing from the old row, not even the new columns */
     row_spell_out_delete(e, &e->pin->row->kept);
@@ -200,7 +198,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     state_collection_add_row(s, row);
     row->changed &= CHANGED_FLAGS; /* keep the flags; the bits of fields are translated below */
     row->kept &= CHANGED_FLAGS;
-    row->past.nulls = 0;
+    row->past.nulls &= NULLS_EXPIRY;
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
         const struct map_field *field = field_before(old.map, to, i);
         if (field == NULL) {

@@ -84,7 +84,7 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
     }
     row->past.flags &= ~(uint64_t)PAST_EXPIRED;
     if (s->level >= LEVEL_SOFT_EXPIRIES && map_expires_softly(row->map) && !row->entry->has_value &&
-        (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED) {
+        (changed_columns & CHANGED_DELETES) == CHANGED_EXPIRED) {
         row->past.flags |= PAST_EXPIRED;
     }
 }
@@ -96,13 +96,13 @@ void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_
         return;
     }
     *flags &= ~(uint64_t)(PAST_DELETING | PAST_STORING | PAST_ENDING);
-    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+    if ((changed_columns & CHANGED_DELETES) != 0) {
         *flags |= PAST_DELETING;
     }
     if (row->entry->has_value && changed_columns != 0) {
         *flags |= PAST_STORING;
     }
-    if (!row->entry->has_value && (row->batched & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+    if (!row->entry->has_value && (row->batched & CHANGED_DELETES) != 0) {
         *flags |= PAST_ENDING;
     }
 }

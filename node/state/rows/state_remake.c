@@ -16,7 +16,7 @@ bool state_row_is_remake(const struct state_row *row)
 bool state_entry_awaits_cascade(const struct state_entry *e)
 {
     const struct state_row *row = e != NULL && !e->has_value ? state_entry_row(e) : NULL;
-    return row != NULL && ((row->changed | row->batched) & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 &&
+    return row != NULL && ((row->changed | row->batched) & CHANGED_DELETES) != 0 &&
            map_starts_cascades(row->map);
 }
 

@@ -82,13 +82,17 @@ bool state_entry_has_defaults(const struct state_entry *e)
            (!state_entry_dirty(e) || (row->past.nulls & NULLS_ALL) != 0);
 }
 
-static void row_note_nulls(struct state_row *row, uint64_t changed_columns)
+static void row_note_nulls(const struct state *s, struct state_row *row, uint64_t changed_columns)
 {
     if ((changed_columns & BEGINS_ROW) != 0 && row->last_copy == NULL) {
         row->past.nulls = 0;
     }
     if ((changed_columns & CHANGED_CLEARS) != 0 && row->entry->has_value) {
         row->past.nulls |= changed_columns & row->map->field_bits;
+    }
+    if ((changed_columns & CHANGED_EXPIRY) != 0 && row->map->def->expires_by_default &&
+        s->level >= LEVEL_REMOVED_EXPIRIES && row->entry->has_value && !row->entry->expires) {
+        row->past.nulls |= NULLS_EXPIRY;
     }
 }
 
@@ -98,7 +102,8 @@ static void row_note_missing(struct state_row *row)
 {
     uint64_t unflushed = row->changed | row->batched;
     if ((unflushed & CHANGED_MADE) == 0) {
-        row->past.nulls = nulls_among(row->past.nulls, unflushed & row->map->field_bits);
+        row->past.nulls =
+            nulls_among(row->past.nulls, unflushed & row->map->field_bits) | (row->past.nulls & NULLS_EXPIRY);
     }
 }
 
@@ -127,7 +132,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         row_note_missing(row);
         return;
     }
-    row_note_nulls(row, changed_columns);
+    row_note_nulls(s, row, changed_columns);
     changed_columns &= ~CHANGED_CLEARS;
     if (e->has_value && (row->changed | row->batched) != 0) {
         changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */
@@ -152,7 +157,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         row->batched &= ~(CHANGED_NEW | CHANGED_UNCHECKED);
         e->pin->created = false;
     }
-    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 && row->last_copy == NULL) {
+    if ((changed_columns & CHANGED_DELETES) != 0 && row->last_copy == NULL) {
         changed_columns |= row->map->sum_bits; /* if the key is written again, its counters are set */
     }
     if (row->map->kind->appended) {
@@ -206,10 +211,16 @@ static uint64_t row_summed_counters(const struct state_row *row)
     return sums.counters;
 }
 
-/* The bits that a row which takes the place of a deleted one is sent with, whatever commands have named. */
-static uint64_t columns_of_new_life(const struct state_entry *e, uint64_t all)
+static uint64_t columns_of_table(const struct map *map)
 {
-    bool gets_default = e->pin->row->map->def->expires_by_default && state_entry_expires_at_ms(e) == 0;
+    return map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);
+}
+
+uint64_t state_row_columns_of_new_life(const struct state_entry *e)
+{
+    const uint64_t all = columns_of_table(e->pin->row->map);
+    bool gets_default = e->pin->row->map->def->expires_by_default && state_entry_expires_at_ms(e) == 0 &&
+                        (e->pin->row->past.nulls & (NULLS_ALL | NULLS_EXPIRY)) == 0;
     return gets_default ? all & ~CHANGED_EXPIRY : all;
 }
 
@@ -224,11 +235,6 @@ bool state_entry_is_to_be_inserted(const struct state_entry *e)
     const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
     return row != NULL && state_entry_sent_value(e) != NULL &&
            state_row_may_insert(row, row->changed | row->batched);
-}
-
-static uint64_t columns_of_table(const struct map *map)
-{
-    return map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);
 }
 
 static uint64_t write_to_send(uint64_t changed_columns, uint64_t all)
@@ -255,8 +261,8 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
     /* If a transaction wrote the key after deleting it, the delete is not sent. All columns are sent instead,
      * so that none keeps its old value. Counters have their bits already, unless the database has the
      * delete. */
-    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
-        changed_columns |= columns_of_new_life(e, all) & ~row->map->sum_bits;
+    if ((changed_columns & CHANGED_DELETES) != 0) {
+        changed_columns |= state_row_columns_of_new_life(e) & ~row->map->sum_bits;
     }
     return write_to_send(changed_columns, all);
 }
@@ -269,12 +275,12 @@ uint64_t state_row_to_send(const struct state_entry *e)
     }
     uint64_t changed_columns = e->pin->row->batched;
     uint64_t all = columns_of_table(map);
-    bool deleted = (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+    bool deleted = (changed_columns & CHANGED_DELETES) != 0;
     if (state_row_is_remake(e->pin->row)) {
-        bool only_expired = ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED ||
+        bool only_expired = ((changed_columns & CHANGED_DELETES) == CHANGED_EXPIRED ||
                                 e->pin->row->past.remake.expired_by_ms != 0) &&
                             !state_row_deletes_again(e->pin->row);
-        return columns_of_new_life(e, all) | CHANGED_MADE |
+        return state_row_columns_of_new_life(e) | CHANGED_MADE |
                (only_expired ? CHANGED_EXPIRED : CHANGED_DELETED);
     }
     if (e->has_value) {
@@ -335,7 +341,7 @@ static bool row_adds_to_no_counter(const struct state_row *row)
 static const char *row_refusal(const struct state_entry *e, uint64_t changed_columns)
 {
     const Wbmap__Map *def = e->pin->row->map->def;
-    if (!def->writes || ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 && !def->deletes) ||
+    if (!def->writes || ((changed_columns & CHANGED_DELETES) != 0 && !def->deletes) ||
         ((changed_columns & CHANGED_MADE) != 0 && !def->creates)) {
         return "writes, creates or deletes is false";
     }
@@ -395,11 +401,8 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b)
 
 void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
-    if ((row->changed & (CHANGED_DELETED | CHANGED_EXPIRED)) == 0) {
-        state_last_copy_end(s, row);
-    }
-    /* A new row that was deleted before its flush has left nothing that a rewind could undo. */
-    bool sent = (row->batched & CHANGED_NEW) == 0 || (row->past.flags & PAST_STORING) != 0;
+    /* A new row that was deleted before its flush leaves nothing to undo, unless the delete is soft. */
+    bool sent = (row->batched & CHANGED_NEW) == 0 || (row->past.flags & (PAST_STORING | PAST_DELETING)) != 0;
     /* A rewind would write the kept columns from the copy. While a key is busy, its copy must therefore
      * follow what others write to them, even if it is blind. */
     bool keeps_others = (row->kept & ~row->batched) != 0;
@@ -442,7 +445,7 @@ void state_row_rewound(const struct state *s, struct state_entry *e, bool undone
         state_remake_put_back(row, row->kept);
         row->kept = 0;
     }
-    if (e->has_value && row->map->def->creates) {
+    if (state_entry_sent_value(e) != NULL && row->map->def->creates) {
         /* After a rewind, a missing row must be inserted again. But increments must not bring back a row
          * that this database has marked as deleted; if a command has done so, an addition says so. */
         bool may_only_add = row->blind || row->map->sum_bits != 0;
@@ -462,7 +465,7 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
     }
     if (value != NULL && !e->has_value) {
         /* After an expiry, the row was most likely never deleted, because its expiry had been extended. */
-        bool only_expired = (e->pin->row->kept & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED;
+        bool only_expired = (e->pin->row->kept & CHANGED_DELETES) == CHANGED_EXPIRED;
         if (s->level >= LEVEL_LOSS_CAUSES && e->pin->row->past.deleted_us != 0 && !only_expired) {
             state_count_trimmed(s, e->pin->flushed, 1, LOSS_DROPPED);
         }

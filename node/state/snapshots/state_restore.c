@@ -186,7 +186,7 @@ static bool read_additions(struct state *s, struct state_row *row, const Wbsnap_
         struct sums sums;
         sums.counters = 0;
         if (!sums_add_encoded(&sums, pb_bytes(a->sums)) ||
-            ((sums.counters | (a->set & ~CHANGED_MADE)) & ~row->map->field_bits) != 0 ||
+            ((sums.counters | (a->set & ~(CHANGED_MADE | CHANGED_DELETES))) & ~row->map->field_bits) != 0 ||
             a->first_sent > s->flush.newest_batch || a->stored_in > s->flush.last_batch ||
             (a->undone_in != 0 && a->undone_in < a->first_sent)) {
             return false;
@@ -208,7 +208,7 @@ static bool read_last_copy(struct state *s, struct state_row *row, const Wbsnap_
 {
     if (m->has_value || row->map->def->sql_deleted == NULL ||
         m->last_copy.len > row->map->kind->row_bytes_max ||
-        ((row->changed | row->batched) & (CHANGED_DELETED | CHANGED_EXPIRED)) == 0) {
+        ((row->changed | row->batched | row->kept) & CHANGED_DELETES) == 0) {
         return false;
     }
     state_last_copy_keep(s, row, pb_bytes(m->last_copy), m->last_expires_at_ms);

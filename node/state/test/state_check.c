@@ -193,11 +193,10 @@ static void sum_row(struct totals *totals, const struct state_entry *e)
               "a delete waits only in a dirty row");
         CHECK(list_empty(&row->undone) == ((row->past.flags & PAST_AWAITED) == 0) &&
               (list_empty(&row->undone) || state_entry_dirty(e)) && "others wait only for dirty rows");
-        CHECK((row->last_copy == NULL || (!e->has_value && ((row->changed | row->batched) &
-                                                               (CHANGED_DELETED | CHANGED_EXPIRED)) != 0)) &&
-              "a last copy belongs to an unflushed delete");
+        CHECK((row->last_copy == NULL ||
+                  (!e->has_value && ((row->changed | row->batched | row->kept) & CHANGED_DELETES) != 0)) &&
+              "a last copy belongs to a delete");
         totals->bytes += STATE_ROW_BYTES + state_last_copy_bytes(row);
-        totals->dirty_bytes += state_last_copy_bytes(row);
         sum_additions(totals, row);
         if (state_entry_quarantine(e) != NULL) {
             totals->quarantined_rows[row->map->index]++;

@@ -1,0 +1,191 @@
+#!/usr/bin/python3
+"""Fixed programs on three groups, for tables that draw.py does not make and for cases that it rarely draws.
+
+Usage: scenarios.py BUILD [NAME...]
+"""
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass
+
+sys.dont_write_bytecode = True
+
+from cluster import Cluster, wait_until  # noqa: E402
+
+COPIES = 4  # of each scenario and way of sending, so that its keys fall into different groups
+
+
+@dataclass
+class Scenario:
+    """In the texts, @ stands for a prefix of tables and keys.
+
+    A step is `COMMAND`, `COMMAND -> REPLY`, `SQL statement`, `FLUSH`, or `wbclient ARGUMENTS`.
+    """
+    name: str
+    tables: str
+    steps: str
+    query: str
+    result: str
+
+
+def swap(name: str, table: str, verb: str = "HSET @a:{} e {}", role: str = "fields => '{e}'") -> Scenario:
+    """Rows 1 and 2 swap their values through a spare one, and then rows 2 and 3."""
+    moves = [(1, 9), (2, 1), (1, 2), (3, 9), (2, 3), (3, 1)]
+    return Scenario(name, f"{table}; INSERT INTO @a (id, e) VALUES (1, 1), (2, 2), (3, 3);"
+                          f"SELECT wb.map('@a:<id>', '@a', {role})",
+                    "; ".join(verb.format(*move) for move in moves), "SELECT id, e FROM @a", "1 2; 2 3; 3 1")
+
+
+UNIQUE = "CREATE TABLE @a (id int PRIMARY KEY, e int UNIQUE)"
+FAMILY = """CREATE TABLE @p (id int PRIMARY KEY, e int UNIQUE);
+    CREATE TABLE @c (id int PRIMARY KEY, p int REFERENCES @p ON DELETE CASCADE);
+    INSERT INTO @p VALUES (1, 1), (2, 2); INSERT INTO @c VALUES (1, 1), (2, 1), (3, 1);
+    SELECT wb.map('@p:<id>', '@p', fields => '{e}'), wb.map('@c:<id>', '@c', fields => '{p}')"""
+CHAIN = "abcde"
+PAUSE, RESUME = "wbclient flush pause", "wbclient flush resume"
+
+SCENARIOS = [
+    swap("swaps", UNIQUE),
+    swap("swaps_by_set", UNIQUE, "SET @a:{} {}", "value => 'e'"),
+    swap("swaps_by_add", UNIQUE, "WB.ADD @a:{} e {}"),
+    swap("swaps_under_generated_column",
+         "CREATE TABLE @a (id int PRIMARY KEY, e int, g int GENERATED ALWAYS AS (-e) STORED UNIQUE)"),
+    swap("swaps_under_index_of_partition",
+         "CREATE TABLE @a (id int PRIMARY KEY, e int) PARTITION BY RANGE (id);"
+         "CREATE TABLE @a1 PARTITION OF @a FOR VALUES FROM (0) TO (100); CREATE UNIQUE INDEX ON @a1 (e)"),
+    Scenario("update_cascades",
+             """CREATE TABLE @p (id int PRIMARY KEY, code text UNIQUE);
+             CREATE TABLE @c (id int PRIMARY KEY, code text REFERENCES @p (code) ON UPDATE CASCADE);
+             INSERT INTO @p VALUES (1, 'a'), (2, 'b'); INSERT INTO @c VALUES (1, 'a');
+             SELECT wb.map('@p:<id>', '@p', fields => '{code}');
+             SELECT wb.map('@c:<id>', '@c', fields => '{code}')""",
+             "HGET @c:1 code -> a; HSET @c:2 code a; HSET @p:1 code z; HGET @c:1 code -> z;"
+             "HSET @p:2 code a; HSET @c:3 code a; HSET @p:2 code y", "SELECT * FROM @c", "1 z; 2 z; 3 y"),
+    Scenario("chain_of_new_rows",
+             "CREATE TABLE @a (id int PRIMARY KEY, up int);"
+             + "".join(f"CREATE TABLE @{child} (id int PRIMARY KEY, up int NOT NULL REFERENCES @{parent}"
+                       " ON DELETE CASCADE);" for parent, child in zip(CHAIN, CHAIN[1:]))
+             + "".join(f"SELECT wb.map('@{table}:<id>', '@{table}', fields => '{{up}}');" for table in CHAIN),
+             "".join(f"HSET @{table}:1 up 1;" for table in CHAIN)
+             + "DEL @a:1; EXISTS @e:1 -> 0; HSET @a:1 up 2",
+             "SELECT * FROM @a UNION ALL SELECT * FROM @b UNION ALL SELECT * FROM @e", "1 2"),
+    Scenario("child_of_a_parent_that_takes_a_unique_value", FAMILY,
+             "HSET @p:1 e 5; HSET @p:3 e 1; HSET @c:1 p 3; DEL @p:3; HSET @p:3 e 7", "SELECT * FROM @c",
+             "2 1; 3 1"),
+    Scenario("children_return_with_their_parent", FAMILY,
+             "HSET @c:4 p 1; DEL @p:1; HSET @p:1 e 1; HSET @c:1 p 1; HSET @c:5 p 1", "SELECT * FROM @c",
+             "1 1; 5 1"),
+    Scenario("children_move_before_a_delete_in_a_pause", FAMILY,
+             f"{PAUSE}; HSET @c:1 p 2; HSET @c:2 p 2; HSET @c:3 p 2; DEL @p:1; {RESUME}", "SELECT * FROM @c",
+             "1 2; 2 2; 3 2"),
+    Scenario("new_life_loses_its_expiry_in_a_pause",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1), (2);
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x')""",
+             f"{PAUSE}; DEL @a:1; HSET @a:1 e 1; PERSIST @a:1 -> 1;"
+             f"PERSIST @a:2; DEL @a:2; HSET @a:2 e 1; {RESUME}",
+             "SELECT id, x IS NULL FROM @a", "1 t; 2 f"),
+    Scenario("soft_delete_keeps_the_expiry_of_a_replaced_row",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, d timestamptz,
+                                x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1);
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x', deletes => 'd')""",
+             "MULTI; DEL @a:1; HSET @a:1 e 1; EXEC; DEL @a:1", "SELECT e, x IS NULL FROM @a", "1 f"),
+    Scenario("addition_leaves_a_row_without_expiry",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1, 1, NULL);
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x')""",
+             "MULTI; WB.ADD @a:1 e 2; PERSIST @a:1; EXEC -> ['OK', 0]", "SELECT e, x IS NULL FROM @a", "2 t"),
+    Scenario("score_loses_against_a_default_with_decimals",
+             """CREATE TABLE @a (id int, who text, v numeric(4,2) NOT NULL DEFAULT 4, e int,
+                                PRIMARY KEY (id, who));
+             SELECT wb.map('{@a:<id>}', '@a', members => 'who', score => 'v', highest => '{v}',
+                           fields => '{e}')""",
+             "WB.ADD {@a:1}:z e 1; ZADD {@a:1} 0.25 z; ZADD {@a:1} 5 y; FLUSH; HGET {@a:1}:y v -> 5.00",
+             "SELECT who, v FROM @a", "y 5.00; z 4.00"),
+    Scenario("bound_loses_against_the_default_of_an_added_row",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, b int DEFAULT 0);
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', lowest => '{b}')""",
+             "MULTI; WB.ADD @a:1 e 1; HSET @a:1 b 3; EXEC", "SELECT e, b FROM @a", "1 0"),
+    Scenario("addition_gives_an_expired_row_its_defaults",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, b int DEFAULT 3, d timestamptz, x timestamptz);
+             INSERT INTO @a VALUES (1, 1, 1, now(), now());
+             SELECT wb.map('@a:<id>', '@a', fields => '{e, b}', deletes => 'd', expires => 'x')""",
+             "WB.ADD @a:1 e 2", "SELECT e, b, d IS NULL FROM @a", "2 3 t"),
+    Scenario("member_returns_with_its_first_value",
+             """CREATE TABLE @a (id int, who text, e int, d timestamptz, PRIMARY KEY (id, who));
+             INSERT INTO @a VALUES (1, 'z', 7, now());
+             SELECT wb.map('{@a:<id>}', '@a', members => 'who', once => '{e}', deletes => 'd')""",
+             "SADD {@a:1} z; HGET {@a:1}:z e -> 7", "SELECT e, d IS NULL FROM @a", "7 t"),
+    Scenario("sql_purges_a_soft_deleted_row",
+             """CREATE TABLE @a (id int PRIMARY KEY, n int, d timestamptz); INSERT INTO @a VALUES (1, 7);
+             SELECT wb.map('@a:<id>', '@a', adds => '{n}', deletes => 'd')""",
+             "DEL @a:1; FLUSH; SQL DELETE FROM @a; HINCRBY @a:1 n 2 -> 2", "SELECT id, n FROM @a", "1 2"),
+]
+
+
+def send_steps(cluster: Cluster, steps: list[str], way: str) -> list[str]:
+    """Returns the replies that are wrong."""
+    commands = [tuple(step.partition(" -> ")[0].split()) for step in steps]
+    if way == "wbclient":
+        lines = "".join(" ".join([verb.lower(), *words]) + "\n" for verb, *words in commands)
+        subprocess.run([cluster.build + "/wbclient"], env=cluster.env, input=lines, text=True, check=True,
+                       stdout=subprocess.DEVNULL)
+        return []
+    replies = cluster.call(commands) if way == "pipeline" else [cluster.call([c])[0] for c in commands]
+    return [f"{step}, but the reply is {reply}" for step, reply in zip(steps, replies)
+            if step.partition(" -> ")[2] not in ("", str(reply)) or str(reply).startswith("DATABASEDOWN")]
+
+
+def find_faults(cluster: Cluster, scenario: Scenario, prefix: str, way: str) -> list[str]:
+    faults: list[str] = []
+    commands: list[str] = []
+    for step in map(str.strip, (scenario.steps.replace("@", prefix) + "; FLUSH").split(";")):
+        verb, _, rest = step.partition(" ")
+        if verb not in ("SQL", "FLUSH", "wbclient"):
+            commands.append(step)
+            continue
+        faults += send_steps(cluster, commands, way)
+        commands = []
+        if verb == "SQL":
+            cluster.sql.run(rest)
+            cluster.catch_up()
+        elif verb == "wbclient":
+            cluster.client(*rest.split())
+        elif held := cluster.flush_and_clear():
+            faults.append(f"in quarantine: {held}")
+    rows = "; ".join(sorted(map(" ".join, cluster.sql.run(scenario.query.replace("@", prefix)))))
+    return faults + [f"the rows are {rows!r} instead of {scenario.result!r}"] * (rows != scenario.result)
+
+
+def passes(cluster: Cluster, scenario: Scenario, number: int) -> bool:
+    ways = ["one by one", "pipeline"] + ["wbclient"] * (scenario.name == "children_return_with_their_parent")
+    runs = {f"s{number}_{i}_": way for i, way in enumerate(ways * COPIES)}
+    cluster.sql.run(";".join(scenario.tables.replace("@", prefix) for prefix in runs))
+    wait_until(lambda: cluster.sql.run("SELECT bool_and(acquired) FROM wb.maps") == [["t"]],
+               "the nodes have the mappings")
+    cluster.catch_up()
+    faults = [f"{scenario.name}, {way}: {fault}" for prefix, way in runs.items()
+              for fault in find_faults(cluster, scenario, prefix, way)]
+    cluster.sql.run("SELECT wb.unmap(pattern) FROM wb.maps WHERE pattern NOT LIKE 'probe%'")
+    print("\n".join(faults) or f"{scenario.name}: as in SQL", flush=True)
+    return not faults
+
+
+def main(build: str, *names: str) -> int:
+    with tempfile.TemporaryDirectory(prefix="twin-") as folder:
+        os.chmod(folder, 0o755)  # PostgreSQL may run as another user.
+        cluster = Cluster(folder + "/cluster", os.path.abspath(build))
+        try:
+            cluster.start(3, None)
+            results = [passes(cluster, s, i) for i, s in enumerate(SCENARIOS) if not names or s.name in names]
+        finally:
+            cluster.destroy()
+    return int(not results or not all(results))
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))

@@ -1,0 +1,160 @@
+#include "node/group/requests/round_work.h"
+
+#include "node/group/database/change_watch.h"
+
+enum {
+    OUTAGE_MS = 250,      /* a shorter one is only a new connection */
+    WATCH_MAX_MS = 1000,  /* a watch that is later is not waited for */
+    WATCH_PAUSE_MS = 2,   /* limits what rounds cost the database */
+    LOCKED_MAX_MS = 1000, /* nor are rows that others keep locked for longer */
+    /* A refused row is left to the periodic retries once it is this old, and was tried this often. */
+    HOPEFUL_AGE_MS = 10000,
+    HOPEFUL_ATTEMPTS = 3,
+    LOOK_AGAIN_MS = 50,
+};
+
+bool round_work_is_stopped(const struct group_context *g)
+{
+    const enum flush_error_class class = g->flush.last_error.class;
+    return g->state.control.paused ||
+           (group_flush_error(g) != NULL && g->now_ms >= g->flush.error_since_ms + OUTAGE_MS &&
+               (class == FLUSH_ERROR_OUTAGE || class == FLUSH_ERROR_HALT || class == FLUSH_ERROR_FENCED));
+}
+
+struct round_work round_work_begin(struct group_context *g)
+{
+    return (struct round_work){.begun_ms = g->now_ms,
+        .stamp_ms = group_stamp(g),
+        .seq = g->overlay.last_seq,
+        .progress_ms = g->now_ms};
+}
+
+void round_work_begin_pass(const struct group_context *g, struct round_work *w, uint32_t number)
+{
+    w->pass = (struct round_pass){.number = number, .older_batch = g->state.flush.newest_batch};
+    w->progress_ms = g->now_ms;
+}
+
+/* ---- Refused rows ---- */
+
+static bool refusal_concerns_work(const struct state_quarantine *q, const struct round_work *w)
+{
+    return q->first_dirty <= w->index && state_entry_row(q->entry) != NULL &&
+           sqlstate_concerns_another_row(q->sqlstate);
+}
+
+uint32_t round_work_count_refused(const struct group_context *g, const struct round_work *w)
+{
+    uint32_t n = 0;
+    list_for_each (it, next, &g->state.quarantine.rows) {
+        n += refusal_concerns_work(list_entry(it, struct state_quarantine, link), w);
+    }
+    return n;
+}
+
+/* Count the rows that may only have overtaken another. With @retries, count only those that the pass has not
+ * tried, and have them tried. The quarantine is in the order of the refusals. */
+static uint64_t count_hopeful_rows(struct group_context *g, const struct round_work *w, bool retries)
+{
+    struct list *head = &g->state.quarantine.rows;
+    uint64_t n = 0;
+    for (struct list *it = head->prev; it != head; it = it->prev) {
+        struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        if (q->refused_stamp_ms + HOPEFUL_AGE_MS < w->stamp_ms) {
+            break;
+        }
+        const bool is_hopeful = q->dirty_stamp_ms + HOPEFUL_AGE_MS > w->stamp_ms ||
+                                q->attempts < HOPEFUL_ATTEMPTS || q->refused_stamp_ms >= w->stamp_ms;
+        if (!is_hopeful || !refusal_concerns_work(q, w) ||
+            (retries && q->refused_stamp_ms > w->pass.from_stamp_ms)) {
+            continue;
+        }
+        n++;
+        if (retries && !q->retry_now && state_entry_batch(q->entry) == NULL) {
+            q->retry_now = true;
+            g->state.quarantine.changes++;
+        }
+    }
+    return n;
+}
+
+/* Returns round_work.left for a later pass. */
+static uint64_t retry_hopeful_rows(struct group_context *g, struct round_work *w)
+{
+    struct round_pass *pass = &w->pass;
+    if (pass->from_stamp_ms == 0 && state_batch_find(&g->state, pass->older_batch) != NULL) {
+        return UINT64_MAX;
+    }
+    if (pass->from_stamp_ms == 0) {
+        pass->from_stamp_ms = g->state.stamp_ms;
+    } else if (pass->seen_changes == g->state.quarantine.changes &&
+               g->now_ms < pass->seen_ms + LOOK_AGAIN_MS) {
+        return w->left;
+    }
+    const uint64_t left = count_hopeful_rows(g, w, true);
+    pass->seen_changes = g->state.quarantine.changes;
+    pass->seen_ms = g->now_ms;
+    return left;
+}
+
+/* ---- Flushing and reflecting ---- */
+
+static bool rows_are_briefly_locked(struct group_context *g, const struct round_work *w)
+{
+    const struct state *s = &g->state;
+    return state_flushed_index(s) < w->index && g->now_ms < w->begun_ms + LOCKED_MAX_MS &&
+           list_entry(s->aside.all.prev, struct state_aside, link)->dirty_stamp_ms + LOCKED_MAX_MS >
+               group_stamp(g);
+}
+
+static bool cascade_can_reach_dirty_rows(const struct state *s)
+{
+    for (uint32_t i = 0; i < maps_count(s->maps); i++) {
+        if (s->maps->all[i].def->cascades && s->flush.tables[i].n > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum round_answer round_work_flush(struct group_context *g, struct round_work *w)
+{
+    if (w->index == 0 && overlay_newest_upto(&g->overlay, w->seq) != NULL) {
+        return ROUND_GOES_ON;
+    }
+    if (w->index == 0) {
+        w->index = g->state.applied_index;
+    }
+    const uint64_t passed = state_passed_index(&g->state);
+    if (round_work_is_stopped(g)) {
+        return passed < w->index && cascade_can_reach_dirty_rows(&g->state) ? ROUND_STOPPED : ROUND_DONE;
+    }
+    uint64_t left = passed < w->index ? w->index - passed : 0;
+    if (left == 0 && w->pass.number > 0) {
+        left = retry_hopeful_rows(g, w);
+    }
+    if (left != w->left) {
+        w->left = left;
+        w->progress_ms = g->now_ms;
+    }
+    if (left != 0 || rows_are_briefly_locked(g, w)) {
+        return ROUND_GOES_ON;
+    }
+    return count_hopeful_rows(g, w, false) > 0 ? ROUND_REFUSED : ROUND_DONE;
+}
+
+enum round_answer round_work_reflect(
+    const struct group_context *g, const struct round_work *w, struct change_watch *watch)
+{
+    if (watch == NULL || !watch->hears || !watch->triggers.on_tables || watch->known_ms == 0 ||
+        g->now_ms > w->begun_ms + WATCH_MAX_MS) {
+        return ROUND_DONE;
+    }
+    /* A question of the watch from the same millisecond may be older than the commit. */
+    const uint64_t from_ms = w->begun_ms + 1, allowed_ms = watch->asked_ms + WATCH_PAUSE_MS;
+    if (watch->asked_ms < from_ms) {
+        change_watch_ask_from(watch, allowed_ms > from_ms ? allowed_ms : from_ms);
+    }
+    const bool reflects = watch->known_ms >= from_ms && !changed_members_are_pending(&g->changed_members);
+    return reflects ? ROUND_DONE : ROUND_GOES_ON;
+}

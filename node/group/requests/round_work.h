@@ -1,0 +1,49 @@
+/* One group's part in a round (flush_rounds.h). Pure.
+ *
+ * The groups flush at the same time, so a row can be refused only because it has overtaken another: a child
+ * its parent, or an insert the write that frees its unique value. A ROUND_FLUSH therefore has *passes*. In the
+ * first, each group flushes. In each later one, it tries such rows once more. */
+#ifndef WB_NODE_ROUND_WORK_H
+#define WB_NODE_ROUND_WORK_H
+
+#include "node/group/group_context.h"
+
+struct change_watch;
+
+enum round_answer {
+    ROUND_NO_ANSWER,
+    ROUND_DONE,
+    ROUND_GOES_ON, /* only reports progress */
+    ROUND_REFUSED, /* the pass is done, but has left rows that another pass may store */
+    ROUND_STOPPED, /* counts as done, but a cascade could reach the group's unflushed rows */
+};
+
+struct round_work {
+    uint64_t begun_ms, stamp_ms; /* the second is the log's time then; begun_ms 0: not begun */
+    uint64_t seq;                /* of the newest proposal that it must flush */
+    uint64_t index;              /* the flushed index that it needs; 0: that proposal has not applied yet */
+    uint64_t left;               /* a measure of what remains, which changes with each progress */
+    uint64_t progress_ms;
+    struct round_pass {
+        uint32_t number;        /* from 0 */
+        uint64_t older_batch;   /* the newest batch when the pass began */
+        uint64_t from_stamp_ms; /* a later refusal belongs to this pass; 0: older_batch is in flight */
+        uint64_t seen_changes, seen_ms; /* state.quarantine.changes at the last look, and its time */
+    } pass;
+};
+
+/* Is the flush paused, or has it been failing for a while? */
+bool round_work_is_stopped(const struct group_context *g);
+
+/* The work is to flush all that @g has accepted so far. */
+struct round_work round_work_begin(struct group_context *g);
+void round_work_begin_pass(const struct group_context *g, struct round_work *w, uint32_t number);
+/* Go on with the present pass. The caller makes the writes up to w->index due. */
+enum round_answer round_work_flush(struct group_context *g, struct round_work *w);
+/* The rows of @w that are in quarantine because of other rows. */
+uint32_t round_work_count_refused(const struct group_context *g, const struct round_work *w);
+/* Go on until the copies reflect all commits from before @w. @watch may be NULL. */
+enum round_answer round_work_reflect(
+    const struct group_context *g, const struct round_work *w, struct change_watch *watch);
+
+#endif
