@@ -107,13 +107,14 @@ class Reference:
         self.emptied: dict[str, Row] = {}  # the rows that this transaction deletes at its end, if at all
         self.inserted: set[str] = set()  # by this transaction
         self.deleted: set[str] = set()  # likewise, also softly
+        self.updated: set[str] = set()  # likewise
         self.reset: set[str] = set()  # likewise: HDEL has given a column its computed DEFAULT
         sql.run("BEGIN; SAVEPOINT step")
 
     def attempt(self, step: Step) -> bool:
         """Run @step, or leave it out if PostgreSQL refuses it."""
         self.effects, self.emptied = Effects(), {}
-        self.inserted, self.deleted, self.reset = set(), set(), set()
+        self.inserted, self.deleted, self.updated, self.reset = set(), set(), set(), set()
         try:
             replies = []
             self.later = [tuple(word.replace("@", RUN) for word in command) for command in step.commands]
@@ -171,6 +172,7 @@ class Reference:
 
     def update(self, row: Row, assignments: Values, overwritten: list[str]) -> None:
         listed = ", ".join(f"{name} = {value}" for name, value in assignments.items())
+        self.updated.add(row.name)
         self.change(row.table, f"UPDATE {row.table.name} SET {listed} WHERE {row.where}", overwritten)
 
     def insert(self, row: Row, expressions: Values) -> None:
@@ -195,7 +197,8 @@ class Reference:
             keeps_expiry = row.name in self.deleted and table.by_name["expires_at"].is_computed
             values["expires_at"] = "expires_at" if keeps_expiry else "DEFAULT"
         once = [column.name for column in table.columns if column.role == "once"]
-        if once and row.name not in self.deleted and any(self.row_of(c).table is table for c in self.later):
+        is_used_later = any(self.schema.table_of(command[1]) is table for command in self.later)
+        if once and row.name not in self.deleted and is_used_later:
             raise Violation("left out: the transaction that brings a row back lacks its columns of once")
         self.update(row, {name: v for name, v in (values | expressions).items() if name not in once}, ["*"])
         self.emptied.pop(row.name, None)
@@ -208,6 +211,8 @@ class Reference:
             raise Violation("left out: a transaction writes each row once, so it inserts none twice")
         self.deleted.add(row.name)
         if row.table.deletes_softly:
+            if row.name in self.updated:  # Then the delete reaches the table, and a later write undeletes.
+                self.deleted.remove(row.name)
             self.update(row, {"deleted_at": "now()"}, ["*"])
             return
         self.emptied.pop(row.name, None)

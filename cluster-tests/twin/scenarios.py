@@ -88,6 +88,10 @@ SCENARIOS = [
              f"{PAUSE}; DEL @a:1; HSET @a:1 e 1; PERSIST @a:1 -> 1;"
              f"PERSIST @a:2; DEL @a:2; HSET @a:2 e 1; {RESUME}",
              "SELECT id, x IS NULL FROM @a", "1 t; 2 f"),
+    Scenario("new_life_does_not_inherit_a_changed_expiry",
+             """CREATE TABLE @a (id serial PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x')""",
+             "HSET @a:1 e 1; EXPIRE @a:1 9; DEL @a:1; HSET @a:1 e 2", "SELECT e, x IS NULL FROM @a", "2 f"),
     Scenario("soft_delete_keeps_the_expiry_of_a_replaced_row",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, d timestamptz,
                                 x timestamptz DEFAULT now() + '1 day');
@@ -110,6 +114,10 @@ SCENARIOS = [
              """CREATE TABLE @a (id int PRIMARY KEY, e int, b int DEFAULT 0);
              SELECT wb.map('@a:<id>', '@a', fields => '{e}', lowest => '{b}')""",
              "MULTI; WB.ADD @a:1 e 1; HSET @a:1 b 3; EXEC", "SELECT e, b FROM @a", "1 0"),
+    Scenario("reading_loses_against_the_default_of_a_new_row",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, b int DEFAULT 7, f int DEFAULT 5);
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', highest => '{b}', follows => '{f}')""",
+             "MULTI; HSET @a:1 e 1; WB.ADD @a:1 b 0 f 9; EXEC", "SELECT b, f FROM @a", "7 5"),
     Scenario("addition_gives_an_expired_row_its_defaults",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, b int DEFAULT 3, d timestamptz, x timestamptz);
              INSERT INTO @a VALUES (1, 1, 1, now(), now());

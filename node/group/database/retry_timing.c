@@ -8,6 +8,7 @@
  *   its table refuses all rows                in a sample: soon the first time, then at a random time
  *   any other                                 with growing pauses
  *
+ * A row for which deletes wait after a rewind (state_order.h) is tried at least every AWAITED_PAUSE_MS.
  * If it is discardable, a row is also tried when it has waited for DISCARD_WAIT_MS. It is given up when
  * it is refused after that time, or earlier if its table uses up its share of the dirty budget; an event that
  * is a duplicate at once. A row whose parent is still to be inserted is never given up.
@@ -22,6 +23,7 @@ enum {
     SOON_MS = 250,
     PAUSE_MIN_MS = 1000,
     PAUSE_MAX_MS = 300000,
+    AWAITED_PAUSE_MS = 2500,
     DISCARD_WAIT_MS = 30000,
     /* A row that a foreign key refuses is retried soon this many times, as a parent that this node does not
      * know of may be about to be flushed. */
@@ -119,6 +121,10 @@ static uint64_t retry_pause_ms(
 uint64_t retry_due_in_ms(struct quarantine_retries *rs, const struct state_quarantine *q, bool *in_sample)
 {
     uint64_t at = q->refused_stamp_ms + retry_pause_ms(rs, q, in_sample), stamp = group_stamp(rs->context);
+    const struct state_row *row = state_entry_row(q->entry);
+    if (row != NULL && !list_empty(&row->undone) && at > q->refused_stamp_ms + AWAITED_PAUSE_MS) {
+        at = q->refused_stamp_ms + AWAITED_PAUSE_MS;
+    }
     const struct retry *r = retry_of(q);
     uint64_t last_at = r != NULL ? r->since_stamp_ms + retry_discard_wait_ms(rs) : 0;
     if (q->discardable && r != NULL && !r->waits && q->refused_stamp_ms < last_at) {

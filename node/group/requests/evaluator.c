@@ -69,7 +69,8 @@ static void answer_from_session(
     struct evaluator *e, struct group_request *r, const struct session_result *known)
 {
     if (take_first_outcome(r, (enum status)known->status, bytes_of(known->data, known->len),
-            state_version(&e->context->state, known->index, 0))) {
+            state_version(&e->context->state, known->index, 0)) &&
+        !row_order_hold_repeated_answer(e->entry->rounds, r, known->index)) {
         flush_waiters_add_or_finish(e->entry->flush_waiters, r, known->index);
     }
 }
@@ -191,7 +192,10 @@ static enum evaluated answer_question(struct evaluator *e, struct group_request 
     switch (look_up_sequence(&e->context->state, once, &known)) {
     case SESSION_DONE:
         buf_append(once->reply, known->data, known->len);
-        request_finish(r, (enum status)known->status, NULL);
+        r->status = (enum status)known->status;
+        if (!row_order_hold_repeated_answer(e->entry->rounds, r, known->index)) {
+            request_finish(r, r->status, NULL);
+        }
         break;
     case SESSION_EXPIRED:
         request_answer(r, STATUS_SESSION_EXPIRED, NULL);

@@ -30,7 +30,8 @@ static bool request_is_about_all_keys(const struct group_request *r)
 static void refuse_if_overtaken(const struct state *s, struct group_request *r)
 {
     enum request_state state = r->progress.state;
-    if (state == REQUEST_WAIT_FLUSH && request_is_foreign(s, r)) {
+    const bool awaits_round = r->progress.holds_answer && r->durability != GROUP_FLUSHED;
+    if (state == REQUEST_WAIT_FLUSH && !awaits_round && request_is_foreign(s, r)) {
         request_finish(r, STATUS_NOT_FLUSHED, "the key is in quarantine, and has moved to another group");
         return;
     }

@@ -455,6 +455,10 @@ void request_queue_on_leader_ended(struct request_queue *q)
         if (state == REQUEST_WAIT_APPLY) {
             request_finish(r, STATUS_UNKNOWN,
                 "leadership ended before the write was acknowledged; it may still be executed");
+        } else if (state == REQUEST_WAIT_FLUSH && r->progress.holds_answer &&
+                   r->durability != GROUP_FLUSHED) {
+            request_finish(
+                r, STATUS_UNKNOWN, "leadership ended before the write was flushed, and could cascade");
         } else if (state == REQUEST_WAIT_FLUSH && r->op != GROUP_WAIT) {
             request_end_not_flushed(r);
         } else if (state != REQUEST_READY && state != REQUEST_WAIT_LOAD) {

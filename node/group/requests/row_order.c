@@ -108,6 +108,23 @@ static bool wait_for_deletes(struct flush_rounds *f, struct transaction *t)
     return waits && flush_rounds_wait(f, ROUND_REFLECT, t->request);
 }
 
+bool row_order_hold_repeated_answer(struct flush_rounds *f, struct group_request *r, uint64_t index)
+{
+    const struct group_context *g = f->order->context;
+    bool may_cascade = false;
+    for (uint32_t i = 0; group_orders_rows(g) && i < maps_count(g->state.maps); i++) {
+        may_cascade =
+            may_cascade || (map_has_dependents(&g->state.maps->all[i]) && g->state.flush.tables[i].n > 0);
+    }
+    if (!may_cascade || r->status != STATUS_OK || index <= state_passed_index(&g->state) ||
+        !flush_rounds_work(f, ROUND_REFLECT)) {
+        return false;
+    }
+    r->progress.holds_answer = true;
+    flush_rounds_hold_answer(f, r, index);
+    return true;
+}
+
 /* ---- Values that only the database knows ---- */
 
 static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r)

@@ -25,6 +25,9 @@ bool row_order_wait_after_function(struct flush_rounds *f, struct transaction *t
 bool row_order_wait_before_log(struct flush_rounds *f, struct transaction *t);
 /* The writes of @t are about to enter the open log entry. */
 void row_order_note_writes(struct flush_rounds *f, struct transaction *t);
+/* @r repeats a request that has run at @index, maybe under another leader. Hold its answer back if that may
+ * have been a delete whose cascade is still to come. False: answer now. */
+bool row_order_hold_repeated_answer(struct flush_rounds *f, struct group_request *r, uint64_t index);
 
 /* May @e (may be NULL), which has expired, be deleted now? If not, ask again soon. @awaited: by a request. */
 bool row_order_may_expire(struct flush_rounds *f, const struct state_entry *e, bool awaited);

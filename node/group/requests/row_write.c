@@ -253,6 +253,7 @@ static void row_note_beaten_bound(struct row_write *w, const struct map_field *f
     }
     if (w->is_new) {
         sums_add(w->sums, field->bit, &initial);
+        w->defaulted_bits |= field->bit;
     } else {
         w->loses_to_default = true;
     }
@@ -332,6 +333,7 @@ static bool row_merge_following(struct row_write *w, uint32_t i, const struct by
             field->def->name, w->map->def->sql_table, MAP_FOLLOWING_BYTES_MAX);
     }
     w->changed_columns &= ~field->bit;
+    lead = (w->defaulted_bits & field->followed->bit) == 0 ? lead : NULL;
     if (lead != NULL) {
         struct sum sum = sum_following(field, texts[i], lead);
         if (sum.text.data != NULL) {

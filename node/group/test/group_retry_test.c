@@ -247,7 +247,7 @@ static bool drop_field(struct bench *b, unsigned id, const char *field, enum sta
     return dropped;
 }
 
-static struct maps *describe_table(bool counts, bool discards)
+static struct maps *describe_table(bool counts, bool discards, bool cascades)
 {
     static struct draft d;
     static uint32_t parent_field = 1;
@@ -256,6 +256,8 @@ static struct maps *describe_table(bool counts, bool discards)
     d.fields[3].has_adds = d.fields[3].adds = counts;
     d.map.has_discards_orphans = d.map.discards_orphans = discards;
     d.map.has_writes = d.map.writes = d.map.has_creates = d.map.creates = true;
+    d.map.has_deletes = d.map.deletes = d.map.has_cascades = d.map.cascades = cascades;
+    d.map.has_deletes_cascade = d.map.deletes_cascade = cascades;
     reference.parent = d.map.id = 7;
     reference.n_fields = d.map.n_references = 1;
     reference.fields = &parent_field;
@@ -267,7 +269,7 @@ static int set_up_bench(void **state, uint32_t level)
 {
     struct bench *b = *state = test_calloc(1, sizeof *b);
     b->partitions_end = ROWS_MAX;
-    b->maps = describe_table(level >= LEVEL_ADDITIONS, level >= LEVEL_MERGES);
+    b->maps = describe_table(level >= LEVEL_ADDITIONS, level >= LEVEL_MERGES, level >= LEVEL_FLUSH_ROUNDS);
     fixture_init(&b->groups[0], 0, false, true);
     fixture_init(&b->groups[1], 1, false, false);
     b->groups[1].group0_known = group_identity(b->groups[0].group, &b->groups[1].group0);
@@ -306,6 +308,11 @@ static int setup_counters(void **state)
 static int setup_discards(void **state)
 {
     return set_up_bench(state, LEVEL_MERGES);
+}
+
+static int setup_cascades(void **state)
+{
+    return set_up_bench(state, LEVEL_FLUSH_ROUNDS);
 }
 
 static int teardown(void **state)
@@ -409,6 +416,27 @@ TEST_WITH(a_child_does_not_wait_for_ever_for_a_parent_that_others_insert, setup,
     b->stored[1] = true;
     step(b, HOUR);
     assert_stored_within(b, 1, SECOND);
+}
+
+/* Deletes wait for such a child until it has been refused four times. */
+TEST_WITH(after_a_rewind_a_child_is_tried_although_its_parent_is_refused, setup_cascades, teardown)
+{
+    struct bench *b = *state;
+    insert(b, 1, 0, "");
+    insert(b, 2, 1, "");
+    pass(b, 2 * SECOND);
+    insert(b, 1, 0, "bad");
+    b->stored[1] = b->stored[2] = false;
+    for (int i = 0; i < 2; i++) {
+        db_failed(&b->groups[i], FLUSH_ERROR_OUTAGE, "restored");
+        fixture_pass(&b->groups[i], 100);
+        db_taken(&b->groups[i], 0);
+        fixture_commit(&b->groups[i], UINT32_MAX);
+    }
+    pass(b, 5 * SECOND);
+    assert_false(list_empty(&state_entry_row(entry_of(b, 2))->undone));
+    pass(b, 8 * SECOND);
+    assert_true(list_empty(&state_entry_row(entry_of(b, 2))->undone));
 }
 
 TEST_WITH(an_untried_row_whose_parent_is_there_goes_before_the_orphans, setup, teardown)

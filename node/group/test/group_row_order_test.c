@@ -190,16 +190,27 @@ CASCADE_TEST(a_delete_keeps_waiting_for_a_slow_flush)
     group_on_leader_ended(f->group);
 }
 
-CASCADE_TEST(a_delete_that_has_run_succeeds_although_its_leader_ends)
+CASCADE_TEST(a_delete_whose_leader_ends_is_answered_by_the_next_after_its_flush)
 {
-    struct call del;
+    struct ask del;
+    const struct operation operation = {.kind = OPERATION_DEL, .key = bytes_from_text("user:1")};
+    const uint64_t session = open_session_now(f);
     load_row(f, "user:1", "name Ann");
-    call_update(f, &del, "del user:1");
+    ask_once(f, &del, &operation, session, 1, false);
     run(f);
     assert_int_equal(del.r.progress.state, REQUEST_WAIT_FLUSH);
-    group_on_leader_ended(f->group);
-    assert_true(del.done);
-    assert_int_equal(del.r.status, STATUS_OK);
+    fixture_depose(f);
+    assert_done(&del, STATUS_UNKNOWN);
+    while (f->sent_n > 0) {
+        flush_batch_deinit(&f->sent[--f->sent_n]);
+    }
+
+    fixture_elect(f, 2, group_state(f->group)->flush.last_batch);
+    ask_once(f, &del, &operation, session, 1, true);
+    run(f);
+    assert_false(del.done);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_done(&del, STATUS_OK);
 }
 
 /* ---- Other groups ---- */

@@ -124,7 +124,9 @@ void state_apply_last_copy(struct state *s, struct bytes key)
     /* If the key was written again after an earlier delete, that write has set all columns. */
     const uint64_t columns = state_row_columns_of_new_life(e) & ~row->map->sum_bits;
     state_before_change(s, e);
-    row->changed |= ((row->changed | row->batched) & CHANGED_DELETES) != 0 ? columns : 0;
+    if (((row->changed | row->batched) & CHANGED_DELETES) != 0) {
+        row->changed = (row->changed & ~CHANGED_EXPIRY) | columns;
+    }
     row->kept |= (row->kept & CHANGED_DELETES) != 0 ? columns : 0;
     state_last_copy_keep(s, row, value_bytes(state_entry_value(e)), state_entry_expires_at_ms(e));
 }

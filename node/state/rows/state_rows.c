@@ -262,6 +262,7 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
      * so that none keeps its old value. Counters have their bits already, unless the database has the
      * delete. */
     if ((changed_columns & CHANGED_DELETES) != 0) {
+        changed_columns &= ~CHANGED_EXPIRY; /* it may be that of the deleted row */
         changed_columns |= state_row_columns_of_new_life(e) & ~row->map->sum_bits;
     }
     return write_to_send(changed_columns, all);
