@@ -30,6 +30,7 @@ class Effects:
     overwritten: set[tuple[str, str]] = field(default_factory=set)  # (table, column); "*": insert or delete
     writes: bool = False
     may_flush: bool = False  # the cache may have to start a flush before it can answer
+    needs_insert: bool = False  # the step decides on a computed DEFAULT in a table with a unique column
 
 
 @dataclass
@@ -269,6 +270,7 @@ class Reference:
     def decides_on(self, table: Table, names: list[str]) -> None:
         if any(table.by_name[name].is_computed for name in names):
             self.effects.may_flush = True
+            self.effects.needs_insert = any(column.constraint == "UNIQUE" for column in table.columns)
 
     # ---- Commands ----
 

@@ -80,6 +80,9 @@ def with_needed_flushes(schema: Schema, steps: list[Step], expected: Expected) -
                 steps[i - 1] = replace(steps[i - 1], then="flush")
         if lapsed and (tables != {"parent"} or step.is_sql):
             steps[i - 1], lapsed = replace(steps[i - 1], then="flush catch-up"), set()
+        if i > 0 and effects.needs_insert and steps[i - 1].then == "pipe":
+            # Another group may not yet have run the earlier command that frees the value of the insert.
+            steps[i - 1] = replace(steps[i - 1], then="")
         if i > 0 and "flush" in steps[i - 1].then:
             unflushed, overwritten = False, set()
         unflushed, overwritten = unflushed or effects.writes, overwritten | effects.overwritten

@@ -22,7 +22,8 @@ COPIES = 4  # of each scenario and way of sending, so that its keys fall into di
 class Scenario:
     """In the texts, @ stands for a prefix of tables and keys.
 
-    A step is `COMMAND`, `COMMAND -> REPLY`, `SQL statement`, `FLUSH`, or `wbclient ARGUMENTS`.
+    A step is `COMMAND`, `COMMAND -> REPLY`, `SQL statement`, `FLUSH`, `wbclient ARGUMENTS`, or
+    `STOP` and `START` of PostgreSQL.
     """
     name: str
     tables: str
@@ -72,6 +73,14 @@ SCENARIOS = [
              "".join(f"HSET @{table}:1 up 1;" for table in CHAIN)
              + "DEL @a:1; EXISTS @e:1 -> 0; HSET @a:1 up 2",
              "SELECT * FROM @a UNION ALL SELECT * FROM @b UNION ALL SELECT * FROM @e", "1 2"),
+    Scenario("wait_for_a_child_of_an_unflushed_parent", FAMILY,
+             "HSET @p:3 e 3; HSET @c:4 p 3; WB.WAITFLUSH @c:4 20000 -> 1", "SELECT * FROM @c WHERE id = 4", "4 3"),
+    Scenario("live_row_takes_the_value_of_a_soft_deleted_one",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, d timestamp);
+             CREATE UNIQUE INDEX ON @a (e) WHERE d IS NULL;
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', deletes => 'd', time_zone => 'UTC')""",
+             f"{PAUSE}; HSET @a:1 e 1; DEL @a:1; HSET @a:2 e 1; {RESUME}", "SELECT id, e, d IS NULL FROM @a",
+             "1 1 f; 2 1 t"),
     Scenario("child_of_a_parent_that_takes_a_unique_value", FAMILY,
              "HSET @p:1 e 5; HSET @p:3 e 1; HSET @c:1 p 3; DEL @p:3; HSET @p:3 e 7", "SELECT * FROM @c",
              "2 1; 3 1"),
@@ -81,6 +90,9 @@ SCENARIOS = [
     Scenario("children_move_before_a_delete_in_a_pause", FAMILY,
              f"{PAUSE}; HSET @c:1 p 2; HSET @c:2 p 2; HSET @c:3 p 2; DEL @p:1; {RESUME}", "SELECT * FROM @c",
              "1 2; 2 2; 3 2"),
+    Scenario("children_move_before_a_delete_in_an_outage", FAMILY,
+             "EXISTS @p:1; EXISTS @c:1; EXISTS @c:2; EXISTS @c:3; STOP;"
+             "HSET @c:1 p 2; HSET @c:2 p 2; HSET @c:3 p 2; DEL @p:1; START", "SELECT * FROM @c", "1 2; 2 2; 3 2"),
     Scenario("new_life_loses_its_expiry_in_a_pause",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
              INSERT INTO @a VALUES (1), (2);
@@ -153,7 +165,7 @@ def find_faults(cluster: Cluster, scenario: Scenario, prefix: str, way: str) -> 
     commands: list[str] = []
     for step in map(str.strip, (scenario.steps.replace("@", prefix) + "; FLUSH").split(";")):
         verb, _, rest = step.partition(" ")
-        if verb not in ("SQL", "FLUSH", "wbclient"):
+        if verb not in ("SQL", "FLUSH", "wbclient", "STOP", "START"):
             commands.append(step)
             continue
         faults += send_steps(cluster, commands, way)
@@ -163,6 +175,10 @@ def find_faults(cluster: Cluster, scenario: Scenario, prefix: str, way: str) -> 
             cluster.catch_up()
         elif verb == "wbclient":
             cluster.client(*rest.split())
+        elif verb == "STOP":
+            cluster.stop_postgres()
+        elif verb == "START":
+            cluster.start_postgres()
         elif held := cluster.flush_and_clear():
             faults.append(f"in quarantine: {held}")
     rows = "; ".join(sorted(map(" ".join, cluster.sql.run(scenario.query.replace("@", prefix)))))

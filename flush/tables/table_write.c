@@ -224,6 +224,7 @@ static bool write_fill_values(
         changed_columns |= TABLE_WRITE_WAITS;
         row->awaits_row = true;
     }
+    changed_columns |= from->hides_at_once && map->def->creates ? TABLE_WRITE_HIDES : 0;
     bool bare = (from->changed_columns & CHANGED_BARE) != 0;
     /* The statement of a mapping without counters knows no bare rows: it just gets no unchanged columns. */
     bool only_changed = bare && map->sum_bits == 0;

@@ -51,6 +51,12 @@ static void put_when_named(struct buf *out, const Wbmap__Map *def, uint64_t bit)
     buf_printf(out, " THEN ");
 }
 
+static void put_when_hidden(struct buf *out, const Wbmap__Map *def)
+{
+    buf_printf(
+        out, " WHEN r.m & %" PRIu64 " <> 0 THEN pg_catalog.now()", def->creates ? TABLE_WRITE_HIDES : 0);
+}
+
 static void put_refuse_incomplete(struct buf *out, const char *schema)
 {
     buf_printf(out, "%s.map_refuse_row('22021', 'a field is not valid UTF-8, or has a NUL byte')", schema);
@@ -92,8 +98,9 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
         buf_printf(out, " ELSE t.%s END, ", def->sql_expires);
     }
     if (def->sql_deleted != NULL) {
-        buf_printf(out, "%s = CASE WHEN r.m >= 0 OR t.%s IS NULL THEN NULL WHEN ", def->sql_deleted,
-            def->sql_deleted);
+        buf_printf(out, "%s = CASE", def->sql_deleted);
+        put_when_hidden(out, def);
+        buf_printf(out, " WHEN r.m >= 0 OR t.%s IS NULL THEN NULL WHEN ", def->sql_deleted);
         put_refuse_incomplete(out, schema);
         buf_printf(out, " THEN NULL::timestamptz END, ");
     }
@@ -218,6 +225,12 @@ static void put_insert_begin(struct buf *out, const struct map *map, const char 
         buf_printf(out, "%s, ", def->sql_expires);
         table_value_of_expiry(&values, map);
         buf_printf(&values, ", ");
+    }
+    if (def->sql_deleted != NULL) {
+        buf_printf(out, "%s, ", def->sql_deleted);
+        buf_printf(&values, "CASE");
+        put_when_hidden(&values, def);
+        buf_printf(&values, " END, ");
     }
     if (def->sql_version != NULL) {
         buf_printf(out, "%s, ", def->sql_version);
@@ -370,7 +383,7 @@ static void put_unwritten(struct buf *out, const struct map *map, const char *sc
     buf_printf(out,
         " FOR NO KEY UPDATE), CASE WHEN m & %" PRIu64 " = 0 THEN 'deleted' END) AS reason FROM r"
         " WHERE " SOME_ROWS_NOT_DONE " AND NOT n = ANY (SELECT n FROM done)%s)",
-        TABLE_WRITE_WAITS, inserts ? " AND NOT n = ANY (SELECT n FROM missing)" : "");
+        map->def->creates ? 0 : TABLE_WRITE_WAITS, inserts ? " AND NOT n = ANY (SELECT n FROM missing)" : "");
 }
 
 /* Begin the result of a statement that updates. No row that it leaves out goes unnoticed. */

@@ -252,7 +252,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     read_through_turn(&group->read_through);
 
     flush_rounds_turn(&group->rounds, group->host != NULL ? &group->host->watch : NULL);
-    flush_waiters_answer(&group->flush_waiters);
+    flush_waiters_answer(&group->flush_waiters, &group->rounds);
     splitter_turn(&group->splitter);
     flush_driver_turn(&group->flush, find_urgent_index(group));
     if (group->flush.needs_lease) {

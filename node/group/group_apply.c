@@ -471,7 +471,7 @@ static void apply_split(struct group *group, const Wblog__Split *split)
         return;
     }
     seed_child(g, split);
-    flush_waiters_answer(&group->flush_waiters); /* while the quarantine is whole */
+    flush_waiters_answer(&group->flush_waiters, NULL); /* while the quarantine is whole */
     state_apply_split(&g->state, g->config.group, split->child);
     foreign_requests_refuse(&group->queue);
     list_for_each (it, next, &g->collections.all) {

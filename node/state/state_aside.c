@@ -132,7 +132,7 @@ struct candidate {
     struct state_entry *entry;
     uint32_t place;
     uint16_t slot;
-    bool tied, leaves;
+    bool tied, leaves, for_order;
     bool behind; /* an event that should come after one that is set aside */
 };
 
@@ -351,6 +351,7 @@ static void set_slot_aside(struct state *s, struct candidate *rows, uint32_t n)
             struct state_aside *a = rows[i].entry->pin->aside;
             a->index = s->flush.steady_from = s->applied_index;
             a->tied = rows[i].tied;
+            a->for_order = rows[i].for_order;
             state_batch_leave(s, rows[i].entry);
             state_large_undo(s, rows[i].entry);
             state_aside_wait(s, a);
@@ -439,6 +440,7 @@ void state_aside_select(struct state *s, struct state_batch *b,
             .slot = slot_of(state_entry_key(e)),
             .tied = e->tied_batched && !unties,
             .leaves = waits(s, e, data)};
+        rows[n].for_order = for_order && rows[n].leaves;
         n++;
     }
     add_dependent_rows(s, b, rows, n);

@@ -31,7 +31,8 @@ struct state_aside {
     /* Resume it together with its tied neighbours in state.aside.waiting that have the same index, and either
      * the same slot or, like it, state_pin.spans_slots. */
     bool tied;
-    bool behind; /* only during state_aside_select: an older event of its slot waits outside the batch */
+    bool for_order; /* local: it waits for state_order.h, and not for a lock or a tied row */
+    bool behind;    /* only during state_aside_select: an older event of its slot waits outside the batch */
 };
 
 static inline bool state_entry_waiting(const struct state_entry *e)

@@ -66,6 +66,9 @@ static struct flush_table_row describe_row(
         if (out.last_writes != 0) {
             out.row.value = copy_bytes(arena, value_bytes(state_entry_sent_value(e)));
             out.row.expires_at_ms = state_entry_row(e)->last_copy->expires_at_ms;
+            /* Under a unique index of only the live rows, a later row may have taken its value already. */
+            const struct state_quarantine *q = state_entry_quarantine(e);
+            out.hides_at_once = q != NULL && strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0;
         }
         if ((e->has_value || out.last_writes != 0) && out.map->sum_bits != 0) {
             struct sums sums;
@@ -99,7 +102,12 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
         const bool ends_transaction =
             owner == g && state_entry_awaits_cascade(parent) && parent->tied_batched && e->tied_batched &&
             state_entry_written(&g->state, parent) == state_entry_written(&g->state, e);
-        if (!ends_transaction && state_remake_holds_child(parent, version, inserts, owner == g)) {
+        /* Versions of two groups cannot be compared. If their clocks mislead, that is as in an outage. */
+        const bool precedes_delete =
+            owner != g && g->state.level >= LEVEL_FLUSH_ROUNDS && state_entry_awaits_cascade(parent) &&
+            e->pin->batched.dirty_stamp_ms < state_entry_row(parent)->deleted_stamp_ms;
+        if (!ends_transaction && !precedes_delete &&
+            state_remake_holds_child(parent, version, inserts, owner == g)) {
             return true;
         }
     }

@@ -13,7 +13,8 @@ struct round_question {
     uint64_t node_id;
     struct round_message message;
     struct round_work work;
-    bool is_open; /* it has no final answer yet */
+    uint32_t first_pass; /* of `work` */
+    bool is_open;        /* it has no final answer yet */
 };
 
 /* ---- Messages ---- */
@@ -100,6 +101,7 @@ static void answer_question(struct flush_rounds *f, struct round_question *q, st
     struct group_context *g = f->order->context;
     struct round_message m = q->message;
     if (q->work.begun_ms == 0) {
+        q->first_pass = m.pass;
         q->work = round_work_begin(g); /* not before: between turns, the group's clock stands still */
     }
     if (q->work.pass.number != m.pass) {
@@ -116,6 +118,7 @@ static void answer_question(struct flush_rounds *f, struct round_question *q, st
         request_queue_want_barrier(f->order->queue);
     } else {
         m.refused = m.kind == ROUND_FLUSH ? round_work_count_refused(g, &q->work) : 0;
+        m.refused = m.pass > 0 && m.pass == q->first_pass ? UINT32_MAX : m.refused;
         q->is_open = false;
         send_message(f, q->node_id, &m);
     }
@@ -178,6 +181,21 @@ bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct grou
     return true;
 }
 
+bool flush_rounds_retry_refused(struct flush_rounds *f, struct group_request *r)
+{
+    struct group_context *g = f->order->context;
+    struct flush_round *round = &f->of[ROUND_FLUSH];
+    if (!group_asks_others(g) || !flush_rounds_work(f, ROUND_FLUSH)) {
+        return false;
+    }
+    if (r->progress.round == 0 && round_work_has_hopeful_rows(g, r->progress.flush_index)) {
+        r->progress.round = round->begun + 1;
+        round->wanted = true;
+        group_wake_at(g, g->now_ms);
+    }
+    return round->ended < r->progress.round;
+}
+
 void flush_rounds_hold_answer(struct flush_rounds *f, struct group_request *r, uint64_t index)
 {
     const uint64_t now_ms = f->order->context->now_ms;
@@ -220,6 +238,7 @@ static void round_begin(struct flush_rounds *f, enum round_kind kind)
     round->begun++;
     round->wanted = false;
     round->own = round_work_begin(g);
+    round->own.awaits_deletes = kind == ROUND_REFLECT;
     round->last_request = f->order->queue->last_number;
     round_begin_pass(g, round, 0);
 }

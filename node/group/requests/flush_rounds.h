@@ -32,7 +32,8 @@ struct round_message {
     uint32_t asker, answerer; /* groups */
     uint64_t token;           /* names the round among those of the asker and the kind */
     uint32_t pass;
-    uint32_t refused; /* in an answer: round_work_count_refused */
+    /* In an answer: round_work_count_refused. UINT32_MAX: another leader has counted in the last pass. */
+    uint32_t refused;
 };
 
 struct flush_round {
@@ -70,6 +71,9 @@ bool flush_rounds_are_skipped(struct flush_rounds *f, enum round_kind kind);
 /* Let @r wait as a blocker, and be evaluated anew when the next round of @kind ends. False: such rounds do
  * not work now. */
 bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r);
+/* @r has waited for the flush, which may have refused a row only because it has overtaken another. Must @r
+ * go on waiting, for a round that tries such rows again? */
+bool flush_rounds_retry_refused(struct flush_rounds *f, struct group_request *r);
 /* The writes of @r have applied at @index. Pass @r on to the flush's waiters after a ROUND_REFLECT. */
 void flush_rounds_hold_answer(struct flush_rounds *f, struct group_request *r, uint64_t index);
 

@@ -1,5 +1,6 @@
 #include "node/group/requests/flush_waiters.h"
 
+#include "node/group/requests/flush_rounds.h"
 #include "node/state/state_recovery.h"
 
 void flush_waiters_init(struct flush_waiters *w, const struct state *state)
@@ -11,6 +12,7 @@ void flush_waiters_init(struct flush_waiters *w, const struct state *state)
 static void flush_waiters_add(struct flush_waiters *w, struct group_request *r, uint64_t index)
 {
     r->progress.flush_index = index;
+    r->progress.round = 0;
     if (index > w->upto_index) {
         w->upto_index = index;
     }
@@ -109,7 +111,7 @@ static bool request_waits_for_aside(const struct state *s, const struct group_re
 }
 
 /* The flush has tried all writes up to the index of @r. Finish @r, unless one of them will be tried again. */
-static void answer_flush_waiter(const struct state *s, struct group_request *r)
+static void answer_flush_waiter(const struct state *s, struct flush_rounds *rounds, struct group_request *r)
 {
     struct request_progress *p = &r->progress;
     bool nothing_new = p->in_quarantine && p->quarantine_changes == s->quarantine.changes;
@@ -120,7 +122,8 @@ static void answer_flush_waiter(const struct state *s, struct group_request *r)
     const struct state_quarantine *refused = request_find_refused(s, r, &retried);
     p->in_quarantine = retried;
     p->quarantine_changes = s->quarantine.changes;
-    if (retried) {
+    const bool may_be_refused = refused != NULL || r->op == GROUP_WAIT;
+    if (retried || (may_be_refused && rounds != NULL && flush_rounds_retry_refused(rounds, r))) {
         return;
     }
     if (r->op == GROUP_WAIT) {
@@ -135,7 +138,7 @@ static void answer_flush_waiter(const struct state *s, struct group_request *r)
     }
 }
 
-void flush_waiters_answer(struct flush_waiters *w)
+void flush_waiters_answer(struct flush_waiters *w, struct flush_rounds *rounds)
 {
     if (list_empty(&w->requests)) {
         return;
@@ -144,7 +147,7 @@ void flush_waiters_answer(struct flush_waiters *w)
     list_for_each (it, next, &w->requests) {
         struct group_request *r = list_entry(it, struct group_request, link);
         if (r->progress.flush_index <= passed_index) {
-            answer_flush_waiter(w->state, r);
+            answer_flush_waiter(w->state, rounds, r);
         } else if (r->progress.flush_index > upto_index) {
             upto_index = r->progress.flush_index;
         }

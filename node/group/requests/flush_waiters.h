@@ -4,6 +4,8 @@
 
 #include "node/group/requests/request_queue.h"
 
+struct flush_rounds;
+
 struct flush_waiters {
     const struct state *state;
     struct list requests;
@@ -16,8 +18,8 @@ void flush_waiters_evaluate(struct flush_waiters *w, struct group_request *r);
 /* The log entry @index, which has the writes or the outcome of @r, has applied. Finish @r with r->status, or
  * let it wait for the flush if it asks for that. */
 void flush_waiters_add_or_finish(struct flush_waiters *w, struct group_request *r, uint64_t index);
-/* Finish the requests whose writes are flushed or in quarantine. */
-void flush_waiters_answer(struct flush_waiters *w);
+/* Finish the requests whose writes are flushed or in quarantine. Without @rounds, none waits for a round. */
+void flush_waiters_answer(struct flush_waiters *w, struct flush_rounds *rounds);
 /* Fail the requests that wait for @key: an operator has dropped its value from the quarantine. */
 void flush_waiters_fail_key(struct flush_waiters *w, struct bytes key);
 

@@ -1,6 +1,8 @@
 #include "node/group/requests/round_work.h"
 
 #include "node/group/database/change_watch.h"
+#include "node/state/rows/state_order.h"
+#include "node/state/state_aside.h"
 
 enum {
     OUTAGE_MS = 250,      /* a shorter one is only a new connection */
@@ -65,12 +67,13 @@ static uint64_t count_hopeful_rows(struct group_context *g, const struct round_w
         }
         const bool is_hopeful = q->dirty_stamp_ms + HOPEFUL_AGE_MS > w->stamp_ms ||
                                 q->attempts < HOPEFUL_ATTEMPTS || q->refused_stamp_ms >= w->stamp_ms;
-        if (!is_hopeful || !refusal_concerns_work(q, w) ||
-            (retries && q->refused_stamp_ms > w->pass.from_stamp_ms)) {
+        const bool is_tried = q->refused_stamp_ms > w->pass.from_stamp_ms && !q->postponed;
+        if (!is_hopeful || !refusal_concerns_work(q, w) || (retries && is_tried)) {
             continue;
         }
         n++;
-        if (retries && !q->retry_now && state_entry_batch(q->entry) == NULL) {
+        const bool pauses = q->postponed && group_stamp(g) < q->refused_stamp_ms + LOOK_AGAIN_MS;
+        if (retries && !pauses && !q->retry_now && state_entry_batch(q->entry) == NULL) {
             q->retry_now = true;
             g->state.quarantine.changes++;
         }
@@ -107,14 +110,33 @@ static bool rows_are_briefly_locked(struct group_context *g, const struct round_
                group_stamp(g);
 }
 
+/* After a new connection or leader, rows are set aside until all groups have looked for a rewind. */
+static uint64_t count_rows_that_await_order(const struct state *s, const struct round_work *w)
+{
+    uint64_t n = 0;
+    for (const struct list *it = s->aside.all.next; it != &s->aside.all; it = it->next) {
+        const struct state_aside *a = list_entry(it, const struct state_aside, link);
+        if (a->first_dirty > w->index) {
+            break;
+        }
+        n += a->for_order && (w->awaits_deletes || state_entry_fears_cascade(a->pin->entry));
+    }
+    return n;
+}
+
 static bool cascade_can_reach_dirty_rows(const struct state *s)
 {
     for (uint32_t i = 0; i < maps_count(s->maps); i++) {
-        if (s->maps->all[i].def->cascades && s->flush.tables[i].n > 0) {
+        if (s->maps->all[i].def->cascades && s->flush.tables[i].n + s->aside.waiting_rows[i] > 0) {
             return true;
         }
     }
     return false;
+}
+
+bool round_work_has_hopeful_rows(struct group_context *g, uint64_t index)
+{
+    return count_hopeful_rows(g, &(struct round_work){.index = index, .stamp_ms = group_stamp(g)}, false) > 0;
 }
 
 enum round_answer round_work_flush(struct group_context *g, struct round_work *w)
@@ -127,9 +149,11 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
     }
     const uint64_t passed = state_passed_index(&g->state);
     if (round_work_is_stopped(g)) {
-        return passed < w->index && cascade_can_reach_dirty_rows(&g->state) ? ROUND_STOPPED : ROUND_DONE;
+        return state_flushed_index(&g->state) < w->index && cascade_can_reach_dirty_rows(&g->state)
+                   ? ROUND_STOPPED
+                   : ROUND_DONE;
     }
-    uint64_t left = passed < w->index ? w->index - passed : 0;
+    uint64_t left = passed < w->index ? w->index - passed : count_rows_that_await_order(&g->state, w);
     if (left == 0 && w->pass.number > 0) {
         left = retry_hopeful_rows(g, w);
     }

@@ -24,6 +24,7 @@ struct round_work {
     uint64_t index;              /* the flushed index that it needs; 0: that proposal has not applied yet */
     uint64_t left;               /* a measure of what remains, which changes with each progress */
     uint64_t progress_ms;
+    bool awaits_deletes; /* also those that are set aside for their order, which may be a ROUND_FLUSH */
     struct round_pass {
         uint32_t number;        /* from 0 */
         uint64_t older_batch;   /* the newest batch when the pass began */
@@ -40,6 +41,8 @@ struct round_work round_work_begin(struct group_context *g);
 void round_work_begin_pass(const struct group_context *g, struct round_work *w, uint32_t number);
 /* Go on with the present pass. The caller makes the writes up to w->index due. */
 enum round_answer round_work_flush(struct group_context *g, struct round_work *w);
+/* Are writes up to @index in quarantine that may only have overtaken another row? */
+bool round_work_has_hopeful_rows(struct group_context *g, uint64_t index);
 /* The rows of @w that are in quarantine because of other rows. */
 uint32_t round_work_count_refused(const struct group_context *g, const struct round_work *w);
 /* Go on until the copies reflect all commits from before @w. @watch may be NULL. */

@@ -165,6 +165,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     }
     if (!e->has_value) {
         row->past.made_ms = 0;
+        row->deleted_stamp_ms = s->stamp_ms;
     } else if (row->map->def->sql_created != NULL && s->level >= LEVEL_ROW_BIRTHS && row->past.made_ms == 0 &&
                (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0) {
         row->past.made_ms = s->stamp_ms;

@@ -64,6 +64,7 @@ struct state_row {
     uint64_t kept;           /* of the flushed writes that a rewind would have to repeat */
     uint64_t commanded;      /* local: the version of its newest write that was no mere reload; 0: unknown */
     uint64_t overwritten_at; /* local: the index of a rewind that found a flushed field set anew */
+    uint64_t deleted_stamp_ms;   /* local: the log's time at its newest delete; 0: unknown */
     struct last_copy *last_copy; /* owned, or NULL: see state_last_copy.h */
     struct list additions;       /* of state_addition.link */
     struct list reload;          /* local: in state.reloads, or empty */
