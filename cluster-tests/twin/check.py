@@ -26,7 +26,7 @@ SHARES = {"racing": 0.15, "leader": 0.5, "outage": 0.5}  # of the programs; thes
 
 
 def is_refusal(reply: object) -> bool:
-    return isinstance(reply, Error) and reply.startswith("DATABASEDOWN")
+    return isinstance(reply, Error) and (reply.startswith("DATABASEDOWN") or "cannot be read now" in reply)
 
 
 def fewer_steps(steps: list[Step]) -> Iterator[list[Step]]:

@@ -74,7 +74,8 @@ SCENARIOS = [
              + "DEL @a:1; EXISTS @e:1 -> 0; HSET @a:1 up 2",
              "SELECT * FROM @a UNION ALL SELECT * FROM @b UNION ALL SELECT * FROM @e", "1 2"),
     Scenario("wait_for_a_child_of_an_unflushed_parent", FAMILY,
-             "HSET @p:3 e 3; HSET @c:4 p 3; WB.WAITFLUSH @c:4 20000 -> 1", "SELECT * FROM @c WHERE id = 4", "4 3"),
+             "HSET @p:3 e 3; HSET @c:4 p 3; WB.WAITFLUSH @c:4 20000 -> 1",
+             "SELECT * FROM @c WHERE id = 4", "4 3"),
     Scenario("live_row_takes_the_value_of_a_soft_deleted_one",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, d timestamp);
              CREATE UNIQUE INDEX ON @a (e) WHERE d IS NULL;
@@ -92,7 +93,8 @@ SCENARIOS = [
              "1 2; 2 2; 3 2"),
     Scenario("children_move_before_a_delete_in_an_outage", FAMILY,
              "EXISTS @p:1; EXISTS @c:1; EXISTS @c:2; EXISTS @c:3; STOP;"
-             "HSET @c:1 p 2; HSET @c:2 p 2; HSET @c:3 p 2; DEL @p:1; START", "SELECT * FROM @c", "1 2; 2 2; 3 2"),
+             "HSET @c:1 p 2; HSET @c:2 p 2; HSET @c:3 p 2; DEL @p:1; START",
+             "SELECT * FROM @c", "1 2; 2 2; 3 2"),
     Scenario("new_life_loses_its_expiry_in_a_pause",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
              INSERT INTO @a VALUES (1), (2);
