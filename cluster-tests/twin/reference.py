@@ -210,6 +210,8 @@ class Reference:
         is_written_again = any(c[0] in CREATING and self.row_of(c).name == row.name for c in self.later)
         if is_written_again and row.name in self.inserted:
             raise Violation("left out: a transaction writes each row once, so it inserts none twice")
+        if row.name in self.inserted and row.table.on_delete and not row.table.deletes_softly:
+            raise Violation("left out: the row does not reach the table, so its trigger does not fire")
         self.deleted.add(row.name)
         if row.table.deletes_softly:
             if row.name in self.updated:  # Then the delete reaches the table, and a later write undeletes.

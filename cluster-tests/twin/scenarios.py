@@ -137,6 +137,15 @@ SCENARIOS = [
              INSERT INTO @a VALUES (1, 1, 1, now(), now());
              SELECT wb.map('@a:<id>', '@a', fields => '{e, b}', deletes => 'd', expires => 'x')""",
              "WB.ADD @a:1 e 2", "SELECT e, b, d IS NULL FROM @a", "2 3 t"),
+    Scenario("new_value_of_a_member_keeps_its_cleared_field",
+             """CREATE TABLE @a (id int, who text, v int, e int DEFAULT 4, n int, PRIMARY KEY (id, who));
+             SELECT wb.map('{@a:<id>}', '@a', members => 'who', value => 'v', fields => '{e, n}')""",
+             "HSET {@a:1}:z n 1; HDEL {@a:1}:z e; HSET {@a:1} z 3", "SELECT v, e IS NULL FROM @a", "3 t"),
+    Scenario("addition_to_a_string_that_sql_has_hidden",
+             """CREATE TABLE @a (id int PRIMARY KEY, v int, d timestamptz, x timestamptz);
+             SELECT wb.map('@a:<id>', '@a', value => 'v', deletes => 'd', expires => 'x')""",
+             "SET @a:1 1; FLUSH; SQL UPDATE @a SET d = now(); WB.ADD @a:1 v 2 -> OK",
+             "SELECT v FROM @a", "1"),
     Scenario("member_returns_with_its_first_value",
              """CREATE TABLE @a (id int, who text, e int, d timestamptz, PRIMARY KEY (id, who));
              INSERT INTO @a VALUES (1, 'z', 7, now());

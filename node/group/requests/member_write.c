@@ -126,7 +126,9 @@ static bool write_member_row(
         .arena = &w->t->writes.arena,
         .relies_on_type = &w->t->request->progress.relies_on_type,
         .sums = &sums};
-    row.old = existed ? row.value : NULL; /* for a partial change it matters only whether there is one */
+    const bool has_null_row = copy != NULL && !blind && map->kind->columns == MAP_COLUMNS_VALUE;
+    /* For a partial change it matters only whether there is an old row. */
+    row.old = existed || has_null_row ? row.value : NULL;
     row.is_new =
         old != NULL && (write_set_find(&w->t->writes, key) != NULL || transaction_row_is_unborn(w->t, key));
     bool accepted = row_write_check(&row);
