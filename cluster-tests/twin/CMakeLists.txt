@@ -16,7 +16,7 @@ wb_twin_test(twin_one_group_long_test wbnode --schemas 30 --skip 100)
 wb_twin_test(twin_three_groups_long_test wbnode --schemas 30 --skip 200 --groups 3)
 wb_long(twin_one_group_long_test twin_three_groups_long_test)
 
-# A node in which defects/NAME.c replaces FUNCTION. The programs of twin_one_group_test must find the defect.
+# A node in which defects/NAME.c replaces FUNCTION. Drawn programs must find the defect.
 function(wb_twin_defect NAME FUNCTION)
   add_executable(wbnode_${NAME} ${CMAKE_SOURCE_DIR}/node/main.c defects/${NAME}.c)
   target_link_libraries(wbnode_${NAME} PRIVATE node_shell)
@@ -28,7 +28,7 @@ endfunction()
 
 wb_twin_defect(unclamped sum_parse --schedules through)
 wb_twin_defect(kept_row state_row_is_remake --schedules late)
-wb_twin_defect(unordered row_order_wait_before_log --schedules late)
+wb_twin_defect(unordered row_order_wait_before_log --schedules late --seed 7 --programs 100)
 
 add_custom_target(twin_scenarios_test)
 add_dependencies(twin_scenarios_test wbnode wbclient)
