@@ -58,7 +58,7 @@ struct group_context {
     /* For each mapping, the bits of the fields that clients have incremented on this leader although they are
      * not in `adds`. */
     uint64_t incremented_fields[MAPS_MAX];
-    /* Deletes that can cascade are set aside (flush_rounds.h). The group that holds them up, or LIMIT_GROUPS. */
+    /* Deletes that can cascade are set aside (flush_rounds.h); the group that they await, or LIMIT_GROUPS. */
     bool cascades_wait;
     uint32_t cascades_awaited_group;
     struct state_entry *absence;     /* what key_lookup finds for a key that is absent without a load */

@@ -266,7 +266,7 @@ static void propose_reload(struct reload_entry *pending)
     pending->bytes = 0;
 }
 
-/* With soft deletes, a tombstone stands for a row that is marked as deleted. But others may have removed it. */
+/* With soft deletes, a tombstone stands for a row that is marked as deleted. Others may remove that. */
 static bool tombstone_may_mislead(const struct state_row *row, const struct load *load)
 {
     const bool is_purged =

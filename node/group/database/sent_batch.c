@@ -104,7 +104,8 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
             state_entry_written(&g->state, parent) == state_entry_written(&g->state, e);
         /* Versions of two groups cannot be compared. If their clocks mislead, that is as in an outage. */
         const bool precedes_delete =
-            owner != g && g->state.level >= LEVEL_FLUSH_ROUNDS && state_entry_awaits_cascade(parent) &&
+            owner != g && parent != NULL && g->state.level >= LEVEL_FLUSH_ROUNDS &&
+            state_entry_awaits_cascade(parent) &&
             e->pin->batched.dirty_stamp_ms < state_entry_row(parent)->deleted_stamp_ms;
         if (!ends_transaction && !precedes_delete &&
             state_remake_holds_child(parent, version, inserts, owner == g)) {

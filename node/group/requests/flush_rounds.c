@@ -244,7 +244,7 @@ static void round_begin(struct flush_rounds *f, enum round_kind kind)
 }
 
 /* The first group that has given this @answer in @round, or LIMIT_GROUPS. */
-static uint32_t find_answer(
+static uint32_t round_find_answer(
     const struct group_context *g, const struct flush_round *round, enum round_answer answer)
 {
     if (!group_asks_others(g)) {
@@ -258,7 +258,7 @@ static void note_flush_round_ended(struct flush_rounds *f)
 {
     struct group_context *g = f->order->context;
     const struct flush_round *round = &f->of[ROUND_FLUSH];
-    g->cascades_awaited_group = find_answer(g, round, ROUND_STOPPED);
+    g->cascades_awaited_group = round_find_answer(g, round, ROUND_STOPPED);
     f->ended_with_stop = g->cascades_awaited_group != LIMIT_GROUPS;
     if (f->ended_with_stop) {
         f->owed_round = round->ended + 1;
@@ -278,7 +278,7 @@ static void hold_cascades(struct flush_rounds *f)
     }
     if (round->begun != round->ended) {
         g->cascades_awaited_group =
-            f->ended_with_stop ? g->cascades_awaited_group : find_answer(g, round, ROUND_NO_ANSWER);
+            f->ended_with_stop ? g->cascades_awaited_group : round_find_answer(g, round, ROUND_NO_ANSWER);
     } else if (g->now_ms >= round->own.begun_ms + ASK_AGAIN_MS && !round_work_is_stopped(g)) {
         round->wanted = true;
     }
@@ -302,11 +302,12 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
         round->answers[g->config.group] = own == ROUND_REFUSED ? ROUND_REFUSED : ROUND_DONE;
         round->refused += round_work_count_refused(g, &round->own);
     }
-    if (find_answer(g, round, ROUND_NO_ANSWER) == LIMIT_GROUPS && round->refused != round->refused_before &&
-        find_answer(g, round, ROUND_REFUSED) != LIMIT_GROUPS) {
+    if (round_find_answer(g, round, ROUND_NO_ANSWER) == LIMIT_GROUPS &&
+        round->refused != round->refused_before &&
+        round_find_answer(g, round, ROUND_REFUSED) != LIMIT_GROUPS) {
         round_begin_pass(g, round, round->own.pass.number + 1);
     }
-    if (find_answer(g, round, ROUND_NO_ANSWER) == LIMIT_GROUPS) {
+    if (round_find_answer(g, round, ROUND_NO_ANSWER) == LIMIT_GROUPS) {
         round->ended = round->begun;
         if (kind == ROUND_FLUSH) {
             note_flush_round_ended(f);

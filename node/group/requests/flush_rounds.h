@@ -6,15 +6,15 @@
  *   ROUND_FLUSH    asked at once: it has flushed all that it had acknowledged when the question came
  *   ROUND_REFLECT  asked after that flush: its copies reflect all commits before the question
  *
- * A ROUND_FLUSH gets further passes (round_work.h) for as long as rows are refused, and each pass stores some.
+ * A ROUND_FLUSH gets further passes (round_work.h) while rows are refused, and each pass stores some.
  * One round of each kind runs at a time, and serves all requests that wait. Lost messages and changes of
  * leaders only make the question come again.
  *
  * An outage must not refuse writes. So a group whose flush is paused or failing counts as done, and nothing
  * waits for a round in which no group has made progress for ROUND_LATE_MS. A delete that was
  * accepted in that way could cascade to a row with an earlier write in another group. So the flush then sets
- * such deletes aside, until a later ROUND_FLUSH has ended in which no group was stopped with such writes. A new
- * leader does so, too. */
+ * such deletes aside, until a later ROUND_FLUSH has ended in which no group was stopped with such writes. A
+ * new leader does so, too. */
 #ifndef WB_NODE_FLUSH_ROUNDS_H
 #define WB_NODE_FLUSH_ROUNDS_H
 

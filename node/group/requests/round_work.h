@@ -1,8 +1,8 @@
 /* One group's part in a round (flush_rounds.h). Pure.
  *
  * The groups flush at the same time, so a row can be refused only because it has overtaken another: a child
- * its parent, or an insert the write that frees its unique value. A ROUND_FLUSH therefore has *passes*. In the
- * first, each group flushes. In each later one, it tries such rows once more. */
+ * its parent, or an insert the write that frees its unique value. A ROUND_FLUSH therefore has *passes*. In
+ * the first, each group flushes. In each later one, it tries such rows once more. */
 #ifndef WB_NODE_ROUND_WORK_H
 #define WB_NODE_ROUND_WORK_H
 

@@ -154,7 +154,7 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
 uint64_t state_row_to_send(const struct state_entry *e);
 /* The bits that a row which takes the place of a deleted one is sent with, whatever commands have named. */
 uint64_t state_row_columns_of_new_life(const struct state_entry *e);
-/* Like state_row_to_send, the mask of the writes that are sent from the last copy of @e, before its delete. */
+/* Like state_row_to_send, the mask of the writes from the last copy of @e, before its delete. */
 uint64_t state_row_last_writes(const struct state_entry *e);
 /* May the @changed_columns of @row insert it? An addition may, unless the row is known from an earlier flush:
  * else a busy counter would make its refused children due with each of its batches. */
