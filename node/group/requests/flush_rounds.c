@@ -96,7 +96,8 @@ static void take_question(struct flush_rounds *f, uint64_t node_id, const struct
 }
 
 /* Without the lease, another leader may have acknowledged writes. */
-static void answer_question(struct flush_rounds *f, struct round_question *q, struct change_watch *watch)
+static void answer_round_question(
+    struct flush_rounds *f, struct round_question *q, struct change_watch *watch)
 {
     struct group_context *g = f->order->context;
     struct round_message m = q->message;
@@ -345,7 +346,7 @@ void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch)
     list_for_each (it, next, &f->questions) {
         struct round_question *q = list_entry(it, struct round_question, link);
         if (q->is_open) {
-            answer_question(f, q, watch);
+            answer_round_question(f, q, watch);
         }
     }
 }
