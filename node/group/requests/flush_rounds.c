@@ -182,7 +182,8 @@ bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct grou
     return true;
 }
 
-bool flush_rounds_retry_refused(struct flush_rounds *f, struct group_request *r)
+/* See flush_waiters.retries_refused. */
+static bool retry_refused_rows(struct flush_rounds *f, struct group_request *r)
 {
     struct group_context *g = f->order->context;
     struct flush_round *round = &f->of[ROUND_FLUSH];
@@ -239,7 +240,6 @@ static void round_begin(struct flush_rounds *f, enum round_kind kind)
     round->begun++;
     round->wanted = false;
     round->own = round_work_begin(g);
-    round->own.awaits_deletes = kind == ROUND_REFLECT;
     round->last_request = f->order->queue->last_number;
     round_begin_pass(g, round, 0);
 }
@@ -294,6 +294,7 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
         round->heard = false;
         round->own.progress_ms = g->now_ms;
     }
+    round->own.awaits_deletes = kind == ROUND_REFLECT && !f->ended_with_stop;
     const enum round_answer own = round->flushed ? ROUND_NO_ANSWER : advance_flush(f, &round->own);
     round->flushed = own != ROUND_GOES_ON;
     if (kind == ROUND_REFLECT && !round->flushed) {
@@ -354,6 +355,7 @@ void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch)
 void flush_rounds_init(struct flush_rounds *f, struct request_order *order, struct flush_waiters *waiters)
 {
     *f = (struct flush_rounds){.order = order, .flush_waiters = waiters, .owed_round = 1};
+    waiters->retries_refused = retry_refused_rows;
     list_init(&f->questions);
     for (enum round_kind kind = 0; kind < ROUND_KINDS; kind++) {
         list_init(&f->of[kind].waiting);

@@ -71,9 +71,6 @@ bool flush_rounds_are_skipped(struct flush_rounds *f, enum round_kind kind);
 /* Let @r wait as a blocker, and be evaluated anew when the next round of @kind ends. False: such rounds do
  * not work now. */
 bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r);
-/* @r has waited for the flush, which may have refused a row only because it has overtaken another. Must @r
- * go on waiting, for a round that tries such rows again? */
-bool flush_rounds_retry_refused(struct flush_rounds *f, struct group_request *r);
 /* The writes of @r have applied at @index. Pass @r on to the flush's waiters after a ROUND_REFLECT. */
 void flush_rounds_hold_answer(struct flush_rounds *f, struct group_request *r, uint64_t index);
 

@@ -1,6 +1,5 @@
 #include "node/group/requests/flush_waiters.h"
 
-#include "node/group/requests/flush_rounds.h"
 #include "node/state/state_recovery.h"
 
 void flush_waiters_init(struct flush_waiters *w, const struct state *state)
@@ -111,8 +110,10 @@ static bool request_waits_for_aside(const struct state *s, const struct group_re
 }
 
 /* The flush has tried all writes up to the index of @r. Finish @r, unless one of them will be tried again. */
-static void answer_flush_waiter(const struct state *s, struct flush_rounds *rounds, struct group_request *r)
+static void answer_flush_waiter(
+    const struct flush_waiters *w, struct flush_rounds *rounds, struct group_request *r)
 {
+    const struct state *s = w->state;
     struct request_progress *p = &r->progress;
     bool nothing_new = p->in_quarantine && p->quarantine_changes == s->quarantine.changes;
     if (nothing_new || s->quarantine.withheld > 0 || request_waits_for_aside(s, r)) {
@@ -123,7 +124,7 @@ static void answer_flush_waiter(const struct state *s, struct flush_rounds *roun
     p->in_quarantine = retried;
     p->quarantine_changes = s->quarantine.changes;
     const bool may_be_refused = refused != NULL || r->op == GROUP_WAIT;
-    if (retried || (may_be_refused && rounds != NULL && flush_rounds_retry_refused(rounds, r))) {
+    if (retried || (may_be_refused && rounds != NULL && w->retries_refused(rounds, r))) {
         return;
     }
     if (r->op == GROUP_WAIT) {
@@ -147,7 +148,7 @@ void flush_waiters_answer(struct flush_waiters *w, struct flush_rounds *rounds)
     list_for_each (it, next, &w->requests) {
         struct group_request *r = list_entry(it, struct group_request, link);
         if (r->progress.flush_index <= passed_index) {
-            answer_flush_waiter(w->state, rounds, r);
+            answer_flush_waiter(w, rounds, r);
         } else if (r->progress.flush_index > upto_index) {
             upto_index = r->progress.flush_index;
         }

@@ -7,6 +7,9 @@
 struct flush_rounds;
 
 struct flush_waiters {
+    /* Set by the rounds. The flush may have refused a row only because it has overtaken another. Must @r go
+     * on waiting, for a round that tries such rows again? */
+    bool (*retries_refused)(struct flush_rounds *rounds, struct group_request *r);
     const struct state *state;
     struct list requests;
     uint64_t upto_index; /* the highest index that a request waits for; writes up to it are due at once */
