@@ -77,8 +77,8 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
             table_value_of_new_row(out, map, schema, i);
         } else if (def->sql_deleted != NULL &&
                    field->initial.data != NULL) { /* an addition has no DEFAULTs */
-            buf_printf(out, " WHEN t.%s IS NOT NULL AND r.m & %" PRIu64 "::int8 = 0 THEN ", def->sql_deleted,
-                field->bit);
+            buf_printf(out, " WHEN t.%s IS NOT NULL AND r.m & %" PRIu64 "::int8 = %" PRIu64 " THEN ",
+                def->sql_deleted, field->bit | TABLE_WRITE_BARE, TABLE_WRITE_BARE);
             table_value_of_new_row(out, map, schema, i);
         }
         if (merge_has_sums(map->fields[i].merge)) {
