@@ -41,7 +41,7 @@ enum {
     /* Creating a row never overwrites one that the application has inserted. */
     LEVEL_EXCLUSIVE_INSERTS = 5,
     /* After a database restore, deletes are repeated in their order (state_order.h). */
-    LEVEL_DELETE_ORDER = 5,
+    LEVEL_PIPELINE_ORDER = 5,
     /* A group records where a rewind has forked the history of its batches. */
     LEVEL_TIMELINES = 5,
     /* One REWIND entry handles a database that returns with only some of the undone batches. */

@@ -16,6 +16,7 @@ sys.dont_write_bytecode = True
 from cluster import Cluster, wait_until  # noqa: E402
 
 COPIES = 4  # of each scenario and way of sending, so that its keys fall into different groups
+ALSO_PIPED = ("swaps", "children_return_with_their_parent")  # into wbclient
 
 
 @dataclass
@@ -40,6 +41,17 @@ def swap(name: str, table: str, verb: str = "HSET @a:{} e {}", role: str = "fiel
                     "; ".join(verb.format(*move) for move in moves), "SELECT id, e FROM @a", "1 2; 2 3; 3 1")
 
 
+def rename(name: str, verb: str, role: str = "fields => '{code}'") -> Scenario:
+    """Parents change the column that their children reference."""
+    return Scenario(name, f"""CREATE TABLE @p (id int PRIMARY KEY, code text UNIQUE);
+        CREATE TABLE @c (id int PRIMARY KEY, code text REFERENCES @p (code) ON UPDATE CASCADE);
+        INSERT INTO @p VALUES (1, 'a'), (2, 'b'); INSERT INTO @c VALUES (1, 'a');
+        SELECT wb.map('@p:<id>', '@p', {role}), wb.map('@c:<id>', '@c', fields => '{{code}}')""",
+                    f"HGET @c:1 code -> a; HSET @c:2 code a; {verb.format(1, 'z')}; HGET @c:1 code -> z;"
+                    f"{verb.format(2, 'a')}; HSET @c:3 code a; {verb.format(2, 'y')}",
+                    "SELECT * FROM @c", "1 z; 2 z; 3 y")
+
+
 UNIQUE = "CREATE TABLE @a (id int PRIMARY KEY, e int UNIQUE)"
 FAMILY = """CREATE TABLE @p (id int PRIMARY KEY, e int UNIQUE);
     CREATE TABLE @c (id int PRIMARY KEY, p int REFERENCES @p ON DELETE CASCADE);
@@ -57,14 +69,13 @@ SCENARIOS = [
     swap("swaps_under_index_of_partition",
          "CREATE TABLE @a (id int PRIMARY KEY, e int) PARTITION BY RANGE (id);"
          "CREATE TABLE @a1 PARTITION OF @a FOR VALUES FROM (0) TO (100); CREATE UNIQUE INDEX ON @a1 (e)"),
-    Scenario("update_cascades",
-             """CREATE TABLE @p (id int PRIMARY KEY, code text UNIQUE);
-             CREATE TABLE @c (id int PRIMARY KEY, code text REFERENCES @p (code) ON UPDATE CASCADE);
-             INSERT INTO @p VALUES (1, 'a'), (2, 'b'); INSERT INTO @c VALUES (1, 'a');
-             SELECT wb.map('@p:<id>', '@p', fields => '{code}');
-             SELECT wb.map('@c:<id>', '@c', fields => '{code}')""",
-             "HGET @c:1 code -> a; HSET @c:2 code a; HSET @p:1 code z; HGET @c:1 code -> z;"
-             "HSET @p:2 code a; HSET @c:3 code a; HSET @p:2 code y", "SELECT * FROM @c", "1 z; 2 z; 3 y"),
+    swap("swaps_under_exclusion_constraint",
+         "CREATE TABLE @a (id int PRIMARY KEY, e int, EXCLUDE USING gist (int4range(e, e + 1) WITH &&))"),
+    swap("swaps_by_add_with_discards", UNIQUE, "WB.ADD @a:{} e {}",
+         "fields => '{e}', discards => '{duplicates}'"),
+    rename("update_cascades", "HSET @p:{} code {}"),
+    rename("update_cascades_by_set", "SET @p:{} {}", "value => 'code'"),
+    rename("update_cascades_by_add", "WB.ADD @p:{} code {}"),
     Scenario("chain_of_new_rows",
              "CREATE TABLE @a (id int PRIMARY KEY, up int);"
              + "".join(f"CREATE TABLE @{child} (id int PRIMARY KEY, up int NOT NULL REFERENCES @{parent}"
@@ -102,6 +113,10 @@ SCENARIOS = [
              f"{PAUSE}; DEL @a:1; HSET @a:1 e 1; PERSIST @a:1 -> 1;"
              f"PERSIST @a:2; DEL @a:2; HSET @a:2 e 1; {RESUME}",
              "SELECT id, x IS NULL FROM @a", "1 t; 2 f"),
+    Scenario("set_leaves_a_new_life_without_expiry",
+             """CREATE TABLE @a (id int PRIMARY KEY, v int, x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1, 1); SELECT wb.map('@a:<id>', '@a', value => 'v', expires => 'x')""",
+             "DEL @a:1; SET @a:1 2 EX 99; PERSIST @a:1; SET @a:1 3", "SELECT v, x IS NULL FROM @a", "3 t"),
     Scenario("new_life_does_not_inherit_a_changed_expiry",
              """CREATE TABLE @a (id serial PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
              SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x')""",
@@ -197,7 +212,7 @@ def find_faults(cluster: Cluster, scenario: Scenario, prefix: str, way: str) -> 
 
 
 def passes(cluster: Cluster, scenario: Scenario, number: int) -> bool:
-    ways = ["one by one", "pipeline"] + ["wbclient"] * (scenario.name == "children_return_with_their_parent")
+    ways = ["one by one", "pipeline"] + ["wbclient"] * (scenario.name in ALSO_PIPED)
     runs = {f"s{number}_{i}_": way for i, way in enumerate(ways * COPIES)}
     cluster.sql.run(";".join(scenario.tables.replace("@", prefix) for prefix in runs))
     wait_until(lambda: cluster.sql.run("SELECT bool_and(acquired) FROM wb.maps") == [["t"]],

@@ -182,7 +182,7 @@ static uint64_t find_urgent_index(const struct group *group)
     if (group->rounds.urgent_index > index) {
         index = group->rounds.urgent_index;
     }
-    return group->queue.cascades_index > index ? group->queue.cascades_index : index;
+    return group->queue.urgent_index > index ? group->queue.urgent_index : index;
 }
 
 /* The limits of sessions and of the retention are replicated, so that all replicas drop the same results and
@@ -687,6 +687,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .rows_flushed = group->flush.rows_flushed,
         .batches_flushed = group->flush.batches_flushed,
         .writes_applied = group->writes_applied,
+        .skipped_waits = group->context.skipped_waits,
         .writes_per_100_rows = group->flush.coalescing.writes_per_100_rows,
         .loads = group->read_through.selects + group->collection_loads.selects,
         .hits = group->evaluator.hits,

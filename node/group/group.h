@@ -236,6 +236,7 @@ struct group_info {
     int64_t fresh_as_of_us; /* published by this leader, and flushed; 0: nothing yet */
     uint64_t clean_bytes;   /* of entries; see also collection_bytes */
     uint64_t collection_bytes;
+    uint64_t skipped_waits;             /* see group_context.skipped_waits */
     const uint64_t *incremented_fields; /* see group_context.incremented_fields */
     struct near_limit near_limits[NEAR_LIMITS_MAX];
     uint32_t n_near_limits;

@@ -653,7 +653,7 @@ void group_on_apply(struct group *group, uint64_t index, struct bytes raw, uint6
     bool effect = apply_command(group, index, entry, now_ms);
     if (entry->command_case != WBLOG__ENTRY__COMMAND_WRITES) {
         quarantine_retries_review(&group->flush.retries);
-        request_queue_review_cascades(&group->queue);
+        request_queue_review_database_waits(&group->queue);
     }
     if (entry_is_ours(g, entry)) {
         flush_driver_on_applied(&group->flush, entry);

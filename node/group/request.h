@@ -9,7 +9,7 @@
  *   WAIT_OVERLAY  the log entry of a write that the request has read    READY
  *   WAIT_LEASE    a barrier that proves that this node still leads      READY
  *   WAIT_FLUSH    a round (requests/row_order.h); the flushed index     DONE
- *   WAIT_CASCADE  see requests/row_order.h and watch_wait.h             READY
+ *   WAIT_DATABASE a flush (requests/row_order.h), the watch, or a check READY
  *   WAIT_BUDGET   room in the dirty budget: see requests/budget_wait.h  READY
  *   WAIT_ADMIN    see admin/group_admin.h                               READY
  *   PAUSED        group_resume: see transaction_pause                   READY
@@ -59,7 +59,7 @@ enum request_state {
     REQUEST_WAIT_OVERLAY,
     REQUEST_WAIT_LEASE,
     REQUEST_WAIT_FLUSH,
-    REQUEST_WAIT_CASCADE,
+    REQUEST_WAIT_DATABASE,
     REQUEST_WAIT_BUDGET,
     REQUEST_WAIT_ADMIN,
     REQUEST_PAUSED,
@@ -188,6 +188,9 @@ static inline struct bytes group_scan_next_key(const struct group_scan *scan, si
 
 enum { LARGE_TRIES_MAX = 32 };
 
+/* What must happen first, if a function has decided on something that only the database knows. */
+enum row_need { ROW_NEEDS_NOTHING, ROW_NEEDS_LOAD, ROW_NEEDS_INSERT /* and then a load */ };
+
 /* It is embedded in the caller's struct. What its pointers refer to must stay valid and unchanged until
  * `done` is called. */
 struct group_request {
@@ -255,7 +258,7 @@ struct group_request {
         uint32_t keys_counted; /* as hits or loads of their tables */
         uint32_t writes_made;  /* see transaction_writes_made */
         /* See row_order.h. */
-        bool needs_stored_rows; /* its function has decided on something that only the database knows */
+        uint8_t row_need;       /* enum row_need */
         bool loads_rows;        /* it loads its mapped rows before its next evaluation */
         uint8_t row_loads;      /* how often it has done so */
         bool holds_answer;      /* its answer waits for the flush of its writes */
@@ -270,7 +273,7 @@ struct group_request {
     struct list live;       /* in request_queue.live */
     struct list load_waits; /* of struct load_wait: the loads that it waits for */
     struct list blocking;   /* in request_order.blockers, or empty */
-    struct list related;    /* in request_order.parents, .children or .deletes, or empty */
+    struct list related;    /* in request_order.parents, .children or .held_answers, or empty */
 };
 
 /* The @i'th key of a read, an update or a transaction. */

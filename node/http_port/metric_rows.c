@@ -135,6 +135,7 @@ const struct metric_row metric_rows[] = {
     {GROUP(flush_error_sqlstate), "group_flush_error_info", "Its SQLSTATE."},
     {GROUP(watched), "group_watched", "1 if changes by others in PostgreSQL are heard."},
     {GROUP(recovering), "group_recovering", "1 while what PostgreSQL lost is written again."},
+    {GROUP(skipped_waits), "group_skipped_waits_total", "Waits for a flush that were skipped or cut short."},
     /* clang-format off */
     GROUP_COUNTERS(COUNTER, COUNTER, COUNTER)
     {GROUP(group), NULL, "the label of these rows"},

@@ -198,6 +198,8 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     }
     out->has_lost_causes = info.lost > 0;
     out->lost_causes = state_loss_causes(group_state(g->group));
+    out->has_skipped_waits = 1;
+    out->skipped_waits = info.skipped_waits;
     out->has_discards_would_help = out->discards_would_help =
         quarantine_lacks_discards(group_state(g->group));
     out->flush_settings =

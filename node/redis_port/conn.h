@@ -63,7 +63,7 @@ struct redis_conn {
      * keys, and an EXEC with local commands, which may read or change the connection's settings. */
     unsigned run_alone;
     unsigned jobs;         /* pending commands with scripts; the user must not change until they have run */
-    unsigned order_class;  /* of the commands without a reply: see delete_order.h */
+    unsigned order_class;  /* of the commands without a reply: see pipeline_order.h */
     uint64_t *unique_keys; /* likewise; may be NULL */
     bool walking;          /* SCAN, KEYS or FLUSHDB is in progress */
     bool watching;         /* a WATCH has no reply yet */

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/redis_port/delete_order.h"
+#include "node/redis_port/pipeline_order.h"
 #include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/local/local.h"
 #include "node/redis_port/access.h"

@@ -239,7 +239,7 @@ static bool maps_read(struct maps *maps)
     for (uint32_t i = 0; i < maps->n; i++) {
         maps_note_cascades(maps, &all[i]);
         map_note_columns(&all[i]);
-        maps->any_dependents = maps->any_dependents || map_has_dependents(&all[i]) || all[i].unique_bits != 0;
+        maps->any_ordered = maps->any_ordered || map_has_dependents(&all[i]) || all[i].unique_bits != 0;
         maps_note_sequences(maps, &all[i]);
     }
     return true;

@@ -79,7 +79,7 @@ struct maps {
     const struct map *all;
     uint32_t n;
     bool any_appends, any_collections;
-    bool any_dependents;  /* by foreign keys, triggers or unique columns */
+    bool any_ordered;     /* foreign keys, triggers or unique columns make the order of rows matter */
     bool any_sequences;   /* some field has a wbmap.Field.sequence */
     struct bytes encoded; /* a wbmap.Maps */
     struct arena arena;

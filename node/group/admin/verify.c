@@ -260,7 +260,7 @@ void verifier_evaluate(struct verifier *vf, struct group_request *r)
     enum { LOADS_MS = 1000 };
     if (a->verify->assembles && g->collections.bytes > g->collections.ready_bytes &&
         g->now_ms + LOADS_MS < r->deadline_ms) {
-        request_move(r, REQUEST_WAIT_CASCADE, &vf->queue->cascades);
+        request_move(r, REQUEST_WAIT_DATABASE, &vf->queue->database_waits);
         return;
     }
     load_next_keys(vf, r);

@@ -113,7 +113,7 @@ static void release_when_flushed(struct large_repair *p)
 {
     struct group_context *g = p->queue->context;
     if (p->written_index == 0) {
-        p->written_index = p->queue->cascades_index = g->state.applied_index;
+        p->written_index = p->queue->urgent_index = g->state.applied_index;
     }
     if (state_passed_index(&g->state) >= p->written_index) {
         Wblog__Release release = WBLOG__RELEASE__INIT;

@@ -369,7 +369,7 @@ void large_trees_turn(struct large_trees *l)
         struct tree_step *step = list_entry(it, struct tree_step, link);
         if (step->done && !group_requests_are_held(l->context)) {
             end_tree_step(l, step);
-            request_queue_review_cascades(l->queue); /* for admin/verify.c */
+            request_queue_review_database_waits(l->queue); /* for admin/verify.c */
         }
     }
     while (l->n_steps < STEPS_MAX && !list_empty(wanted)) {

@@ -214,6 +214,9 @@ void loads_finish(struct loads *l, struct load *load, struct list *ready)
         struct load_wait *wait = list_entry(it, struct load_wait, of_load);
         struct group_request *request = wait->request;
         load_wait_free(wait);
+        if (load->unusable && request->progress.row_loads > 0) {
+            request->progress.row_loads--;
+        }
         if (list_empty(&request->load_waits)) {
             list_remove(&request->link);
             list_push_back(ready, &request->link);

@@ -166,11 +166,14 @@ bool flush_rounds_work(const struct flush_rounds *f, enum round_kind kind)
 
 bool flush_rounds_are_skipped(struct flush_rounds *f, enum round_kind kind)
 {
-    const bool skipped = !flush_rounds_work(f, kind);
-    if (skipped && kind == ROUND_FLUSH) {
+    if (flush_rounds_work(f, kind)) {
+        return false;
+    }
+    if (kind == ROUND_FLUSH) {
         f->owed_round = f->of[kind].begun + 1;
     }
-    return skipped;
+    f->order->context->skipped_waits++;
+    return true;
 }
 
 bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r)
@@ -178,7 +181,7 @@ bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct grou
     if (flush_rounds_are_skipped(f, kind)) {
         return false;
     }
-    request_order_postpone(f->order, r, REQUEST_WAIT_CASCADE, &f->of[kind].waiting);
+    request_order_postpone(f->order, r, REQUEST_WAIT_DATABASE, &f->of[kind].waiting);
     return true;
 }
 
@@ -213,7 +216,7 @@ static void release_requests(struct flush_rounds *f, struct flush_round *round, 
 {
     list_for_each (it, next, &round->waiting) {
         struct group_request *r = list_entry(it, struct group_request, link);
-        if (r->progress.state == REQUEST_WAIT_CASCADE) {
+        if (r->progress.state == REQUEST_WAIT_DATABASE) {
             request_make_ready(r);
         } else if (r->index <= index) {
             list_remove(&r->related);
@@ -333,6 +336,7 @@ void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch)
     for (enum round_kind kind = 0; kind < ROUND_KINDS; kind++) {
         struct flush_round *round = &f->of[kind];
         if (!list_empty(&round->waiting) && !flush_rounds_work(f, kind)) {
+            g->skipped_waits++;
             release_requests(f, round, UINT64_MAX);
         }
         if (round->begun == round->ended && (round->wanted || !list_empty(&round->waiting))) {

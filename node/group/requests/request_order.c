@@ -16,7 +16,7 @@ void request_order_init(struct request_order *o, struct request_queue *queue)
         list_init(&o->blockers[i]);
         list_init(&o->parents[i]);
         list_init(&o->children[i]);
-        list_init(&o->deletes[i]);
+        list_init(&o->held_answers[i]);
         o->written_in_round[i] = 0;
     }
 }
@@ -78,7 +78,7 @@ static void wait_behind(struct request_order *o, struct group_request *r, struct
         request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
         break;
     case REQUEST_WAIT_OVERLAY:
-    case REQUEST_WAIT_CASCADE:
+    case REQUEST_WAIT_DATABASE:
     case REQUEST_WAIT_BUDGET:
         request_move_behind(r, find_last_blocker(o, r, blocker)); /* so one turn can run them all */
         break;
@@ -95,7 +95,7 @@ void request_order_postpone(
     struct request_order *o, struct group_request *r, enum request_state state, struct list *list)
 {
     request_move(r, state, list);
-    if (state == REQUEST_WAIT_CASCADE || state == REQUEST_WAIT_OVERLAY) {
+    if (state == REQUEST_WAIT_DATABASE || state == REQUEST_WAIT_OVERLAY) {
         add_first_blocker(o, r);
     } else {
         add_blocker(o, r);
@@ -485,7 +485,8 @@ bool request_order_wait_for_keys(
         return wait_for_loads(o, r, stamp_ms, only);
     }
     if (r->progress.awaits_tree && o->context->state.quarantine.withheld > 0 && !r->own) {
-        request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades); /* see large_repair.h */
+        request_order_postpone(
+            o, r, REQUEST_WAIT_DATABASE, &o->queue->database_waits); /* see large_repair.h */
         return true;
     }
     if (wait_for_loads(o, r, stamp_ms, only)) {

@@ -29,7 +29,7 @@ struct request_order {
     /* Of group_request.related, likewise, and by rising number: the writes that wait for a load without being
      * blockers, in tables where cascades start, and in other tables that cascades reach. */
     struct list parents[BLOCKER_LISTS], children[BLOCKER_LISTS];
-    struct list deletes[BLOCKER_LISTS];       /* likewise: the logged requests with progress.holds_answer */
+    struct list held_answers[BLOCKER_LISTS];  /* likewise: the logged requests with progress.holds_answer */
     uint64_t written_in_round[BLOCKER_LISTS]; /* the last ROUND_FLUSH that had begun at another write */
     uint64_t misses;                          /* requests that had to wait for a key */
 };

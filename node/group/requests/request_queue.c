@@ -22,7 +22,7 @@ void request_queue_init(struct request_queue *q, struct group_context *g)
     list_init(&q->listing);
     list_init(&q->paused);
     list_init(&q->admin);
-    list_init(&q->cascades);
+    list_init(&q->database_waits);
     list_init(&q->over_budget);
     list_init(&q->held);
     list_init(&q->barrier.next);
@@ -66,7 +66,7 @@ static bool request_may_move(enum request_state from, enum request_state to)
     case REQUEST_WAIT_LOAD:
     case REQUEST_WAIT_OVERLAY:
     case REQUEST_WAIT_LEASE:
-    case REQUEST_WAIT_CASCADE:
+    case REQUEST_WAIT_DATABASE:
     case REQUEST_WAIT_BUDGET:
     case REQUEST_WAIT_ADMIN:
     case REQUEST_PAUSED:
@@ -178,8 +178,9 @@ void request_abort(struct group_request *r, enum status status, const char *mess
 /* End the wait of @r for the flush: its write is replicated, but may not be in the database. */
 static void request_end_not_flushed(struct group_request *r)
 {
-    const struct group_context *g = r->progress.queue->context;
+    struct group_context *g = r->progress.queue->context;
     if (r->progress.holds_answer && r->durability != GROUP_FLUSHED) {
+        g->skipped_waits++;
         request_finish(r, r->status, NULL);
         return;
     }
@@ -339,9 +340,9 @@ void request_queue_cancel_loads(struct request_queue *q)
 
 /* ---- All requests ---- */
 
-void request_queue_review_cascades(struct request_queue *q)
+void request_queue_review_database_waits(struct request_queue *q)
 {
-    list_for_each (it, next, &q->cascades) {
+    list_for_each (it, next, &q->database_waits) {
         request_make_ready(list_entry(it, struct group_request, link));
     }
 }
@@ -358,8 +359,9 @@ static void request_time_out(struct group_request *r)
         request_abort(r, STATUS_TIMEOUT, "a large value was not loaded or copied in time: try again");
     } else if (state == REQUEST_WAIT_LOAD || (r->op == GROUP_ADMIN && r->admin->token != 0)) {
         request_abort(r, STATUS_TIMEOUT, "the database did not answer in time");
-    } else if (state == REQUEST_WAIT_CASCADE) {
-        request_queue_review_cascades(r->progress.queue); /* release the later requests of its connection */
+    } else if (state == REQUEST_WAIT_DATABASE) {
+        request_queue_review_database_waits(
+            r->progress.queue); /* release the later requests of its connection */
         request_finish(r, STATUS_TIMEOUT,
             r->progress.follows_cascade
                 ? "a delete that cascades is flushed apart from the other writes of "
@@ -386,7 +388,7 @@ static void check_deadlines(struct request_queue *q)
     if (g->now_ms >= q->deadline_check_at_ms) {
         q->deadline_check_at_ms = g->now_ms + DEADLINE_CHECK_MS;
         if (group_flush_error(g) != NULL) {
-            request_queue_review_cascades(q); /* no log entry tells of an outage */
+            request_queue_review_database_waits(q); /* no log entry tells of an outage */
         }
         list_for_each (it, next, &q->live) {
             struct group_request *r = list_entry(it, struct group_request, live);

@@ -23,15 +23,15 @@ struct request_queue {
     struct group_context *context;
     struct list live; /* all requests, by group_request.live */
     struct ready_queue ready;
-    struct list loading;     /* WAIT_LOAD: for keys */
-    struct list listing;     /* WAIT_LOAD: scans that wait for a page of rows */
-    struct list paused;      /* transactions, and behind each the later requests of its connection */
-    struct list admin;       /* WAIT_ADMIN */
-    struct list cascades;    /* WAIT_CASCADE */
-    uint64_t cascades_index; /* the writes up to this index are due at once, for those requests */
-    struct list over_budget; /* WAIT_BUDGET */
-    struct list held;        /* READY, but submitted during a hand-over */
-    uint64_t held_from;      /* the number of the first request to be held; 0: none are */
+    struct list loading;        /* WAIT_LOAD: for keys */
+    struct list listing;        /* WAIT_LOAD: scans that wait for a page of rows */
+    struct list paused;         /* transactions, and behind each the later requests of its connection */
+    struct list admin;          /* WAIT_ADMIN */
+    struct list database_waits; /* WAIT_DATABASE, except those that wait for a round */
+    uint64_t urgent_index;      /* the writes up to this index are due at once, for those requests */
+    struct list over_budget;    /* WAIT_BUDGET */
+    struct list held;           /* READY, but submitted during a hand-over */
+    uint64_t held_from;         /* the number of the first request to be held; 0: none are */
     struct lease_barrier barrier;
     struct stopwatches stopwatches;
     uint64_t last_number;
@@ -95,8 +95,8 @@ void request_queue_cancel_loads(struct request_queue *q);
 
 /* ---- All requests ---- */
 
-/* Make the requests in WAIT_CASCADE ready: their deletes may have been flushed, or refused. */
-void request_queue_review_cascades(struct request_queue *q);
+/* Make the requests in `database_waits` ready: what they wait for may have happened. */
+void request_queue_review_database_waits(struct request_queue *q);
 /* Renew deadlines, fail the requests whose deadline has passed, and schedule the next turn if requests are
  * left. */
 void request_queue_end_turn(struct request_queue *q);

@@ -102,6 +102,14 @@ static uint64_t retry_hopeful_rows(struct group_context *g, struct round_work *w
 
 /* ---- Flushing and reflecting ---- */
 
+static void note_cut_short(struct group_context *g, struct round_work *w)
+{
+    if (!w->is_cut_short) {
+        w->is_cut_short = true;
+        g->skipped_waits++;
+    }
+}
+
 static bool rows_are_briefly_locked(struct group_context *g, const struct round_work *w)
 {
     const struct state *s = &g->state;
@@ -148,10 +156,13 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
         w->index = g->state.applied_index;
     }
     const uint64_t passed = state_passed_index(&g->state);
+    const bool is_flushed = state_flushed_index(&g->state) >= w->index;
+    if (round_work_is_stopped(g) && is_flushed) {
+        return ROUND_DONE;
+    }
     if (round_work_is_stopped(g)) {
-        return state_flushed_index(&g->state) < w->index && cascade_can_reach_dirty_rows(&g->state)
-                   ? ROUND_STOPPED
-                   : ROUND_DONE;
+        note_cut_short(g, w);
+        return cascade_can_reach_dirty_rows(&g->state) ? ROUND_STOPPED : ROUND_DONE;
     }
     uint64_t left = passed < w->index ? w->index - passed : count_rows_that_await_order(&g->state, w);
     if (left == 0 && w->pass.number > 0) {
@@ -164,14 +175,20 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
     if (left != 0 || rows_are_briefly_locked(g, w)) {
         return ROUND_GOES_ON;
     }
+    if (!is_flushed) {
+        note_cut_short(g, w);
+    }
     return count_hopeful_rows(g, w, false) > 0 ? ROUND_REFUSED : ROUND_DONE;
 }
 
 enum round_answer round_work_reflect(
-    const struct group_context *g, const struct round_work *w, struct change_watch *watch)
+    struct group_context *g, struct round_work *w, struct change_watch *watch)
 {
-    if (watch == NULL || !watch->hears || !watch->triggers.on_tables || watch->known_ms == 0 ||
-        g->now_ms > w->begun_ms + WATCH_MAX_MS) {
+    if (watch == NULL || !watch->hears || !watch->triggers.on_tables || watch->known_ms == 0) {
+        return ROUND_DONE;
+    }
+    if (g->now_ms > w->begun_ms + WATCH_MAX_MS) {
+        note_cut_short(g, w);
         return ROUND_DONE;
     }
     /* A question of the watch from the same millisecond may be older than the commit. */

@@ -24,6 +24,7 @@ struct round_work {
     uint64_t index;              /* the flushed index that it needs; 0: that proposal has not applied yet */
     uint64_t left;               /* a measure of what remains, which changes with each progress */
     uint64_t progress_ms;
+    bool is_cut_short;
     bool awaits_deletes; /* also those that are set aside for their order, which may be a ROUND_FLUSH */
     struct round_pass {
         uint32_t number;        /* from 0 */
@@ -47,6 +48,6 @@ bool round_work_has_hopeful_rows(struct group_context *g, uint64_t index);
 uint32_t round_work_count_refused(const struct group_context *g, const struct round_work *w);
 /* Go on until the copies reflect all commits from before @w. @watch may be NULL. */
 enum round_answer round_work_reflect(
-    const struct group_context *g, const struct round_work *w, struct change_watch *watch);
+    struct group_context *g, struct round_work *w, struct change_watch *watch);
 
 #endif

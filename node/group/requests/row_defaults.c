@@ -22,9 +22,18 @@ bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
 }
 
 /* Have the function called again when its rows are flushed and loaded, if that is possible now. */
-static void transaction_need_stored_row(struct transaction *t)
+static void transaction_need_stored_row(struct transaction *t, struct bytes key)
 {
-    t->request->progress.needs_stored_rows = true;
+    struct request_progress *progress = &t->request->progress;
+    const struct state_entry *e = transaction_lookup(t, key)->entry;
+    const bool is_stuck = e != NULL && (state_entry_quarantine(e) != NULL || state_entry_aside(e) != NULL);
+    /* Each SET of a string has CHANGED_MADE. */
+    const uint64_t making = transaction_map(t, key)->kind->row_type == VALUE_HASH ? CHANGED_MADE : 0;
+    if (!is_stuck && (transaction_unflushed_marks(t, key) & (making | CHANGED_DELETES)) != 0) {
+        progress->row_need = ROW_NEEDS_INSERT;
+    } else if (progress->row_need == ROW_NEEDS_NOTHING) {
+        progress->row_need = ROW_NEEDS_LOAD;
+    }
 }
 
 /* The @columns that @copy lacks, sorted by what they may be. */
@@ -93,7 +102,7 @@ static uint64_t await_defaults(
     const uint64_t sure = lacking.not_null | (inserted ? maybe : maybe & CHANGED_EXPIRY);
     if (needs_values ? (lacking.not_null & ~own_marks) != 0 || (unloaded && (maybe | lacking.counted) != 0)
                      : unloaded && (maybe & ~sure) != 0) {
-        transaction_need_stored_row(t);
+        transaction_need_stored_row(t, key);
     }
     return sure;
 }
@@ -126,7 +135,7 @@ void transaction_await_merge(struct transaction *t, const struct row_write *row)
 {
     const struct transaction_write *own = row->loses_to_default ? write_set_find(&t->writes, row->key) : NULL;
     if (row->loses_to_default && ((own != NULL && own->blind) || transaction_row_is_unborn(t, row->key))) {
-        transaction_need_stored_row(t);
+        transaction_need_stored_row(t, row->key);
     }
     uint64_t compared = 0;
     for (uint32_t i = row->map->n_keys; row->map->computed_bits != 0 && i < row->map->n_fields; i++) {

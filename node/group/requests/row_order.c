@@ -5,7 +5,7 @@
 
 enum {
     EXPIRY_ROUND_MS = 500, /* a round flushes all keys, so expiries share few of them */
-    ROW_LOADS_MAX = 3,     /* a flush makes a load of a busy key useless */
+    ROW_LOADS_MAX = 3,     /* that are usable; a row that is refused or locked never gets its DEFAULTs */
 };
 
 static bool group_orders_rows(const struct group_context *g)
@@ -30,7 +30,7 @@ static bool wait_for_earlier_writes(struct flush_rounds *f, struct group_request
 
 bool row_order_wait_before_expiry(struct flush_rounds *f, struct transaction *t)
 {
-    if (!group_orders_rows(t->context) || !t->context->state.maps->any_dependents || t->request->stale) {
+    if (!group_orders_rows(t->context) || !t->context->state.maps->any_ordered || t->request->stale) {
         return false;
     }
     for (uint32_t i = 0; i < t->request->n; i++) {
@@ -85,10 +85,10 @@ static const struct map *find_only_deleted_table(const struct transaction *t)
     return map != NULL && !map->references_itself ? map : NULL;
 }
 
-static bool connection_has_unanswered_delete(const struct flush_rounds *f, const struct transaction *t)
+static bool connection_has_held_answer(const struct flush_rounds *f, const struct transaction *t)
 {
-    const struct list *deletes = &f->order->deletes[t->request->conn_id % BLOCKER_LISTS];
-    for (const struct list *it = deletes->prev; it != deletes; it = it->prev) {
+    const struct list *held = &f->order->held_answers[t->request->conn_id % BLOCKER_LISTS];
+    for (const struct list *it = held->prev; it != held; it = it->prev) {
         const struct group_request *other = list_entry(it, const struct group_request, related);
         if (other->conn_id == t->request->conn_id) {
             const struct map *map = find_only_deleted_table(t);
@@ -100,8 +100,8 @@ static bool connection_has_unanswered_delete(const struct flush_rounds *f, const
 
 static bool wait_for_deletes(struct flush_rounds *f, struct transaction *t)
 {
-    bool waits = connection_has_unanswered_delete(f, t);
-    for (uint32_t i = 0; !waits && t->context->state.maps->any_dependents && i < t->request->n; i++) {
+    bool waits = connection_has_held_answer(f, t);
+    for (uint32_t i = 0; !waits && t->context->state.maps->any_ordered && i < t->request->n; i++) {
         struct bytes key = request_key(t->request, i);
         waits = map_has_dependents(transaction_map(t, key)) && key_has_unreflected_delete(f, t, key);
     }
@@ -130,9 +130,18 @@ bool row_order_hold_repeated_answer(struct flush_rounds *f, struct group_request
 static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r)
 {
     struct group_context *g = f->order->context;
-    const bool needed = r->progress.needs_stored_rows;
-    r->progress.needs_stored_rows = false;
-    if (!needed || r->progress.row_loads == ROW_LOADS_MAX || !flush_rounds_work(f, ROUND_FLUSH)) {
+    const enum row_need need = r->progress.row_need;
+    r->progress.row_need = ROW_NEEDS_NOTHING;
+    if (need == ROW_NEEDS_NOTHING) {
+        return false;
+    }
+    if (need == ROW_NEEDS_INSERT && r->progress.round != 0 && r->progress.round <= f->of[ROUND_FLUSH].ended) {
+        /* Another client has made the row since that round began. */
+        r->progress.round = f->of[ROUND_FLUSH].begun + 1;
+        r->progress.row_loads = 0;
+    }
+    if (r->progress.row_loads == ROW_LOADS_MAX || !flush_rounds_work(f, ROUND_FLUSH)) {
+        g->skipped_waits++;
         return false;
     }
     if (!wait_for_earlier_writes(f, r)) {
@@ -157,7 +166,8 @@ static bool marks_have_delete(uint64_t marks)
     return (marks & CHANGED_DELETES) != 0;
 }
 
-/* Does @w change one of the fields @bits in the copy of its row? Without a copy it does not. */
+/* Does @w change one of the fields @bits in the copy of its row? A row that is not in memory has no unflushed
+ * value that @w could skip, so its change counts only if it can cascade. */
 static bool write_changes_fields(
     struct transaction *t, const struct map *map, const struct transaction_write *w, uint64_t bits)
 {
@@ -167,7 +177,7 @@ static bool write_changes_fields(
         old = state_entry_value(k->entry);
     }
     if (old == NULL) {
-        return false;
+        return map->def->updates_cascade && key_must_load(k);
     }
     struct bytes before[MAP_FIELDS_MAX], after[MAP_FIELDS_MAX];
     map_split_value(map, w->key, value_bytes(old), before);
@@ -259,11 +269,11 @@ static void wait_for_own_delete(struct flush_rounds *f, struct transaction *t, s
         request_finish(r, STATUS_DATABASE_DOWN, r->progress.refusal);
         return;
     }
-    if (state_entry_queued(e) && e->pin->queued.first_dirty > o->queue->cascades_index) {
-        o->queue->cascades_index = e->pin->queued.first_dirty;
+    if (state_entry_queued(e) && e->pin->queued.first_dirty > o->queue->urgent_index) {
+        o->queue->urgent_index = e->pin->queued.first_dirty;
     }
     r->progress.follows_cascade = true;
-    request_order_postpone(o, r, REQUEST_WAIT_CASCADE, &o->queue->cascades);
+    request_order_postpone(o, r, REQUEST_WAIT_DATABASE, &o->queue->database_waits);
 }
 
 static bool write_precedes_cascade(
@@ -317,6 +327,6 @@ void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
     }
     if (r->progress.holds_answer) {
         r->progress.deleted_table = only_deleted != NULL ? only_deleted->def->id : UINT64_MAX;
-        list_push_back(&f->order->deletes[r->conn_id % BLOCKER_LISTS], &r->related);
+        list_push_back(&f->order->held_answers[r->conn_id % BLOCKER_LISTS], &r->related);
     }
 }

@@ -29,7 +29,7 @@ static struct latency_waits read_stopwatches(
     if (!s->fresh) {
         stopwatches_advance(s);
     }
-    if (state == REQUEST_WAIT_LOAD || state == REQUEST_WAIT_FLUSH || state == REQUEST_WAIT_CASCADE ||
+    if (state == REQUEST_WAIT_LOAD || state == REQUEST_WAIT_FLUSH || state == REQUEST_WAIT_DATABASE ||
         state == REQUEST_WAIT_BUDGET || (state == REQUEST_WAIT_ADMIN && r->admin->kind == ADMIN_VERIFY)) {
         return (struct latency_waits){.database_us = s->elapsed.database_us};
     }

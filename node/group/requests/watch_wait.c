@@ -20,7 +20,7 @@ bool watch_wait_if_needed(struct watch_wait *w, struct group_request *r)
     if (r->deadline_ms != 0 && r->deadline_ms < w->give_up_ms + ROUND_MAX_MS) {
         w->give_up_ms = w->from_ms + WATCH_PROMISE_MS;
     }
-    request_order_postpone(w->order, r, REQUEST_WAIT_CASCADE, &queue->cascades);
+    request_order_postpone(w->order, r, REQUEST_WAIT_DATABASE, &queue->database_waits);
     return true;
 }
 
@@ -33,7 +33,7 @@ void watch_wait_review(struct watch_wait *w, const struct change_watch *watch)
         w->ended_number = w->awaited_number;
         w->missed_ms = reflected ? 0 : w->from_ms;
         w->from_ms = 0;
-        request_queue_review_cascades(w->order->queue);
+        request_queue_review_database_waits(w->order->queue);
     }
     if (watch->known_ms >= w->missed_ms) {
         w->missed_ms = 0;

@@ -75,7 +75,7 @@ bool young_id_wait_if_needed(struct young_id_wait *w, struct transaction *t)
     }
     if (r->progress.number > w->passed_number) {
         w->waiting = true;
-        request_order_postpone(w->order, r, REQUEST_WAIT_CASCADE, &w->order->queue->cascades);
+        request_order_postpone(w->order, r, REQUEST_WAIT_DATABASE, &w->order->queue->database_waits);
         return true;
     }
     if (g->flush.state != FLUSH_SETTLING && server_is_unsettled(g)) {
@@ -118,7 +118,7 @@ void young_id_wait_review(struct young_id_wait *w, const struct change_watch *wa
     }
     if (w->waiting && (!w->lacks_contact || w->passed_number != passed)) {
         w->waiting = false;
-        request_queue_review_cascades(w->order->queue);
+        request_queue_review_database_waits(w->order->queue);
     }
 }
 
@@ -130,7 +130,7 @@ void young_id_wait_hurry(struct young_id_wait *w)
         w->attempt_ms = g->now_ms;
         w->attempt_number = w->order->queue->last_number;
     }
-    w->waiting = w->waiting && !list_empty(&w->order->queue->cascades);
+    w->waiting = w->waiting && !list_empty(&w->order->queue->database_waits);
     if (w->waiting) {
         flush_session_seek_contact(&g->flush, w->attempt_ms + ATTEMPT_PAUSE_MS);
         group_wake_at(g, g->now_ms + 1);

@@ -49,6 +49,7 @@ CASCADE_TEST(a_delete_follows_the_flush_of_earlier_writes_and_is_answered_after_
     assert_false(del.done);
     assert_flushes_at_once(f, "user:1 deleted;");
     call_end(f, &del, STATUS_OK, NULL);
+    assert_int_equal(f->group->context.skipped_waits, 0);
 }
 
 TABLES_TEST(so_does_a_delete_whose_dependents_are_not_mapped, {USERS, .is_referenced = true})
@@ -150,9 +151,11 @@ CASCADE_TEST(a_delete_stops_waiting_when_the_database_stays_away)
     db_failed(f, FLUSH_ERROR_OUTAGE, "failed");
     run(f);
     assert_false(del.done);
+    assert_int_equal(f->group->context.skipped_waits, 0);
     fixture_pass(f, 250);
     run(f);
     call_end(f, &del, STATUS_OK, NULL);
+    assert_true(f->group->context.skipped_waits > 0);
 }
 
 CASCADE_TEST(a_delete_stops_waiting_for_a_flush_that_hangs)
@@ -186,7 +189,7 @@ CASCADE_TEST(a_delete_keeps_waiting_for_a_slow_flush)
     settle_batch(f);
     fixture_pass(f, ROUND_LATE_MS - 100);
     run(f);
-    assert_int_equal(del.r.progress.state, REQUEST_WAIT_CASCADE);
+    assert_int_equal(del.r.progress.state, REQUEST_WAIT_DATABASE);
     group_on_leader_ended(f->group);
 }
 
@@ -348,7 +351,7 @@ static void pair_overtake_parent(struct fixture *f, struct call *del)
     for (int i = 0; i < 10 && pair.other.sent_n == 0; i++) {
         run_pair();
     }
-    assert_int_equal(del->r.progress.state, REQUEST_WAIT_CASCADE);
+    assert_int_equal(del->r.progress.state, REQUEST_WAIT_DATABASE);
 }
 
 CASCADE_TEST(a_delete_waits_for_a_child_that_has_overtaken_a_slow_parent)
@@ -447,6 +450,55 @@ TABLES_TEST(a_new_row_is_inserted_before_its_foreign_key_can_close_a_circle, {PO
     assert_false(close.done);
     assert_flushes_at_once(f, "post:1 made user=1;post:2 made user=1;");
     group_on_leader_ended(f->group);
+}
+
+/* ---- Computed DEFAULTs ---- */
+
+#define COMPUTED_TEST(name) TABLES_TEST(name, {.prefix = "user:", .fields = "name2 ~rank3"})
+
+/* @incr, of another connection, then waits for the batch that inserts the row. */
+static void increment_new_row(struct fixture *f, struct call *incr)
+{
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    call_init_update(incr, "incr user:1 rank 1");
+    incr->r.conn_id = 2;
+    incr->r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, incr);
+    run(f);
+    assert_string_equal(f->sent_rows, "user:1 made name=Bo;");
+}
+
+COMPUTED_TEST(an_increment_also_waits_for_a_row_that_another_client_has_made_again)
+{
+    struct call incr;
+    increment_new_row(f, &incr);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    run(f);
+    answer_load(f, "name Bo rank 40");
+    assert_flushes_at_once(f, "user:1 made deleted name=Cy rank=NULL rounds 0/1;");
+    answer_load(f, "name Cy rank 70");
+    call_end(f, &incr, STATUS_OK, "71");
+}
+
+COMPUTED_TEST(it_loads_a_busy_row_until_no_flush_comes_between)
+{
+    struct call incr;
+    increment_new_row(f, &incr);
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    run(f);
+    for (int i = 0; i < 5; i++) {
+        assert_sends(f, "user:1 name=Cy;");
+        update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+        settle_batches(f);
+        answer_load(f, "name Cy rank 40");
+        assert_false(incr.done);
+    }
+    answer_load(f, "name Cy rank 40");
+    call_end(f, &incr, STATUS_OK, "41");
 }
 
 /* ---- Soft deletes ---- */

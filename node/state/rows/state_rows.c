@@ -85,7 +85,8 @@ bool state_entry_has_defaults(const struct state_entry *e)
 static void row_note_nulls(const struct state *s, struct state_row *row, uint64_t changed_columns)
 {
     if ((changed_columns & BEGINS_ROW) != 0 && row->last_copy == NULL) {
-        row->past.nulls = 0;
+        /* A SET has CHANGED_MADE, too, but keeps the expiry of an existing row. */
+        row->past.nulls &= (changed_columns & (CHANGED_DELETES | CHANGED_NEW)) == 0 ? NULLS_EXPIRY : 0;
     }
     if ((changed_columns & CHANGED_CLEARS) != 0 && row->entry->has_value) {
         row->past.nulls |= changed_columns & row->map->field_bits;

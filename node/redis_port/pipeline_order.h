@@ -5,8 +5,8 @@
  *
  * Rows in two groups can swap a unique value in any order, as long as each row changes once. So a second
  * change of one row in a pipeline runs alone. */
-#ifndef WB_NODE_REDIS_PORT_DELETE_ORDER_H
-#define WB_NODE_REDIS_PORT_DELETE_ORDER_H
+#ifndef WB_NODE_REDIS_PORT_PIPELINE_ORDER_H
+#define WB_NODE_REDIS_PORT_PIPELINE_ORDER_H
 
 #include "node/redis_port/pending.h"
 

@@ -1,4 +1,4 @@
-#include "node/redis_port/delete_order.h"
+#include "node/redis_port/pipeline_order.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -82,7 +82,7 @@ unsigned redis_order_class(const struct redis_dispatch *d, const struct redis_qu
     /* Most scripts and transactions delete no row, so they wait only where the group cannot decide. */
     const bool one_group = d->context->map.groups == 1;
     const bool may_not_delete = queue != NULL || d->command->script != REDIS_NO_SCRIPT;
-    if (maps == NULL || !maps->any_dependents || d->conn->client->relayed || (may_not_delete && one_group)) {
+    if (maps == NULL || !maps->any_ordered || d->conn->client->relayed || (may_not_delete && one_group)) {
         return ORDER_ORDINARY;
     }
     uint64_t **seen = one_group ? NULL : &d->conn->unique_keys;
