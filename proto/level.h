@@ -41,7 +41,7 @@ enum {
     /* Creating a row never overwrites one that the application has inserted. */
     LEVEL_EXCLUSIVE_INSERTS = 5,
     /* After a database restore, deletes are repeated in their order (state_order.h). */
-    LEVEL_PIPELINE_ORDER = 5,
+    LEVEL_DELETE_ORDER = 5,
     /* A group records where a rewind has forked the history of its batches. */
     LEVEL_TIMELINES = 5,
     /* One REWIND entry handles a database that returns with only some of the undone batches. */
@@ -126,6 +126,8 @@ enum {
     LEVEL_LAST_COPIES = 8,
     /* A row that is deleted, written again and persisted before one flush gets no expiry (NULLS_EXPIRY). */
     LEVEL_REMOVED_EXPIRIES = 8,
+    /* An HDEL that shares a log entry with a write of a `once` column leaves that column its DEFAULT. */
+    LEVEL_ONCE_NOT_CLEARED = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -392,6 +392,14 @@ bool __wrap_flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, stru
            __real_flush_rounds_wait(f, kind, r);
 }
 
+__typeof__(flush_rounds_wait_for_guards) __real_flush_rounds_wait_for_guards,
+    __wrap_flush_rounds_wait_for_guards;
+bool __wrap_flush_rounds_wait_for_guards(struct flush_rounds *f, struct group_request *r)
+{
+    return active != SIM_CASCADE_UNAWAITED && active != SIM_DELETE_OVERTAKES &&
+           __real_flush_rounds_wait_for_guards(f, r);
+}
+
 __typeof__(state_apply_last_copy) __real_state_apply_last_copy, __wrap_state_apply_last_copy;
 void __wrap_state_apply_last_copy(struct state *s, struct bytes key)
 {

@@ -30,8 +30,10 @@ wb_twin_defect(unclamped sum_parse --schedules through)
 wb_twin_defect(kept_row state_row_is_remake --schedules late)
 wb_twin_defect(unordered row_order_wait_before_log --schedules late --seed 7 --programs 100)
 
-add_custom_target(twin_scenarios_test)
-add_dependencies(twin_scenarios_test wbnode wbclient)
-add_test(NAME twin_scenarios_test
-         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/scenarios.py ${CMAKE_BINARY_DIR})
-set_tests_properties(twin_scenarios_test PROPERTIES LABELS cluster COST 60)
+foreach(name scenarios races)
+  add_custom_target(twin_${name}_test)
+  add_dependencies(twin_${name}_test wbnode wbclient)
+  add_test(NAME twin_${name}_test
+           COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py ${CMAKE_BINARY_DIR})
+  set_tests_properties(twin_${name}_test PROPERTIES LABELS cluster COST 60)
+endforeach()

@@ -5,9 +5,11 @@ import json
 import os
 import shlex
 import subprocess
+import tempfile
 import time
+from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any, Callable, Iterator
 
 from connections import Postgres, Redis
 from program import Command
@@ -81,10 +83,14 @@ class Cluster:
             self.sql.run("DELETE FROM wb.dropped;" + unmap + self.schema.drop_sql())
             self.twin_sql.run(self.schema.drop_sql())
         self.schema = schema
-        self.sql.run(schema.create_sql() + "".join(table.map_sql() for table in schema.tables))
         self.twin_sql.run(schema.create_sql() + schema.seed_sql([RUN]))
+        self.add_mappings(schema.create_sql() + "".join(table.map_sql() for table in schema.tables))
+
+    def add_mappings(self, statements: str) -> None:
+        self.sql.run(statements)
         wait_until(lambda: self.sql.run("SELECT bool_and(acquired) FROM wb.maps") == [["t"]],
                    "the nodes have the mappings")
+        self.catch_up()
 
     # ---- Commands ----
 
@@ -169,3 +175,15 @@ class Cluster:
         wait_until(is_noticed, "the nodes load and flush again")
         time.sleep(TABLE_AWAY_S)
         self.catch_up()
+
+
+@contextmanager
+def private_cluster(build: str, groups: int) -> Iterator[Cluster]:
+    with tempfile.TemporaryDirectory(prefix="twin-") as folder:
+        os.chmod(folder, 0o755)  # PostgreSQL may run as another user.
+        cluster = Cluster(folder + "/cluster", os.path.abspath(build))
+        try:
+            cluster.start(groups, None)
+            yield cluster
+        finally:
+            cluster.destroy()

@@ -109,12 +109,13 @@ class Reference:
         self.inserted: set[str] = set()  # by this transaction
         self.deleted: set[str] = set()  # likewise, also softly
         self.updated: set[str] = set()  # likewise
-        self.reset: set[str] = set()  # likewise: HDEL has given a column its computed DEFAULT
+        self.reset: set[str] = set()  # likewise: an UPDATE has given a column its computed DEFAULT
+        self.expiries: Values = {}  # of the rows before this transaction has changed them
         sql.run("BEGIN; SAVEPOINT step")
 
     def attempt(self, step: Step) -> bool:
         """Run @step, or leave it out if PostgreSQL refuses it."""
-        self.effects, self.emptied = Effects(), {}
+        self.effects, self.emptied, self.expiries = Effects(), {}, {}
         self.inserted, self.deleted, self.updated, self.reset = set(), set(), set(), set()
         try:
             replies = []
@@ -174,6 +175,10 @@ class Reference:
     def update(self, row: Row, assignments: Values, overwritten: list[str]) -> None:
         listed = ", ".join(f"{name} = {value}" for name, value in assignments.items())
         self.updated.add(row.name)
+        if "expires_at" in assignments and self.later:
+            (old,), = self.sql.run(f"SELECT quote_nullable(expires_at) FROM {row.table.name} "
+                                   f"WHERE {row.where}")
+            self.expiries.setdefault(row.name, old)
         self.change(row.table, f"UPDATE {row.table.name} SET {listed} WHERE {row.where}", overwritten)
 
     def insert(self, row: Row, expressions: Values) -> None:
@@ -190,19 +195,23 @@ class Reference:
         """Give a soft-deleted or emptied row only these fields."""
         table = row.table
         values = {"unmapped": "unmapped"} | {c.name: first_value(table, c) for c in table.columns}
+        is_replaced = row.name in self.deleted | self.updated  # else an earlier step has deleted it
         values |= {c.name: "NULL" for c in table.columns
-                   if c.is_computed and not c.not_null and (row.name in self.deleted or not c.is_bound)}
+                   if c.is_computed and not c.not_null and (is_replaced or not c.is_bound)}
         if table.deletes_softly:
             values["deleted_at"] = "NULL"
         if "expires" in table.options:
             keeps_expiry = row.name in self.deleted and table.by_name["expires_at"].is_computed
-            values["expires_at"] = "expires_at" if keeps_expiry else "DEFAULT"
+            values["expires_at"] = self.expiries.get(row.name, "expires_at") if keeps_expiry else "DEFAULT"
         once = [column.name for column in table.columns if column.role == "once"]
         is_used_later = any(self.schema.table_of(command[1]) is table for command in self.later)
         if once and row.name not in self.deleted and is_used_later:
             raise Violation("left out: the transaction that brings a row back lacks its columns of once")
         self.update(row, {name: v for name, v in (values | expressions).items() if name not in once}, ["*"])
         self.emptied.pop(row.name, None)
+        if any(c.is_computed and values[c.name] == "DEFAULT" and c.name not in expressions
+               for c in table.columns):
+            self.reset.add(row.name)
         if once or any(column.is_computed for column in table.by_name.values()):
             self.effects.may_flush = True
 
@@ -244,6 +253,9 @@ class Reference:
         if stored and "deleted_at" not in stored and row.name not in self.emptied:
             assignments = {name: merged(table, columns[name], values) for name in values}
             assignments |= {name: added(columns[name], name, amount) for name, amount in amounts.items()}
+            if any(columns[name].is_bound and columns[name].default == quote(stored.get(name, ""))
+                   for name in values):
+                self.effects.may_flush = True  # A bound that loses against the DEFAULT follows the insert.
             overwritten = [*values, *(name for name in amounts if columns[name].role != "adds")]
             self.update(row, assignments | extra, overwritten)
             return

@@ -232,7 +232,9 @@ class Run:
             if fault:
                 yield fault
         yield Wait.FLUSH
-        if "catch-up" in self.steps[indexes[-1]].then:
+        # A hash of members gets PostgreSQL's spelling by a load that follows the flush.
+        has_members = any(read[0] == "HGETALL" and read[1].endswith(":m") for read in self.expected.reads)
+        if has_members or "catch-up" in self.steps[indexes[-1]].then:
             yield Wait.CATCH_UP
         if "flush forget" in self.steps[indexes[-1]].then:
             yield from self.forget()

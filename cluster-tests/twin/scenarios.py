@@ -1,22 +1,21 @@
 #!/usr/bin/python3
-"""Fixed programs on three groups, for tables that draw.py does not make and for cases that it rarely draws.
+"""Fixed programs, for tables that draw.py does not make and for cases that it rarely draws.
 
 Usage: scenarios.py BUILD [NAME...]
 """
 from __future__ import annotations
 
-import os
 import subprocess
 import sys
-import tempfile
 from dataclasses import dataclass
 
 sys.dont_write_bytecode = True
 
-from cluster import Cluster, wait_until  # noqa: E402
+from cluster import Cluster, private_cluster  # noqa: E402
 
 COPIES = 4  # of each scenario and way of sending, so that its keys fall into different groups
 ALSO_PIPED = ("swaps", "children_return_with_their_parent")  # into wbclient
+ALSO_IN_ONE_GROUP = ("update_cascades", "swaps_under_generated", "children_return")
 
 
 @dataclass
@@ -166,6 +165,33 @@ SCENARIOS = [
              INSERT INTO @a VALUES (1, 'z', 7, now());
              SELECT wb.map('{@a:<id>}', '@a', members => 'who', once => '{e}', deletes => 'd')""",
              "SADD {@a:1} z; HGET {@a:1}:z e -> 7", "SELECT e, d IS NULL FROM @a", "7 t"),
+    Scenario("replaced_new_member_keeps_its_first_value",
+             """CREATE TABLE @a (id int, who text, e int, PRIMARY KEY (id, who));
+             SELECT wb.map('{@a:<id>}', '@a', members => 'who', once => '{e}')""",
+             "HSET {@a:1}:z e 7; MULTI; SREM {@a:1} z; SADD {@a:1} z; EXEC; HGET {@a:1}:z e -> 7",
+             "SELECT e FROM @a", "7"),
+    Scenario("transaction_knows_that_its_new_member_gets_a_default",
+             """CREATE TABLE @a (id int, who text, e text DEFAULT md5(random()::text), PRIMARY KEY (id, who));
+             SELECT wb.map('{@a:<id>}', '@a', members => 'who', fields => '{e}')""",
+             "MULTI; SADD {@a:1} z; HSETNX {@a:1}:z e d; EXEC -> [1, 0]", "SELECT length(e) FROM @a", "32"),
+    Scenario("bound_loses_against_the_default_of_a_new_member",
+             """CREATE TABLE @a (id int, who text, b int DEFAULT 7, PRIMARY KEY (id, who));
+             SELECT wb.map('{@a:<id>}', '@a', members => 'who', lowest => '{b}')""",
+             "MULTI; SADD {@a:1} z; HSET {@a:1}:z b 12; EXEC", "SELECT b FROM @a", "7"),
+    Scenario("replaced_row_keeps_an_expiry",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1); SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x')""",
+             "MULTI; EXPIRE @a:1 99; DEL @a:1; HSET @a:1 e 1; EXEC", "SELECT e, x IS NULL FROM @a", "1 f"),
+    Scenario("hdel_spares_a_computed_first_value",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, c timestamptz DEFAULT now());
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', once => '{c}')""",
+             "HSET @a:1 e 1; MULTI; HSET @a:1 c 2004-05-01; HDEL @a:1 e; EXEC",
+             "SELECT c > '2020-01-01' FROM @a", "t"),
+    Scenario("transaction_cannot_hand_a_unique_value_to_a_new_parent",
+             FAMILY.replace("'@p:", "'{@}p:").replace("'@c:", "'{@}c:"),
+             "MULTI; HSET {@}p:1 e 9; HSET {@}p:3 e 1; HSET {@}c:1 p 3; DEL {@}p:1; EXEC; EXISTS {@}p:3 -> 0;"
+             "MULTI; HSET {@}p:1 e 9; HSET {@}p:3 e 1; HSET {@}c:1 p 3; EXEC; DEL {@}p:1 -> 1",
+             "SELECT * FROM @c", "1 3"),
     Scenario("sql_purges_a_soft_deleted_row",
              """CREATE TABLE @a (id int PRIMARY KEY, n int, d timestamptz); INSERT INTO @a VALUES (1, 7);
              SELECT wb.map('@a:<id>', '@a', adds => '{n}', deletes => 'd')""",
@@ -214,10 +240,7 @@ def find_faults(cluster: Cluster, scenario: Scenario, prefix: str, way: str) -> 
 def passes(cluster: Cluster, scenario: Scenario, number: int) -> bool:
     ways = ["one by one", "pipeline"] + ["wbclient"] * (scenario.name in ALSO_PIPED)
     runs = {f"s{number}_{i}_": way for i, way in enumerate(ways * COPIES)}
-    cluster.sql.run(";".join(scenario.tables.replace("@", prefix) for prefix in runs))
-    wait_until(lambda: cluster.sql.run("SELECT bool_and(acquired) FROM wb.maps") == [["t"]],
-               "the nodes have the mappings")
-    cluster.catch_up()
+    cluster.add_mappings(";".join(scenario.tables.replace("@", prefix) for prefix in runs))
     faults = [f"{scenario.name}, {way}: {fault}" for prefix, way in runs.items()
               for fault in find_faults(cluster, scenario, prefix, way)]
     cluster.sql.run("SELECT wb.unmap(pattern) FROM wb.maps WHERE pattern NOT LIKE 'probe%'")
@@ -226,14 +249,10 @@ def passes(cluster: Cluster, scenario: Scenario, number: int) -> bool:
 
 
 def main(build: str, *names: str) -> int:
-    with tempfile.TemporaryDirectory(prefix="twin-") as folder:
-        os.chmod(folder, 0o755)  # PostgreSQL may run as another user.
-        cluster = Cluster(folder + "/cluster", os.path.abspath(build))
-        try:
-            cluster.start(3, None)
-            results = [passes(cluster, s, i) for i, s in enumerate(SCENARIOS) if not names or s.name in names]
-        finally:
-            cluster.destroy()
+    chosen, results = [s for s in SCENARIOS if not names or s.name in names], []
+    for groups, scenarios in (3, chosen), (1, [s for s in chosen if s.name.startswith(ALSO_IN_ONE_GROUP)]):
+        with private_cluster(build, groups) as cluster:
+            results += [passes(cluster, s, i) for i, s in enumerate(scenarios)]
     return int(not results or not all(results))
 
 

@@ -6,7 +6,7 @@ BEGIN
 END
 $$;
 ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE updates_cascade boolean,
-    ADD ATTRIBUTE unique_columns int2[];
+    ADD ATTRIBUTE unique_columns int2[], ADD ATTRIBUTE cascaded_columns name[];
 \ir current/functions.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where

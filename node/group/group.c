@@ -179,9 +179,6 @@ static uint64_t find_urgent_index(const struct group *group)
     if (group->splitter.urgent_index > index) {
         index = group->splitter.urgent_index;
     }
-    if (group->rounds.urgent_index > index) {
-        index = group->rounds.urgent_index;
-    }
     return group->queue.urgent_index > index ? group->queue.urgent_index : index;
 }
 

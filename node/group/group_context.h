@@ -61,7 +61,8 @@ struct group_context {
     /* Deletes that can cascade are set aside (flush_rounds.h); the group that they await, or LIMIT_GROUPS. */
     bool cascades_wait;
     uint32_t cascades_awaited_group;
-    uint64_t skipped_waits;          /* of requests/row_order.h; also those that were cut short */
+    uint64_t settled_index, settled_stamp_ms; /* see round_work_settle */
+    uint64_t skipped_waits;                   /* of requests/row_order.h; also those that were cut short */
     struct state_entry *absence;     /* what key_lookup finds for a key that is absent without a load */
     uint64_t event_ms, events_in_ms; /* the time in the last event's id, and how many ids have that time */
     uint64_t writes_accepted;        /* as the leader, before they are coalesced */

@@ -262,6 +262,7 @@ struct group_request {
         bool loads_rows;        /* it loads its mapped rows before its next evaluation */
         uint8_t row_loads;      /* how often it has done so */
         bool holds_answer;      /* its answer waits for the flush of its writes */
+        bool cascades, moves;   /* by its writes: see cascade_guards.h */
         uint64_t round;         /* the ROUND_FLUSH that it needs; 0: none so far */
         uint64_t deleted_table; /* with holds_answer: the id of the only mapping that it has deleted from */
         uint64_t flush_index;   /* WAIT_FLUSH: the flushed index that it waits for */

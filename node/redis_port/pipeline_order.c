@@ -64,11 +64,12 @@ static unsigned class_of_command(const struct maps *maps, const struct redis_que
         const struct map *map = maps_find(maps, key);
         unsigned of_key = ORDER_ORDINARY;
         const bool may_delete = map_has_dependents(map) && command_may_delete_row(q->command, map);
-        if (may_delete || (seen != NULL && map_writes_cascade(map))) {
+        if (may_delete || (seen != NULL && map_expiry_cascades(map))) {
             bool commutes = (!may_delete || q->command->run == redis_del) && !map->references_itself;
             of_key = commutes ? ORDER_FIRST_TABLE + map->index : ORDER_ALONE;
         }
-        if (seen != NULL && command_may_change_unique_value(q, map) && note_key(seen, key)) {
+        if (command_may_change_unique_value(q, map) &&
+            ((map->def->updates_cascade && !may_delete) || (seen != NULL && note_key(seen, key)))) {
             of_key = ORDER_ALONE;
         }
         class = i == 0 || of_key == class ? of_key : ORDER_ALONE;

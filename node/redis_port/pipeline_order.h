@@ -4,7 +4,7 @@
  * Each command has a *class*. It starts only when no command of another class is unanswered.
  *
  * Rows in two groups can swap a unique value in any order, as long as each row changes once. So a second
- * change of one row in a pipeline runs alone. */
+ * change of one row in a pipeline runs alone. So does a change that ON UPDATE can pass on to other rows. */
 #ifndef WB_NODE_REDIS_PORT_PIPELINE_ORDER_H
 #define WB_NODE_REDIS_PORT_PIPELINE_ORDER_H
 

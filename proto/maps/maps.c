@@ -187,6 +187,8 @@ static void map_note_columns(struct map *map)
         map->keeps_columns = map->keeps_columns || f->bit == 0 || f->merge->only_inserted;
         map->rounds = map->rounds || (f->bit != 0 && map_column_rounds(f->def));
         map->unique_bits |= f->def->is_unique ? f->bit : 0;
+        map->cascaded_bits |= f->def->is_cascaded ? f->bit : 0;
+        map->once_bits |= f->merge->only_inserted ? f->bit : 0;
         map->computed_bits |= f->def->sql_default != NULL && f->initial.data == NULL ? f->bit : 0;
     }
     for (size_t i = 0; i < map->def->n_constraints; i++) {
@@ -240,6 +242,7 @@ static bool maps_read(struct maps *maps)
         maps_note_cascades(maps, &all[i]);
         map_note_columns(&all[i]);
         maps->any_ordered = maps->any_ordered || map_has_dependents(&all[i]) || all[i].unique_bits != 0;
+        maps->any_movable = maps->any_movable || all[i].cascaded_bits != 0;
         maps_note_sequences(maps, &all[i]);
     }
     return true;

@@ -60,9 +60,11 @@ struct map {
     bool needs_old_texts; /* some field does: see merge_needs_old_text */
     bool has_children;    /* its deletes cascade to a mapping that is written, and that references it */
     bool references_itself;
-    bool keeps_columns;   /* some field is only read, or only inserted, so no update sets it */
-    bool rounds;          /* the column of some written field rounds numbers */
-    uint64_t unique_bits; /* of the fields with wbmap.Field.is_unique */
+    bool keeps_columns;     /* some field is only read, or only inserted, so no update sets it */
+    bool rounds;            /* the column of some written field rounds numbers */
+    uint64_t unique_bits;   /* of the fields with wbmap.Field.is_unique */
+    uint64_t cascaded_bits; /* likewise, with is_cascaded */
+    uint64_t once_bits;     /* of the fields that only an insert sets */
     /* Of the fields whose later values an insert must not carry: those in the constraints that `discards`
      * covers, and those in a circle of foreign keys. */
     uint64_t inserted_bits;
@@ -80,6 +82,7 @@ struct maps {
     uint32_t n;
     bool any_appends, any_collections;
     bool any_ordered;     /* foreign keys, triggers or unique columns make the order of rows matter */
+    bool any_movable;     /* some mapping has cascaded_bits */
     bool any_sequences;   /* some field has a wbmap.Field.sequence */
     struct bytes encoded; /* a wbmap.Maps */
     struct arena arena;

@@ -104,6 +104,10 @@ struct maps *fake_shop_maps(const struct fake_catalog *catalog, bool hides_casca
     reference.parent = defs[FOLDERS].id;
     reference.n_fields = 1;
     reference.fields = &referencing;
+    Wbmap__Field folder = fields[FIELD_VALUE],
+                 *doc_fields[FIELDS] = {list[FIELD_ID], list[FIELD_LIFE], &folder};
+    folder.has_is_cascaded = folder.is_cascaded = true;
+    defs[DOCS].fields = doc_fields;
     defs[DOCS].n_references = 1;
     defs[DOCS].references = &references;
     defs[DOCS].has_cascades = defs[DOCS].cascades = true;

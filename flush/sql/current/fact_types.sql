@@ -48,4 +48,5 @@ CREATE TYPE wb.map_table AS (
     may_skip_inserts boolean,
     is_referenced boolean,
     updates_cascade boolean,
-    unique_columns int2[]);
+    unique_columns int2[],
+    cascaded_columns name[]);

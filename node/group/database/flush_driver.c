@@ -71,7 +71,7 @@ static enum status propose_flushed(struct group_context *g, const struct flush_c
     flushed.duplicates = outcome.duplicates;
     flushed.exact = pb_borrow(outcome.exact);
     flushed.has_exact = flushed.exact.len > 0;
-    flushed.has_clock_us = g->state.level >= LEVEL_PIPELINE_ORDER;
+    flushed.has_clock_us = g->state.level >= LEVEL_DELETE_ORDER;
     flushed.clock_us = (uint64_t)command->clock_us;
     return group_propose(g, LOG_COMMAND(FLUSHED, flushed, &flushed), LOG_ESSENTIAL, NULL);
 }

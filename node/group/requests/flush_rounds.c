@@ -5,8 +5,9 @@
 
 #include "node/state/rows/state_order.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
-enum { ASK_AGAIN_MS = 100 };
+enum { ASK_AGAIN_MS = 100, PERMIT_MAX_MS = 250 /* a delete may first have to load its row again */ };
 
 struct round_question {
     struct list link; /* in flush_rounds.questions */
@@ -15,6 +16,7 @@ struct round_question {
     struct round_work work;
     uint32_t first_pass; /* of `work` */
     bool is_open;        /* it has no final answer yet */
+    bool is_new;         /* the message has come since the last turn */
 };
 
 /* ---- Messages ---- */
@@ -29,6 +31,8 @@ struct bytes round_message_encode(const struct round_message *m, uint8_t room[RO
     store_be32(room + 14, (uint32_t)m->token);
     store_be32(room + 18, m->pass);
     store_be32(room + 22, m->refused);
+    store_be32(room + 26, (uint32_t)(m->guard >> 32));
+    store_be32(room + 30, (uint32_t)m->guard);
     return bytes_of(room, ROUND_MESSAGE_BYTES);
 }
 
@@ -44,7 +48,8 @@ bool round_message_decode(struct bytes encoded, struct round_message *out)
         .answerer = load_be32(encoded.data + 6),
         .token = load_be64(encoded.data + 10),
         .pass = load_be32(encoded.data + 18),
-        .refused = load_be32(encoded.data + 22)};
+        .refused = load_be32(encoded.data + 22),
+        .guard = load_be64(encoded.data + 26)};
     return out->asker < LIMIT_GROUPS && out->answerer < LIMIT_GROUPS;
 }
 
@@ -69,7 +74,9 @@ static void send_message(struct flush_rounds *f, uint64_t node_id, const struct 
 static enum round_answer advance_flush(struct flush_rounds *f, struct round_work *w)
 {
     const enum round_answer answer = round_work_flush(f->order->context, w);
-    f->urgent_index = w->index > f->urgent_index ? w->index : f->urgent_index;
+    if (w->index > f->order->queue->urgent_index) {
+        f->order->queue->urgent_index = w->index;
+    }
     return answer;
 }
 
@@ -83,16 +90,47 @@ static void take_question(struct flush_rounds *f, uint64_t node_id, const struct
             continue;
         }
         if (m->token > q->message.token || (m->token == q->message.token && m->pass >= q->message.pass)) {
+            if (m->token == q->message.token && m->guard == 0) {
+                cascade_guards_lower(&f->guards, m->asker, q->message.guard); /* the round is late */
+            }
+            if (m->kind == ROUND_FLUSH && m->token == q->message.token + 1 && m->refused == 0) {
+                round_work_settle(f->order->context, &q->work);
+            }
             q->work = m->token == q->message.token ? q->work : (struct round_work){0};
             q->node_id = node_id;
             q->message = *m;
-            q->is_open = true;
+            q->is_open = q->is_new = true;
         }
         return;
     }
     struct round_question *q = xmalloc(sizeof *q);
-    *q = (struct round_question){.node_id = node_id, .message = *m, .is_open = true};
+    *q = (struct round_question){.node_id = node_id, .message = *m, .is_open = true, .is_new = true};
     list_push_back(&f->questions, &q->link);
+}
+
+/* Raise or renew the guard of @q, if it has one. False: the work must not begin yet. */
+static bool guard_question(struct flush_rounds *f, struct round_question *q)
+{
+    struct group_context *g = f->order->context;
+    struct round_message m = q->message;
+    const bool is_new = q->is_new;
+    q->is_new = false;
+    if (m.kind != ROUND_FLUSH || m.guard == 0) {
+        return true;
+    }
+    if (is_new) {
+        cascade_guards_renew(&f->guards, m.guard);
+    }
+    if (q->work.begun_ms != 0 || cascade_guards_raise(&f->guards, m.guard, false)) {
+        return true;
+    }
+    if (is_new) {
+        m.answerer = g->config.group;
+        m.answer = ROUND_GOES_ON;
+        send_message(f, q->node_id, &m);
+    }
+    group_wake_at(g, g->now_ms + 1);
+    return false;
 }
 
 /* Without the lease, another leader may have acknowledged writes. */
@@ -121,6 +159,9 @@ static void answer_round_question(
         m.refused = m.kind == ROUND_FLUSH ? round_work_count_refused(g, &q->work) : 0;
         m.refused = m.pass > 0 && m.pass == q->first_pass ? UINT32_MAX : m.refused;
         q->is_open = false;
+        if (m.kind == ROUND_REFLECT) {
+            cascade_guards_lower(&f->guards, m.asker, m.guard);
+        }
         send_message(f, q->node_id, &m);
     }
     if (q->is_open) {
@@ -171,6 +212,7 @@ bool flush_rounds_are_skipped(struct flush_rounds *f, enum round_kind kind)
     }
     if (kind == ROUND_FLUSH) {
         f->owed_round = f->of[kind].begun + 1;
+        f->owed_reflection = f->of[ROUND_REFLECT].begun + 1;
     }
     f->order->context->skipped_waits++;
     return true;
@@ -183,6 +225,29 @@ bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct grou
     }
     request_order_postpone(f->order, r, REQUEST_WAIT_DATABASE, &f->of[kind].waiting);
     return true;
+}
+
+bool flush_rounds_wait_for_guards(struct flush_rounds *f, struct group_request *r)
+{
+    const struct request_progress *p = &r->progress;
+    if (p->moves && f->of[ROUND_REFLECT].ended < f->owed_reflection &&
+        flush_rounds_wait(f, ROUND_REFLECT, r)) {
+        return true;
+    }
+    if (p->cascades) {
+        CHECK(p->round != 0);
+        if (f->permit.round < p->round) {
+            return flush_rounds_wait(f, ROUND_FLUSH, r);
+        }
+        if (p->moves && (f->permit.is_used || cascade_guards_hold(&f->guards, f->permit.guard))) {
+            f->permit.until_ms = 0;
+            return flush_rounds_wait(f, ROUND_FLUSH, r);
+        }
+    } else if (p->moves && cascade_guards_hold(&f->guards, 0)) {
+        request_order_postpone(f->order, r, REQUEST_WAIT_DATABASE, &f->guards.moves);
+        return true;
+    }
+    return false;
 }
 
 /* See flush_waiters.retries_refused. */
@@ -236,10 +301,40 @@ static void round_begin_pass(const struct group_context *g, struct flush_round *
     round->refused = 0;
 }
 
+/* Give the next ROUND_FLUSH a guard, if a request needs one. False: the round must not begin yet. */
+static bool guard_next_flush(struct flush_rounds *f)
+{
+    struct flush_round *round = &f->of[ROUND_FLUSH];
+    bool cascades = false, with_move = false;
+    list_for_each (it, next, &round->waiting) {
+        const struct request_progress *p = &list_entry(it, struct group_request, link)->progress;
+        cascades = cascades || p->cascades;
+        with_move = with_move || (p->cascades && p->moves);
+    }
+    round->guard = cascades ? cascade_guards_draw_number(&f->guards) : 0;
+    round->follows_guard = cascade_guards_hold(&f->guards, 0);
+    return !cascades || cascade_guards_raise(&f->guards, round->guard, with_move);
+}
+
+/* The next ROUND_REFLECT flushes all cascades so far. It lowers all guards but that of a running round. */
+static void end_permit(struct flush_rounds *f)
+{
+    const struct flush_round *flush = &f->of[ROUND_FLUSH];
+    const bool is_guarding = flush->begun != flush->ended && flush->guard != 0;
+    f->of[ROUND_REFLECT].guard = is_guarding ? flush->guard - 1 : cascade_guards_draw_number(&f->guards);
+    f->permit = (struct cascade_permit){0};
+}
+
 static void round_begin(struct flush_rounds *f, enum round_kind kind)
 {
     struct group_context *g = f->order->context;
     struct flush_round *round = &f->of[kind];
+    if (kind == ROUND_REFLECT) {
+        end_permit(f);
+    } else if (!guard_next_flush(f)) {
+        group_wake_at(g, g->now_ms + 1);
+        return;
+    }
     round->begun++;
     round->wanted = false;
     round->own = round_work_begin(g);
@@ -262,12 +357,17 @@ static void note_flush_round_ended(struct flush_rounds *f)
 {
     struct group_context *g = f->order->context;
     const struct flush_round *round = &f->of[ROUND_FLUSH];
+    if (round->guard != 0) {
+        f->permit = (struct cascade_permit){
+            round->ended, round->guard, g->now_ms + PERMIT_MAX_MS, round->follows_guard};
+    }
     g->cascades_awaited_group = round_find_answer(g, round, ROUND_STOPPED);
     f->ended_with_stop = g->cascades_awaited_group != LIMIT_GROUPS;
     if (f->ended_with_stop) {
         f->owed_round = round->ended + 1;
     } else if (round->ended >= f->owed_round) {
         f->owed_round = 0;
+        round_work_settle(g, &round->own);
     }
 }
 
@@ -296,6 +396,12 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
     if (round->heard) {
         round->heard = false;
         round->own.progress_ms = g->now_ms;
+    }
+    if (kind == ROUND_FLUSH && flush_rounds_work(f, kind)) {
+        cascade_guards_renew(&f->guards, round->guard);
+    } else if (kind == ROUND_FLUSH) {
+        cascade_guards_lower(&f->guards, g->config.group, round->guard);
+        round->guard = 0;
     }
     round->own.awaits_deletes = kind == ROUND_REFLECT && !f->ended_with_stop;
     const enum round_answer own = round->flushed ? ROUND_NO_ANSWER : advance_flush(f, &round->own);
@@ -326,39 +432,54 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
             &(struct round_message){.kind = kind,
                 .asker = g->config.group,
                 .token = round_token(f, kind),
-                .pass = round->own.pass.number});
+                .pass = round->own.pass.number,
+                .refused = f->owed_round != 0 ? 1 : 0,
+                .guard = round->guard});
+    }
+}
+
+static void round_turn(struct flush_rounds *f, enum round_kind kind)
+{
+    struct group_context *g = f->order->context;
+    struct flush_round *round = &f->of[kind];
+    if (!list_empty(&round->waiting) && !flush_rounds_work(f, kind)) {
+        g->skipped_waits++;
+        release_requests(f, round, UINT64_MAX);
+    }
+    if (round->begun == round->ended && (round->wanted || !list_empty(&round->waiting))) {
+        round_begin(f, kind);
+    }
+    if (round->begun != round->ended) {
+        round_advance(f, kind);
+        group_wake_at(g, g->now_ms + (flush_rounds_work(f, kind) ? 1 : ASK_AGAIN_MS));
     }
 }
 
 void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch)
 {
     struct group_context *g = f->order->context;
-    for (enum round_kind kind = 0; kind < ROUND_KINDS; kind++) {
-        struct flush_round *round = &f->of[kind];
-        if (!list_empty(&round->waiting) && !flush_rounds_work(f, kind)) {
-            g->skipped_waits++;
-            release_requests(f, round, UINT64_MAX);
-        }
-        if (round->begun == round->ended && (round->wanted || !list_empty(&round->waiting))) {
-            round_begin(f, kind);
-        }
-        if (round->begun != round->ended) {
-            round_advance(f, kind);
-            group_wake_at(g, g->now_ms + (flush_rounds_work(f, kind) ? 1 : ASK_AGAIN_MS));
-        }
+    if (f->permit.round != 0 && g->now_ms >= f->permit.until_ms) {
+        f->of[ROUND_REFLECT].wanted = true;
+    } else if (f->permit.round != 0) {
+        group_wake_at(g, f->permit.until_ms);
     }
+    round_turn(f, ROUND_REFLECT); /* first, so that a new permit lasts for the next turn's requests */
+    round_turn(f, ROUND_FLUSH);
     hold_cascades(f);
     list_for_each (it, next, &f->questions) {
         struct round_question *q = list_entry(it, struct round_question, link);
-        if (q->is_open) {
+        if (q->is_open && guard_question(f, q)) {
             answer_round_question(f, q, watch);
         }
     }
+    cascade_guards_turn(&f->guards);
 }
 
 void flush_rounds_init(struct flush_rounds *f, struct request_order *order, struct flush_waiters *waiters)
 {
-    *f = (struct flush_rounds){.order = order, .flush_waiters = waiters, .owed_round = 1};
+    *f = (struct flush_rounds){
+        .order = order, .flush_waiters = waiters, .owed_round = 1, .owed_reflection = 1};
+    cascade_guards_init(&f->guards, order->queue);
     waiters->retries_refused = retry_refused_rows;
     list_init(&f->questions);
     for (enum round_kind kind = 0; kind < ROUND_KINDS; kind++) {
@@ -377,5 +498,8 @@ void flush_rounds_on_leader_ended(struct flush_rounds *f)
         f->of[kind].wanted = false;
     }
     f->owed_round = f->of[ROUND_FLUSH].begun + 1;
+    f->owed_reflection = f->of[ROUND_REFLECT].begun + 1;
     f->ended_with_stop = false;
+    f->permit = (struct cascade_permit){0};
+    cascade_guards_clear(&f->guards);
 }

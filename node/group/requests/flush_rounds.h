@@ -18,12 +18,13 @@
 #ifndef WB_NODE_FLUSH_ROUNDS_H
 #define WB_NODE_FLUSH_ROUNDS_H
 
+#include "node/group/requests/cascade_guards.h"
 #include "node/group/requests/flush_waiters.h"
 #include "node/group/requests/request_order.h"
 #include "node/group/requests/round_work.h"
 
 enum round_kind { ROUND_FLUSH, ROUND_REFLECT, ROUND_KINDS };
-enum { ROUND_LATE_MS = 3000, ROUND_MESSAGE_BYTES = 26 };
+enum { ROUND_MESSAGE_BYTES = 34 };
 
 /* A question to all groups, or the answer of one. */
 struct round_message {
@@ -32,14 +33,19 @@ struct round_message {
     uint32_t asker, answerer; /* groups */
     uint64_t token;           /* names the round among those of the asker and the kind */
     uint32_t pass;
-    /* In an answer: round_work_count_refused. UINT32_MAX: another leader has counted in the last pass. */
+    /* In an answer: round_work_count_refused. UINT32_MAX: another leader has counted in the last pass.
+     * In a question: 0 if all groups have done their part in the asker's previous ROUND_FLUSH. */
     uint32_t refused;
+    uint64_t guard; /* as in flush_round */
 };
 
 struct flush_round {
     uint64_t begun, ended; /* numbers of rounds; equal if none runs */
     struct list waiting;   /* of requests */
     bool wanted;           /* begin a round although no request waits */
+    /* ROUND_FLUSH: the number of its guard (cascade_guards.h), or 0. ROUND_REFLECT: it lowers up to this. */
+    uint64_t guard;
+    bool follows_guard; /* another guard was raised when it began */
     struct round_work own;
     uint64_t last_request;                /* the number of the last request that had arrived when it began */
     bool flushed;                         /* `own` is done */
@@ -55,9 +61,18 @@ struct flush_rounds {
     struct flush_waiters *flush_waiters;
     struct flush_round of[ROUND_KINDS];
     struct list questions; /* the newest of each group and kind */
-    uint64_t urgent_index; /* the writes up to this index are due at once */
-    uint64_t owed_round;   /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
-    bool ended_with_stop;  /* the last ROUND_FLUSH got a ROUND_STOPPED */
+    struct cascade_guards guards;
+    /* A cascade may be logged from the end of a guarded ROUND_FLUSH until the next ROUND_REFLECT begins. */
+    struct cascade_permit {
+        uint64_t round, guard; /* 0: none may */
+        uint64_t until_ms;     /* when that ROUND_REFLECT is due */
+        bool is_used;          /* another cascade may be under way */
+    } permit;
+    /* Moves wait for this ROUND_REFLECT: an earlier leader or an outage may have left an unguarded
+     * cascade. */
+    uint64_t owed_reflection;
+    uint64_t owed_round;  /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
+    bool ended_with_stop; /* the last ROUND_FLUSH got a ROUND_STOPPED */
 };
 
 void flush_rounds_init(struct flush_rounds *f, struct request_order *order, struct flush_waiters *waiters);
@@ -71,6 +86,8 @@ bool flush_rounds_are_skipped(struct flush_rounds *f, enum round_kind kind);
 /* Let @r wait as a blocker, and be evaluated anew when the next round of @kind ends. False: such rounds do
  * not work now. */
 bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r);
+/* Like flush_rounds_wait, but only if @r must wait before it logs a cascade or a move. */
+bool flush_rounds_wait_for_guards(struct flush_rounds *f, struct group_request *r);
 /* The writes of @r have applied at @index. Pass @r on to the flush's waiters after a ROUND_REFLECT. */
 void flush_rounds_hold_answer(struct flush_rounds *f, struct group_request *r, uint64_t index);
 

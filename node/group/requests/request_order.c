@@ -142,9 +142,8 @@ static bool wait_behind_related(struct request_order *o, struct group_request *r
 }
 
 bool request_order_wait_for_related(
-    struct request_order *o, struct group_request *r, const struct map *map, bool deletes)
+    struct request_order *o, struct group_request *r, const struct map *map, bool starts_cascade)
 {
-    bool starts_cascade = deletes && map_has_dependents(map);
     return ((starts_cascade || map_is_dependent(map)) && wait_behind_related(o, r, o->parents)) ||
            (starts_cascade && wait_behind_related(o, r, o->children));
 }
@@ -197,13 +196,9 @@ static bool addition_yields_to_reader(
 static bool addition_wants_key(const struct group_context *g, const struct group_request *r,
     const struct map *map, const struct key_lookup *k)
 {
-    bool inserts_once = false;
-    for (uint32_t i = map->n_keys; map->needs_old_texts && i < map->n_fields; i++) {
-        inserts_once = inserts_once || map->fields[i].merge->only_inserted;
-    }
     const bool may_be_hidden = map_allows(map, MAP_USE_MEMBERS) && map->def->sql_deleted != NULL;
     return k->pending == NULL &&
-           (k->entry != NULL ? inserts_once && k->entry->maybe_changed : may_be_hidden) &&
+           (k->entry != NULL ? map->once_bits != 0 && k->entry->maybe_changed : may_be_hidden) &&
            !r->progress.loaded && !group_table_is_away(g, map);
 }
 

@@ -20,7 +20,7 @@
 #include "node/group/requests/request_queue.h"
 
 /* Blockers are hashed by connection, because every request searches for those of its own connection. */
-enum { BLOCKER_LISTS = 256 };
+enum { BLOCKER_LISTS = 256, FREED_VALUE_SLOTS = 2048 };
 
 struct request_order {
     struct group_context *context;
@@ -31,7 +31,9 @@ struct request_order {
     struct list parents[BLOCKER_LISTS], children[BLOCKER_LISTS];
     struct list held_answers[BLOCKER_LISTS];  /* likewise: the logged requests with progress.holds_answer */
     uint64_t written_in_round[BLOCKER_LISTS]; /* the last ROUND_FLUSH that had begun at another write */
-    uint64_t misses;                          /* requests that had to wait for a key */
+    uint16_t
+        freed_in_round[FREED_VALUE_SLOTS]; /* its low bits, when a unique value with this hash was freed */
+    uint64_t misses;                       /* requests that had to wait for a key */
 };
 
 void request_order_init(struct request_order *o, struct request_queue *queue);
@@ -49,7 +51,7 @@ bool request_order_key_is_ready(
 
 /* @r is about to write or to delete a row of @map. Returns true if it waits instead, by the third rule. */
 bool request_order_wait_for_related(
-    struct request_order *o, struct group_request *r, const struct map *map, bool deletes);
+    struct request_order *o, struct group_request *r, const struct map *map, bool starts_cascade);
 
 /* Let @r wait in @state and @list, to be evaluated anew later. Until then it is a blocker. */
 void request_order_postpone(

@@ -28,7 +28,7 @@ struct request_queue {
     struct list paused;         /* transactions, and behind each the later requests of its connection */
     struct list admin;          /* WAIT_ADMIN */
     struct list database_waits; /* WAIT_DATABASE, except those that wait for a round */
-    uint64_t urgent_index;      /* the writes up to this index are due at once, for those requests */
+    uint64_t urgent_index;      /* the writes up to this index are due at once, for requests that wait */
     struct list over_budget;    /* WAIT_BUDGET */
     struct list held;           /* READY, but submitted during a hand-over */
     uint64_t held_from;         /* the number of the first request to be held; 0: none are */

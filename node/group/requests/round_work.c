@@ -5,13 +5,14 @@
 #include "node/state/state_aside.h"
 
 enum {
-    OUTAGE_MS = 250,      /* a shorter one is only a new connection */
+    OUTAGE_MS = 1000,     /* a shorter one is only a new connection */
     WATCH_MAX_MS = 1000,  /* a watch that is later is not waited for */
     WATCH_PAUSE_MS = 2,   /* limits what rounds cost the database */
     LOCKED_MAX_MS = 1000, /* nor are rows that others keep locked for longer */
     /* A refused row is left to the periodic retries once it is this old, and was tried this often. */
     HOPEFUL_AGE_MS = 10000,
     HOPEFUL_ATTEMPTS = 3,
+    PIPELINE_SKEW_MS = 500, /* an earlier command of a pipeline may reach its group this much later */
     LOOK_AGAIN_MS = 50,
 };
 
@@ -54,6 +55,26 @@ uint32_t round_work_count_refused(const struct group_context *g, const struct ro
     return n;
 }
 
+void round_work_settle(struct group_context *g, const struct round_work *w)
+{
+    if (w->index >= g->settled_index && !w->is_cut_short) {
+        g->settled_index = w->index;
+        g->settled_stamp_ms = w->stamp_ms;
+    }
+}
+
+static bool refusal_is_hopeful(
+    const struct group_context *g, const struct state_quarantine *q, const struct round_work *w)
+{
+    if (q->dirty_stamp_ms + PIPELINE_SKEW_MS < g->settled_stamp_ms &&
+        g->state.rewinds.stamp_ms < g->settled_stamp_ms &&
+        state_entry_written(&g->state, q->entry) <= g->settled_index) {
+        return false;
+    }
+    return q->dirty_stamp_ms + HOPEFUL_AGE_MS > w->stamp_ms || q->attempts < HOPEFUL_ATTEMPTS ||
+           q->refused_stamp_ms >= w->stamp_ms;
+}
+
 /* Count the rows that may only have overtaken another. With @retries, count only those that the pass has not
  * tried, and have them tried. The quarantine is in the order of the refusals. */
 static uint64_t count_hopeful_rows(struct group_context *g, const struct round_work *w, bool retries)
@@ -65,10 +86,8 @@ static uint64_t count_hopeful_rows(struct group_context *g, const struct round_w
         if (q->refused_stamp_ms + HOPEFUL_AGE_MS < w->stamp_ms) {
             break;
         }
-        const bool is_hopeful = q->dirty_stamp_ms + HOPEFUL_AGE_MS > w->stamp_ms ||
-                                q->attempts < HOPEFUL_ATTEMPTS || q->refused_stamp_ms >= w->stamp_ms;
         const bool is_tried = q->refused_stamp_ms > w->pass.from_stamp_ms && !q->postponed;
-        if (!is_hopeful || !refusal_concerns_work(q, w) || (retries && is_tried)) {
+        if (!refusal_is_hopeful(g, q, w) || !refusal_concerns_work(q, w) || (retries && is_tried)) {
             continue;
         }
         n++;
@@ -184,16 +203,17 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
 enum round_answer round_work_reflect(
     struct group_context *g, struct round_work *w, struct change_watch *watch)
 {
-    if (watch == NULL || !watch->hears || !watch->triggers.on_tables || watch->known_ms == 0) {
+    if (watch == NULL || !watch->triggers.on_tables || watch->known_ms == 0) {
         return ROUND_DONE;
     }
-    if (g->now_ms > w->begun_ms + WATCH_MAX_MS) {
+    const bool may_reconnect = watch->failed && g->now_ms < watch->answered_ms + ROUND_LATE_MS;
+    if (g->now_ms > w->begun_ms + WATCH_MAX_MS || (!watch->hears && !may_reconnect)) {
         note_cut_short(g, w);
         return ROUND_DONE;
     }
     /* A question of the watch from the same millisecond may be older than the commit. */
     const uint64_t from_ms = w->begun_ms + 1, allowed_ms = watch->asked_ms + WATCH_PAUSE_MS;
-    if (watch->asked_ms < from_ms) {
+    if (watch->asked_ms < from_ms && watch->hears) {
         change_watch_ask_from(watch, allowed_ms > from_ms ? allowed_ms : from_ms);
     }
     const bool reflects = watch->known_ms >= from_ms && !changed_members_are_pending(&g->changed_members);

@@ -10,6 +10,8 @@
 
 struct change_watch;
 
+enum { ROUND_LATE_MS = 3000 }; /* nothing waits for a round that has made no progress for this long */
+
 enum round_answer {
     ROUND_NO_ANSWER,
     ROUND_DONE,
@@ -42,6 +44,9 @@ struct round_work round_work_begin(struct group_context *g);
 void round_work_begin_pass(const struct group_context *g, struct round_work *w, uint32_t number);
 /* Go on with the present pass. The caller makes the writes up to w->index due. */
 enum round_answer round_work_flush(struct group_context *g, struct round_work *w);
+/* The ROUND_FLUSH of @w has ended in all groups. The rows that it has left in quarantine have overtaken no
+ * other, so later rounds do not try them again. */
+void round_work_settle(struct group_context *g, const struct round_work *w);
 /* Are writes up to @index in quarantine that may only have overtaken another row? */
 bool round_work_has_hopeful_rows(struct group_context *g, uint64_t index);
 /* The rows of @w that are in quarantine because of other rows. */

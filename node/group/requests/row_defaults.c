@@ -40,7 +40,6 @@ static void transaction_need_stored_row(struct transaction *t, struct bytes key)
 struct lacking {
     uint64_t not_null;
     uint64_t nullable; /* also the expiry */
-    uint64_t once;     /* of those: only the insert can have set them */
     uint64_t counted;  /* the copy has only the increments of a counter */
 };
 
@@ -54,7 +53,6 @@ static struct lacking find_lacking(
         const struct map_field *field = &map->fields[i];
         if (texts[i].data == NULL) {
             *(field->def->not_null ? &lacking.not_null : &lacking.nullable) |= field->bit & columns;
-            lacking.once |= field->merge->only_inserted ? field->bit : 0;
         } else if (field->merge->adds) {
             lacking.counted |= field->bit & columns;
         }
@@ -79,7 +77,7 @@ static uint64_t await_defaults(
     const uint64_t own_marks = own != NULL ? own->changed_columns : 0;
     const uint64_t named =
         ((logged & CHANGED_DELETES) == 0 ? logged : 0) | ((own_marks & CHANGED_DELETES) == 0 ? own_marks : 0);
-    lacking.nullable &= ~named | lacking.once;
+    lacking.nullable &= ~named | map->once_bits;
     lacking.counted &= ~named;
 
     const struct state_entry *e = transaction_lookup(t, key)->entry;
@@ -88,8 +86,7 @@ static uint64_t await_defaults(
         ((logged & CHANGED_BARE) != 0 && e != NULL && !state_entry_has_defaults(e)) ||
         (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
     /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. */
-    const bool added = own != NULL && !own->blind && (own_marks & CHANGED_BARE) != 0 &&
-                       transaction_lookup(t, key)->state == KEY_ABSENT;
+    const bool added = own != NULL && !own->blind && transaction_adds_row(t, map, own);
     const bool inserted = own != NULL && (own->made || added)
                               ? !own->revives && (own_marks & CHANGED_DELETES) == 0
                               : (logged & CHANGED_MADE) != 0 &&

@@ -14,13 +14,14 @@ static bool group_orders_rows(const struct group_context *g)
 }
 
 /* Let @r wait until all groups have flushed what was written before @r. A round that began after the arrival
- * of @r will do, unless its connection has written since. So a pipeline of deletes shares one round. */
-static bool wait_for_earlier_writes(struct flush_rounds *f, struct group_request *r)
+ * of @r will do, if its connection has not written since, or if @r @commutes with all writes since. So a
+ * pipeline of deletes shares one round. */
+static bool wait_for_earlier_writes(struct flush_rounds *f, struct group_request *r, bool commutes)
 {
     const struct flush_round *round = &f->of[ROUND_FLUSH];
     if (r->progress.round == 0) {
         bool shares = r->progress.number <= round->last_request &&
-                      f->order->written_in_round[r->conn_id % BLOCKER_LISTS] < round->begun;
+                      (commutes || f->order->written_in_round[r->conn_id % BLOCKER_LISTS] < round->begun);
         r->progress.round = shares ? round->begun : round->begun + 1;
     }
     return round->ended < r->progress.round && flush_rounds_wait(f, ROUND_FLUSH, r);
@@ -37,7 +38,7 @@ bool row_order_wait_before_expiry(struct flush_rounds *f, struct transaction *t)
         struct bytes key = request_key(t->request, i);
         const struct map *map = transaction_map(t, key);
         if (map_has_dependents(map) && key_must_expire(transaction_lookup(t, key))) {
-            return wait_for_earlier_writes(f, t->request);
+            return wait_for_earlier_writes(f, t->request, false);
         }
     }
     return false;
@@ -144,7 +145,7 @@ static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r
         g->skipped_waits++;
         return false;
     }
-    if (!wait_for_earlier_writes(f, r)) {
+    if (!wait_for_earlier_writes(f, r, false)) {
         r->progress.row_loads++;
         r->progress.loads_rows = true;
         request_order_postpone(f->order, r, REQUEST_READY, &f->order->queue->ready.requests);
@@ -166,29 +167,88 @@ static bool marks_have_delete(uint64_t marks)
     return (marks & CHANGED_DELETES) != 0;
 }
 
-/* Does @w change one of the fields @bits in the copy of its row? A row that is not in memory has no unflushed
- * value that @w could skip, so its change counts only if it can cascade. */
-static bool write_changes_fields(
-    struct transaction *t, const struct map *map, const struct transaction_write *w, uint64_t bits)
+/* The texts of a row's fields that a write changes. */
+struct field_changes {
+    uint32_t n;
+    struct bytes before[MAP_FIELDS_MAX], after[MAP_FIELDS_MAX];
+};
+
+/* Find what @w changes in the fields @bits of an existing row. False: that is not known without a copy. */
+static bool find_field_changes(struct transaction *t, const struct map *map,
+    const struct transaction_write *w, uint64_t bits, struct field_changes *out)
 {
+    out->n = 0;
+    if (bits == 0 || ((w->changed_columns & (bits | CHANGED_DELETED)) == 0 && (bits & map->sum_bits) == 0)) {
+        return true;
+    }
     const struct key_lookup *k = transaction_lookup(t, w->key);
     const struct value *old = k->pending != NULL ? k->pending->value : NULL;
-    if (k->pending == NULL && state_entry_present(k->entry) && k->entry->type == w->type) {
+    if (k->pending == NULL && state_entry_present(k->entry) && k->entry->type == map->kind->row_type) {
         old = state_entry_value(k->entry);
     }
     if (old == NULL) {
-        return map->def->updates_cascade && key_must_load(k);
+        return !key_must_load(k);
     }
-    struct bytes before[MAP_FIELDS_MAX], after[MAP_FIELDS_MAX];
-    map_split_value(map, w->key, value_bytes(old), before);
-    map_split_value(map, w->key, value_bytes(w->value), after);
+    map_split_value(map, w->key, value_bytes(old), out->before);
+    if (w->value != NULL) {
+        map_split_value(map, w->key, value_bytes(w->value), out->after);
+    }
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct bytes before = out->before[i],
+                           after = w->value != NULL ? out->after[i] : bytes_of(NULL, 0);
         if ((map->fields[i].bit & bits) != 0 &&
-            ((before[i].data == NULL) != (after[i].data == NULL) || !bytes_equal(before[i], after[i]))) {
-            return true;
+            ((before.data == NULL) != (after.data == NULL) || !bytes_equal(before, after))) {
+            out->before[out->n] = before;
+            out->after[out->n++] = after;
         }
     }
-    return false;
+    return true;
+}
+
+static bool write_changes_fields(struct transaction *t, const struct map *map,
+    const struct transaction_write *w, uint64_t bits, bool if_unknown)
+{
+    struct field_changes changes;
+    return find_field_changes(t, map, w, bits, &changes) ? changes.n > 0 : if_unknown;
+}
+
+static uint16_t *find_freeing_round(struct flush_rounds *f, struct bytes text)
+{
+    return &f->order->freed_in_round[bytes_hash(text, 0) % FREED_VALUE_SLOTS];
+}
+
+static void note_freed_values(
+    struct flush_rounds *f, struct transaction *t, const struct transaction_write *w)
+{
+    const struct map *map = transaction_map(t, w->key);
+    struct field_changes changes;
+    find_field_changes(t, map, w, map != NULL ? map->unique_bits : 0, &changes);
+    for (uint32_t i = 0; i < changes.n; i++) {
+        if (changes.before[i].data != NULL) {
+            *find_freeing_round(f, changes.before[i]) = (uint16_t)f->of[ROUND_FLUSH].begun;
+        }
+    }
+}
+
+/* Is @w the first unflushed change of its row's unique values, and were the new ones free when the last round
+ * began? The second is a guess. If it is wrong, the row is refused, and its retry succeeds: rows that each
+ * change once cannot block each other in a circle. */
+static bool write_takes_free_values(
+    struct flush_rounds *f, struct transaction *t, const struct map *map, const struct transaction_write *w)
+{
+    struct field_changes changes;
+    if (t->writes.n > 1 || w->revives || (map->unique_bits & map->sum_bits) != 0 ||
+        (transaction_unflushed_marks(t, w->key) & (map->unique_bits | CHANGED_FLAGS)) != 0 ||
+        !find_field_changes(t, map, w, map->unique_bits, &changes)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < changes.n; i++) {
+        if (changes.after[i].data != NULL &&
+            *find_freeing_round(f, changes.after[i]) == (uint16_t)f->of[ROUND_FLUSH].begun) {
+            return false;
+        }
+    }
+    return changes.n > 0 && (w->changed_columns & CHANGED_DELETES) == 0;
 }
 
 /* A row that gives up a unique value must do so before another row takes it. An insert gives up nothing: if
@@ -211,9 +271,8 @@ static bool write_reorders_values(
         return true;
     }
     const uint64_t bits = map->unique_bits | (transaction_row_is_unborn(t, w->key) ? map->inserted_bits : 0);
-    const bool may_change =
-        (w->changed_columns & (bits | CHANGED_DELETED)) != 0 || (bits & map->sum_bits) != 0;
-    return bits != 0 && may_change && write_changes_fields(t, map, w, bits);
+    /* A row without a copy has no unflushed value that @w could skip. */
+    return write_changes_fields(t, map, w, bits, map->def->updates_cascade);
 }
 
 /* Is the answer to @w held back? The copy of a row that comes back lacks the columns that stay. */
@@ -222,6 +281,9 @@ static bool write_needs_its_flush(
 {
     if (w->value == NULL) {
         return map_has_dependents(map);
+    }
+    if (map->collections != NULL && map->once_bits != 0 && marks_have_delete(w->changed_columns)) {
+        return true; /* the transaction has removed and added a member */
     }
     if (map->def->sql_deleted == NULL || (!map->keeps_columns && map->computed_bits == 0)) {
         return false;
@@ -286,6 +348,24 @@ static bool write_precedes_cascade(
     return k->pending != NULL ? k->pending->value == NULL : state_entry_awaits_cascade(k->entry);
 }
 
+/* Does @t free a unique value of the row that it deletes by @w, for a new parent of that row's children? Only
+ * the delete would be flushed. So the new parent would be refused, and the children would be deleted. */
+static bool delete_hides_hand_over(
+    struct transaction *t, const struct map *map, const struct transaction_write *w)
+{
+    if (!t->request->progress.moves || w->value != NULL || w->made || !map_starts_cascades(map) ||
+        (w->changed_columns & map->unique_bits) == 0) {
+        return false;
+    }
+    for (const struct transaction_write *other = t->writes.all; other < t->writes.all + t->writes.n;
+        other++) {
+        if (other->value != NULL && transaction_map(t, other->key) == map) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const struct transaction_write *w)
 {
     struct group_request *r = t->request;
@@ -293,10 +373,19 @@ static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const
     if (map == NULL) {
         return false;
     }
+    if (delete_hides_hand_over(t, map, w)) {
+        group_explain_refusal(r,
+            "a transaction that moves children cannot change a unique column of a row of %s "
+            "and delete that row: send the delete after the transaction",
+            map->def->sql_table);
+        request_finish(r, STATUS_INVALID, NULL);
+        return true;
+    }
     const bool reorders = write_reorders_values(t, map, w);
     const bool needs_its_flush = write_needs_its_flush(t, map, w) || (reorders && map->def->updates_cascade);
-    if (request_order_wait_for_related(f->order, r, map, w->value == NULL) ||
-        ((needs_its_flush || reorders) && wait_for_earlier_writes(f, r))) {
+    if (request_order_wait_for_related(f->order, r, map, needs_its_flush) ||
+        ((needs_its_flush || reorders) &&
+            wait_for_earlier_writes(f, r, !needs_its_flush && write_takes_free_values(f, t, map, w)))) {
         return true;
     }
     if (write_precedes_cascade(t, map, w)) {
@@ -307,15 +396,34 @@ static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const
     return false;
 }
 
+static void note_cascades_and_moves(struct transaction *t)
+{
+    struct request_progress *p = &t->request->progress;
+    for (const struct transaction_write *w = t->writes.all; w < t->writes.all + t->writes.n; w++) {
+        const struct map *map = transaction_map(t, w->key);
+        if (map != NULL && w->value == NULL) {
+            p->cascades = p->cascades || map_starts_cascades(map);
+        } else if (map != NULL) {
+            p->cascades = p->cascades || (map->def->updates_cascade && write_reorders_values(t, map, w));
+            p->moves = p->moves || write_changes_fields(t, map, w, map->cascaded_bits, true);
+        }
+    }
+}
+
 bool row_order_wait_before_log(struct flush_rounds *f, struct transaction *t)
 {
-    t->request->progress.holds_answer = false;
+    const struct state *s = &t->context->state;
+    struct request_progress *p = &t->request->progress;
+    p->holds_answer = p->cascades = p->moves = false;
+    if (s->level >= LEVEL_FLUSH_ROUNDS && s->maps != NULL && s->maps->any_movable && s->maps->any_ordered) {
+        note_cascades_and_moves(t);
+    }
     for (uint32_t i = 0; i < t->writes.n && group_orders_rows(t->context); i++) {
         if (write_must_wait(f, t, &t->writes.all[i])) {
             return true;
         }
     }
-    return false;
+    return flush_rounds_wait_for_guards(f, t->request);
 }
 
 void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
@@ -325,6 +433,10 @@ void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
     if (only_deleted == NULL) {
         f->order->written_in_round[r->conn_id % BLOCKER_LISTS] = f->of[ROUND_FLUSH].begun;
     }
+    for (uint32_t i = 0; t->context->state.maps->any_ordered && i < t->writes.n; i++) {
+        note_freed_values(f, t, &t->writes.all[i]);
+    }
+    f->permit.is_used = f->permit.is_used || r->progress.cascades;
     if (r->progress.holds_answer) {
         r->progress.deleted_table = only_deleted != NULL ? only_deleted->def->id : UINT64_MAX;
         list_push_back(&f->order->held_answers[r->conn_id % BLOCKER_LISTS], &r->related);

@@ -5,6 +5,7 @@
  *   deletes a row on which others may depend       yes                     yes, and after its cascade
  *   changes a unique column of an existing row     yes                     only if that can cascade
  *   changes a new row's foreign key in a circle    yes
+ *   moves a row to another parent                  during a cascade: see cascade_guards.h
  *   brings back a row with columns it cannot set   yes                     yes
  *   decides on a DEFAULT that is not known yet     yes, and loads the row
  *

@@ -165,6 +165,14 @@ static bool row_is_hidden(
     return lookup_shows_hidden_row(t, row->map, k);
 }
 
+bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own)
+{
+    const struct key_lookup *k = transaction_lookup(t, own->key);
+    const bool adds_member = map->collections != NULL && (own->changed_columns & CHANGED_MADE) != 0 &&
+                             !lookup_shows_hidden_row(t, map, k);
+    return k->state == KEY_ABSENT && (adds_member || (own->changed_columns & CHANGED_BARE) != 0);
+}
+
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -188,8 +196,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
-    const bool is_added = own != NULL && (own->changed_columns & CHANGED_BARE) != 0 && k.state == KEY_ABSENT;
-    row->is_new = own != NULL && (own->made || is_added) && !own->revives;
+    row->is_new = own != NULL && (own->made || transaction_adds_row(t, row->map, own)) && !own->revives;
     row->replaced =
         own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
@@ -332,6 +339,9 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
     const bool follows_write = update_deletes(t, u) && transaction_keep_before_delete(t, map, u->key);
     struct transaction_write *w = update_store(t, u);
     uint64_t changed_columns = u->value != NULL ? row.changed_columns : CHANGED_DELETED;
+    if (u->value == NULL && map->def->expires_by_default) {
+        w->changed_columns &= ~CHANGED_EXPIRY; /* else a later write of @t would look like a PERSIST */
+    }
     if (row.clears && t->context->state.level >= LEVEL_INSERTED_NULLS) {
         changed_columns |= CHANGED_CLEARS;
     }

@@ -88,15 +88,18 @@ size_t transaction_bytes_max(const struct transaction *t)
     return transaction_may_be_large(t) ? LIMIT_TRANSACTION_BYTES : LIMIT_SMALL_TRANSACTION_BYTES;
 }
 
-/* Is a delete of @parent retained that was flushed after the last known flush of its @child (may be NULL)? */
+/* Is a delete of @parent retained that was flushed after the last known flush of its @child (may be NULL)?
+ * With the watch, that counts only if the parent is back: else the child's write has overlapped with the
+ * delete, and its reply says that it came first. */
 static bool parent_was_deleted(
     const struct group_context *g, struct bytes parent, const struct state_entry *child)
 {
     const struct state_entry *e = state_find(&group_of_key(g, parent)->state, parent);
     uint64_t child_us =
         child != NULL && state_entry_row(child) != NULL ? state_entry_row(child)->past.flushed_us : 0;
-    return e != NULL && state_entry_row(e) != NULL && state_entry_row(e)->past.deleted_us > child_us &&
-           map_starts_cascades(state_entry_row(e)->map);
+    const bool watches = g->siblings != NULL && g->siblings->heard_ms != 0;
+    return e != NULL && (e->has_value || !watches) && state_entry_row(e) != NULL &&
+           state_entry_row(e)->past.deleted_us > child_us && map_starts_cascades(state_entry_row(e)->map);
 }
 
 bool transaction_row_follows_cascade(

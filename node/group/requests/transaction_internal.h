@@ -99,6 +99,9 @@ bool transaction_follow_member(
 struct value *transaction_member_row(
     struct transaction *t, const struct map *map, struct bytes key, const struct value *copy);
 
+/* Does @own, a write of @t, create its row as an addition or as a new member? Those lack `made`. */
+bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own);
+
 /* May the copy of the row @key, whose fields have @texts, be older than a flushed delete of its parent? */
 bool transaction_row_follows_cascade(
     const struct transaction *t, const struct map *map, struct bytes key, const struct bytes *texts);

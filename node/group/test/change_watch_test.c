@@ -567,6 +567,19 @@ WATCH_TEST(a_delete_is_answered_when_the_watch_has_reported_its_cascade)
     assert_null(entry(&w->f, "post:1"));
 }
 
+WATCH_TEST(also_if_the_watch_must_first_connect_again)
+{
+    struct world *w = *state;
+    struct call del;
+    delete_parent(w, &del);
+    fail_question(w);
+    await_question(w);
+    assert_false(del.done);
+    tell(w, 11, 5, (struct change[]){change(10, "post:1")}, 1);
+    call_end(&w->f, &del, STATUS_OK, NULL);
+    assert_null(entry(&w->f, "post:1"));
+}
+
 WATCH_TEST(a_delete_does_not_wait_long_for_a_silent_watch)
 {
     struct world *w = *state;

@@ -152,7 +152,7 @@ CASCADE_TEST(a_delete_stops_waiting_when_the_database_stays_away)
     run(f);
     assert_false(del.done);
     assert_int_equal(f->group->context.skipped_waits, 0);
-    fixture_pass(f, 250);
+    fixture_pass(f, 1000);
     run(f);
     call_end(f, &del, STATUS_OK, NULL);
     assert_true(f->group->context.skipped_waits > 0);
@@ -373,6 +373,26 @@ CASCADE_TEST(it_stops_waiting_when_a_pass_has_stored_nothing)
     pair_deinit();
 }
 
+CASCADE_TEST(only_one_round_retries_an_old_orphan)
+{
+    struct call del;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "user:2", "name Al");
+    load_row(f, "post:1", NULL);
+    update_now(f, "set post:1 user 9", STATUS_OK, NULL);
+    assert_sends(f, "post:1 made user=9;");
+    fixture_pass(f, 600);
+    refuse_orphan(f, "post:1");
+    call_update(f, &del, "del user:1");
+    run(f);
+    refuse_orphan(f, "post:1");
+    assert_flushes_at_once(f, "user:1 deleted;");
+    call_end(f, &del, STATUS_OK, NULL);
+    call_update(f, &del, "del user:2");
+    assert_flushes_at_once(f, "user:2 deleted;");
+    call_end(f, &del, STATUS_OK, NULL);
+}
+
 /* Let time pass, in which this group sends no row. */
 static void pair_pass(uint64_t ms)
 {
@@ -413,6 +433,92 @@ CASCADE_TEST(a_delete_from_a_pause_is_flushed_after_the_earlier_writes_of_anothe
     pair_deinit();
 }
 
+/* ---- Moves during a cascade ---- */
+
+static void submit_as(struct fixture *f, struct call *c, uint64_t conn_id, const char *text)
+{
+    call_init_update(c, text);
+    c->r.conn_id = conn_id;
+    c->r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, c);
+    run(f);
+}
+
+/* The batch of @del is in flight, and @move waits for it. */
+static void move_during_delete(struct fixture *f, struct call *del, struct call *move)
+{
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    f->group->rounds.owed_reflection = 0;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "user:2", "name Al");
+    load_row(f, "post:1", "user 1");
+    load_row(f, "post:2", NULL);
+    submit_as(f, del, 2, "del user:1");
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+    submit_as(f, move, 3, "set post:1 user 3");
+    assert_false(move->done);
+}
+
+CASCADE_TEST(only_a_move_waits_for_the_delete_of_another_client)
+{
+    struct call del, move;
+    move_during_delete(f, &del, &move);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    update_now(f, "set post:2 user 2", STATUS_OK, NULL);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(del.done && move.done);
+}
+
+CASCADE_TEST(a_waiting_move_comes_before_the_next_delete)
+{
+    struct call del, move, next;
+    move_during_delete(f, &del, &move);
+    submit_as(f, &next, 4, "del user:2");
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(del.done && move.done && !next.done);
+    assert_flushes_at_once(f, "post:1 user=3;");
+    assert_flushes_at_once(f, "user:2 deleted;");
+    assert_true(next.done);
+}
+
+CASCADE_TEST(a_move_stops_waiting_for_a_cascade_that_hangs)
+{
+    struct call del, move;
+    move_during_delete(f, &del, &move);
+    fixture_pass(f, ROUND_LATE_MS);
+    run(f);
+    assert_true(del.done && move.done);
+}
+
+CASCADE_TEST(a_new_leader_flushes_an_inherited_delete_before_a_move)
+{
+    struct call del, move;
+    move_during_delete(f, &del, &move);
+    fixture_depose(f);
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    fixture_elect(f, 2, group_state(f->group)->flush.last_batch);
+    submit_as(f, &move, 3, "set post:1 user 3");
+    assert_false(move.done);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(move.done);
+}
+
+CASCADE_TEST(a_move_waits_for_a_delete_in_another_group)
+{
+    struct call del, move;
+    pair_init(f, 0);
+    pair.other.group->rounds.owed_reflection = 0;
+    load_row(&pair.other, "post:2", "user 1");
+    call_update(f, &del, "del user:1");
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    submit_as(&pair.other, &move, 2, "set post:2 user 2");
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_false(move.done);
+    run_pair();
+    assert_true(del.done && move.done);
+    pair_deinit();
+}
+
 /* ---- Unique values ---- */
 
 TABLES_TEST(a_change_of_a_unique_column_follows_the_flush_of_earlier_writes, {HANDLES})
@@ -427,6 +533,23 @@ TABLES_TEST(a_change_of_a_unique_column_follows_the_flush_of_earlier_writes, {HA
     assert_false(take.done);
     assert_flushes_at_once(f, "user:1 handle=spare;");
     call_end(f, &take, STATUS_OK, NULL);
+}
+
+TABLES_TEST(a_pipeline_shares_its_round_until_a_value_changes_hands_or_a_row_changes_again, {HANDLES})
+{
+    const char *const texts[] = {
+        "set user:1 handle x", "set user:2 handle y", "set user:3 handle a", "set user:3 handle z"};
+    struct call calls[4];
+    load_row(f, "user:1", "handle a");
+    load_row(f, "user:2", "handle b");
+    load_row(f, "user:3", "handle c");
+    for (int i = 0; i < 4; i++) {
+        call_init_update(&calls[i], texts[i]);
+        group_submit(f->group, &calls[i].r);
+    }
+    assert_flushes_at_once(f, "user:1 handle=x;user:2 handle=y;");
+    assert_flushes_at_once(f, "user:3 handle=a;");
+    group_on_leader_ended(f->group);
 }
 
 TABLES_TEST(inserts_and_writes_that_keep_a_unique_value_do_not_wait, {HANDLES})

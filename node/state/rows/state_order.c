@@ -11,7 +11,7 @@ enum { REFUSED_ATTEMPTS = 4, REFUSED_AFTER_MS = 10000 };
 bool state_order_matters(const struct state *s)
 {
     bool starts = false, fears = false;
-    for (uint32_t i = 0; s->level >= LEVEL_PIPELINE_ORDER && i < maps_count(s->maps); i++) {
+    for (uint32_t i = 0; s->level >= LEVEL_DELETE_ORDER && i < maps_count(s->maps); i++) {
         const struct map *map = &s->maps->all[i];
         if (map_starts_cascades(map)) {
             starts = true;
@@ -51,7 +51,7 @@ bool state_entry_starts_cascade(const struct state_entry *e)
 bool state_entry_sends_nothing(const struct state *s, const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);
-    return s->level >= LEVEL_PIPELINE_ORDER && row != NULL &&
+    return s->level >= LEVEL_DELETE_ORDER && row != NULL &&
            (row->past.flags & (PAST_STORING | PAST_DELETING)) == 0;
 }
 
@@ -75,7 +75,7 @@ void state_order_forget(struct state_row *row)
 
 void state_order_written(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
-    if (s->level < LEVEL_PIPELINE_ORDER) {
+    if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
     row->past.flags |= PAST_WRITTEN;
@@ -92,7 +92,7 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
 void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
     uint64_t *flags = &row->past.flags;
-    if (s->level < LEVEL_PIPELINE_ORDER) {
+    if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
     *flags &= ~(uint64_t)(PAST_DELETING | PAST_STORING | PAST_ENDING);
@@ -145,7 +145,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
 {
     struct row_past *past = &row->past;
     const struct state_pin *pin = row->entry->pin;
-    if (s->level < LEVEL_PIPELINE_ORDER) {
+    if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
     past_record_batch(s, row);
@@ -224,7 +224,7 @@ static void past_choose_write(struct state *s, struct state_row *row, uint64_t b
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone)
 {
     struct row_past *past = &row->past;
-    if (s->level < LEVEL_PIPELINE_ORDER) {
+    if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
     if (past->lives.n > 0) {

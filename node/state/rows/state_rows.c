@@ -89,7 +89,9 @@ static void row_note_nulls(const struct state *s, struct state_row *row, uint64_
         row->past.nulls &= (changed_columns & (CHANGED_DELETES | CHANGED_NEW)) == 0 ? NULLS_EXPIRY : 0;
     }
     if ((changed_columns & CHANGED_CLEARS) != 0 && row->entry->has_value) {
-        row->past.nulls |= changed_columns & row->map->field_bits;
+        /* The mask also has the bits of other commands in the log entry. */
+        const uint64_t spared = s->level >= LEVEL_ONCE_NOT_CLEARED ? row->map->once_bits : 0;
+        row->past.nulls |= changed_columns & row->map->field_bits & ~spared;
     }
     if ((changed_columns & CHANGED_EXPIRY) != 0 && row->map->def->expires_by_default &&
         s->level >= LEVEL_REMOVED_EXPIRIES && row->entry->has_value && !row->entry->expires) {

@@ -297,7 +297,7 @@ static void make_flushed(struct maker *m, Wblog__Entry *entry)
     flushed->predecessor = choose(m) % 4 == 3 ? 0 : m->state->flush.last_batch;
     flushed->has_exact = m->choices.len > 0;
     flushed->exact = pb_borrow(m->choices);
-    flushed->has_clock_us = m->state->level >= LEVEL_PIPELINE_ORDER;
+    flushed->has_clock_us = m->state->level >= LEVEL_DELETE_ORDER;
     flushed->clock_us = 2 * m->state->applied_index;
 }
 

@@ -82,6 +82,7 @@ static void describe_reference(struct table_message *child, Wbmap__Map *parent, 
 {
     wbmap__reference__init(&child->reference);
     child->referencing = 1;
+    child->fields[1].has_is_cascaded = child->fields[1].is_cascaded = cascades;
     child->reference.parent = parent->id;
     child->reference.n_fields = 1;
     child->reference.fields = &child->referencing;

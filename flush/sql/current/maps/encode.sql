@@ -94,6 +94,7 @@ BEGIN
                                   WHEN c.name = ANY (m.adds) AND c.not_null AND c.sql_default IS NULL THEN '0'
                                   ELSE wb.map_initial(c) END)
             || wb.map_put(26, c.role = 'fields' AND (c.number = ANY (t.unique_columns)) IS TRUE)
+            || wb.map_put(27, c.role = 'fields' AND (c.name = ANY (t.cascaded_columns)) IS TRUE)
             || wb.map_put(7, quote_ident(c.name)) || wb.map_put(8, c.sql_type)
             || wb.map_put(9, c.type::bigint) || wb.map_put(11, c.not_null)
             || wb.map_put(10, CASE WHEN from_zero THEN '0' ELSE c.sql_default END)

@@ -141,6 +141,7 @@ BEGIN
     t.is_referenced := false;
     t.updates_cascade := false;
     t.unique_columns := NULL;
+    t.cascaded_columns := NULL;
     t.has_rules_or_heirs := EXISTS (SELECT FROM pg_rewrite WHERE ev_class = t.oid);
     t.has_foreign_part := EXISTS (SELECT FROM pg_class WHERE oid = ANY (p_family[2:]) AND relkind = 'f');
     -- 7 is BEFORE INSERT FOR EACH ROW. With heirs, such a trigger moves the row to one of them.
@@ -227,9 +228,10 @@ BEGIN
       INTO t.has_deferrable, t.has_after_triggers
       FROM pg_trigger WHERE tgrelid = ANY (family);
     -- The actions a and r change no row.
-    SELECT count(*) > 0, bool_or(confrelid = ANY (family) AND confupdtype NOT IN ('a', 'r')) IS TRUE
-      INTO t.cascades, t.cascades_itself
-      FROM pg_constraint WHERE conrelid = ANY (family) AND contype = 'f'
+    SELECT count(*) > 0, bool_or(confrelid = ANY (family) AND confupdtype NOT IN ('a', 'r')) IS TRUE,
+           array_agg(DISTINCT (SELECT attname FROM pg_attribute WHERE attrelid = conrelid AND attnum = used))
+      INTO t.cascades, t.cascades_itself, t.cascaded_columns
+      FROM pg_constraint, unnest(conkey) AS used WHERE conrelid = ANY (family) AND contype = 'f'
        AND (confupdtype NOT IN ('a', 'r') OR confdeltype NOT IN ('a', 'r'));
     -- No index finds the foreign keys that reference a table, but each has a trigger on it. Bit 8 is DELETE.
     SELECT count(k.oid) > 0,

@@ -1,0 +1,66 @@
+#!/usr/bin/python3
+"""Clients whose commands overlap. The tables must end as they would in one of the serial orders.
+
+Usage: races.py BUILD
+"""
+from __future__ import annotations
+
+import random
+import sys
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+
+sys.dont_write_bytecode = True
+
+from cluster import Cluster, private_cluster  # noqa: E402
+from program import Command  # noqa: E402
+
+PAIRS, RACES = 4, 400
+TABLES = f"""
+    CREATE TABLE folder (id int PRIMARY KEY, name text);
+    CREATE TABLE doc (id int PRIMARY KEY, folder int REFERENCES folder ON DELETE CASCADE, unmapped text,
+                      views int);
+    INSERT INTO folder SELECT generate_series(0, {2 * RACES});
+    INSERT INTO doc SELECT {RACES} + i, i, 'old', 100 FROM generate_series(1, {RACES}) AS i;
+    SELECT wb.map('folder:{{<id>}}', 'folder', fields => '{{name}}');
+    SELECT wb.map('doc:{{<id>}}', 'doc', fields => '{{folder}}', adds => '{{views}}')"""
+# The document's row at the end, by the reply to its write. None: there is no row.
+MOVED = {0: "0/old/100", 1: "0//"}
+COUNTED = {101: None, 1: "//1"}
+
+
+def write_during_deletes(cluster: Cluster, pair: int) -> dict[str, str | None]:
+    """One client deletes a folder, while another writes its document. Returns the expected rows by id."""
+    deleter, writer = cluster.connections[2 * pair:2 * pair + 2]
+    draw, expected = random.Random(pair), {}
+    for folder in range(1 + pair, RACES + 1, PAIRS):
+        doc, moves = RACES + folder, folder <= RACES // 2
+        key = f"doc:{{{doc}}}"
+        write: list[Command] = [("HSET", key, "folder", "0") if moves else ("HINCRBY", key, "views", "1")]
+        if moves and draw.random() < 0.2:  # together with the delete of an empty folder
+            write = [("MULTI",), *write, ("DEL", f"folder:{{{doc}}}"), ("EXEC",)]
+        deleter.send([("DEL", f"folder:{{{folder}}}")])
+        for _ in range(draw.randrange(20)):
+            writer.send([("EXISTS", key)])
+            writer.read()
+        writer.send(write)
+        *_, reply = (writer.read() for _ in write)
+        assert deleter.read() == 1
+        expected[str(doc)] = MOVED[reply[0] if len(write) > 1 else reply] if moves else COUNTED[reply]
+    return expected
+
+
+def count_faults(build: str, groups: int) -> int:
+    with private_cluster(build, groups) as cluster, ThreadPoolExecutor(PAIRS) as pool:
+        cluster.add_mappings(TABLES)
+        parts = pool.map(write_during_deletes, [cluster] * PAIRS, range(PAIRS))
+        expected = {doc: row for part in parts for doc, row in part.items()}
+        held = cluster.flush()
+        rows = {doc: "/".join(columns) for doc, *columns in cluster.sql.run("TABLE doc")}
+    wrong = Counter(f"{rows.get(doc)} for {row}" for doc, row in expected.items() if rows.get(doc) != row)
+    print(f"{groups} groups: expected {Counter(expected.values())}; wrong: {wrong}; in quarantine: {held}")
+    return len(wrong) + len(held)
+
+
+if __name__ == "__main__":
+    sys.exit(count_faults(sys.argv[1], 1) + count_faults(sys.argv[1], 3) > 0)
