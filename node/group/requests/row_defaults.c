@@ -21,6 +21,14 @@ bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
     return (marks & CHANGED_MADE) != 0 || ((marks & CHANGED_BARE) != 0 && !has_row);
 }
 
+bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own)
+{
+    const struct key_lookup *k = transaction_lookup(t, own->key);
+    const bool adds_member = map->collections != NULL && (own->changed_columns & CHANGED_MADE) != 0 &&
+                             !lookup_shows_hidden_row(t, map, k);
+    return k->state == KEY_ABSENT && (adds_member || (own->changed_columns & CHANGED_BARE) != 0);
+}
+
 /* Have the function called again when its rows are flushed and loaded, if that is possible now. */
 static void transaction_need_stored_row(struct transaction *t, struct bytes key)
 {

@@ -122,38 +122,6 @@ static bool row_may_have_expired(
     return !state_entry_dirty(k->entry) && expires_at_ms != 0 && expires_at_ms <= t->stamp_ms;
 }
 
-/* The marks of the unflushed and the retained writes of the key of @k. */
-static uint64_t lookup_marks(const struct transaction *t, const struct key_lookup *k)
-{
-    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
-    uint64_t marks = overlay_changed_columns(&t->context->overlay, k->pending);
-    return row != NULL ? marks | row->changed | row->batched | row->kept : marks;
-}
-
-/* Is the newest write of the absent key of @k its expiry? Only for a mapping with soft deletes. */
-static bool lookup_shows_soft_expiry(const struct transaction *t, const struct key_lookup *k)
-{
-    if (k->pending != NULL) {
-        return k->pending->changed_columns == CHANGED_EXPIRED &&
-               t->context->state.level >= LEVEL_SOFT_EXPIRIES;
-    }
-    return state_entry_row(k->entry) != NULL && state_row_has_expired_softly(state_entry_row(k->entry));
-}
-
-/* Is the key of @k absent because its row of @map is marked as deleted, other than by its expiry? A delete
- * without marks says only that others have removed the row in some way, until it is reloaded. */
-static bool lookup_shows_hidden_row(
-    const struct transaction *t, const struct map *map, const struct key_lookup *k)
-{
-    if (map->def->sql_deleted == NULL || k->state != KEY_ABSENT) {
-        return false;
-    }
-    if (k->pending == NULL && k->entry->absent) {
-        return k->entry->type == ABSENCE_HIDDEN;
-    }
-    return !lookup_shows_soft_expiry(t, k) && (lookup_marks(t, k) & CHANGED_DELETES) != CHANGED_EXPIRED;
-}
-
 /* The same for the key of @row, after the writes that @t has made so far. */
 static bool row_is_hidden(
     const struct transaction *t, const struct row_write *row, const struct key_lookup *k)
@@ -163,14 +131,6 @@ static bool row_is_hidden(
         return own->value == NULL && row->map->def->sql_deleted != NULL;
     }
     return lookup_shows_hidden_row(t, row->map, k);
-}
-
-bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own)
-{
-    const struct key_lookup *k = transaction_lookup(t, own->key);
-    const bool adds_member = map->collections != NULL && (own->changed_columns & CHANGED_MADE) != 0 &&
-                             !lookup_shows_hidden_row(t, map, k);
-    return k->state == KEY_ABSENT && (adds_member || (own->changed_columns & CHANGED_BARE) != 0);
 }
 
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */

@@ -160,3 +160,31 @@ void transaction_join_changes(
         sums_room_deinit(&room);
     }
 }
+
+uint64_t lookup_marks(const struct transaction *t, const struct key_lookup *k)
+{
+    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
+    uint64_t marks = overlay_changed_columns(&t->context->overlay, k->pending);
+    return row != NULL ? marks | row->changed | row->batched | row->kept : marks;
+}
+
+/* Is the newest write of the absent key of @k its expiry? Only for a mapping with soft deletes. */
+static bool lookup_shows_soft_expiry(const struct transaction *t, const struct key_lookup *k)
+{
+    if (k->pending != NULL) {
+        return k->pending->changed_columns == CHANGED_EXPIRED &&
+               t->context->state.level >= LEVEL_SOFT_EXPIRIES;
+    }
+    return state_entry_row(k->entry) != NULL && state_row_has_expired_softly(state_entry_row(k->entry));
+}
+
+bool lookup_shows_hidden_row(const struct transaction *t, const struct map *map, const struct key_lookup *k)
+{
+    if (map->def->sql_deleted == NULL || k->state != KEY_ABSENT) {
+        return false;
+    }
+    if (k->pending == NULL && k->entry->absent) {
+        return k->entry->type == ABSENCE_HIDDEN;
+    }
+    return !lookup_shows_soft_expiry(t, k) && (lookup_marks(t, k) & CHANGED_DELETES) != CHANGED_EXPIRED;
+}

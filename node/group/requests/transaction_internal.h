@@ -99,6 +99,11 @@ bool transaction_follow_member(
 struct value *transaction_member_row(
     struct transaction *t, const struct map *map, struct bytes key, const struct value *copy);
 
+/* The marks of the unflushed and the retained writes of the key of @k. */
+uint64_t lookup_marks(const struct transaction *t, const struct key_lookup *k);
+/* Is the key of @k absent because its row of @map is marked as deleted, other than by its expiry? A delete
+ * without marks says only that others have removed the row in some way, until it is reloaded. */
+bool lookup_shows_hidden_row(const struct transaction *t, const struct map *map, const struct key_lookup *k);
 /* Does @own, a write of @t, create its row as an addition or as a new member? Those lack `made`. */
 bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own);
 
