@@ -12,17 +12,17 @@ from concurrent.futures import ThreadPoolExecutor
 
 sys.dont_write_bytecode = True
 
-from cluster import Cluster, private_cluster  # noqa: E402
+from cluster import Cluster, private_cluster, wait_until  # noqa: E402
 from program import Command  # noqa: E402
 
 PAIRS, RACES = 4, 400
 TABLES = f"""
-    CREATE TABLE folder (id int PRIMARY KEY, name text);
+    CREATE TABLE folder (id int PRIMARY KEY, name text, expires timestamptz);
     CREATE TABLE doc (id int PRIMARY KEY, folder int REFERENCES folder ON DELETE CASCADE, unmapped text,
                       views int);
     INSERT INTO folder SELECT generate_series(0, {2 * RACES});
     INSERT INTO doc SELECT {RACES} + i, i, 'old', 100 FROM generate_series(1, {RACES}) AS i;
-    SELECT wb.map('folder:{{<id>}}', 'folder', fields => '{{name}}');
+    SELECT wb.map('folder:{{<id>}}', 'folder', fields => '{{name}}', expires => 'expires');
     SELECT wb.map('doc:{{<id>}}', 'doc', fields => '{{folder}}', adds => '{{views}}')"""
 # The document's row at the end, by the reply to its write. None: there is no row.
 MOVED = {0: "0/old/100", 1: "0//"}
@@ -50,11 +50,28 @@ def write_during_deletes(cluster: Cluster, pair: int) -> dict[str, str | None]:
     return expected
 
 
+def move_during_expiry(cluster: Cluster) -> dict[str, str | None]:
+    """The cache deletes an expired folder by itself, while a client moves its documents."""
+    docs, locker = range(1, 9), cluster.twin_sql
+    cluster.flush()
+    locker.run("BEGIN; INSERT INTO public.folder VALUES (1, '', now() + '2 s');"
+               f"INSERT INTO public.doc SELECT generate_series(1, {docs[-1]}), 1, 'old', 100; COMMIT;"
+               "BEGIN; LOCK public.folder IN SHARE MODE")
+    cluster.catch_up()
+    cluster.call([("EXISTS", "folder:{1}"), *(("EXISTS", f"doc:{{{doc}}}") for doc in docs)])
+    wait_until(lambda: any(cluster.lags("dirty-entries")), "the folder's delete waits for its flush")
+    cluster.in_all_groups("WB.WAITFLUSH", "1")  # so the moves cannot join that batch
+    replies = cluster.send([("HSET", f"doc:{{{doc}}}", "folder", "0") for doc in docs])
+    locker.run("COMMIT")
+    cluster.receive()
+    return {str(doc): MOVED[reply] for doc, reply in zip(docs, replies)}
+
+
 def count_faults(build: str, groups: int) -> int:
     with private_cluster(build, groups) as cluster, ThreadPoolExecutor(PAIRS) as pool:
         cluster.add_mappings(TABLES)
         parts = pool.map(write_during_deletes, [cluster] * PAIRS, range(PAIRS))
-        expected = {doc: row for part in parts for doc, row in part.items()}
+        expected = {doc: row for part in parts for doc, row in part.items()} | move_during_expiry(cluster)
         held = cluster.flush()
         rows = {doc: "/".join(columns) for doc, *columns in cluster.sql.run("TABLE doc")}
     wrong = Counter(f"{rows.get(doc)} for {row}" for doc, row in expected.items() if rows.get(doc) != row)

@@ -250,6 +250,12 @@ bool flush_rounds_wait_for_guards(struct flush_rounds *f, struct group_request *
     return false;
 }
 
+void flush_rounds_note_expiry(struct flush_rounds *f)
+{
+    f->permit.is_used = f->expiry_has_used_permit = true;
+    f->permit.until_ms = 0;
+}
+
 /* See flush_waiters.retries_refused. */
 static bool retry_refused_rows(struct flush_rounds *f, struct group_request *r)
 {
@@ -305,7 +311,7 @@ static void round_begin_pass(const struct group_context *g, struct flush_round *
 static bool guard_next_flush(struct flush_rounds *f)
 {
     struct flush_round *round = &f->of[ROUND_FLUSH];
-    bool cascades = false, with_move = false;
+    bool cascades = f->expiry_wants_permit, with_move = false;
     list_for_each (it, next, &round->waiting) {
         const struct request_progress *p = &list_entry(it, struct group_request, link)->progress;
         cascades = cascades || p->cascades;
@@ -329,6 +335,9 @@ static void round_begin(struct flush_rounds *f, enum round_kind kind)
 {
     struct group_context *g = f->order->context;
     struct flush_round *round = &f->of[kind];
+    if (kind == ROUND_REFLECT && f->permit.awaits_expiry && g->now_ms < f->permit.until_ms) {
+        return;
+    }
     if (kind == ROUND_REFLECT) {
         end_permit(f);
     } else if (!guard_next_flush(f)) {
@@ -358,8 +367,9 @@ static void note_flush_round_ended(struct flush_rounds *f)
     struct group_context *g = f->order->context;
     const struct flush_round *round = &f->of[ROUND_FLUSH];
     if (round->guard != 0) {
-        f->permit = (struct cascade_permit){
-            round->ended, round->guard, g->now_ms + PERMIT_MAX_MS, round->follows_guard};
+        f->permit = (struct cascade_permit){round->ended, round->guard, g->now_ms + PERMIT_MAX_MS,
+            round->follows_guard, f->expiry_wants_permit};
+        f->expiry_wants_permit = f->expiry_has_used_permit = false;
     }
     g->cascades_awaited_group = round_find_answer(g, round, ROUND_STOPPED);
     f->ended_with_stop = g->cascades_awaited_group != LIMIT_GROUPS;

@@ -67,7 +67,11 @@ struct flush_rounds {
         uint64_t round, guard; /* 0: none may */
         uint64_t until_ms;     /* when that ROUND_REFLECT is due */
         bool is_used;          /* another cascade may be under way */
+        bool awaits_expiry;    /* that ROUND_REFLECT must not begin earlier */
     } permit;
+    uint64_t expiry_round_ms; /* when an expiry has last asked for a round */
+    bool expiry_wants_permit;
+    bool expiry_has_used_permit; /* the last one */
     /* Moves wait for this ROUND_REFLECT: an earlier leader or an outage may have left an unguarded
      * cascade. */
     uint64_t owed_reflection;
@@ -88,6 +92,8 @@ bool flush_rounds_are_skipped(struct flush_rounds *f, enum round_kind kind);
 bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r);
 /* Like flush_rounds_wait, but only if @r must wait before it logs a cascade or a move. */
 bool flush_rounds_wait_for_guards(struct flush_rounds *f, struct group_request *r);
+/* The expiry of a row that can cascade is about to be logged. */
+void flush_rounds_note_expiry(struct flush_rounds *f);
 /* The writes of @r have applied at @index. Pass @r on to the flush's waiters after a ROUND_REFLECT. */
 void flush_rounds_hold_answer(struct flush_rounds *f, struct group_request *r, uint64_t index);
 

@@ -193,6 +193,9 @@ bool open_entry_expire_key(struct open_entry *e, struct bytes key)
         w->changed_columns = CHANGED_EXPIRED;
         w->proposal->rows_sealed = w->proposal->n_writes;
     }
+    if (map != NULL && map_starts_cascades(map)) {
+        flush_rounds_note_expiry(e->rounds);
+    }
     e->expired++;
     return true;
 }

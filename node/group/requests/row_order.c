@@ -13,6 +13,12 @@ static bool group_orders_rows(const struct group_context *g)
     return maps_count(g->state.maps) > 0 && g->state.level >= LEVEL_CASCADE_WAITS;
 }
 
+static bool group_guards_cascades(const struct group_context *g)
+{
+    const struct maps *maps = g->state.maps;
+    return g->state.level >= LEVEL_FLUSH_ROUNDS && maps != NULL && maps->any_movable && maps->any_ordered;
+}
+
 /* Let @r wait until all groups have flushed what was written before @r. A round that began after the arrival
  * of @r will do, if its connection has not written since, or if @r @commutes with all writes since. So a
  * pipeline of deletes shares one round. */
@@ -34,27 +40,40 @@ bool row_order_wait_before_expiry(struct flush_rounds *f, struct transaction *t)
     if (!group_orders_rows(t->context) || !t->context->state.maps->any_ordered || t->request->stale) {
         return false;
     }
-    for (uint32_t i = 0; i < t->request->n; i++) {
-        struct bytes key = request_key(t->request, i);
-        const struct map *map = transaction_map(t, key);
-        if (map_has_dependents(map) && key_must_expire(transaction_lookup(t, key))) {
-            return wait_for_earlier_writes(f, t->request, false);
+    struct group_request *r = t->request;
+    bool waits = false;
+    r->progress.cascades = r->progress.moves = false;
+    for (uint32_t i = 0; i < r->n; i++) {
+        const struct map *map = transaction_map(t, request_key(r, i));
+        if (map_has_dependents(map) && key_must_expire(transaction_lookup(t, request_key(r, i)))) {
+            waits = true;
+            r->progress.cascades =
+                r->progress.cascades || (group_guards_cascades(t->context) && map_starts_cascades(map));
         }
     }
-    return false;
+    return waits && (wait_for_earlier_writes(f, r, false) || flush_rounds_wait_for_guards(f, r));
 }
 
 bool row_order_may_expire(struct flush_rounds *f, const struct state_entry *e, bool awaited)
 {
     const struct group_context *g = f->order->context;
     struct flush_round *round = &f->of[ROUND_FLUSH];
-    if (e == NULL || !group_orders_rows(g) ||
-        !map_has_dependents(maps_find(g->state.maps, state_entry_key(e))) ||
-        state_entry_expires_at_ms(e) <= round->ended_stamp_ms || flush_rounds_are_skipped(f, ROUND_FLUSH)) {
+    const struct map *map =
+        e != NULL && group_orders_rows(g) ? maps_find(g->state.maps, state_entry_key(e)) : NULL;
+    if (!map_has_dependents(map)) {
         return true;
     }
-    if (round->begun == round->ended && (awaited || g->now_ms >= round->own.begun_ms + EXPIRY_ROUND_MS)) {
-        round->wanted = true;
+    const bool is_guarded = group_guards_cascades(g) && map_starts_cascades(map);
+    const bool follows_round = state_entry_expires_at_ms(e) <= round->ended_stamp_ms;
+    if ((follows_round && (!is_guarded || f->permit.round != 0)) ||
+        flush_rounds_are_skipped(f, ROUND_FLUSH)) {
+        return true;
+    }
+    const bool is_backlog = follows_round && f->expiry_has_used_permit;
+    if (awaited || is_backlog || g->now_ms >= f->expiry_round_ms + EXPIRY_ROUND_MS) {
+        f->expiry_round_ms = g->now_ms;
+        f->expiry_wants_permit = f->expiry_wants_permit || is_guarded;
+        round->wanted = round->wanted || round->begun == round->ended;
     }
     return false;
 }
@@ -412,10 +431,9 @@ static void note_cascades_and_moves(struct transaction *t)
 
 bool row_order_wait_before_log(struct flush_rounds *f, struct transaction *t)
 {
-    const struct state *s = &t->context->state;
     struct request_progress *p = &t->request->progress;
     p->holds_answer = p->cascades = p->moves = false;
-    if (s->level >= LEVEL_FLUSH_ROUNDS && s->maps != NULL && s->maps->any_movable && s->maps->any_ordered) {
+    if (group_guards_cascades(t->context)) {
         note_cascades_and_moves(t);
     }
     for (uint32_t i = 0; i < t->writes.n && group_orders_rows(t->context); i++) {
