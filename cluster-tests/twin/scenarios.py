@@ -181,7 +181,8 @@ SCENARIOS = [
     Scenario("replaced_row_keeps_an_expiry",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
              INSERT INTO @a VALUES (1); SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x')""",
-             "MULTI; EXPIRE @a:1 99; DEL @a:1; HSET @a:1 e 1; EXEC", "SELECT e, x IS NULL FROM @a", "1 f"),
+             "EXPIREAT @a:1 3818448000; MULTI; EXPIRE @a:1 99; DEL @a:1; HSET @a:1 e 1; EXEC;"
+             "EXPIRETIME @a:1 -> 3818448000", "SELECT e, x IS NULL FROM @a", "1 f"),
     Scenario("hdel_spares_a_computed_first_value",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, c timestamptz DEFAULT now());
              SELECT wb.map('@a:<id>', '@a', fields => '{e}', once => '{c}')""",

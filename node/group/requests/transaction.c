@@ -262,6 +262,17 @@ void transaction_rely_on_type(struct transaction *t)
     t->request->progress.relies_on_type = true;
 }
 
+/* The expiry that @row keeps if @t has deleted its key, and now writes it without one; else 0. A soft delete
+ * that follows a write of @t reaches the table, so the row then begins anew. */
+static uint64_t find_expiry_of_replaced_row(struct transaction *t, const struct row_write *row)
+{
+    if (row->replaced == NULL || !row->map->def->expires_by_default ||
+        (row->map->def->sql_deleted != NULL && write_set_find(&t->writes, row->key)->put)) {
+        return 0;
+    }
+    return transaction_lookup(t, row->key)->now.expires_at_ms;
+}
+
 static bool update_mapped_row(struct transaction *t, const struct map *map, struct update *u)
 {
     static const struct transaction_change value_only = {.whole = true};
@@ -295,6 +306,9 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
         t->context->incremented_fields[map->index] |= row.changed_columns & map->field_bits;
     }
     u->value = row.value;
+    if (u->expires_at_ms == 0 && (row.changed_columns & CHANGED_EXPIRY) == 0) {
+        u->expires_at_ms = find_expiry_of_replaced_row(t, &row);
+    }
     transaction_await_merge(t, &row);
     const bool follows_write = update_deletes(t, u) && transaction_keep_before_delete(t, map, u->key);
     struct transaction_write *w = update_store(t, u);
@@ -451,6 +465,9 @@ static bool transaction_write_addition(
         return true;
     }
     transaction_await_merge(t, row);
+    if (expires_at_ms == 0) {
+        expires_at_ms = find_expiry_of_replaced_row(t, row);
+    }
     struct transaction_write *w = write_set_put(&t->writes, row->key, row->value, row->type, expires_at_ms);
     w->put = w->partial = true;
     w->blind = row->blind;
