@@ -266,8 +266,11 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
      * so that none keeps its old value. Counters have their bits already, unless the database has the
      * delete. */
     if ((changed_columns & CHANGED_DELETES) != 0) {
+        const bool keeps_expiry = row->map->def->expires_by_default && state_entry_expires_at_ms(e) != 0 &&
+                                  (changed_columns & CHANGED_EXPIRY) == 0;
+        const uint64_t spared = row->map->sum_bits | (keeps_expiry ? CHANGED_EXPIRY : 0);
         changed_columns &= ~CHANGED_EXPIRY; /* it may be that of the deleted row */
-        changed_columns |= state_row_columns_of_new_life(e) & ~row->map->sum_bits;
+        changed_columns |= state_row_columns_of_new_life(e) & ~spared;
     }
     return write_to_send(changed_columns, all);
 }
