@@ -183,6 +183,19 @@ SCENARIOS = [
              INSERT INTO @a VALUES (1); SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x')""",
              "EXPIREAT @a:1 3818448000; MULTI; EXPIRE @a:1 99; DEL @a:1; HSET @a:1 e 1; EXEC;"
              "EXPIRETIME @a:1 -> 3818448000", "SELECT e, x IS NULL FROM @a", "1 f"),
+    Scenario("replaced_row_keeps_an_expiry_that_sql_extends",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1), (2), (3);
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', expires => 'x')""",
+             "MULTI; DEL @a:1; HSET @a:1 e 1; EXEC; MULTI; DEL @a:2; HSET @a:2 e 2; EXPIRE @a:2 99; EXEC;"
+             "MULTI; DEL @a:3; HSET @a:3 e 3; EXEC; SQL UPDATE @a SET x = '2091-01-01 0:00Z' WHERE id = 3;"
+             "FLUSH; EXPIRETIME @a:3 -> 3818448000",
+             "SELECT e, x > now() + '1 h', x > now() + '2 days' FROM @a", "1 t f; 2 f f; 3 t t"),
+    Scenario("missing_row_has_no_defaults_after_an_addition",
+             """CREATE TABLE @a (id int PRIMARY KEY, n int, c timestamptz NOT NULL DEFAULT now());
+             SELECT wb.map('@a:<id>', '@a', fields => '{c}', adds => '{n}', creates => false)""",
+             "MULTI; WB.ADD @a:1 n 1; HDEL @a:1 c; EXEC -> ['OK', 0]; SQL INSERT INTO @a VALUES (1, 5)",
+             "SELECT n FROM @a", "6"),
     Scenario("hdel_spares_a_computed_first_value",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, c timestamptz DEFAULT now());
              SELECT wb.map('@a:<id>', '@a', fields => '{e}', once => '{c}')""",

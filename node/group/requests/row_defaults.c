@@ -119,6 +119,10 @@ uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const
     if (map == NULL || map->computed_bits == 0 || maps_find_collection(map->owner, key) != NULL) {
         return 0;
     }
+    const struct transaction_write *own = write_set_find(&t->writes, key);
+    if (own != NULL && own->blind) {
+        return 0; /* there is no row: see transaction_get */
+    }
     uint64_t columns = 0;
     for (size_t i = 0; i < n; i++) {
         const struct map_field *field = map_find_field(map, names[i * step]);
