@@ -9,6 +9,7 @@ import random
 import sys
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from urllib.request import ProxyHandler, build_opener
 
 sys.dont_write_bytecode = True
 
@@ -24,6 +25,10 @@ TABLES = f"""
     INSERT INTO doc SELECT {RACES} + i, i, 'old', 100 FROM generate_series(1, {RACES}) AS i;
     SELECT wb.map('folder:{{<id>}}', 'folder', fields => '{{name}}', expires => 'expires');
     SELECT wb.map('doc:{{<id>}}', 'doc', fields => '{{folder}}', adds => '{{views}}')"""
+BY_TRIGGER = TABLES.replace(" ON DELETE CASCADE", "") + """;
+    CREATE FUNCTION delete_docs() RETURNS trigger LANGUAGE plpgsql
+        AS 'BEGIN DELETE FROM public.doc WHERE folder = OLD.id; RETURN OLD; END';
+    CREATE TRIGGER delete_docs BEFORE DELETE ON folder FOR EACH ROW EXECUTE FUNCTION delete_docs()"""
 # The document's row at the end, by the reply to its write. None: there is no row.
 MOVED = {0: "0/old/100", 1: "0//"}
 COUNTED = {101: None, 1: "//1"}
@@ -67,17 +72,33 @@ def move_during_expiry(cluster: Cluster) -> dict[str, str | None]:
     return {str(doc): MOVED[reply] for doc, reply in zip(docs, replies)}
 
 
-def count_faults(build: str, groups: int) -> int:
+def count_skipped_waits(cluster: Cluster) -> int:
+    opener = build_opener(ProxyHandler({}))
+    pages = (opener.open(f"http://{address}/metrics") for address in cluster.env["WBCACHE_HTTP"].split(","))
+    return sum(int(line.split()[-1]) for page in pages for line in page
+               if line.startswith(b"wbcache_group_skipped_waits_total"))
+
+
+def assert_unguarded_delete_is_counted(cluster: Cluster) -> None:
+    before = count_skipped_waits(cluster)
+    cluster.client("flush", "pause")
+    assert cluster.call([("DEL", "folder:{0}")]) == [1]
+    wait_until(lambda: count_skipped_waits(cluster) > before, "the metric shows the skipped wait")
+
+
+def count_faults(build: str, groups: int, tables: str) -> int:
     with private_cluster(build, groups) as cluster, ThreadPoolExecutor(PAIRS) as pool:
-        cluster.add_mappings(TABLES)
+        cluster.add_mappings(tables)
         parts = pool.map(write_during_deletes, [cluster] * PAIRS, range(PAIRS))
         expected = {doc: row for part in parts for doc, row in part.items()} | move_during_expiry(cluster)
         held = cluster.flush()
         rows = {doc: "/".join(columns) for doc, *columns in cluster.sql.run("TABLE doc")}
+        assert_unguarded_delete_is_counted(cluster)
     wrong = Counter(f"{rows.get(doc)} for {row}" for doc, row in expected.items() if rows.get(doc) != row)
     print(f"{groups} groups: expected {Counter(expected.values())}; wrong: {wrong}; in quarantine: {held}")
     return len(wrong) + len(held)
 
 
 if __name__ == "__main__":
-    sys.exit(count_faults(sys.argv[1], 1) + count_faults(sys.argv[1], 3) > 0)
+    cases = [(1, TABLES), (3, TABLES), (2, BY_TRIGGER)]
+    sys.exit(sum(count_faults(sys.argv[1], *case) for case in cases) > 0)

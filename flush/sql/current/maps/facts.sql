@@ -227,13 +227,15 @@ BEGIN
                    AND tgname NOT IN ('wbcache_changed', 'wbcache_truncated')) IS TRUE
       INTO t.has_deferrable, t.has_after_triggers
       FROM pg_trigger WHERE tgrelid = ANY (family);
-    -- The actions a and r change no row.
+    -- The actions a and r change no row, but a trigger of the parent may. Bit 8 of tgtype is DELETE.
     SELECT count(*) > 0, bool_or(confrelid = ANY (family) AND confupdtype NOT IN ('a', 'r')) IS TRUE,
            array_agg(DISTINCT (SELECT attname FROM pg_attribute WHERE attrelid = conrelid AND attnum = used))
       INTO t.cascades, t.cascades_itself, t.cascaded_columns
       FROM pg_constraint, unnest(conkey) AS used WHERE conrelid = ANY (family) AND contype = 'f'
-       AND (confupdtype NOT IN ('a', 'r') OR confdeltype NOT IN ('a', 'r'));
-    -- No index finds the foreign keys that reference a table, but each has a trigger on it. Bit 8 is DELETE.
+       AND (confupdtype NOT IN ('a', 'r') OR confdeltype NOT IN ('a', 'r') OR EXISTS (
+                SELECT FROM pg_trigger WHERE tgrelid = confrelid AND tgtype & 8 <> 0 AND NOT tgisinternal
+                   AND tgenabled <> 'D' AND tgname <> 'wbcache_changed' OFFSET 0));
+    -- No index finds the foreign keys that reference a table, but each has a trigger on it.
     SELECT count(k.oid) > 0,
            bool_or(coalesce(k.confdeltype NOT IN ('a', 'r'),
                             tgenabled <> 'D' AND tgname <> 'wbcache_changed')) IS TRUE,
