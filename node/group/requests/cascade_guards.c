@@ -6,7 +6,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
-enum { YIELD_MAX_MS = 50 };
+enum { YIELD_MAX_MS = 50, PERMIT_MAX_MS = 250 /* a delete may first have to load its row again */ };
 
 struct cascade_guard {
     struct list link; /* in cascade_guards.raised */
@@ -27,6 +27,7 @@ void cascade_guards_clear(struct cascade_guards *c)
         free(list_entry(it, struct cascade_guard, link));
     }
     list_init(&c->raised);
+    c->permit = (struct cascade_permit){0};
 }
 
 /* By the log's time, the numbers of a group also rise from one leader to the next. */
@@ -91,6 +92,9 @@ void cascade_guards_renew(struct cascade_guards *c, uint64_t number)
 void cascade_guards_lower(struct cascade_guards *c, uint32_t group, uint64_t upto)
 {
     struct cascade_guard *guard = find_guard_of_group(c, group);
+    if (group == c->queue->context->config.group && upto > c->own_lowered) {
+        c->own_lowered = upto;
+    }
     if (guard != NULL && guard->number <= upto) {
         list_remove(&guard->link);
         free(guard);
@@ -105,6 +109,11 @@ bool cascade_guards_hold(const struct cascade_guards *c, uint64_t except)
         }
     }
     return false;
+}
+
+bool cascade_guards_hold_own(struct cascade_guards *c, uint64_t upto)
+{
+    return c->own_lowered < upto && find_guard_of_group(c, c->queue->context->config.group) != NULL;
 }
 
 void cascade_guards_turn(struct cascade_guards *c)
@@ -127,4 +136,34 @@ void cascade_guards_turn(struct cascade_guards *c)
     } else if (ready_queue_is_empty(&c->queue->ready)) {
         c->yield_until_ms = 0;
     }
+}
+
+/* ---- Permits ---- */
+
+void cascade_guards_grant_permit(struct cascade_guards *c, struct cascade_permit permit, bool is_awaited)
+{
+    CHECK(permit.round != 0 && permit.guard != 0);
+    c->permit = permit;
+    c->permit.awaits_expiry = c->expiry_wants_permit;
+    c->permit.until_ms = is_awaited || c->expiry_wants_permit ? c->queue->context->now_ms + PERMIT_MAX_MS : 0;
+    c->expiry_wants_permit = c->expiry_has_used_permit = false;
+}
+
+bool cascade_guards_admit(struct cascade_guards *c, const struct request_progress *progress)
+{
+    CHECK(progress->cascades && progress->round != 0);
+    if (c->permit.round < progress->round) {
+        return false;
+    }
+    if (progress->moves && (c->permit.is_used || cascade_guards_hold(c, c->permit.guard))) {
+        c->permit.until_ms = 0;
+        return false;
+    }
+    return true;
+}
+
+void cascade_guards_note_expiry(struct cascade_guards *c)
+{
+    c->permit.is_used = c->expiry_has_used_permit = true;
+    c->permit.until_ms = 0;
 }

@@ -14,12 +14,24 @@
 
 #include "node/group/requests/request_queue.h"
 
+/* A group may log cascades from the end of its guarded ROUND_FLUSH until its next ROUND_REFLECT begins. */
+struct cascade_permit {
+    uint64_t round, guard; /* 0: it may not */
+    uint64_t until_ms;     /* when that ROUND_REFLECT is due */
+    bool is_used;          /* another cascade may be under way */
+    bool awaits_expiry;    /* that ROUND_REFLECT must not begin earlier */
+};
+
 struct cascade_guards {
     struct request_queue *queue;
     struct list raised;      /* at most one for each group; a guard's number names its group */
     struct list moves;       /* the requests that wait */
     uint64_t highest;        /* of all numbers so far */
     uint64_t yield_until_ms; /* moves are ready, and get their turn before the next guard */
+    uint64_t own_lowered;    /* the guards of this group up to this number have been lowered */
+    struct cascade_permit permit;
+    bool expiry_wants_permit;
+    bool expiry_has_used_permit; /* the last one */
 };
 
 void cascade_guards_init(struct cascade_guards *c, struct request_queue *queue);
@@ -37,7 +49,16 @@ void cascade_guards_renew(struct cascade_guards *c, uint64_t number);
 void cascade_guards_lower(struct cascade_guards *c, uint32_t group, uint64_t upto);
 /* Is any guard raised but the one with the number @except? */
 bool cascade_guards_hold(const struct cascade_guards *c, uint64_t except);
+/* Does this group still need one of its own guards with a number up to @upto? */
+bool cascade_guards_hold_own(struct cascade_guards *c, uint64_t upto);
 /* Call after the turn's requests. */
 void cascade_guards_turn(struct cascade_guards *c);
+
+/* A guarded round has ended. @permit has round, guard and is_used. @is_awaited: by a request. */
+void cascade_guards_grant_permit(struct cascade_guards *c, struct cascade_permit permit, bool is_awaited);
+/* May the request with @progress log its cascade now? If not, it needs another guarded round. */
+bool cascade_guards_admit(struct cascade_guards *c, const struct request_progress *progress);
+/* The expiry of a row that can cascade is about to be logged. */
+void cascade_guards_note_expiry(struct cascade_guards *c);
 
 #endif

@@ -7,51 +7,18 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
-enum { ASK_AGAIN_MS = 100, PERMIT_MAX_MS = 250 /* a delete may first have to load its row again */ };
+enum { ASK_AGAIN_MS = 100 };
 
 struct round_question {
     struct list link; /* in flush_rounds.questions */
     uint64_t node_id;
     struct round_message message;
     struct round_work work;
-    uint32_t first_pass; /* of `work` */
-    bool is_open;        /* it has no final answer yet */
-    bool is_new;         /* the message has come since the last turn */
+    uint32_t first_pass;               /* of `work` */
+    uint64_t older_guard, older_batch; /* the newest ones when `work` began */
+    bool is_open;                      /* it has no final answer yet */
+    bool is_new;                       /* the message has come since the last turn */
 };
-
-/* ---- Messages ---- */
-
-struct bytes round_message_encode(const struct round_message *m, uint8_t room[ROUND_MESSAGE_BYTES])
-{
-    room[0] = (uint8_t)m->kind;
-    room[1] = (uint8_t)m->answer;
-    store_be32(room + 2, m->asker);
-    store_be32(room + 6, m->answerer);
-    store_be32(room + 10, (uint32_t)(m->token >> 32));
-    store_be32(room + 14, (uint32_t)m->token);
-    store_be32(room + 18, m->pass);
-    store_be32(room + 22, m->refused);
-    store_be32(room + 26, (uint32_t)(m->guard >> 32));
-    store_be32(room + 30, (uint32_t)m->guard);
-    return bytes_of(room, ROUND_MESSAGE_BYTES);
-}
-
-bool round_message_decode(struct bytes encoded, struct round_message *out)
-{
-    if (encoded.len != ROUND_MESSAGE_BYTES || encoded.data[0] >= ROUND_KINDS ||
-        encoded.data[1] > ROUND_STOPPED) {
-        return false;
-    }
-    *out = (struct round_message){.kind = encoded.data[0],
-        .answer = encoded.data[1],
-        .asker = load_be32(encoded.data + 2),
-        .answerer = load_be32(encoded.data + 6),
-        .token = load_be64(encoded.data + 10),
-        .pass = load_be32(encoded.data + 18),
-        .refused = load_be32(encoded.data + 22),
-        .guard = load_be64(encoded.data + 26)};
-    return out->asker < LIMIT_GROUPS && out->answerer < LIMIT_GROUPS;
-}
 
 /* Nodes of an older release know no rounds. So below their level, only this group takes part. */
 static bool group_asks_others(const struct group_context *g)
@@ -93,7 +60,7 @@ static void take_question(struct flush_rounds *f, uint64_t node_id, const struct
             if (m->token == q->message.token && m->guard == 0) {
                 cascade_guards_lower(&f->guards, m->asker, q->message.guard); /* the round is late */
             }
-            if (m->kind == ROUND_FLUSH && m->token == q->message.token + 1 && m->refused == 0) {
+            if (m->kind == ROUND_FLUSH && m->token == q->message.token + 1 && m->is_owed == 0) {
                 round_work_settle(f->order->context, &q->work);
             }
             q->work = m->token == q->message.token ? q->work : (struct round_work){0};
@@ -133,6 +100,22 @@ static bool guard_question(struct flush_rounds *f, struct round_question *q)
     return false;
 }
 
+static enum round_answer advance_question(
+    struct flush_rounds *f, struct round_question *q, struct change_watch *watch)
+{
+    struct group_context *g = f->order->context;
+    if (q->message.kind == ROUND_FLUSH) {
+        return advance_flush(f, &q->work);
+    }
+    if (q->message.kind == ROUND_REFLECT) {
+        return round_work_reflect(g, &q->work, watch);
+    }
+    /* The batch may be that of an earlier leader, whose guard is forgotten. */
+    const bool may_cascade = cascade_guards_hold_own(&f->guards, q->older_guard) ||
+                             state_batch_find(&g->state, q->older_batch) != NULL;
+    return may_cascade && !round_work_is_stopped(g) ? ROUND_GOES_ON : ROUND_DONE;
+}
+
 /* Without the lease, another leader may have acknowledged writes. */
 static void answer_round_question(
     struct flush_rounds *f, struct round_question *q, struct change_watch *watch)
@@ -141,6 +124,8 @@ static void answer_round_question(
     struct round_message m = q->message;
     if (q->work.begun_ms == 0) {
         q->first_pass = m.pass;
+        q->older_guard = f->guards.highest;
+        q->older_batch = g->state.flush.newest_batch;
         q->work = round_work_begin(g); /* not before: between turns, the group's clock stands still */
     }
     if (q->work.pass.number != m.pass) {
@@ -148,7 +133,7 @@ static void answer_round_question(
     }
     const uint64_t left = q->work.left;
     m.answerer = g->config.group;
-    m.answer = m.kind == ROUND_FLUSH ? advance_flush(f, &q->work) : round_work_reflect(g, &q->work, watch);
+    m.answer = advance_question(f, q, watch);
     if (m.answer == ROUND_GOES_ON) {
         if (left != 0 && q->work.left != left) {
             send_message(f, q->node_id, &m);
@@ -227,33 +212,28 @@ bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct grou
     return true;
 }
 
+static bool wait_for_unguarded_cascades(struct flush_rounds *f, struct group_request *r)
+{
+    if (!f->knows_guards && group_asks_others(f->order->context)) {
+        return flush_rounds_wait(f, ROUND_CASCADES, r);
+    }
+    return f->of[ROUND_REFLECT].ended < f->owed_reflection && flush_rounds_wait(f, ROUND_REFLECT, r);
+}
+
 bool flush_rounds_wait_for_guards(struct flush_rounds *f, struct group_request *r)
 {
     const struct request_progress *p = &r->progress;
-    if (p->moves && f->of[ROUND_REFLECT].ended < f->owed_reflection &&
-        flush_rounds_wait(f, ROUND_REFLECT, r)) {
+    if (p->moves && wait_for_unguarded_cascades(f, r)) {
         return true;
     }
     if (p->cascades) {
-        CHECK(p->round != 0);
-        if (f->permit.round < p->round) {
-            return flush_rounds_wait(f, ROUND_FLUSH, r);
-        }
-        if (p->moves && (f->permit.is_used || cascade_guards_hold(&f->guards, f->permit.guard))) {
-            f->permit.until_ms = 0;
-            return flush_rounds_wait(f, ROUND_FLUSH, r);
-        }
-    } else if (p->moves && cascade_guards_hold(&f->guards, 0)) {
+        return !cascade_guards_admit(&f->guards, p) && flush_rounds_wait(f, ROUND_FLUSH, r);
+    }
+    if (p->moves && cascade_guards_hold(&f->guards, 0)) {
         request_order_postpone(f->order, r, REQUEST_WAIT_DATABASE, &f->guards.moves);
         return true;
     }
     return false;
-}
-
-void flush_rounds_note_expiry(struct flush_rounds *f)
-{
-    f->permit.is_used = f->expiry_has_used_permit = true;
-    f->permit.until_ms = 0;
 }
 
 /* See flush_waiters.retries_refused. */
@@ -307,11 +287,20 @@ static void round_begin_pass(const struct group_context *g, struct flush_round *
     round->refused = 0;
 }
 
-/* Give the next ROUND_FLUSH a guard, if a request needs one. False: the round must not begin yet. */
+static bool group_holds_cascades(const struct flush_rounds *f)
+{
+    const struct group_context *g = f->order->context;
+    return f->owed_round != 0 && group_asks_others(g) && state_order_matters(&g->state);
+}
+
+/* Give the next ROUND_FLUSH a guard, if a cascade may follow it. While another group is stopped, rounds
+ * repeat, and their guards would only hold up moves. False: the round must not begin yet. */
 static bool guard_next_flush(struct flush_rounds *f)
 {
     struct flush_round *round = &f->of[ROUND_FLUSH];
-    bool cascades = f->expiry_wants_permit, with_move = false;
+    const struct group_context *g = f->order->context;
+    const bool frees_deletes = group_holds_cascades(f) && !f->ended_with_stop && g->state.maps->any_movable;
+    bool cascades = f->guards.expiry_wants_permit || frees_deletes, with_move = false;
     list_for_each (it, next, &round->waiting) {
         const struct request_progress *p = &list_entry(it, struct group_request, link)->progress;
         cascades = cascades || p->cascades;
@@ -328,19 +317,19 @@ static void end_permit(struct flush_rounds *f)
     const struct flush_round *flush = &f->of[ROUND_FLUSH];
     const bool is_guarding = flush->begun != flush->ended && flush->guard != 0;
     f->of[ROUND_REFLECT].guard = is_guarding ? flush->guard - 1 : cascade_guards_draw_number(&f->guards);
-    f->permit = (struct cascade_permit){0};
+    f->guards.permit = (struct cascade_permit){0};
 }
 
 static void round_begin(struct flush_rounds *f, enum round_kind kind)
 {
     struct group_context *g = f->order->context;
     struct flush_round *round = &f->of[kind];
-    if (kind == ROUND_REFLECT && f->permit.awaits_expiry && g->now_ms < f->permit.until_ms) {
+    if (kind == ROUND_REFLECT && f->guards.permit.awaits_expiry && g->now_ms < f->guards.permit.until_ms) {
         return;
     }
     if (kind == ROUND_REFLECT) {
         end_permit(f);
-    } else if (!guard_next_flush(f)) {
+    } else if (kind == ROUND_FLUSH && !guard_next_flush(f)) {
         group_wake_at(g, g->now_ms + 1);
         return;
     }
@@ -349,6 +338,10 @@ static void round_begin(struct flush_rounds *f, enum round_kind kind)
     round->own = round_work_begin(g);
     round->last_request = f->order->queue->last_number;
     round_begin_pass(g, round, 0);
+    if (kind == ROUND_CASCADES) {
+        round->flushed = true;
+        round->answers[g->config.group] = ROUND_DONE;
+    }
 }
 
 /* The first group that has given this @answer in @round, or LIMIT_GROUPS. */
@@ -367,13 +360,14 @@ static void note_flush_round_ended(struct flush_rounds *f)
     struct group_context *g = f->order->context;
     const struct flush_round *round = &f->of[ROUND_FLUSH];
     if (round->guard != 0) {
-        f->permit = (struct cascade_permit){round->ended, round->guard, g->now_ms + PERMIT_MAX_MS,
-            round->follows_guard, f->expiry_wants_permit};
-        f->expiry_wants_permit = f->expiry_has_used_permit = false;
+        const struct cascade_permit permit = {
+            .round = round->ended, .guard = round->guard, .is_used = round->follows_guard};
+        cascade_guards_grant_permit(&f->guards, permit, !list_empty(&round->waiting));
     }
+    const bool lacked_guard = f->ended_with_stop && round->guard == 0;
     g->cascades_awaited_group = round_find_answer(g, round, ROUND_STOPPED);
     f->ended_with_stop = g->cascades_awaited_group != LIMIT_GROUPS;
-    if (f->ended_with_stop) {
+    if (f->ended_with_stop || lacked_guard) {
         f->owed_round = round->ended + 1;
     } else if (round->ended >= f->owed_round) {
         f->owed_round = 0;
@@ -381,12 +375,27 @@ static void note_flush_round_ended(struct flush_rounds *f)
     }
 }
 
+static void round_end(struct flush_rounds *f, enum round_kind kind)
+{
+    struct flush_round *round = &f->of[kind];
+    round->ended = round->begun;
+    if (kind == ROUND_FLUSH) {
+        note_flush_round_ended(f);
+    } else if (kind == ROUND_CASCADES) {
+        f->knows_guards = true;
+        f->owed_reflection = f->of[ROUND_REFLECT].begun + 1;
+    }
+    round->ended_index = round->own.index;
+    round->ended_stamp_ms = round->own.stamp_ms;
+    release_requests(f, round, round->ended_index);
+}
+
 /* Tell the flush whether cascades must wait. If some are set aside, begin the round that they wait for. */
 static void hold_cascades(struct flush_rounds *f)
 {
     struct group_context *g = f->order->context;
     struct flush_round *round = &f->of[ROUND_FLUSH];
-    g->cascades_wait = f->owed_round != 0 && group_asks_others(g) && state_order_matters(&g->state);
+    g->cascades_wait = group_holds_cascades(f);
     if (!g->cascades_wait || g->state.aside.n == 0) {
         return;
     }
@@ -429,13 +438,7 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
         round_begin_pass(g, round, round->own.pass.number + 1);
     }
     if (round_find_answer(g, round, ROUND_NO_ANSWER) == LIMIT_GROUPS) {
-        round->ended = round->begun;
-        if (kind == ROUND_FLUSH) {
-            note_flush_round_ended(f);
-        }
-        round->ended_index = round->own.index;
-        round->ended_stamp_ms = round->own.stamp_ms;
-        release_requests(f, round, round->ended_index);
+        round_end(f, kind);
     } else if (round->asked_ms == 0 || g->now_ms >= round->asked_ms + ASK_AGAIN_MS) {
         round->asked_ms = g->now_ms;
         send_message(f, 0,
@@ -443,7 +446,7 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
                 .asker = g->config.group,
                 .token = round_token(f, kind),
                 .pass = round->own.pass.number,
-                .refused = f->owed_round != 0 ? 1 : 0,
+                .is_owed = f->owed_round != 0 ? 1 : 0,
                 .guard = round->guard});
     }
 }
@@ -468,13 +471,17 @@ static void round_turn(struct flush_rounds *f, enum round_kind kind)
 void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch)
 {
     struct group_context *g = f->order->context;
-    if (f->permit.round != 0 && g->now_ms >= f->permit.until_ms) {
+    if (!g->leader_ready) {
+        return;
+    }
+    if (f->guards.permit.round != 0 && g->now_ms >= f->guards.permit.until_ms) {
         f->of[ROUND_REFLECT].wanted = true;
-    } else if (f->permit.round != 0) {
-        group_wake_at(g, f->permit.until_ms);
+    } else if (f->guards.permit.round != 0) {
+        group_wake_at(g, f->guards.permit.until_ms);
     }
     round_turn(f, ROUND_REFLECT); /* first, so that a new permit lasts for the next turn's requests */
     round_turn(f, ROUND_FLUSH);
+    round_turn(f, ROUND_CASCADES);
     hold_cascades(f);
     list_for_each (it, next, &f->questions) {
         struct round_question *q = list_entry(it, struct round_question, link);
@@ -510,6 +517,6 @@ void flush_rounds_on_leader_ended(struct flush_rounds *f)
     f->owed_round = f->of[ROUND_FLUSH].begun + 1;
     f->owed_reflection = f->of[ROUND_REFLECT].begun + 1;
     f->ended_with_stop = false;
-    f->permit = (struct cascade_permit){0};
+    f->knows_guards = false;
     cascade_guards_clear(&f->guards);
 }

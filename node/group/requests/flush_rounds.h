@@ -3,8 +3,9 @@
  * The leader flushes all that it had accepted when the round began. It also asks the leaders of all groups,
  * and each answers when it has done its part:
  *
- *   ROUND_FLUSH    asked at once: it has flushed all that it had acknowledged when the question came
- *   ROUND_REFLECT  asked after that flush: its copies reflect all commits before the question
+ *   ROUND_FLUSH     asked at once: it has flushed all that it had acknowledged when the question came
+ *   ROUND_REFLECT   asked after that flush: its copies reflect all commits before the question
+ *   ROUND_CASCADES  asked by a new leader, without a flush: the cascades that it had begun have committed
  *
  * A ROUND_FLUSH gets further passes (round_work.h) while rows are refused, and each pass stores some.
  * One round of each kind runs at a time, and serves all requests that wait. Lost messages and changes of
@@ -14,30 +15,14 @@
  * waits for a round in which no group has made progress for ROUND_LATE_MS. A delete that was
  * accepted in that way could cascade to a row with an earlier write in another group. So the flush then sets
  * such deletes aside, until a later ROUND_FLUSH has ended in which no group was stopped with such writes. A
- * new leader does so, too. */
+ * new leader does so, too. That round has a guard (cascade_guards.h), like the round of a new delete. */
 #ifndef WB_NODE_FLUSH_ROUNDS_H
 #define WB_NODE_FLUSH_ROUNDS_H
 
 #include "node/group/requests/cascade_guards.h"
 #include "node/group/requests/flush_waiters.h"
 #include "node/group/requests/request_order.h"
-#include "node/group/requests/round_work.h"
-
-enum round_kind { ROUND_FLUSH, ROUND_REFLECT, ROUND_KINDS };
-enum { ROUND_MESSAGE_BYTES = 34 };
-
-/* A question to all groups, or the answer of one. */
-struct round_message {
-    enum round_kind kind;
-    enum round_answer answer; /* ROUND_NO_ANSWER: this is the question */
-    uint32_t asker, answerer; /* groups */
-    uint64_t token;           /* names the round among those of the asker and the kind */
-    uint32_t pass;
-    /* In an answer: round_work_count_refused. UINT32_MAX: another leader has counted in the last pass.
-     * In a question: 0 if all groups have done their part in the asker's previous ROUND_FLUSH. */
-    uint32_t refused;
-    uint64_t guard; /* as in flush_round */
-};
+#include "node/group/requests/round_message.h"
 
 struct flush_round {
     uint64_t begun, ended; /* numbers of rounds; equal if none runs */
@@ -62,20 +47,12 @@ struct flush_rounds {
     struct flush_round of[ROUND_KINDS];
     struct list questions; /* the newest of each group and kind */
     struct cascade_guards guards;
-    /* A cascade may be logged from the end of a guarded ROUND_FLUSH until the next ROUND_REFLECT begins. */
-    struct cascade_permit {
-        uint64_t round, guard; /* 0: none may */
-        uint64_t until_ms;     /* when that ROUND_REFLECT is due */
-        bool is_used;          /* another cascade may be under way */
-        bool awaits_expiry;    /* that ROUND_REFLECT must not begin earlier */
-    } permit;
     uint64_t expiry_round_ms; /* when an expiry has last asked for a round */
-    bool expiry_wants_permit;
-    bool expiry_has_used_permit; /* the last one */
     /* Moves wait for this ROUND_REFLECT: an earlier leader or an outage may have left an unguarded
      * cascade. */
     uint64_t owed_reflection;
-    uint64_t owed_round;  /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
+    bool knows_guards;   /* a ROUND_CASCADES has ended, so none that an earlier leader has raised is needed */
+    uint64_t owed_round; /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
     bool ended_with_stop; /* the last ROUND_FLUSH got a ROUND_STOPPED */
 };
 
@@ -92,8 +69,6 @@ bool flush_rounds_are_skipped(struct flush_rounds *f, enum round_kind kind);
 bool flush_rounds_wait(struct flush_rounds *f, enum round_kind kind, struct group_request *r);
 /* Like flush_rounds_wait, but only if @r must wait before it logs a cascade or a move. */
 bool flush_rounds_wait_for_guards(struct flush_rounds *f, struct group_request *r);
-/* The expiry of a row that can cascade is about to be logged. */
-void flush_rounds_note_expiry(struct flush_rounds *f);
 /* The writes of @r have applied at @index. Pass @r on to the flush's waiters after a ROUND_REFLECT. */
 void flush_rounds_hold_answer(struct flush_rounds *f, struct group_request *r, uint64_t index);
 
@@ -101,8 +76,5 @@ void flush_rounds_hold_answer(struct flush_rounds *f, struct group_request *r, u
 void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch);
 /* @m is a question, or an answer for this group. @node_id has sent it. */
 void flush_rounds_on_message(struct flush_rounds *f, uint64_t node_id, const struct round_message *m);
-
-struct bytes round_message_encode(const struct round_message *m, uint8_t room[ROUND_MESSAGE_BYTES]);
-bool round_message_decode(struct bytes encoded, struct round_message *out);
 
 #endif

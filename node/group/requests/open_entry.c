@@ -194,7 +194,7 @@ bool open_entry_expire_key(struct open_entry *e, struct bytes key)
         w->proposal->rows_sealed = w->proposal->n_writes;
     }
     if (map != NULL && map_starts_cascades(map)) {
-        flush_rounds_note_expiry(e->rounds);
+        cascade_guards_note_expiry(&e->rounds->guards);
     }
     e->expired++;
     return true;

@@ -65,14 +65,14 @@ bool row_order_may_expire(struct flush_rounds *f, const struct state_entry *e, b
     }
     const bool is_guarded = group_guards_cascades(g) && map_starts_cascades(map);
     const bool follows_round = state_entry_expires_at_ms(e) <= round->ended_stamp_ms;
-    if ((follows_round && (!is_guarded || f->permit.round != 0)) ||
+    if ((follows_round && (!is_guarded || f->guards.permit.round != 0)) ||
         flush_rounds_are_skipped(f, ROUND_FLUSH)) {
         return true;
     }
-    const bool is_backlog = follows_round && f->expiry_has_used_permit;
+    const bool is_backlog = follows_round && f->guards.expiry_has_used_permit;
     if (awaited || is_backlog || g->now_ms >= f->expiry_round_ms + EXPIRY_ROUND_MS) {
         f->expiry_round_ms = g->now_ms;
-        f->expiry_wants_permit = f->expiry_wants_permit || is_guarded;
+        f->guards.expiry_wants_permit = f->guards.expiry_wants_permit || is_guarded;
         round->wanted = round->wanted || round->begun == round->ended;
     }
     return false;
@@ -454,7 +454,7 @@ void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
     for (uint32_t i = 0; t->context->state.maps->any_ordered && i < t->writes.n; i++) {
         note_freed_values(f, t, &t->writes.all[i]);
     }
-    f->permit.is_used = f->permit.is_used || r->progress.cascades;
+    f->guards.permit.is_used = f->guards.permit.is_used || r->progress.cascades;
     if (r->progress.holds_answer) {
         r->progress.deleted_table = only_deleted != NULL ? only_deleted->def->id : UINT64_MAX;
         list_push_back(&f->order->held_answers[r->conn_id % BLOCKER_LISTS], &r->related);

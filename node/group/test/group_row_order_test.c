@@ -36,6 +36,15 @@ static void answer_load(struct fixture *f, const char *fields)
     run(f);
 }
 
+static void change_leader(struct fixture *f)
+{
+    fixture_depose(f);
+    while (f->sent_n > 0) {
+        flush_batch_deinit(&f->sent[--f->sent_n]);
+    }
+    fixture_elect(f, 2, group_state(f->group)->flush.last_batch);
+}
+
 /* ---- Deletes ---- */
 
 CASCADE_TEST(a_delete_follows_the_flush_of_earlier_writes_and_is_answered_after_its_own)
@@ -202,13 +211,8 @@ CASCADE_TEST(a_delete_whose_leader_ends_is_answered_by_the_next_after_its_flush)
     ask_once(f, &del, &operation, session, 1, false);
     run(f);
     assert_int_equal(del.r.progress.state, REQUEST_WAIT_FLUSH);
-    fixture_depose(f);
+    change_leader(f);
     assert_done(&del, STATUS_UNKNOWN);
-    while (f->sent_n > 0) {
-        flush_batch_deinit(&f->sent[--f->sent_n]);
-    }
-
-    fixture_elect(f, 2, group_state(f->group)->flush.last_batch);
     ask_once(f, &del, &operation, session, 1, true);
     run(f);
     assert_false(del.done);
@@ -393,6 +397,29 @@ CASCADE_TEST(only_one_round_retries_an_old_orphan)
     call_end(f, &del, STATUS_OK, NULL);
 }
 
+CASCADE_TEST(nor_does_a_second_round_retry_an_old_orphan_of_another_group)
+{
+    struct call del;
+    pair_init(f, 0);
+    load_row(f, "user:3", "name Al");
+    assert_sends(&pair.other, "post:1 user=2;");
+    fixture_pass(&pair.other, 600);
+    refuse_orphan(&pair.other, "post:1");
+    call_update(f, &del, "del user:1");
+    run_pair();
+    refuse_orphan(&pair.other, "post:1");
+    run_pair();
+    assert_flushes_at_once(f, "user:1 deleted;");
+    run_pair();
+    call_end(f, &del, STATUS_OK, NULL);
+    call_update(f, &del, "del user:3");
+    run_pair();
+    assert_flushes_at_once(f, "user:3 deleted;");
+    run_pair();
+    call_end(f, &del, STATUS_OK, NULL);
+    pair_deinit();
+}
+
 /* Let time pass, in which this group sends no row. */
 static void pair_pass(uint64_t ms)
 {
@@ -404,6 +431,16 @@ static void pair_pass(uint64_t ms)
             assert_string_equal(pair.own->sent_rows, "");
             settle_batches(pair.own);
         }
+    }
+}
+
+/* Let time pass until @f sends rows. */
+static void pair_await_rows(struct fixture *f)
+{
+    for (int i = 0; i < 50 && (f->sent_n == 0 || strcmp(f->sent_rows, "") == 0); i++) {
+        settle_batches(f);
+        fixture_pass(f, 100);
+        run_pair();
     }
 }
 
@@ -424,12 +461,23 @@ CASCADE_TEST(a_delete_from_a_pause_is_flushed_after_the_earlier_writes_of_anothe
     pair.other.group->context.state.control.paused = false;
     pair_pass(500);
     assert_flushes_at_once(&pair.other, "post:1 user=2;");
-    for (int i = 0; i < 10 && strcmp(f->sent_rows, "") == 0; i++) {
-        settle_batches(f);
-        fixture_pass(f, 100);
-        run_pair();
-    }
+    pair_await_rows(f);
     assert_string_equal(f->sent_rows, "user:1 deleted;");
+    pair_deinit();
+}
+
+CASCADE_TEST(a_follower_begins_no_round_for_a_delete_that_is_set_aside)
+{
+    pair_init(f, 0);
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    pair_pass(1500);
+    assert_int_equal(group_state(f->group)->aside.n, 1);
+    pair.messages_to_lose = 1;
+    fixture_depose(f);
+    pair_pass(500);
+    assert_int_equal(pair.messages_to_lose, 1);
     pair_deinit();
 }
 
@@ -494,28 +542,125 @@ CASCADE_TEST(a_new_leader_flushes_an_inherited_delete_before_a_move)
 {
     struct call del, move;
     move_during_delete(f, &del, &move);
-    fixture_depose(f);
-    flush_batch_deinit(&f->sent[--f->sent_n]);
-    fixture_elect(f, 2, group_state(f->group)->flush.last_batch);
+    change_leader(f);
     submit_as(f, &move, 3, "set post:1 user 3");
     assert_false(move.done);
     assert_flushes_at_once(f, "user:1 deleted;");
     assert_true(move.done);
 }
 
-CASCADE_TEST(a_move_waits_for_a_delete_in_another_group)
+static void pair_init_for_move(struct fixture *f)
 {
-    struct call del, move;
     pair_init(f, 0);
     pair.other.group->rounds.owed_reflection = 0;
+    pair.other.group->rounds.knows_guards = true;
     load_row(&pair.other, "post:2", "user 1");
-    call_update(f, &del, "del user:1");
+}
+
+/* The other group has flushed for @del, whose batch is in flight. */
+static void pair_begin_cascade(struct fixture *f, struct call *del)
+{
+    pair_init_for_move(f);
+    call_update(f, del, "del user:1");
     assert_flushes_at_once(&pair.other, "post:1 user=2;");
-    submit_as(&pair.other, &move, 2, "set post:2 user 2");
-    assert_flushes_at_once(f, "user:1 deleted;");
-    assert_false(move.done);
+    run(f);
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+}
+
+static bool pair_finishes(const struct call *c)
+{
     run_pair();
-    assert_true(del.done && move.done);
+    run_pair();
+    return c->done;
+}
+
+static void assert_follows_cascade(const struct call *move)
+{
+    assert_false(pair_finishes(move));
+    assert_flushes_at_once(pair.own, "user:1 deleted;");
+    assert_true(pair_finishes(move));
+}
+
+static void assert_move_follows_cascade(void)
+{
+    struct call move;
+    submit_as(&pair.other, &move, 2, "set post:2 user 2");
+    assert_follows_cascade(&move);
+}
+
+CASCADE_TEST(a_move_waits_for_a_delete_in_another_group)
+{
+    struct call del;
+    pair_begin_cascade(f, &del);
+    assert_move_follows_cascade();
+    assert_true(del.done);
+    pair_deinit();
+}
+
+CASCADE_TEST(also_under_a_leader_that_has_not_seen_the_guard)
+{
+    struct call del;
+    pair_begin_cascade(f, &del);
+    change_leader(&pair.other);
+    assert_move_follows_cascade();
+    assert_int_equal(pair.other.group->context.skipped_waits, 0);
+    pair_deinit();
+}
+
+CASCADE_TEST(also_if_a_new_leader_flushes_the_delete_after_its_guard_has_fallen)
+{
+    struct call del;
+    pair_begin_cascade(f, &del);
+    change_leader(f);
+    fixture_pass(&pair.other, ROUND_LATE_MS);
+    pair_await_rows(f);
+    assert_move_follows_cascade();
+    pair_deinit();
+}
+
+CASCADE_TEST(also_if_the_delete_is_not_logged_when_the_new_leader_asks)
+{
+    struct call del, move;
+    pair_init_for_move(f);
+    load_row(f, "user:2", "name Al");
+    update_now(f, "set user:2 name Bo", STATUS_OK, NULL);
+    submit_as(f, &del, 2, "del user:1");
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    change_leader(&pair.other);
+    submit_as(&pair.other, &move, 2, "set post:2 user 2");
+    assert_flushes_at_once(f, "user:2 name=Bo;");
+    assert_follows_cascade(&move);
+    pair_deinit();
+}
+
+CASCADE_TEST(also_if_both_leaders_are_new_and_the_old_batch_may_still_commit)
+{
+    struct call del, move;
+    pair_begin_cascade(f, &del);
+    const uint64_t batch = f->sent[0].id;
+    change_leader(&pair.other);
+    fixture_depose(f);
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    group_on_leader_ready(f->group, 2, f->now_ms);
+    submit_as(&pair.other, &move, 2, "set post:2 user 2");
+    assert_false(pair_finishes(&move));
+    db_taken(f, batch);
+    assert_true(pair_finishes(&move));
+    pair_deinit();
+}
+
+CASCADE_TEST(also_for_a_delete_from_a_pause)
+{
+    pair_init_for_move(f);
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    pair_pass(1500);
+    pair.other.group->context.state.control.paused = false;
+    pair_pass(500);
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    pair_await_rows(f);
+    assert_move_follows_cascade();
     pair_deinit();
 }
 
