@@ -30,7 +30,7 @@ class Effects:
     overwritten: set[tuple[str, str]] = field(default_factory=set)  # (table, column); "*": insert or delete
     writes: bool = False
     may_flush: bool = False  # the cache may have to start a flush before it can answer
-    needs_insert: bool = False  # the step decides on a computed DEFAULT in a table with a unique column
+    needs_insert: bool = False  # the step waits for the flush of its row, in a table with a unique column
 
 
 @dataclass
@@ -213,7 +213,7 @@ class Reference:
                for c in table.columns):
             self.reset.add(row.name)
         if once or any(column.is_computed for column in table.by_name.values()):
-            self.effects.may_flush = True
+            self.needs_stored_row(table)
 
     def delete(self, row: Row) -> None:
         is_written_again = any(c[0] in CREATING and self.row_of(c).name == row.name for c in self.later)
@@ -283,8 +283,11 @@ class Reference:
 
     def decides_on(self, table: Table, names: list[str]) -> None:
         if any(table.by_name[name].is_computed for name in names):
-            self.effects.may_flush = True
-            self.effects.needs_insert = any(column.constraint == "UNIQUE" for column in table.columns)
+            self.needs_stored_row(table)
+
+    def needs_stored_row(self, table: Table) -> None:
+        self.effects.may_flush = True
+        self.effects.needs_insert |= any(column.constraint == "UNIQUE" for column in table.columns)
 
     # ---- Commands ----
 
@@ -444,6 +447,8 @@ class Reference:
             if old is not None:
                 self.delete(row)
             return int(old is not None)
+        if old is None and "creates" in table.options:
+            raise Refused("the mapping creates no members, also not from a row whose value is NULL")
         if "INCRBY" in verb:
             return self.increment(row, "v", words[0 if verb == "ZINCRBY" else 1])
         if verb == "SADD":

@@ -155,6 +155,14 @@ SCENARIOS = [
              """CREATE TABLE @a (id int, who text, v int, e int DEFAULT 4, n int, PRIMARY KEY (id, who));
              SELECT wb.map('{@a:<id>}', '@a', members => 'who', value => 'v', fields => '{e, n}')""",
              "HSET {@a:1}:z n 1; HDEL {@a:1}:z e; HSET {@a:1} z 3", "SELECT v, e IS NULL FROM @a", "3 t"),
+    Scenario("addition_finds_a_row_that_its_collection_leaves_out",
+             """CREATE TABLE @a (id int, who text, v int, e int, PRIMARY KEY (id, who));
+             INSERT INTO @a VALUES (1, 'z'); CREATE TABLE @b (LIKE @a INCLUDING ALL); INSERT INTO @b TABLE @a;
+             SELECT wb.map('{@a:<id>}', '@a', members => 'who', value => 'v', adds => '{v, e}'),
+                    wb.map('{@b:<id>}', '@b', members => 'who', value => 'v', adds => '{v, e}',
+                           creates => false)""",
+             "WB.ADD {@a:1}:z e 1; HLEN {@a:1} -> 0; WB.ADD {@b:1}:z e 2",
+             "SELECT e, v IS NULL FROM (TABLE @a UNION TABLE @b) AS t", "1 t; 2 t"),
     Scenario("addition_to_a_string_that_sql_has_hidden",
              """CREATE TABLE @a (id int PRIMARY KEY, v int, d timestamptz, x timestamptz);
              SELECT wb.map('@a:<id>', '@a', value => 'v', deletes => 'd', expires => 'x')""",

@@ -190,15 +190,24 @@ static bool addition_yields_to_reader(
     return load != NULL && !list_empty(&load->waits);
 }
 
+/* Can a row of @map exist although its collection leaves it out? */
+static bool map_hides_members(const struct map *map)
+{
+    return map_allows(map, MAP_USE_MEMBERS) &&
+           (map->def->sql_deleted != NULL ||
+               (map->kind->columns == MAP_COLUMNS_VALUE && !map_value_field(map)->def->not_null));
+}
+
 /* Should an addition try to load the row of @k, which others have changed? If they have deleted it, the copy
- * must not keep the values that only an insert sets. And a collection must not get a member whose row is
- * marked as deleted. */
+ * must not keep the values that only an insert sets. And a collection must not take a row that it leaves out for
+ * a new one. */
 static bool addition_wants_key(const struct group_context *g, const struct group_request *r,
     const struct map *map, const struct key_lookup *k)
 {
-    const bool may_be_hidden = map_allows(map, MAP_USE_MEMBERS) && map->def->sql_deleted != NULL;
+    const bool may_be_hidden = map_hides_members(map);
     return k->pending == NULL &&
-           (k->entry != NULL ? map->once_bits != 0 && k->entry->maybe_changed : may_be_hidden) &&
+           (k->entry != NULL ? (map->once_bits != 0 || may_be_hidden) && k->entry->maybe_changed
+                             : may_be_hidden) &&
            !r->progress.loaded && !group_table_is_away(g, map);
 }
 
