@@ -72,6 +72,22 @@ def move_during_expiry(cluster: Cluster) -> dict[str, str | None]:
     return {str(doc): MOVED[reply] for doc, reply in zip(docs, replies)}
 
 
+def assert_undeleted_rows_are_read_whole(cluster: Cluster) -> None:
+    """One client brings soft-deleted rows back, while another reads a column that the rows keep."""
+    cluster.add_mappings("""
+        CREATE TABLE note (id int PRIMARY KEY, deleted timestamptz, body text, author text);
+        INSERT INTO note SELECT generate_series(0, 39), now(), '', 'Ann';
+        SELECT wb.map('note:<id>', 'note', fields => '{body}', once => '{author}', deletes => 'deleted')""")
+    writer, reader = cluster.connections[:2]
+    for key in (f"note:{i}" for i in range(40)):
+        writer.send([("HSET", key, "body", "new")])
+        row = [None, None]
+        while row == [None, None]:
+            reader.send([("HMGET", key, "body", "author")])
+            row = reader.read()
+        assert (writer.read(), row) == (1, ["new", "Ann"]), row
+
+
 def count_skipped_waits(cluster: Cluster) -> int:
     opener = build_opener(ProxyHandler({}))
     pages = (opener.open(f"http://{address}/metrics") for address in cluster.env["WBCACHE_HTTP"].split(","))
@@ -93,6 +109,7 @@ def count_faults(build: str, groups: int, tables: str) -> int:
         expected = {doc: row for part in parts for doc, row in part.items()} | move_during_expiry(cluster)
         held = cluster.flush()
         rows = {doc: "/".join(columns) for doc, *columns in cluster.sql.run("TABLE doc")}
+        assert_undeleted_rows_are_read_whole(cluster)
         assert_unguarded_delete_is_counted(cluster)
     wrong = Counter(f"{rows.get(doc)} for {row}" for doc, row in expected.items() if rows.get(doc) != row)
     print(f"{groups} groups: expected {Counter(expected.values())}; wrong: {wrong}; in quarantine: {held}")

@@ -241,7 +241,8 @@ static bool maps_read(struct maps *maps)
     for (uint32_t i = 0; i < maps->n; i++) {
         maps_note_cascades(maps, &all[i]);
         map_note_columns(&all[i]);
-        maps->any_ordered = maps->any_ordered || map_has_dependents(&all[i]) || all[i].unique_bits != 0;
+        maps->any_ordered = maps->any_ordered || map_has_dependents(&all[i]) || all[i].unique_bits != 0 ||
+                            map_revives_columns(&all[i]);
         maps->any_movable = maps->any_movable || all[i].cascaded_bits != 0;
         maps_note_sequences(maps, &all[i]);
     }

@@ -81,7 +81,7 @@ struct maps {
     const struct map *all;
     uint32_t n;
     bool any_appends, any_collections;
-    bool any_ordered;     /* foreign keys, triggers or unique columns make the order of rows matter */
+    bool any_ordered;     /* some mapping has dependents or unique columns, or revives columns */
     bool any_movable;     /* some mapping has cascaded_bits */
     bool any_sequences;   /* some field has a wbmap.Field.sequence */
     struct bytes encoded; /* a wbmap.Maps */
@@ -152,6 +152,12 @@ static inline bool map_starts_cascades(const struct map *map)
 static inline bool map_has_dependents(const struct map *map)
 {
     return map != NULL && map_deletes_rows(map) && (map->def->deletes_cascade || map->def->is_referenced);
+}
+
+/* Does a row of @map (may be NULL) that comes back have columns which its copy lacks until the flush? */
+static inline bool map_revives_columns(const struct map *map)
+{
+    return map != NULL && map->keeps_columns && (map->def->sql_deleted != NULL || map->collections != NULL);
 }
 
 /* May a write to @map (may be NULL) find its row expired, and have to cascade its delete first? */

@@ -78,7 +78,13 @@ bool row_order_may_expire(struct flush_rounds *f, const struct state_entry *e, b
     return false;
 }
 
-/* ---- After a delete ---- */
+/* ---- After a delete, or a row that comes back ---- */
+
+static bool entry_is_unreflected(const struct flush_rounds *f, const struct state_entry *e)
+{
+    return e != NULL && state_entry_row(e) != NULL &&
+           state_entry_written(&f->order->context->state, e) > f->of[ROUND_REFLECT].ended_index;
+}
 
 /* Is @key absent because of a delete whose cascade may be missing from the copies? */
 static bool key_has_unreflected_delete(const struct flush_rounds *f, struct transaction *t, struct bytes key)
@@ -87,8 +93,18 @@ static bool key_has_unreflected_delete(const struct flush_rounds *f, struct tran
     if (k->pending != NULL) {
         return k->pending->value == NULL && k->pending->changed_columns != 0;
     }
-    return k->entry != NULL && !k->entry->has_value && state_entry_row(k->entry) != NULL &&
-           state_entry_written(&t->context->state, k->entry) > f->of[ROUND_REFLECT].ended_index;
+    return entry_is_unreflected(f, k->entry) && !k->entry->has_value;
+}
+
+/* The marks do not tell a row that comes back from a new one. So both wait while there may be such a row. */
+static bool key_may_be_reviving(const struct flush_rounds *f, struct transaction *t, struct bytes key)
+{
+    if (f->of[ROUND_REFLECT].ended >= f->revival_reflection ||
+        !map_revives_columns(transaction_map(t, key))) {
+        return false;
+    }
+    const struct key_lookup *k = transaction_lookup(t, key);
+    return (k->pending != NULL || entry_is_unreflected(f, k->entry)) && transaction_row_is_unborn(t, key);
 }
 
 /* The table of @t, if @t has keys of only that table, and at most deletes them; else NULL. Such requests
@@ -118,12 +134,13 @@ static bool connection_has_held_answer(const struct flush_rounds *f, const struc
     return false;
 }
 
-static bool wait_for_deletes(struct flush_rounds *f, struct transaction *t)
+static bool wait_for_held_writes(struct flush_rounds *f, struct transaction *t)
 {
     bool waits = connection_has_held_answer(f, t);
     for (uint32_t i = 0; !waits && t->context->state.maps->any_ordered && i < t->request->n; i++) {
         struct bytes key = request_key(t->request, i);
-        waits = map_has_dependents(transaction_map(t, key)) && key_has_unreflected_delete(f, t, key);
+        waits = (map_has_dependents(transaction_map(t, key)) && key_has_unreflected_delete(f, t, key)) ||
+                key_may_be_reviving(f, t, key);
     }
     return waits && flush_rounds_wait(f, ROUND_REFLECT, t->request);
 }
@@ -176,7 +193,7 @@ static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r
 bool row_order_wait_after_function(struct flush_rounds *f, struct transaction *t)
 {
     return group_orders_rows(t->context) && !t->request->stale &&
-           (wait_for_deletes(f, t) || wait_for_stored_rows(f, t->request));
+           (wait_for_held_writes(f, t) || wait_for_stored_rows(f, t->request));
 }
 
 /* ---- Writes that do not commute ---- */
@@ -452,7 +469,11 @@ void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
         f->order->written_in_round[r->conn_id % BLOCKER_LISTS] = f->of[ROUND_FLUSH].begun;
     }
     for (uint32_t i = 0; t->context->state.maps->any_ordered && i < t->writes.n; i++) {
-        note_freed_values(f, t, &t->writes.all[i]);
+        const struct transaction_write *w = &t->writes.all[i];
+        note_freed_values(f, t, w);
+        if (r->progress.holds_answer && w->value != NULL && map_revives_columns(transaction_map(t, w->key))) {
+            f->revival_reflection = f->of[ROUND_REFLECT].begun + 1;
+        }
     }
     f->guards.permit.is_used = f->guards.permit.is_used || r->progress.cascades;
     if (r->progress.holds_answer) {

@@ -9,7 +9,8 @@
  *   brings back a row with columns it cannot set   yes                     yes
  *   decides on a DEFAULT that is not known yet     yes, and loads the row
  *
- * Until a delete is answered, requests for its key wait, and so do the later ones of its connection.
+ * Until a delete or a row that comes back is answered, requests for its key wait, and so do the later ones of
+ * its connection.
  *
  * While rounds do not work, as in an outage, these commands go on at once. Then only this is refused: a write
  * of a key whose unflushed delete can cascade. The cascade would remove the children of the new row. */
