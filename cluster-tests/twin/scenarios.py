@@ -163,6 +163,18 @@ SCENARIOS = [
                            creates => false)""",
              "WB.ADD {@a:1}:z e 1; HLEN {@a:1} -> 0; WB.ADD {@b:1}:z e 2",
              "SELECT e, v IS NULL FROM (TABLE @a UNION TABLE @b) AS t", "1 t; 2 t"),
+    Scenario("expired_row_returns_with_its_first_value",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, o int, d timestamptz, x timestamptz);
+             INSERT INTO @a VALUES (1, 1, 7, now(), '2001-01-01');
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', once => '{o}', deletes => 'd',
+                           expires => 'x')""",
+             "TYPE @a:1 -> none; HSET @a:1 e 2; HGET @a:1 o -> 7", "SELECT e, o, d IS NULL FROM @a", "2 7 t"),
+    Scenario("expired_row_that_sql_has_extended_counts_as_deleted",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, d timestamptz, x timestamptz);
+             INSERT INTO @a VALUES (1, 1, NULL, '2001-01-01');
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', deletes => 'd', expires => 'x')""",
+             "EXISTS @a:1 -> 0; FLUSH; SQL UPDATE @a SET x = '2091-01-01'; WB.ADD @a:1 e 2;"
+             "HSET @a:1 e 3 -> 1", "SELECT e, d IS NULL FROM @a", "3 t"),
     Scenario("addition_to_a_string_that_sql_has_hidden",
              """CREATE TABLE @a (id int PRIMARY KEY, v int, d timestamptz, x timestamptz);
              SELECT wb.map('@a:<id>', '@a', value => 'v', deletes => 'd', expires => 'x')""",

@@ -56,7 +56,10 @@ struct state_pin {
 enum { KEY_LEN_BITS = 11, MAPS_EPOCH_BITS = 11, DOUBT_EPOCH_BITS = 2 };
 _Static_assert(LIMIT_KEY_BYTES < 1 << KEY_LEN_BITS, "key_len holds every length");
 
-enum { ABSENCE_HIDDEN = 1 }; /* the row exists, but is marked as deleted */
+enum {
+    ABSENCE_HIDDEN = 1, /* the row exists, but is marked as deleted */
+    ABSENCE_LAPSED = 2, /* likewise, by its expiry */
+};
 
 struct state_entry {
     struct pool_mark mark;
@@ -87,7 +90,7 @@ struct state_entry {
     unsigned maps_epoch : MAPS_EPOCH_BITS; /* local: state.maps_epoch when `mapped` and `unlisted` were set */
     /* local: state.doubt_epoch when the entry was last written or loaded */
     unsigned doubt_epoch : DOUBT_EPOCH_BITS;
-    uint8_t type; /* enum value_type; in an absence, ABSENCE_HIDDEN or 0 */
+    uint8_t type; /* enum value_type; in an absence, ABSENCE_* or 0 */
     uint8_t key[];
 };
 

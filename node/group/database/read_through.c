@@ -213,29 +213,30 @@ static void apply_loaded_row(struct group_context *g, struct load *load, const s
         state_put_absent(&g->state, load->key);
         e = state_find(&g->state, load->key);
         e->null_row = load->null_row;
-        e->type = load->hidden_row ? ABSENCE_HIDDEN : 0;
+        e->type = load->hidden_row ? ABSENCE_HIDDEN : load->lapsed_row ? ABSENCE_LAPSED : 0;
     }
 }
 
 /* Mark the loads of keys that do not exist although their row does, because its mapped value is NULL, or
- * because it is marked as deleted. An expired row does not count. */
+ * because it is marked as deleted. */
 static void note_null_rows(
     struct group_context *g, struct load_batch *batch, const struct load_result *result)
 {
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);
-        load->null_row = load->hidden_row = false;
+        load->null_row = load->hidden_row = load->lapsed_row = false;
         load->hidden_value = bytes_of(NULL, 0);
     }
     for (uint32_t i = 0; i < result->null_rows_n; i++) {
         const struct load_row *row = &result->null_rows[i];
         struct load *load = loads_find(&g->loads, row->key);
+        const bool has_expired = row->expires_at_ms != 0 && row->expires_at_ms <= g->wall_ms;
         if (load != NULL && row->hidden) {
             load->hidden_value = row->value;
-        }
-        if (load != NULL && (row->expires_at_ms == 0 || row->expires_at_ms > g->wall_ms)) {
-            load->null_row = !row->hidden;
-            load->hidden_row = row->hidden;
+            load->hidden_row = !has_expired;
+            load->lapsed_row = has_expired;
+        } else if (load != NULL) {
+            load->null_row = !has_expired;
         }
     }
 }

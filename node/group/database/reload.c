@@ -266,12 +266,14 @@ static void propose_reload(struct reload_entry *pending)
     pending->bytes = 0;
 }
 
-/* With soft deletes, a tombstone stands for a row that is marked as deleted. Others may remove that. */
+/* With soft deletes, a tombstone stands for a row that is marked as deleted, by DEL or by its expiry.
+ * Others may remove that row, or change its expiry. */
 static bool tombstone_may_mislead(const struct state_row *row, const struct load *load)
 {
-    const bool is_purged =
-        !load->hidden_row && (row->kept & CHANGED_DELETED) != 0 && !state_row_has_expired_softly(row);
-    return row->map->def->sql_deleted != NULL && (row->kept == 0 || is_purged);
+    const bool has_expired =
+        state_row_has_expired_softly(row) || (row->kept & CHANGED_DELETES) == CHANGED_EXPIRED;
+    const bool differs = (row->kept & CHANGED_DELETES) != 0 && load->hidden_row == has_expired;
+    return row->map->def->sql_deleted != NULL && (row->kept == 0 || differs);
 }
 
 static void reload_retained(struct state_entry *e, struct load *load, struct reload_entry *pending)

@@ -325,7 +325,8 @@ static bool write_needs_its_flush(
         return false;
     }
     const struct key_lookup *k = transaction_lookup(t, w->key); /* `revives` leaves out an expired row */
-    return w->revives || (k->state == KEY_ABSENT && (k->pending != NULL || !k->entry->absent));
+    return w->revives || (k->state == KEY_ABSENT &&
+                             (k->pending != NULL || !k->entry->absent || k->entry->type == ABSENCE_LAPSED));
 }
 
 /* Why the delete @e will not be flushed soon; or NULL. */
