@@ -40,6 +40,13 @@ static struct host_group *group_of(const struct test_node *n)
     return &n->host->groups[0];
 }
 
+static void prevent_elections(void)
+{
+    for (unsigned i = 0; i < TEST_NODES; i++) {
+        raft_set_election_timeout(&group_of(&cluster.nodes[i])->replica.raft, 20 * 1000);
+    }
+}
+
 /* ---- Lost folders: see also log_folder_test ---- */
 
 /* Run the loop until @n has told of a loss, with a look at its folder in each turn. */
@@ -51,6 +58,7 @@ static void expect_loss(struct test_node *n, const char *words)
 
 CLUSTER_TEST(a_node_notices_that_its_folder_is_deleted_renamed_or_replaced)
 {
+    prevent_elections(); /* a node that cannot store a new term aborts */
     in_folder(&cluster.nodes[0], "rm -r \"$PWD\"");
     in_folder(&cluster.nodes[1], "mv \"$PWD\" \"$PWD.moved\"");
     in_folder(&cluster.nodes[2], "mv \"$PWD\" \"$PWD.moved\" && cp -a \"$PWD.moved\" \"$PWD\"");
@@ -64,6 +72,7 @@ CLUSTER_TEST(a_node_notices_that_a_part_of_its_folder_is_deleted)
     for (unsigned i = 0; i < TEST_NODES; i++) {
         TEST_WAIT(&cluster, replica_kept_index(&group_of(&cluster.nodes[i])->replica) > 0);
     }
+    prevent_elections();
     in_folder(&cluster.nodes[0], "rm identity");
     in_folder(&cluster.nodes[1], "rm -r group-0");
     in_folder(&cluster.nodes[2], "rm group-0/open-1");
@@ -85,9 +94,7 @@ static void leave_follower_behind(void)
 {
     leader = test_leader(&cluster, 0);
     /* The tests damage this leader's snapshot, so a stall of the machine must not cause an election. */
-    for (unsigned i = 0; i < TEST_NODES; i++) {
-        raft_set_election_timeout(&group_of(&cluster.nodes[i])->replica.raft, 20 * 1000);
-    }
+    prevent_elections();
     behind = test_other(&cluster, leader);
     test_node_close(behind);
     test_propose(&cluster, 0, COUNT - 5, 64);
