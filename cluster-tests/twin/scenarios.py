@@ -15,7 +15,7 @@ from cluster import Cluster, private_cluster  # noqa: E402
 
 COPIES = 4  # of each scenario and way of sending, so that its keys fall into different groups
 ALSO_PIPED = ("swaps", "children_return_with_their_parent")  # into wbclient
-ALSO_IN_ONE_GROUP = ("update_cascades", "swaps_under_generated", "children_return")
+ALSO_IN_ONE_GROUP = ("update_cascades", "swaps_under_generated", "children_return", "spare_value")
 
 
 @dataclass
@@ -138,6 +138,15 @@ SCENARIOS = [
                            fields => '{e}')""",
              "WB.ADD {@a:1}:z e 1; ZADD {@a:1} 0.25 z; ZADD {@a:1} 5 y; FLUSH; HGET {@a:1}:y v -> 5.00",
              "SELECT who, v FROM @a", "y 5.00; z 4.00"),
+    Scenario("bound_loses_against_the_default_of_a_row_that_returns",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, b int DEFAULT 0, d timestamptz);
+             INSERT INTO @a VALUES (1, 5, -5, now());
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', lowest => '{b}', deletes => 'd')""",
+             "MULTI; HSET @a:1 e 1; HSET @a:1 b 3; EXEC", "SELECT e, b FROM @a", "1 0"),
+    Scenario("spare_value_is_taken_after_a_swap",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int UNIQUE); INSERT INTO @a VALUES (1, 1), (2, 2);
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}')""",
+             "HSET @a:1 e 9; HSET @a:2 e 1; HSET @a:1 e 2; WB.ADD @a:3 e 9", "TABLE @a", "1 2; 2 1; 3 9"),
     Scenario("bound_loses_against_the_default_of_an_added_row",
              """CREATE TABLE @a (id int PRIMARY KEY, e int, b int DEFAULT 0);
              SELECT wb.map('@a:<id>', '@a', fields => '{e}', lowest => '{b}')""",

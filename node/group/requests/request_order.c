@@ -337,16 +337,16 @@ static bool wait_for_load(struct loads *loads, struct group_request *r, struct b
     return true;
 }
 
-/* May @r, which waits for the load of its only key, then have to wait for a cascade (row_order.h)? The
- * delete may be unflushed, or may be an earlier request that waits for the same load. */
-static bool request_may_follow_cascade(const struct group_context *g, const struct group_request *r)
+/* May @r, which waits for the load of its only key, then have to wait for the flush of that key's delete or
+ * unique value (row_order.h)? That write may also be an earlier request that waits for the same load. */
+static bool request_may_await_flush(const struct group_context *g, const struct group_request *r)
 {
     if (r->n != 1 || request_is_read_only(r)) {
         return false;
     }
     struct bytes key = request_key(r, 0);
     const struct map *map = maps_find(g->state.maps, key);
-    return map != NULL && map_starts_cascades(map) &&
+    return map != NULL && (map_starts_cascades(map) || map->unique_bits != 0) &&
            (state_entry_awaits_cascade(state_find(&g->state, key)) ||
                earlier_request_waits_for_load(g, key, r));
 }
@@ -358,7 +358,7 @@ static void hold_later_requests(struct request_order *o, struct group_request *r
     if (!r->progress.follows_cascade &&
         (r->n > 1 || has_member || request_has_open_keys(r) || find_blocker(o, r) != NULL)) {
         add_blocker(o, r);
-    } else if (r->progress.follows_cascade || request_may_follow_cascade(g, r)) {
+    } else if (r->progress.follows_cascade || request_may_await_flush(g, r)) {
         add_first_blocker(o, r);
     } else if (!request_is_read_only(r)) {
         add_related(o, r, maps_find(g->state.maps, request_key(r, 0)));

@@ -156,7 +156,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
-    row->is_new = own != NULL && (own->made || transaction_adds_row(t, row->map, own)) && !own->revives;
+    row->is_new = own != NULL && (own->made || transaction_adds_row(t, row->map, own));
     row->replaced =
         own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;

@@ -484,7 +484,7 @@ WRITE_TEST(rows_go_in_the_order_of_references_and_keys)
     write_make("p:10", "1");
     write_make("p:9", "1");
     write_make("p:-3", "1");
-    write_commit("111111");
+    write_commit("110111"); /* the DELETE trigger of p may change c:2 */
     assert_text("SELECT string_agg(what, ' ' ORDER BY n) FROM seen", "p-3 p9 p10 c2 entry c p");
 }
 
