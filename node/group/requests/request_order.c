@@ -199,8 +199,8 @@ static bool map_hides_members(const struct map *map)
 }
 
 /* Should an addition try to load the row of @k, which others have changed? If they have deleted it, the copy
- * must not keep the values that only an insert sets. And a collection must not take a row that it leaves out for
- * a new one. */
+ * must not keep the values that only an insert sets. And a collection must not take a row that it leaves out
+ * for a new one. */
 static bool addition_wants_key(const struct group_context *g, const struct group_request *r,
     const struct map *map, const struct key_lookup *k)
 {
