@@ -65,6 +65,8 @@ struct redis_conn {
     unsigned jobs;         /* pending commands with scripts; the user must not change until they have run */
     unsigned order_class;  /* of the commands without a reply: see pipeline_order.h */
     uint64_t *unique_keys; /* likewise; may be NULL */
+    bool is_retry;         /* the next command has had to wait */
+    bool runs_alone;       /* at its first try, it had ORDER_ALONE */
     bool walking;          /* SCAN, KEYS or FLUSHDB is in progress */
     bool watching;         /* a WATCH has no reply yet */
 

@@ -546,6 +546,20 @@ static void dispatch_relayed(
     }
 }
 
+/* A command that has waited to run alone stays alone, although the earlier keys are forgotten. */
+static unsigned find_order_class(const struct redis_dispatch *d, struct route route)
+{
+    struct redis_conn *c = d->conn;
+    if (is_for_queue(c->client, route)) {
+        return c->order_class;
+    }
+    const unsigned class = redis_order_class(d, route.target == TO_EXEC ? c->client->queue : NULL);
+    if (!c->is_retry) {
+        c->runs_alone = class == ORDER_ALONE;
+    }
+    return c->runs_alone ? ORDER_ALONE : class;
+}
+
 /* Run or queue the command in @request. Returns false, with the client unchanged, if it must be held. */
 static bool dispatch_request(
     struct redis_dispatcher *dispatcher, struct redis_conn *c, struct resp_request *request)
@@ -580,10 +594,9 @@ static bool dispatch_request(
         c->resume = true;
         dispatcher->conns->resume = true;
     }
-    const unsigned order_class = is_for_queue(client, route)
-                                     ? c->order_class
-                                     : redis_order_class(&d, route.target == TO_EXEC ? client->queue : NULL);
-    if (over_budget || must_wait_for_replies(&d, route, order_class)) {
+    const unsigned order_class = find_order_class(&d, route);
+    c->is_retry = over_budget || must_wait_for_replies(&d, route, order_class);
+    if (c->is_retry) {
         client->skip_next = skipped;
         return false;
     }

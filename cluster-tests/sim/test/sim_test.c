@@ -88,6 +88,7 @@ TEST(runs_with_a_shop_reach_every_count)
     for (uint64_t seed = 14; seed <= 17; seed++) {
         run_seed((struct sim_config){.shop = true, .forks = seed % 2 == 0}, seed, &sum);
     }
+    run_seed((struct sim_config){.shop = true}, 2, &sum); /* for hasty_docs */
     SIM_SHOP_COUNTS(ASSERT_REACHED)
 }
 
