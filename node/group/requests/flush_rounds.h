@@ -5,7 +5,7 @@
  *
  *   ROUND_FLUSH     asked at once: it has flushed all that it had acknowledged when the question came
  *   ROUND_REFLECT   asked after that flush: its copies reflect all commits before the question
- *   ROUND_CASCADES  asked by a new leader, without a flush: the cascades that it had begun have committed
+ *   ROUND_CASCADES  asked by a new leader, without a flush: the answerer's earlier cascades have committed
  *
  * A ROUND_FLUSH gets further passes (round_work.h) while rows are refused, and each pass stores some.
  * One round of each kind runs at a time, and serves all requests that wait. Lost messages and changes of
@@ -52,8 +52,8 @@ struct flush_rounds {
      * cascade. */
     uint64_t owed_reflection;
     uint64_t revival_reflection; /* the ROUND_REFLECT that flushes all rows that may have come back */
-    bool knows_guards;   /* a ROUND_CASCADES has ended, so none that an earlier leader has raised is needed */
-    uint64_t owed_round; /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
+    bool knows_guards;    /* a ROUND_CASCADES has ended, so the guards of earlier leaders do not matter */
+    uint64_t owed_round;  /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
     bool ended_with_stop; /* the last ROUND_FLUSH got a ROUND_STOPPED */
 };
 
