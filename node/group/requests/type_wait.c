@@ -1,10 +1,10 @@
 #include "node/group/requests/type_wait.h"
 
 enum {
-    TABLE_CHECK_MAX_MS = 1000,
-    TABLE_CHECK_EXTRA_MS = 5, /* counted for each check; limits the heartbeats of a fast database */
-    SHARE_DIVISOR = 20,       /* checks take at most a twentieth of the time */
-    SAVED_MAX_MS = 10000,     /* how long an unused share is kept */
+    TABLE_CHECK_MAX_MS = 4000, /* new mappings cost PostgreSQL some 200 ms of processor time */
+    TABLE_CHECK_EXTRA_MS = 5,  /* counted for each check; limits the heartbeats of a fast database */
+    SHARE_DIVISOR = 20,        /* checks take at most a twentieth of the time */
+    SAVED_MAX_MS = 40000,      /* how long an unused share is kept */
 };
 
 bool type_wait_if_needed(struct type_wait *w, struct group_request *r)
@@ -44,14 +44,13 @@ static void end_table_check(struct type_wait *w, uint64_t now_ms)
 void type_wait_review(struct type_wait *w, uint64_t now_ms)
 {
     const struct flush_session *s = &w->order->context->flush;
-    const bool has_contact = flush_session_has_contact(s, now_ms);
     if (w->from_ms != 0 && s->heartbeat.checked_ms >= w->from_ms) {
         end_table_check(w, now_ms);
-    } else if (w->from_ms != 0 && (!has_contact || now_ms >= w->give_up_ms)) {
+    } else if (w->from_ms != 0 && (s->contact.lost || now_ms >= w->give_up_ms)) {
         w->awaited_number = w->order->queue->last_number;
         end_table_check(w, now_ms);
     }
-    w->enabled = has_contact && now_ms >= w->next_ms;
+    w->enabled = flush_session_has_contact(s, now_ms) && now_ms >= w->next_ms;
 }
 
 void type_wait_hurry(struct type_wait *w)

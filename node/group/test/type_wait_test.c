@@ -16,6 +16,7 @@ static void visit(struct fixture *f, uint64_t ms)
 static void submit(struct fixture *f, struct call *c, const char *text)
 {
     call_init_update(c, text);
+    c->r.deadline_ms = f->now_ms + 30000;
     group_submit(f->group, &c->r);
     visit(f, 0);
 }
@@ -30,7 +31,7 @@ static void begin_with_contact(struct fixture *f)
 {
     f->group->context.config.flush.age_ms = 60000;
     flush_session_check_maps(&f->group->context.flush);
-    visit(f, 20000);
+    visit(f, 50000);
     while (f->noting) {
         answer_heartbeat(f);
     }
@@ -61,8 +62,9 @@ TABLES_TEST(a_silent_database_delays_one_write_and_not_the_next, {PAGES})
     begin_with_contact(f);
     submit(f, &c, "add page:7 views 0.6");
     visit(f, 1);
+    visit(f, 3500); /* a busy database can need so long */
     assert_false(c.done);
-    visit(f, 1000);
+    visit(f, 500);
     call_end(f, &c, STATUS_OK, NULL);
     submit(f, &c, "add page:7 views 0.6");
     call_end(f, &c, STATUS_OK, NULL);
@@ -82,5 +84,5 @@ TABLES_TEST(few_writes_of_a_steady_stream_wait, {PAGES})
         }
         call_end(f, &c, STATUS_OK, NULL);
     }
-    assert_in_range(waits, 100, 125); /* ten for each second, and those that were saved up */
+    assert_in_range(waits, 400, 425); /* ten for each second, and those that were saved up */
 }
