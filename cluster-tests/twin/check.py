@@ -90,7 +90,7 @@ class Check:
     def examine(self, steps: list[Step]) -> Task[Finding | None]:
         if not steps or not (expected := self.expect(steps)):
             return None
-        steps = with_needed_flushes(self.schema, steps, expected)
+        steps = with_needed_flushes(self.schema, steps, expected, self.options.groups)
         got = yield from Run(self.session.runner, steps, expected).run()
         refused = [i for i, reply in enumerate(got.replies) if "down" in steps[i].then and is_refusal(reply)]
         self.totals["steps during an outage"] += sum("down" in step.then for step in steps)

@@ -64,7 +64,7 @@ class Outcome:
     dropped: dict[str, str] = field(default_factory=dict)  # reasons by key
 
 
-def with_needed_flushes(schema: Schema, steps: list[Step], expected: Expected) -> list[Step]:
+def with_needed_flushes(schema: Schema, steps: list[Step], expected: Expected, groups: int) -> list[Step]:
     """Add the flushes without which the manual promises nothing.
 
     SQL does not see unflushed writes, so a statement waits for those that it does not commute with.
@@ -80,7 +80,7 @@ def with_needed_flushes(schema: Schema, steps: list[Step], expected: Expected) -
                 steps[i - 1] = replace(steps[i - 1], then="flush")
         if lapsed and (tables != {"parent"} or step.is_sql):
             steps[i - 1], lapsed = replace(steps[i - 1], then="flush catch-up"), set()
-        if i > 0 and effects.needs_insert and steps[i - 1].then == "pipe":
+        if i > 0 and groups > 1 and effects.needs_insert and steps[i - 1].then == "pipe":
             # Another group may not yet have run the earlier command that frees the value of the insert.
             steps[i - 1] = replace(steps[i - 1], then="")
         if i > 0 and "flush" in steps[i - 1].then:

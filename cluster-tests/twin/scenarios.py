@@ -5,6 +5,7 @@ Usage: scenarios.py BUILD [NAME...]
 """
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 from dataclasses import dataclass
@@ -13,7 +14,7 @@ sys.dont_write_bytecode = True
 
 from cluster import Cluster, private_cluster  # noqa: E402
 
-COPIES = 4  # of each scenario and way of sending, so that its keys fall into different groups
+COPIES = 4  # of a scenario with several keys, so that the keys fall into different groups
 ALSO_PIPED = ("swaps", "children_return_with_their_parent")  # into wbclient
 ALSO_IN_ONE_GROUP = ("update_cascades", "swaps_under_generated", "children_return", "spare_value")
 
@@ -282,7 +283,8 @@ def find_faults(cluster: Cluster, scenario: Scenario, prefix: str, way: str) -> 
 
 def passes(cluster: Cluster, scenario: Scenario, number: int) -> bool:
     ways = ["one by one", "pipeline"] + ["wbclient"] * (scenario.name in ALSO_PIPED)
-    runs = {f"s{number}_{i}_": way for i, way in enumerate(ways * COPIES)}
+    copies = COPIES if len(set(re.findall(r"@\w+:\w+", scenario.steps))) > 1 else 1
+    runs = {f"s{number}_{i}_": way for i, way in enumerate(ways * copies)}
     cluster.add_mappings(";".join(scenario.tables.replace("@", prefix) for prefix in runs))
     faults = [f"{scenario.name}, {way}: {fault}" for prefix, way in runs.items()
               for fault in find_faults(cluster, scenario, prefix, way)]
