@@ -33,8 +33,7 @@ struct load {
     uint8_t postponed;          /* how often it was postponed */
     const struct load_row *row; /* set only while the answer is handled; NULL: there is no row */
     bool null_row;              /* set like `row`: the row exists, but its mapped value is NULL */
-    bool hidden_row;            /* likewise: the row is marked as deleted, and not by its expiry */
-    bool lapsed_row;            /* likewise, but by its expiry */
+    uint8_t absence;            /* likewise: ABSENCE_*, if the row is marked as deleted; else 0 */
     struct bytes hidden_value;  /* likewise: the value of that row, if some of it survives an undelete */
     bool differs;               /* the row differs from the entry in memory */
     uint64_t old_version;       /* version of that entry */

@@ -213,7 +213,7 @@ static void apply_loaded_row(struct group_context *g, struct load *load, const s
         state_put_absent(&g->state, load->key);
         e = state_find(&g->state, load->key);
         e->null_row = load->null_row;
-        e->type = load->hidden_row ? ABSENCE_HIDDEN : load->lapsed_row ? ABSENCE_LAPSED : 0;
+        e->type = load->absence;
     }
 }
 
@@ -224,7 +224,8 @@ static void note_null_rows(
 {
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);
-        load->null_row = load->hidden_row = load->lapsed_row = false;
+        load->null_row = false;
+        load->absence = 0;
         load->hidden_value = bytes_of(NULL, 0);
     }
     for (uint32_t i = 0; i < result->null_rows_n; i++) {
@@ -233,8 +234,7 @@ static void note_null_rows(
         const bool has_expired = row->expires_at_ms != 0 && row->expires_at_ms <= g->wall_ms;
         if (load != NULL && row->hidden) {
             load->hidden_value = row->value;
-            load->hidden_row = !has_expired;
-            load->lapsed_row = has_expired;
+            load->absence = has_expired ? ABSENCE_LAPSED : ABSENCE_HIDDEN;
         } else if (load != NULL) {
             load->null_row = !has_expired;
         }

@@ -85,7 +85,7 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
             texts[i] = field->initial;
         }
     }
-    if (load->hidden_row) {
+    if (load->absence == ABSENCE_HIDDEN) {
         return (u->changed_columns & CHANGED_MADE) != 0;
     }
     return is_null || (u->changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
@@ -193,7 +193,7 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         loads_restart(&g->loads, load);
         return;
     }
-    if (blind && now.value == NULL && !load->hidden_row && state_row_may_wait(&g->state, map)) {
+    if (blind && now.value == NULL && load->absence != ABSENCE_HIDDEN && state_row_may_wait(&g->state, map)) {
         if (w == NULL) {
             row->missing = true;
             list_remove(&row->reload);
@@ -272,7 +272,8 @@ static bool tombstone_may_mislead(const struct state_row *row, const struct load
 {
     const bool has_expired =
         state_row_has_expired_softly(row) || (row->kept & CHANGED_DELETES) == CHANGED_EXPIRED;
-    const bool differs = (row->kept & CHANGED_DELETES) != 0 && load->hidden_row == has_expired;
+    const bool differs =
+        (row->kept & CHANGED_DELETES) != 0 && (load->absence == ABSENCE_HIDDEN) == has_expired;
     return row->map->def->sql_deleted != NULL && (row->kept == 0 || differs);
 }
 
