@@ -243,6 +243,7 @@ struct group_request {
         bool loaded;              /* it has waited for a load */
         bool checks_maps;         /* unless `loaded`: it waits for a load, to notice new mappings */
         bool writes_member;   /* it has written the key of a member, and so needs the member's collection */
+        bool needs_rows;      /* it cannot add to rows that are not loaded */
         bool awaits_tree;     /* its function needs the tree of a large value: see large_read.h */
         bool missed;          /* it was counted as a cache miss */
         bool load_for_order;  /* it goes on if its load fails: it needs no row, e.g. only keeps order */

@@ -148,6 +148,12 @@ static inline bool map_starts_cascades(const struct map *map)
     return map_deletes_rows(map) && map->def->deletes_cascade;
 }
 
+/* Can a row of @map, which has members, be left out of its hash because its value is NULL? */
+static inline bool map_value_is_nullable(const struct map *map)
+{
+    return map->kind->columns == MAP_COLUMNS_VALUE && !map_value_field(map)->def->not_null;
+}
+
 /* Can the delete of a row of @map (may be NULL) change other rows, or be refused because of them? */
 static inline bool map_has_dependents(const struct map *map)
 {

@@ -112,10 +112,11 @@ static bool map_is_dependent(const struct map *map)
 /* The write @r waits for the load of its only key, which is of @map (may be NULL). */
 static void add_related(struct request_order *o, struct group_request *r, const struct map *map)
 {
-    if (map == NULL || !(map_has_dependents(map) || map_is_dependent(map))) {
+    const bool is_parent = map != NULL && (map->def->is_referenced || map_has_dependents(map));
+    if (map == NULL || !(is_parent || map_is_dependent(map))) {
         return;
     }
-    struct list *list = &(map_has_dependents(map) ? o->parents : o->children)[r->conn_id % BLOCKER_LISTS];
+    struct list *list = &(is_parent ? o->parents : o->children)[r->conn_id % BLOCKER_LISTS];
     struct list *place = list;
     while (place->prev != list &&
            list_entry(place->prev, struct group_request, related)->progress.number > r->progress.number) {
@@ -193,9 +194,7 @@ static bool addition_yields_to_reader(
 /* Can a row of @map exist although its collection leaves it out? */
 static bool map_hides_members(const struct map *map)
 {
-    return map_allows(map, MAP_USE_MEMBERS) &&
-           (map->def->sql_deleted != NULL ||
-               (map->kind->columns == MAP_COLUMNS_VALUE && !map_value_field(map)->def->not_null));
+    return map_allows(map, MAP_USE_MEMBERS) && (map->def->sql_deleted != NULL || map_value_is_nullable(map));
 }
 
 /* Should an addition try to load the row of @k, which others have changed? If they have deleted it, the copy
@@ -280,7 +279,7 @@ static enum load_need find_load_need(
     if (key_must_load(k)) {
         const struct map *map = maps_find(g->state.maps, key);
         bool adds = request_only_adds(r, i, map) && !key_is_misleading(g->state.maps, map, key, NULL);
-        if (adds ? addition_needs_row(map, k) : request_needs_key(g, r, i, map)) {
+        if (adds ? r->progress.needs_rows || addition_needs_row(map, k) : request_needs_key(g, r, i, map)) {
             return LOAD_REQUIRED;
         }
         if (adds ? addition_yields_to_reader(g, map, key, k) || addition_wants_key(g, r, map, k)

@@ -530,6 +530,10 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     struct value *member = NULL;
     if (map_allows(row.map, MAP_USE_MEMBERS) && row.blind) {
         row.old = member = transaction_member_row(t, row.map, row.key, row.old);
+        if (member == NULL && !row.map->def->creates && map_value_is_nullable(row.map) &&
+            key_must_load(transaction_lookup(t, row.key))) {
+            t->request->progress.needs_rows = t->lacks_keys = true; /* the row may exist, with a NULL */
+        }
         row.blind =
             map_has_member_fields(row.map) && (member != NULL || (row.map->def->creates && !row.hidden));
     }

@@ -491,11 +491,11 @@ TABLES_TEST(a_null_value_counts_as_0, {HITS, .initial = "10", .without_creates =
     struct call c;
     call_init_update(&c, "incr hits:1 - 1");
     call_submit(f, &c);
-    loader_answer_null(f);
+    loader_answer_null(f, false);
     call_end(f, &c, STATUS_OK, "1");
     update_now(f, "add hits:2 n 2", STATUS_OK, NULL);
     call_begin(f, &c, "get hits:2");
-    loader_answer_null(f);
+    loader_answer_null(f, false);
     call_end(f, &c, STATUS_OK, "2");
     assert_sends(f, "hits:1 n+=1;hits:2 n+=2;");
 }
@@ -504,7 +504,7 @@ TABLES_TEST(a_draft_adds_to_a_null_value, {HITS, .initial = "10", .without_creat
 {
     struct call c;
     call_begin(f, &c, "get hits:1");
-    loader_answer_null(f);
+    loader_answer_null(f, false);
     call_end(f, &c, STATUS_OK, "-");
     call_begin_draft(f, &c, "add hits:1 n 2; get hits:1");
     group_resume(&c.r);

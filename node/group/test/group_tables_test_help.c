@@ -275,9 +275,9 @@ void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batc
     buf_deinit(&value);
 }
 
-void loader_answer_null(struct fixture *f)
+void loader_answer_null(struct fixture *f, bool hidden)
 {
-    struct load_row row = {.key = key_of_load(f)};
+    struct load_row row = {.key = key_of_load(f), .hidden = hidden};
     deliver_rows(
         f, &(struct load_result){
                .null_rows = &row, .null_rows_n = 1, .last_batch = group_state(f->group)->flush.last_batch});

@@ -69,8 +69,8 @@ void assert_row(struct fixture *f, const char *key, const char *expected);
 /* Answer the newest load, of one key, with the @fields ("views 5 title x") of its row; NULL: there is
  * none. */
 void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batch);
-/* Answer it with a row whose value is NULL. */
-void loader_answer_null(struct fixture *f);
+/* Answer it with a row whose value is NULL, or that a soft delete has @hidden. */
+void loader_answer_null(struct fixture *f, bool hidden);
 /* Read @key into memory. The database has its @fields. */
 void load_row(struct fixture *f, const char *key, const char *fields);
 /* The batch in flight fails with @class, and the flush connects again. */

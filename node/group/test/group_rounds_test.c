@@ -1,0 +1,446 @@
+/* How a delete that can cascade is ordered with the writes of other groups and other clients. */
+#include "node/group/test/row_order_test_help.h"
+
+/* ---- Other groups ---- */
+
+static struct {
+    struct fixture other;
+    struct group_siblings siblings;
+    struct fixture *own;
+    unsigned messages_to_lose;
+} pair;
+
+static void deliver_round(void *data, uint64_t node_id, struct bytes message)
+{
+    struct round_message m;
+    assert_true(round_message_decode(message, &m));
+    if (pair.messages_to_lose > 0) {
+        pair.messages_to_lose--;
+        return;
+    }
+    for (uint32_t group = 0; group < 2; group++) {
+        if (m.answer == ROUND_NO_ANSWER || m.asker == group) {
+            flush_rounds_on_message(&(group == 0 ? pair.own : &pair.other)->group->rounds, 1, &m);
+        }
+    }
+}
+
+static void run_pair(void)
+{
+    for (int i = 0; i < 2; i++) {
+        run(pair.own);
+        run(&pair.other);
+    }
+}
+
+/* The other group has an unflushed child of user:1. */
+static void pair_init(struct fixture *f, unsigned messages_to_lose)
+{
+    pair.own = f;
+    pair.messages_to_lose = messages_to_lose;
+    fixture_init(&pair.other, 0, false, true);
+    tables_begin(&pair.other, (struct test_table[]){{USERS}, {POSTS}, {0}});
+    load_row(&pair.other, "post:1", "user 1");
+    update_now(&pair.other, "set post:1 user 2", STATUS_OK, NULL);
+    load_row(f, "user:1", "name Ann");
+    pair.siblings = (struct group_siblings){.n = 2, .all = {&f->group->context, &pair.other.group->context}};
+    list_init(&pair.siblings.awake);
+    for (uint32_t group = 0; group < 2; group++) {
+        struct group_context *g = pair.siblings.all[group];
+        g->config.group = group;
+        list_init(&g->awake_link);
+        g->siblings = &pair.siblings;
+        g->state.level = LEVEL_FLUSH_ROUNDS;
+        g->env.send_round = deliver_round;
+    }
+}
+
+static void pair_deinit(void)
+{
+    for (uint32_t group = 0; group < 2; group++) {
+        list_remove(&pair.siblings.all[group]->awake_link);
+        pair.siblings.all[group]->siblings = NULL;
+    }
+    maps_unref(pair.other.db_maps);
+    fixture_deinit_idle(&pair.other);
+}
+
+static void pair_end_delete(struct call *del)
+{
+    assert_int_equal(pair.own->sent_n, 0);
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    assert_flushes_at_once(pair.own, "user:1 deleted;");
+    assert_false(del->done); /* the other group has yet to drop the copies of children */
+    run_pair();
+    call_end(pair.own, del, STATUS_OK, NULL);
+    pair_deinit();
+}
+
+CASCADE_TEST(a_delete_waits_for_the_writes_of_another_group)
+{
+    struct call del;
+    pair_init(f, 0);
+    call_update(f, &del, "del user:1");
+    run_pair();
+    pair_end_delete(&del);
+}
+
+CASCADE_TEST(a_lost_question_is_asked_again)
+{
+    struct call del;
+    pair_init(f, 1);
+    call_update(f, &del, "del user:1");
+    run_pair();
+    assert_int_equal(pair.other.sent_n, 0);
+    fixture_pass(f, 100);
+    pair_end_delete(&del);
+}
+
+/* The database refuses @key, the only row of the batch in flight, as an orphan. */
+static void refuse_orphan(struct fixture *f, const char *key)
+{
+    assert_int_equal(f->sent_n, 1);
+    if (!f->sent[0].isolate) {
+        fail_batch(f, FLUSH_ERROR_ROW);
+        run(f);
+        assert_true(f->sent_n == 1 && f->sent[0].isolate);
+    }
+    db_isolated(f, f->sent[0].id,
+        &(struct flush_fault){.key = bytes_from_text(key), .sqlstate = "23503", .message = "no"}, 1);
+    fixture_commit(f, UINT32_MAX);
+    db_committed(f, f->sent[0].id);
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    fixture_commit(f, UINT32_MAX);
+}
+
+/* The child in the other group is refused, while this group is slow to insert its parent. */
+static void pair_overtake_parent(struct fixture *f, struct call *del)
+{
+    pair_init(f, 0);
+    load_row(f, "user:2", NULL);
+    update_now(f, "set user:2 name Bo", STATUS_OK, NULL);
+    call_init_update(del, "del user:1");
+    del->r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, del);
+    run_pair();
+    for (int i = 0; i < 20; i++) {
+        if (pair.other.sent_n > 0) {
+            refuse_orphan(&pair.other, "post:1");
+        }
+        fixture_pass(f, 50);
+        fixture_pass(&pair.other, 50);
+        run_pair();
+    }
+    assert_int_equal(group_state(pair.other.group)->quarantine.n, 1);
+    assert_flushes_at_once(f, "user:2 made name=Bo;");
+    for (int i = 0; i < 10 && pair.other.sent_n == 0; i++) {
+        run_pair();
+    }
+    assert_int_equal(del->r.progress.state, REQUEST_WAIT_DATABASE);
+}
+
+CASCADE_TEST(a_delete_waits_for_a_child_that_has_overtaken_a_slow_parent)
+{
+    struct call del;
+    pair_overtake_parent(f, &del);
+    pair_end_delete(&del);
+}
+
+CASCADE_TEST(it_stops_waiting_when_a_pass_has_stored_nothing)
+{
+    struct call del;
+    pair_overtake_parent(f, &del);
+    refuse_orphan(&pair.other, "post:1");
+    run_pair();
+    assert_flushes_at_once(f, "user:1 deleted;");
+    run_pair();
+    call_end(f, &del, STATUS_OK, NULL);
+    pair_deinit();
+}
+
+CASCADE_TEST(only_one_round_retries_an_old_orphan)
+{
+    struct call del;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "user:2", "name Al");
+    load_row(f, "post:1", NULL);
+    update_now(f, "set post:1 user 9", STATUS_OK, NULL);
+    assert_sends(f, "post:1 made user=9;");
+    fixture_pass(f, 600);
+    refuse_orphan(f, "post:1");
+    call_update(f, &del, "del user:1");
+    run(f);
+    refuse_orphan(f, "post:1");
+    assert_flushes_at_once(f, "user:1 deleted;");
+    call_end(f, &del, STATUS_OK, NULL);
+    call_update(f, &del, "del user:2");
+    assert_flushes_at_once(f, "user:2 deleted;");
+    call_end(f, &del, STATUS_OK, NULL);
+}
+
+CASCADE_TEST(nor_does_a_second_round_retry_an_old_orphan_of_another_group)
+{
+    struct call del;
+    pair_init(f, 0);
+    load_row(f, "user:3", "name Al");
+    assert_sends(&pair.other, "post:1 user=2;");
+    fixture_pass(&pair.other, 600);
+    refuse_orphan(&pair.other, "post:1");
+    call_update(f, &del, "del user:1");
+    run_pair();
+    refuse_orphan(&pair.other, "post:1");
+    run_pair();
+    assert_flushes_at_once(f, "user:1 deleted;");
+    run_pair();
+    call_end(f, &del, STATUS_OK, NULL);
+    call_update(f, &del, "del user:3");
+    run_pair();
+    assert_flushes_at_once(f, "user:3 deleted;");
+    run_pair();
+    call_end(f, &del, STATUS_OK, NULL);
+    pair_deinit();
+}
+
+/* Let time pass, in which this group sends no row. */
+static void pair_pass(uint64_t ms)
+{
+    for (uint64_t passed = 0; passed < ms; passed += 100) {
+        fixture_pass(pair.own, 100);
+        fixture_pass(&pair.other, 100);
+        run_pair();
+        if (pair.own->sent_n > 0) {
+            assert_string_equal(pair.own->sent_rows, "");
+            settle_batches(pair.own);
+        }
+    }
+}
+
+/* Let time pass until @f sends rows. */
+static void pair_await_rows(struct fixture *f)
+{
+    for (int i = 0; i < 50 && (f->sent_n == 0 || strcmp(f->sent_rows, "") == 0); i++) {
+        settle_batches(f);
+        fixture_pass(f, 100);
+        run_pair();
+    }
+}
+
+CASCADE_TEST(a_delete_from_a_pause_is_flushed_after_the_earlier_writes_of_another_group)
+{
+    struct call again;
+    uint32_t awaited = 0;
+    pair_init(f, 0);
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    pair_pass(1500);
+    assert_true(group_awaits_other(f->group, &awaited) && awaited == 1);
+    call_update(f, &again, "set user:1 name Bo");
+    pair_pass(100);
+    call_end(f, &again, STATUS_DATABASE_DOWN, "the flush of another group has stopped");
+
+    pair.other.group->context.state.control.paused = false;
+    pair_pass(500);
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    pair_await_rows(f);
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+    pair_deinit();
+}
+
+CASCADE_TEST(a_follower_begins_no_round_for_a_delete_that_is_set_aside)
+{
+    pair_init(f, 0);
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    pair_pass(1500);
+    assert_int_equal(group_state(f->group)->aside.n, 1);
+    pair.messages_to_lose = 1;
+    fixture_depose(f);
+    pair_pass(500);
+    assert_int_equal(pair.messages_to_lose, 1);
+    pair_deinit();
+}
+
+/* ---- Moves during a cascade ---- */
+
+static void submit_as(struct fixture *f, struct call *c, uint64_t conn_id, const char *text)
+{
+    call_init_update(c, text);
+    c->r.conn_id = conn_id;
+    c->r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, c);
+    run(f);
+}
+
+/* The batch of @del is in flight, and @move waits for it. */
+static void move_during_delete(struct fixture *f, struct call *del, struct call *move)
+{
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    f->group->rounds.owed_reflection = 0;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "user:2", "name Al");
+    load_row(f, "post:1", "user 1");
+    load_row(f, "post:2", NULL);
+    submit_as(f, del, 2, "del user:1");
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+    submit_as(f, move, 3, "set post:1 user 3");
+    assert_false(move->done);
+}
+
+CASCADE_TEST(only_a_move_waits_for_the_delete_of_another_client)
+{
+    struct call del, move;
+    move_during_delete(f, &del, &move);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    update_now(f, "set post:2 user 2", STATUS_OK, NULL);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(del.done && move.done);
+}
+
+CASCADE_TEST(a_waiting_move_comes_before_the_next_delete)
+{
+    struct call del, move, next;
+    move_during_delete(f, &del, &move);
+    submit_as(f, &next, 4, "del user:2");
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(del.done && move.done && !next.done);
+    assert_flushes_at_once(f, "post:1 user=3;");
+    assert_flushes_at_once(f, "user:2 deleted;");
+    assert_true(next.done);
+}
+
+CASCADE_TEST(a_move_stops_waiting_for_a_cascade_that_hangs)
+{
+    struct call del, move;
+    move_during_delete(f, &del, &move);
+    fixture_pass(f, ROUND_LATE_MS);
+    run(f);
+    assert_true(del.done && move.done);
+}
+
+CASCADE_TEST(a_new_leader_flushes_an_inherited_delete_before_a_move)
+{
+    struct call del, move;
+    move_during_delete(f, &del, &move);
+    change_leader(f);
+    submit_as(f, &move, 3, "set post:1 user 3");
+    assert_false(move.done);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(move.done);
+}
+
+static void pair_init_for_move(struct fixture *f)
+{
+    pair_init(f, 0);
+    pair.other.group->rounds.owed_reflection = 0;
+    pair.other.group->rounds.knows_guards = true;
+    load_row(&pair.other, "post:2", "user 1");
+}
+
+/* The other group has flushed for @del, whose batch is in flight. */
+static void pair_begin_cascade(struct fixture *f, struct call *del)
+{
+    pair_init_for_move(f);
+    call_update(f, del, "del user:1");
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    run(f);
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+}
+
+static bool pair_finishes(const struct call *c)
+{
+    run_pair();
+    run_pair();
+    return c->done;
+}
+
+static void assert_follows_cascade(const struct call *move)
+{
+    assert_false(pair_finishes(move));
+    assert_flushes_at_once(pair.own, "user:1 deleted;");
+    assert_true(pair_finishes(move));
+}
+
+static void assert_move_follows_cascade(void)
+{
+    struct call move;
+    submit_as(&pair.other, &move, 2, "set post:2 user 2");
+    assert_follows_cascade(&move);
+}
+
+CASCADE_TEST(a_move_waits_for_a_delete_in_another_group)
+{
+    struct call del;
+    pair_begin_cascade(f, &del);
+    assert_move_follows_cascade();
+    assert_true(del.done);
+    pair_deinit();
+}
+
+CASCADE_TEST(also_under_a_leader_that_has_not_seen_the_guard)
+{
+    struct call del;
+    pair_begin_cascade(f, &del);
+    change_leader(&pair.other);
+    assert_move_follows_cascade();
+    assert_int_equal(pair.other.group->context.skipped_waits, 0);
+    pair_deinit();
+}
+
+CASCADE_TEST(also_if_a_new_leader_flushes_the_delete_after_its_guard_has_fallen)
+{
+    struct call del;
+    pair_begin_cascade(f, &del);
+    change_leader(f);
+    fixture_pass(&pair.other, ROUND_LATE_MS);
+    pair_await_rows(f);
+    assert_move_follows_cascade();
+    pair_deinit();
+}
+
+CASCADE_TEST(also_if_the_delete_is_not_logged_when_the_new_leader_asks)
+{
+    struct call del, move;
+    pair_init_for_move(f);
+    load_row(f, "user:2", "name Al");
+    update_now(f, "set user:2 name Bo", STATUS_OK, NULL);
+    submit_as(f, &del, 2, "del user:1");
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    change_leader(&pair.other);
+    submit_as(&pair.other, &move, 2, "set post:2 user 2");
+    assert_flushes_at_once(f, "user:2 name=Bo;");
+    assert_follows_cascade(&move);
+    pair_deinit();
+}
+
+CASCADE_TEST(also_if_both_leaders_are_new_and_the_old_batch_may_still_commit)
+{
+    struct call del, move;
+    pair_begin_cascade(f, &del);
+    const uint64_t batch = f->sent[0].id;
+    change_leader(&pair.other);
+    fixture_depose(f);
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    group_on_leader_ready(f->group, 2, f->now_ms);
+    submit_as(&pair.other, &move, 2, "set post:2 user 2");
+    assert_false(pair_finishes(&move));
+    db_taken(f, batch);
+    assert_true(pair_finishes(&move));
+    pair_deinit();
+}
+
+CASCADE_TEST(also_for_a_delete_from_a_pause)
+{
+    pair_init_for_move(f);
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    pair_pass(1500);
+    pair.other.group->context.state.control.paused = false;
+    pair_pass(500);
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    pair_await_rows(f);
+    assert_move_follows_cascade();
+    pair_deinit();
+}
