@@ -56,6 +56,9 @@ static bool note_key(uint64_t **seen, struct bytes key)
 /* @seen is NULL with one group. */
 static unsigned class_of_command(const struct maps *maps, const struct redis_queued *q, uint64_t **seen)
 {
+    if (seen == NULL && q->command->script != REDIS_NO_SCRIPT) {
+        return ORDER_ORDINARY; /* most scripts delete no row, and within a group nothing overtakes a script */
+    }
     const uint32_t n =
         redis_command_may_write(q->command) ? redis_command_keys(q->command, q->args, q->n, NULL, 0) : 0;
     unsigned class = ORDER_ORDINARY;
@@ -80,13 +83,10 @@ static unsigned class_of_command(const struct maps *maps, const struct redis_que
 unsigned redis_order_class(const struct redis_dispatch *d, const struct redis_queued *queue)
 {
     const struct maps *maps = find_node_maps(d->context);
-    /* Most scripts and transactions delete no row, so they wait only where the group cannot decide. */
-    const bool one_group = d->context->map.groups == 1;
-    const bool may_not_delete = queue != NULL || d->command->script != REDIS_NO_SCRIPT;
-    if (maps == NULL || !maps->any_ordered || d->conn->client->relayed || (may_not_delete && one_group)) {
+    if (maps == NULL || !maps->any_ordered || d->conn->client->relayed) {
         return ORDER_ORDINARY;
     }
-    uint64_t **seen = one_group ? NULL : &d->conn->unique_keys;
+    uint64_t **seen = d->context->map.groups == 1 ? NULL : &d->conn->unique_keys;
     if (list_empty(&d->conn->pending) && d->conn->relays == 0) {
         free(d->conn->unique_keys);
         d->conn->unique_keys = NULL;
