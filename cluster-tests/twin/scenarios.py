@@ -16,7 +16,8 @@ from cluster import Cluster, private_cluster  # noqa: E402
 
 COPIES = 4  # of a scenario with several keys, so that the keys fall into different groups
 ALSO_PIPED = ("swaps", "children_return_with_their_parent")  # into wbclient
-ALSO_IN_ONE_GROUP = ("update_cascades", "swaps_under_generated", "children_return", "spare_value")
+ALSO_IN_ONE_GROUP = ("update_cascades", "swaps_under_generated", "children_return", "spare_value",
+                     "read_follows")
 
 
 @dataclass
@@ -50,6 +51,17 @@ def rename(name: str, verb: str, role: str = "fields => '{code}'") -> Scenario:
                     f"HGET @c:1 code -> a; HSET @c:2 code a; {verb.format(1, 'z')}; HGET @c:1 code -> z;"
                     f"{verb.format(2, 'a')}; HSET @c:3 code a; {verb.format(2, 'y')}",
                     "SELECT * FROM @c", "1 z; 2 z; 3 y")
+
+
+def after_sql_delete(name: str, before: str) -> Scenario:
+    """An addition inserts a row of which the cache still retains a copy."""
+    return Scenario("addition_after_sql_delete_has_default_" + name,
+                    """CREATE TABLE @a (id int PRIMARY KEY, n int, h int DEFAULT 5, t text DEFAULT random());
+                    INSERT INTO @a VALUES (1);
+                    SELECT wb.map('@a:<id>', '@a', fields => '{t}', adds => '{n}', highest => '{h}')""",
+                    f"{before}; FLUSH; SQL DELETE FROM @a; WB.ADD @a:1 n 1; WB.ADD @a:1 h 3;"
+                    "HSETNX @a:1 t mine -> 0",
+                    "SELECT n, h, t NOT IN ('old', 'mine') FROM @a", "1 5 t")
 
 
 UNIQUE = "CREATE TABLE @a (id int PRIMARY KEY, e int UNIQUE)"
@@ -240,6 +252,14 @@ SCENARIOS = [
              """CREATE TABLE @a (id int PRIMARY KEY, n int, d timestamptz); INSERT INTO @a VALUES (1, 7);
              SELECT wb.map('@a:<id>', '@a', adds => '{n}', deletes => 'd')""",
              "DEL @a:1; FLUSH; SQL DELETE FROM @a; HINCRBY @a:1 n 2 -> 2", "SELECT id, n FROM @a", "1 2"),
+    Scenario("read_follows_a_transaction_that_deletes_the_parent", FAMILY,
+             "EXISTS @c:1 -> 1; FLUSH; MULTI; DEL @p:1; EXEC; EXISTS @c:1 -> 0", "SELECT * FROM @c", ""),
+    Scenario("read_follows_a_script_that_deletes_the_parent", FAMILY,
+             "EXISTS @c:1 -> 1; FLUSH; EVAL redis.call('DEL',KEYS[1]) 1 @p:1; EXISTS @c:1 -> 0;"
+             "HSET @c:2 p 2; FLUSH; MULTI; EVAL redis.call('DEL',KEYS[1]) 1 @p:2; EXEC; EXISTS @c:2 -> 0",
+             "SELECT * FROM @c", ""),
+    after_sql_delete("bound", "HSET @a:1 t old"),
+    after_sql_delete("bound_without_a_load", "WB.ADD @a:1 t old"),
 ]
 
 

@@ -61,6 +61,7 @@ struct map {
     bool has_children;    /* its deletes cascade to a mapping that is written, and that references it */
     bool references_itself;
     bool keeps_columns;     /* some field is only read, or only inserted, so no update sets it */
+    bool insert_differs;    /* a later write must know whether an addition inserts its row */
     bool rounds;            /* the column of some written field rounds numbers */
     uint64_t unique_bits;   /* of the fields with wbmap.Field.is_unique */
     uint64_t cascaded_bits; /* likewise, with is_cascaded */

@@ -198,14 +198,14 @@ static bool map_hides_members(const struct map *map)
 }
 
 /* Should an addition try to load the row of @k, which others have changed? If they have deleted it, the copy
- * must not keep the values that only an insert sets. And a collection must not take a row that it leaves out
- * for a new one. */
+ * must not pass for that of a stored row. And a collection must not take a row that it leaves out for a new
+ * one. */
 static bool addition_wants_key(const struct group_context *g, const struct group_request *r,
     const struct map *map, const struct key_lookup *k)
 {
     const bool may_be_hidden = map_hides_members(map);
     return k->pending == NULL &&
-           (k->entry != NULL ? (map->once_bits != 0 || may_be_hidden) && k->entry->maybe_changed
+           (k->entry != NULL ? (map->insert_differs || may_be_hidden) && group_doubts_entry(g, k->entry)
                              : may_be_hidden) &&
            !r->progress.loaded && !group_table_is_away(g, map);
 }

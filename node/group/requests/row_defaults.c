@@ -91,7 +91,7 @@ static uint64_t await_defaults(
     const struct state_entry *e = transaction_lookup(t, key)->entry;
     const bool unloaded =
         transaction_row_is_unborn(t, key) ||
-        ((logged & CHANGED_BARE) != 0 && e != NULL && !state_entry_has_defaults(e)) ||
+        ((logged & CHANGED_BARE) != 0 && e != NULL && !transaction_row_has_defaults(t, key)) ||
         (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
     /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. */
     const bool added = own != NULL && !own->blind && transaction_adds_row(t, map, own);

@@ -295,6 +295,26 @@ COMPUTED_TEST(it_loads_a_busy_row_until_no_flush_comes_between)
     call_end(f, &incr, STATUS_OK, "41");
 }
 
+COMPUTED_TEST(a_retained_row_that_sql_has_changed_is_loaded_at_once_and_before_an_addition)
+{
+    struct call add;
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    load_row(f, "user:1", "name Ann rank 1");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 name=Bo;");
+    settle_batches(f);
+    run(f);
+    answer_load(f, "name Bo rank 1");
+    const unsigned loads = f->loads;
+    invalidation_add_key(&f->group->invalidation, bytes_from_text("user:1"));
+    run(f);
+    assert_int_equal(f->loads, loads + 1);
+    call_update(f, &add, "add user:1 name Cy");
+    assert_false(add.done);
+    answer_load(f, NULL);
+    call_end(f, &add, STATUS_OK, NULL);
+}
+
 /* ---- Soft deletes ---- */
 
 #define SOFT_TEST(name)   TABLES_TEST(name, {USERS, .deletes_softly = true})
