@@ -129,8 +129,7 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
     if (group_requests_are_held(g)) {
         return NO_ROOM;
     }
-    list_remove(&r->blocking); /* it becomes a blocker again if it must wait again */
-    list_remove(&r->related);
+    request_order_begin_evaluation(&group->order, r);
     bool needs_leader = !r->stale || !(request_is_read_only(r) || r->op == GROUP_SCAN);
     if (!g->held || g->state.unproven || (needs_leader && !group_serves(g))) {
         refuse_unserved(g, r);

@@ -55,16 +55,13 @@ static int compare_request_numbers(const void *a, const void *b)
     return (one > two) - (one < two);
 }
 
-void ready_queue_merge(struct ready_queue *q, struct list *requests)
+static void sort_by_arrival(struct list *requests)
 {
     size_t n = 0;
     list_for_each (it, next, requests) {
         n++;
-        if (connection_is_expensive(q, request_of_link(it)->conn_id)) {
-            list_splice_front(&q->requests, &q->expensive); /* its later requests may be in that list */
-        }
     }
-    if (n == 0) {
+    if (n < 2) {
         return;
     }
     struct group_request **sorted = xmalloc(n * sizeof(struct group_request *));
@@ -72,9 +69,23 @@ void ready_queue_merge(struct ready_queue *q, struct list *requests)
         sorted[i] = request_of_link(list_pop_front(requests));
     }
     qsort(sorted, n, sizeof(struct group_request *), compare_request_numbers);
-    struct list *place = q->requests.next;
     for (size_t i = 0; i < n; i++) {
-        struct group_request *r = sorted[i];
+        list_push_back(requests, &sorted[i]->link);
+    }
+    free(sorted);
+}
+
+void ready_queue_merge(struct ready_queue *q, struct list *requests)
+{
+    list_for_each (it, next, requests) {
+        if (connection_is_expensive(q, request_of_link(it)->conn_id)) {
+            list_splice_front(&q->requests, &q->expensive); /* its later requests may be in that list */
+        }
+    }
+    sort_by_arrival(requests);
+    struct list *place = q->requests.next;
+    while (!list_empty(requests)) {
+        struct group_request *r = request_of_link(list_pop_front(requests));
         while (place != &q->requests && request_of_link(place)->progress.number < r->progress.number) {
             place = place->next;
         }
@@ -84,7 +95,6 @@ void ready_queue_merge(struct ready_queue *q, struct list *requests)
             list_push_back(&q->requests, &r->link);
         }
     }
-    free(sorted);
 }
 
 /* ---- One turn ---- */
@@ -145,6 +155,10 @@ void ready_queue_run(struct ready_queue *q, struct group_context *g, ready_evalu
     if (!ready_queue_is_empty(q) && ++q->turns % EXPENSIVE_TURNS == 0) {
         memset(q->expensive_connections, 0, sizeof q->expensive_connections);
         list_splice_front(&q->requests, &q->expensive);
+    }
+    if (q->is_out_of_order) {
+        q->is_out_of_order = false;
+        sort_by_arrival(&q->requests);
     }
     /* A request that becomes ready during this turn is evaluated in the next one. */
     struct list now;

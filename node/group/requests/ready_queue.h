@@ -18,7 +18,10 @@ struct ready_queue {
     struct list expensive;
     uint64_t expensive_connections[READY_EXPENSIVE_WORDS]; /* a bit for each hash of a connection's id */
     uint64_t turn_work; /* bytes read or written in this turn; an evaluation adds its own */
-    uint64_t turns;     /* turns in which requests were evaluated */
+    /* A request came before its blocker, which was ready, too. Unless the next turn sorts the requests, each
+     * turn may run only one of a long pipeline. */
+    bool is_out_of_order;
+    uint64_t turns; /* turns in which requests were evaluated */
 };
 
 /* The result of evaluating one request. */

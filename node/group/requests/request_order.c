@@ -12,6 +12,7 @@ void request_order_init(struct request_order *o, struct request_queue *queue)
     o->context = queue->context;
     o->queue = queue;
     o->misses = 0;
+    list_init(&o->place.blocking);
     for (int i = 0; i < BLOCKER_LISTS; i++) {
         list_init(&o->blockers[i]);
         list_init(&o->parents[i]);
@@ -23,18 +24,35 @@ void request_order_init(struct request_order *o, struct request_queue *queue)
 
 /* ---- Blockers ---- */
 
-static void add_blocker(struct request_order *o, struct group_request *r)
+static struct group_request *blocker_of_link(struct list *link)
 {
-    if (list_empty(&r->blocking)) {
-        list_push_back(&o->blockers[r->conn_id % BLOCKER_LISTS], &r->blocking);
-    }
+    return list_entry(link, struct group_request, blocking);
 }
 
-/* The same for the oldest blocker of a connection. All later ones search for it whenever they wake. */
-static void add_first_blocker(struct request_order *o, struct group_request *r)
+void request_order_begin_evaluation(struct request_order *o, struct group_request *r)
 {
-    list_remove(&r->blocking);
-    list_push_front(&o->blockers[r->conn_id % BLOCKER_LISTS], &r->blocking);
+    list_remove(&o->place.blocking);
+    if (!list_empty(&r->blocking)) {
+        o->place.progress.number = r->progress.number;
+        list_insert_before(&o->place.blocking, &r->blocking);
+        list_remove(&r->blocking);
+    }
+    list_remove(&r->related);
+}
+
+static void add_blocker(struct request_order *o, struct group_request *r)
+{
+    struct list *list = &o->blockers[r->conn_id % BLOCKER_LISTS];
+    if (!list_empty(&r->blocking)) {
+        return;
+    }
+    const bool has_place = !list_empty(&o->place.blocking) && o->place.progress.number == r->progress.number;
+    struct list *place = has_place ? &o->place.blocking : list;
+    while (place->prev != list && blocker_of_link(place->prev)->progress.number > r->progress.number) {
+        place = place->prev;
+    }
+    list_insert_before(&r->blocking, place);
+    list_remove(&o->place.blocking);
 }
 
 static bool request_precedes(const struct group_request *earlier, const struct group_request *r)
@@ -42,26 +60,27 @@ static bool request_precedes(const struct group_request *earlier, const struct g
     return earlier->conn_id == r->conn_id && earlier->progress.number < r->progress.number;
 }
 
-/* Find an earlier request of the same connection that @r must not overtake, whatever their keys are. */
+/* Find the oldest request of the same connection that @r must not overtake, whatever their keys are. */
 static struct group_request *find_blocker(struct request_order *o, const struct group_request *r)
 {
     list_for_each (it, next, &o->blockers[r->conn_id % BLOCKER_LISTS]) {
-        struct group_request *other = list_entry(it, struct group_request, blocking);
-        if (request_precedes(other, r)) {
+        struct group_request *other = blocker_of_link(it);
+        if (other->progress.number >= r->progress.number) {
+            break;
+        }
+        if (other->conn_id == r->conn_id && other != &o->place) {
             return other;
         }
     }
     return NULL;
 }
 
-/* The newest request that @r must not overtake, and that is in the same state as its @blocker. */
-static struct group_request *find_last_blocker(
-    struct request_order *o, const struct group_request *r, struct group_request *blocker)
+/* The newest request that @r must not overtake, and that is in the same state as @blocker. Both are blockers. */
+static struct group_request *find_last_blocker(const struct group_request *r, struct group_request *blocker)
 {
-    for (struct list *it = o->blockers[r->conn_id % BLOCKER_LISTS].prev; it != &blocker->blocking;
-        it = it->prev) {
-        struct group_request *other = list_entry(it, struct group_request, blocking);
-        if (request_precedes(other, r) && other->progress.state == blocker->progress.state) {
+    for (struct list *it = r->blocking.prev; it != &blocker->blocking; it = it->prev) {
+        struct group_request *other = blocker_of_link(it);
+        if (other->conn_id == r->conn_id && other->progress.state == blocker->progress.state) {
             return other;
         }
     }
@@ -71,6 +90,7 @@ static struct group_request *find_last_blocker(
 /* Let @r wait for the same event as @blocker. Then both are evaluated again, @blocker first. */
 static void wait_behind(struct request_order *o, struct group_request *r, struct group_request *blocker)
 {
+    add_blocker(o, r);
     switch (blocker->progress.state) {
     case REQUEST_WAIT_LOAD:
         loads_wait(&o->context->loads,
@@ -80,26 +100,22 @@ static void wait_behind(struct request_order *o, struct group_request *r, struct
     case REQUEST_WAIT_OVERLAY:
     case REQUEST_WAIT_DATABASE:
     case REQUEST_WAIT_BUDGET:
-        request_move_behind(r, find_last_blocker(o, r, blocker)); /* so one turn can run them all */
+        request_move_behind(r, find_last_blocker(r, blocker)); /* so one turn can run them all */
         break;
     case REQUEST_PAUSED:
         request_move(r, REQUEST_PAUSED, &o->queue->paused);
         break;
     default: /* the blocker is ready */
+        o->queue->ready.is_out_of_order = true;
         request_make_ready(r);
     }
-    add_blocker(o, r);
 }
 
 void request_order_postpone(
     struct request_order *o, struct group_request *r, enum request_state state, struct list *list)
 {
     request_move(r, state, list);
-    if (state == REQUEST_WAIT_DATABASE || state == REQUEST_WAIT_OVERLAY) {
-        add_first_blocker(o, r);
-    } else {
-        add_blocker(o, r);
-    }
+    add_blocker(o, r);
 }
 
 /* ---- Parents and children ---- */
@@ -135,7 +151,6 @@ static bool wait_behind_related(struct request_order *o, struct group_request *r
         if (other->conn_id == r->conn_id) {
             r->progress.load_for_order = true;
             wait_behind(o, r, other);
-            add_first_blocker(o, r);
             return true;
         }
     }
@@ -354,11 +369,9 @@ static bool request_may_await_flush(const struct group_context *g, const struct 
 static void hold_later_requests(struct request_order *o, struct group_request *r, bool has_member)
 {
     const struct group_context *g = o->context;
-    if (!r->progress.follows_cascade &&
-        (r->n > 1 || has_member || request_has_open_keys(r) || find_blocker(o, r) != NULL)) {
+    if (r->progress.follows_cascade || r->n > 1 || has_member || request_has_open_keys(r) ||
+        find_blocker(o, r) != NULL || request_may_await_flush(g, r)) {
         add_blocker(o, r);
-    } else if (r->progress.follows_cascade || request_may_await_flush(g, r)) {
-        add_first_blocker(o, r);
     } else if (!request_is_read_only(r)) {
         add_related(o, r, maps_find(g->state.maps, request_key(r, 0)));
     }

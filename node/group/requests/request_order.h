@@ -25,9 +25,11 @@ enum { BLOCKER_LISTS = 256, FREED_VALUE_SLOTS = 2048 };
 struct request_order {
     struct group_context *context;
     struct request_queue *queue;
-    struct list blockers[BLOCKER_LISTS]; /* of group_request.blocking, by the connection's id */
-    /* Of group_request.related, likewise, and by rising number: the writes that wait for a load without being
-     * blockers, in tables where cascades start, and in other tables that cascades reach. */
+    /* Of group_request.blocking, by the connection's id, and then by rising number. */
+    struct list blockers[BLOCKER_LISTS];
+    struct group_request place; /* marks where the evaluated request was a blocker, to save a search */
+    /* Of group_request.related, likewise: the writes that wait for a load without being blockers, in tables
+     * on which others depend, and in tables that only depend on others. */
     struct list parents[BLOCKER_LISTS], children[BLOCKER_LISTS];
     struct list held_answers[BLOCKER_LISTS];  /* likewise: the logged requests with progress.holds_answer */
     uint64_t written_in_round[BLOCKER_LISTS]; /* the last ROUND_FLUSH that had begun at another write */
@@ -37,6 +39,8 @@ struct request_order {
 };
 
 void request_order_init(struct request_order *o, struct request_queue *queue);
+/* Let @r hold up no other request, until it must wait again. */
+void request_order_begin_evaluation(struct request_order *o, struct group_request *r);
 
 /* Return false if @r can be evaluated now. Else @r waits for loads or for earlier requests of its connection,
  * or was refused because too many keys are loading. If @r has just one key, @only may be that key's lookup,

@@ -108,6 +108,32 @@ TABLES_TEST(nor_does_it_overtake_the_insert_of_a_parent_with_soft_deletes,
     assert_true(child.done && parent.done);
 }
 
+/* All children wake with the first load, and so come before the parents of the second. */
+CASCADE_TEST(a_pipeline_of_new_parents_and_children_needs_few_turns)
+{
+    enum { CALLS = 40 };
+    struct call calls[CALLS];
+    char texts[CALLS][32];
+    uint64_t first_load = 0;
+    load_row(f, "post:1", NULL);
+    for (int i = 0; i < CALLS; i++) {
+        snprintf(texts[i], sizeof texts[i], i % 2 == 0 ? "set user:%d name Al" : "set post:1 user %d", i / 2);
+        call_update(f, &calls[i], texts[i]);
+        first_load = i == 0 ? f->load_token : first_load;
+    }
+    fixture_pass(f, 2); /* misses gather this long */
+    assert_int_equal(f->load_keys, CALLS / 2 - 1);
+    const struct load_result no_rows = {.fence_found = true,
+        .last_batch = group_state(f->group)->flush.last_batch,
+        .maps_generation = f->db_maps->generation};
+    group_loader_events.loaded(f->group, first_load, &no_rows);
+    group_loader_events.loaded(f->group, f->load_token, &no_rows);
+    const uint64_t turns = f->group->order.queue->ready.turns;
+    run(f);
+    assert_true(calls[CALLS - 1].done);
+    assert_in_range(f->group->order.queue->ready.turns - turns, 1, 2);
+}
+
 /* ---- When the flush does not come ---- */
 
 static void delete_behind_batch(struct fixture *f, struct call *del)
