@@ -75,7 +75,7 @@ static struct group_request *find_blocker(struct request_order *o, const struct 
     return NULL;
 }
 
-/* The newest request that @r must not overtake, and that is in the same state as @blocker. Both are blockers. */
+/* The newest blocker before the blocker @r that is of its connection, and in the same state as @blocker. */
 static struct group_request *find_last_blocker(const struct group_request *r, struct group_request *blocker)
 {
     for (struct list *it = r->blocking.prev; it != &blocker->blocking; it = it->prev) {
