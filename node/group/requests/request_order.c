@@ -125,10 +125,11 @@ static bool map_is_dependent(const struct map *map)
     return map->def->cascades || map->def->n_references > 0;
 }
 
-/* The write @r waits for the load of its only key, which is of @map (may be NULL). */
+/* @r waits for the load of its only key, which is of @map (may be NULL). */
 static void add_related(struct request_order *o, struct group_request *r, const struct map *map)
 {
-    const bool is_parent = map != NULL && (map->def->is_referenced || map_has_dependents(map));
+    const bool is_parent =
+        map != NULL && !request_is_read_only(r) && (map->def->is_referenced || map_has_dependents(map));
     if (map == NULL || !(is_parent || map_is_dependent(map))) {
         return;
     }
@@ -372,7 +373,7 @@ static void hold_later_requests(struct request_order *o, struct group_request *r
     if (r->progress.follows_cascade || r->n > 1 || has_member || request_has_open_keys(r) ||
         find_blocker(o, r) != NULL || request_may_await_flush(g, r)) {
         add_blocker(o, r);
-    } else if (!request_is_read_only(r)) {
+    } else {
         add_related(o, r, maps_find(g->state.maps, request_key(r, 0)));
     }
 }

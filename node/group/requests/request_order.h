@@ -12,7 +12,7 @@
  *     Such a request is a *blocker*: all later requests of its connection wait behind it, whatever their keys
  *     are, and are blockers themselves.
  *   - A cascade ties different keys together: in HSET line, DEL order, the line must be logged first. So a
- *     delete that cascades waits for earlier writes of children, and a child for those of parents. */
+ *     delete that cascades waits for earlier requests for children, and a child for writes of parents. */
 #ifndef WB_NODE_REQUEST_ORDER_H
 #define WB_NODE_REQUEST_ORDER_H
 
@@ -28,8 +28,8 @@ struct request_order {
     /* Of group_request.blocking, by the connection's id, and then by rising number. */
     struct list blockers[BLOCKER_LISTS];
     struct group_request place; /* marks where the evaluated request was a blocker, to save a search */
-    /* Of group_request.related, likewise: the writes that wait for a load without being blockers, in tables
-     * on which others depend, and in tables that only depend on others. */
+    /* Of group_request.related, likewise: requests that wait for a load without being blockers. The writes
+     * of tables on which others depend, and the other requests for tables that depend on others. */
     struct list parents[BLOCKER_LISTS], children[BLOCKER_LISTS];
     struct list held_answers[BLOCKER_LISTS];  /* likewise: the logged requests with progress.holds_answer */
     uint64_t written_in_round[BLOCKER_LISTS]; /* the last ROUND_FLUSH that had begun at another write */

@@ -84,6 +84,19 @@ CASCADE_TEST(a_delete_does_not_overtake_a_child_that_waits_for_its_row)
     assert_true(child.done && del.done);
 }
 
+CASCADE_TEST(nor_a_read_of_a_child)
+{
+    struct call get, del;
+    load_row(f, "user:1", "name Ann");
+    call_begin(f, &get, "get post:1");
+    call_update(f, &del, "del user:1");
+    run(f);
+    assert_int_equal(f->sent_n, 0);
+    answer_load(f, "user 1");
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(get.done && del.done);
+}
+
 CASCADE_TEST(a_child_does_not_overtake_a_delete_that_waits_for_its_row)
 {
     struct call del, child;
