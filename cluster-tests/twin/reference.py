@@ -109,13 +109,14 @@ class Reference:
         self.inserted: set[str] = set()  # by this transaction
         self.deleted: set[str] = set()  # likewise, also softly
         self.updated: set[str] = set()  # likewise
+        self.revived: set[str] = set()  # likewise, after the soft delete of an earlier step
         self.reset: set[str] = set()  # likewise: an UPDATE has given a column its computed DEFAULT
         self.expiries: Values = {}  # of the rows before this transaction has changed them
         sql.run("BEGIN; SAVEPOINT step")
 
     def attempt(self, step: Step) -> bool:
         """Run @step, or leave it out if PostgreSQL refuses it."""
-        self.effects, self.emptied, self.expiries = Effects(), {}, {}
+        self.effects, self.emptied, self.expiries, self.revived = Effects(), {}, {}, set()
         self.inserted, self.deleted, self.updated, self.reset = set(), set(), set(), set()
         try:
             replies = []
@@ -200,6 +201,8 @@ class Reference:
                    if c.is_computed and not c.not_null and (is_replaced or not c.is_bound)}
         if table.deletes_softly:
             values["deleted_at"] = "NULL"
+            if not is_replaced:
+                self.revived.add(row.name)
         if "expires" in table.options:
             keeps_expiry = row.name in self.deleted and table.by_name["expires_at"].is_computed
             values["expires_at"] = self.expiries.get(row.name, "expires_at") if keeps_expiry else "DEFAULT"
@@ -223,7 +226,7 @@ class Reference:
             raise Violation("left out: the row does not reach the table, so its trigger does not fire")
         self.deleted.add(row.name)
         if row.table.deletes_softly:
-            if row.name in self.updated:  # Then the delete reaches the table, and a later write undeletes.
+            if row.name in self.revived:  # Then the stored row is hidden, and a later write undeletes.
                 self.deleted.remove(row.name)
             self.update(row, {"deleted_at": "now()"}, ["*"])
             return

@@ -258,6 +258,13 @@ SCENARIOS = [
              "EXISTS @c:1 -> 1; FLUSH; EVAL redis.call('DEL',KEYS[1]) 1 @p:1; EXISTS @c:1 -> 0;"
              "HSET @c:2 p 2; FLUSH; MULTI; EVAL redis.call('DEL',KEYS[1]) 1 @p:2; EXEC; EXISTS @c:2 -> 0",
              "SELECT * FROM @c", ""),
+    Scenario("written_and_replaced_row_keeps_an_unflushed_expiry",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, d timestamptz,
+                                 x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1);
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', deletes => 'd', expires => 'x')""",
+             "PEXPIREAT @a:1 3818448000000; MULTI; PERSIST @a:1; DEL @a:1; HSET @a:1 e 7; EXEC",
+             "SELECT e, x > '2090-01-01' FROM @a", "7 t"),
     after_sql_delete("bound", "HSET @a:1 t old"),
     after_sql_delete("bound_without_a_load", "WB.ADD @a:1 t old"),
 ]

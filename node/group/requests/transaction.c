@@ -262,12 +262,10 @@ void transaction_rely_on_type(struct transaction *t)
     t->request->progress.relies_on_type = true;
 }
 
-/* The expiry that @row keeps if @t has deleted its key, and now writes it without one; else 0. A soft delete
- * that follows a write of @t reaches the table, so the row then begins anew. */
+/* The expiry that @row keeps if @t has deleted its key, and now writes it without one; else 0. */
 static uint64_t find_expiry_of_replaced_row(struct transaction *t, const struct row_write *row)
 {
-    if (row->replaced == NULL || !row->map->def->expires_by_default ||
-        (row->map->def->sql_deleted != NULL && write_set_find(&t->writes, row->key)->put)) {
+    if (row->replaced == NULL || !row->map->def->expires_by_default) {
         return 0;
     }
     return transaction_lookup(t, row->key)->now.expires_at_ms;
