@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/group/database/reload.h"
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"
 
@@ -176,19 +177,6 @@ static void sweep_begin(struct invalidation *inv, uint64_t heard_ms)
     }
 }
 
-/* An addition must know whether others have deleted the row of a retained copy. During an outage the addition
- * cannot ask, so load the row now. */
-static void check_retained_copy(struct group_context *g, struct bytes key)
-{
-    enum { BUSY_LOADS = 2000 }; /* clients' misses come first */
-    const struct state_entry *e = g->leader_ready ? state_find(&g->state, key) : NULL;
-    const struct state_row *row = state_entry_present(e) && e->maybe_changed ? state_entry_row(e) : NULL;
-    if (row != NULL && row->map->insert_differs && row->map->kind->read_back && g->loads.n < BUSY_LOADS &&
-        !group_table_is_away(g, row->map)) {
-        loads_start(&g->loads, key);
-    }
-}
-
 void invalidation_add_key(struct invalidation *inv, struct bytes key)
 {
     struct group_context *g = inv->context;
@@ -204,7 +192,7 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
     changed_members_add_reported(&g->changed_members, g->state.maps, key);
     invalidate_key(inv, key);
     refreshes_add(g, key, node_heard_ms(g));
-    check_retained_copy(g, key);
+    reload_reported_key(g, key);
 }
 
 static void sweep_add(struct invalidation *inv, bool one_table, uint64_t map_id, uint64_t heard_ms)

@@ -36,6 +36,16 @@ void reloads_start(struct reloads *r)
     group_wake_at(g, r->next_at_ms);
 }
 
+void reload_reported_key(struct group_context *g, struct bytes key)
+{
+    const struct state_entry *e = g->leader_ready ? state_find(&g->state, key) : NULL;
+    const struct state_row *row = state_entry_present(e) && e->maybe_changed ? state_entry_row(e) : NULL;
+    if (row != NULL && row->map->insert_differs && row->map->kind->read_back && g->loads.n < RELOADS_MAX &&
+        !group_table_is_away(g, row->map)) {
+        loads_start(&g->loads, key);
+    }
+}
+
 /* ---- Dirty copies ---- */
 
 /* What the writes that a loaded row lacks do to it. */

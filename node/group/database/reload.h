@@ -22,6 +22,9 @@ struct reloads {
 
 /* Start the loads of some rows that need a reload (state.reloads). */
 void reloads_start(struct reloads *r);
+/* Others have changed the row @key. Load it now if an addition to its retained copy must know whether the row
+ * still exists: during an outage, the addition cannot ask. */
+void reload_reported_key(struct group_context *g, struct bytes key);
 /* As leader, bring the rows of the answered @batch, of a mapped table, into dirty and retained copies.
  * @last_batch is from the fence row that was read with them. */
 void reload_rows(struct open_entry *entry, struct load_batch *batch, uint64_t last_batch);
