@@ -64,6 +64,15 @@ def after_sql_delete(name: str, before: str) -> Scenario:
                     "SELECT n, h, t NOT IN ('old', 'mine') FROM @a", "1 5 t")
 
 
+def undelete_after_addition(name: str, steps: str) -> Scenario:
+    """An addition misses a soft-deleted row, although the write that brings the row back shares its flush."""
+    return Scenario("undelete_ignores_earlier_addition_" + name,
+                    """CREATE TABLE @a (id int PRIMARY KEY, v int, d timestamptz);
+                    INSERT INTO @a VALUES (1, 7, now());
+                    SELECT wb.map('@a:<id>', '@a', value => 'v', highest => '{v}', deletes => 'd')""",
+                    steps + "; GET @a:1 -> 2", "SELECT v, d IS NULL FROM @a", "2 t")
+
+
 UNIQUE = "CREATE TABLE @a (id int PRIMARY KEY, e int UNIQUE)"
 FAMILY = """CREATE TABLE @p (id int PRIMARY KEY, e int UNIQUE);
     CREATE TABLE @c (id int PRIMARY KEY, p int REFERENCES @p ON DELETE CASCADE);
@@ -267,6 +276,13 @@ SCENARIOS = [
              "SELECT e, x > '2090-01-01' FROM @a", "7 t"),
     after_sql_delete("bound", "HSET @a:1 t old"),
     after_sql_delete("bound_without_a_load", "WB.ADD @a:1 t old"),
+    undelete_after_addition("to_unknown_row", "WB.ADD @a:1 v 5; SET @a:1 2"),
+    undelete_after_addition("to_known_row", "EXISTS @a:1 -> 0; WB.ADD @a:1 v 5; SET @a:1 2"),
+    undelete_after_addition("that_is_flushed", "WB.ADD @a:1 v 5; FLUSH; SET @a:1 2"),
+    undelete_after_addition("after_a_load", "EXISTS @a:1; WB.ADD @a:1 v 5; WB.ADD @a:1 v 6; SET @a:1 2"),
+    undelete_after_addition("in_multi", "MULTI; WB.ADD @a:1 v 5; SET @a:1 2; EXEC"),
+    undelete_after_addition("in_script",
+                            "EVAL redis.call('WB.ADD',KEYS[1],'v',5)redis.call('SET',KEYS[1],2) 1 @a:1"),
 ]
 
 

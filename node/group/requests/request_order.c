@@ -196,14 +196,19 @@ static bool addition_needs_row(const struct map *map, const struct key_lookup *k
     return map->def->sql_expires != NULL || (addition_may_miss(map) && deleted);
 }
 
+static bool lookup_is_blind(const struct key_lookup *k)
+{
+    return k->pending != NULL ? k->pending->blind : state_entry_blind(k->entry);
+}
+
 /* Should an addition wait for the load that a reader of its blind copy waits for? If additions may miss, a
  * load that finds no row is believed only if the key was not written meanwhile, so the reader could
  * starve. */
 static bool addition_yields_to_reader(
     const struct group_context *g, const struct map *map, struct bytes key, const struct key_lookup *k)
 {
-    bool blind = k->pending != NULL ? k->pending->blind : state_entry_blind(k->entry);
-    const struct load *load = blind && addition_may_miss(map) ? loads_find(&g->loads, key) : NULL;
+    const struct load *load =
+        lookup_is_blind(k) && addition_may_miss(map) ? loads_find(&g->loads, key) : NULL;
     return load != NULL && !list_empty(&load->waits);
 }
 
@@ -254,14 +259,15 @@ static bool request_needs_key(
 /* Should a blind write try to load its row of @map first? Yes, once, if an SQL sequence generates the table's
  * keys: a write that creates the row gets CHANGED_NEW, and so cannot overwrite a row that another program
  * inserts with the same key. Also if rows expire: an expired row must be deleted, and not updated. And if
- * the value would be merged with an outdated copy. The write goes on if that load fails. */
+ * the value would be merged with an outdated copy, or with additions that may have missed a soft-deleted row.
+ * The write goes on if that load fails. */
 static bool request_wants_key(const struct group_context *g, const struct group_request *r,
     const struct map *map, const struct key_lookup *k)
 {
     const bool is_outdated = k->pending == NULL && k->entry != NULL && k->entry->maybe_changed;
     return map != NULL &&
            (map->def->key_has_sequence || map->def->sql_expires != NULL ||
-               (map->needs_old_texts && is_outdated)) &&
+               (map->needs_old_texts && (is_outdated || (lookup_is_blind(k) && addition_may_miss(map))))) &&
            !r->progress.loaded && !group_table_is_away(g, map);
 }
 

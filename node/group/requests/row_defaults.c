@@ -139,11 +139,25 @@ void transaction_await_expiry(struct transaction *t, struct bytes key, struct tr
     }
 }
 
+/* May @row bring back a soft-deleted row that unflushed additions have missed? Their bounds must then not be
+ * flushed with it. */
+static bool write_may_revive_additions(struct transaction *t, const struct row_write *row)
+{
+    if (!row->blind || row->map->def->sql_deleted == NULL || (row->changed_columns & CHANGED_MADE) == 0) {
+        return false;
+    }
+    const struct transaction_write *own = write_set_find(&t->writes, row->key);
+    const uint64_t marks =
+        transaction_unflushed_marks(t, row->key) | (own != NULL ? own->changed_columns : 0);
+    return (marks & (CHANGED_MADE | CHANGED_BARE)) == CHANGED_BARE;
+}
+
 /* An insert stores a bound as it is. So a bound that loses against the DEFAULT must follow the insert. */
 void transaction_await_merge(struct transaction *t, const struct row_write *row)
 {
     const struct transaction_write *own = row->loses_to_default ? write_set_find(&t->writes, row->key) : NULL;
-    if (row->loses_to_default && ((own != NULL && own->blind) || transaction_row_is_unborn(t, row->key))) {
+    if ((row->loses_to_default && ((own != NULL && own->blind) || transaction_row_is_unborn(t, row->key))) ||
+        write_may_revive_additions(t, row)) {
         transaction_need_stored_row(t, row->key);
     }
     uint64_t compared = 0;

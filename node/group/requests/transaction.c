@@ -421,7 +421,8 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     }
     /* No row is inserted. Unless a client has deleted the row, another program may have made it by now, or
      * have brought it back. */
-    return own || t->reads != NULL || (row->hidden && transaction_reads_key(t, row->key)) ||
+    return own || t->reads != NULL ||
+           (row->hidden && (t->request->progress.row_loads > 0 || transaction_reads_key(t, row->key))) ||
            (lookup_marks(t, &k) & CHANGED_DELETES) != 0;
 }
 
