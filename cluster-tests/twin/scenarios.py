@@ -283,6 +283,12 @@ SCENARIOS = [
     undelete_after_addition("in_multi", "MULTI; WB.ADD @a:1 v 5; SET @a:1 2; EXEC"),
     undelete_after_addition("in_script",
                             "EVAL redis.call('WB.ADD',KEYS[1],'v',5)redis.call('SET',KEYS[1],2) 1 @a:1"),
+    Scenario("additions_to_a_soft_deleted_string_that_can_expire",
+             """CREATE TABLE @a (id int PRIMARY KEY, v int, d timestamptz,
+                                 x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1, 7, now());
+             SELECT wb.map('@a:<id>', '@a', value => 'v', deletes => 'd', expires => 'x')""",
+             ";".join(f"WB.ADD @a:1 v {i} -> OK" for i in range(6)), "SELECT v, d IS NULL FROM @a", "7 f"),
 ]
 
 

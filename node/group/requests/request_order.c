@@ -301,7 +301,8 @@ static enum load_need find_load_need(
     if (key_must_load(k)) {
         const struct map *map = maps_find(g->state.maps, key);
         bool adds = request_only_adds(r, i, map) && !key_is_misleading(g->state.maps, map, key, NULL);
-        if (adds ? r->progress.needs_rows || addition_needs_row(map, k) : request_needs_key(g, r, i, map)) {
+        if ((r->progress.needs_rows && map_allows(map, MAP_USE_ADD)) ||
+            (adds ? addition_needs_row(map, k) : request_needs_key(g, r, i, map))) {
             return LOAD_REQUIRED;
         }
         if (adds ? addition_yields_to_reader(g, map, key, k) || addition_wants_key(g, r, map, k)

@@ -519,10 +519,8 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
         row.blind && transaction_lookup(t, row.key)->state == KEY_NOT_LOADED) {
         transaction_refuse(
             t, "the row of %s may have expired, and cannot be read now: use SET", row.map->def->sql_table);
-        struct request_progress *progress = &t->request->progress;
-        if (t->reads == NULL && !group_table_is_away(t->context, row.map) && progress->row_loads++ == 0) {
-            progress->loaded = false; /* its load may only have removed an outdated copy */
-            t->lacks_keys = true;
+        if (t->reads == NULL && !group_table_is_away(t->context, row.map)) {
+            t->request->progress.needs_rows = t->lacks_keys = true;
         }
         return false;
     }
