@@ -73,6 +73,14 @@ def undelete_after_addition(name: str, steps: str) -> Scenario:
                     steps + "; GET @a:1 -> 2", "SELECT v, d IS NULL FROM @a", "2 t")
 
 
+def returning_member(name: str, steps: str) -> Scenario:
+    return Scenario("returning_member_shows_its_once_column_" + name,
+                    """CREATE TABLE @a (id int, m text, o text, d timestamptz, PRIMARY KEY (id, m));
+                    INSERT INTO @a VALUES (1, 'x', 'first');
+                    SELECT wb.map('{@a:<id>}', '@a', members => 'm', once => '{o}', deletes => 'd')""",
+                    steps, "SELECT o, d IS NULL FROM @a", "first t")
+
+
 UNIQUE = "CREATE TABLE @a (id int PRIMARY KEY, e int UNIQUE)"
 FAMILY = """CREATE TABLE @p (id int PRIMARY KEY, e int UNIQUE);
     CREATE TABLE @c (id int PRIMARY KEY, p int REFERENCES @p ON DELETE CASCADE);
@@ -289,6 +297,17 @@ SCENARIOS = [
              INSERT INTO @a VALUES (1, 7, now());
              SELECT wb.map('@a:<id>', '@a', value => 'v', deletes => 'd', expires => 'x')""",
              ";".join(f"WB.ADD @a:1 v {i} -> OK" for i in range(6)), "SELECT v, d IS NULL FROM @a", "7 f"),
+    Scenario("set_of_an_existing_row_computes_no_expiry",
+             """CREATE TABLE @a (id int PRIMARY KEY, v int, x timestamptz DEFAULT now() + '1 day');
+             INSERT INTO @a VALUES (1, 7, NULL);
+             SELECT wb.map('@a:<id>', '@a', value => 'v', expires => 'x')""",
+             "MULTI; SET @a:1 2; PERSIST @a:1; EXEC -> ['OK', 0]", "SELECT v, x IS NULL FROM @a", "2 t"),
+    returning_member("after_a_read", "SQL UPDATE @a SET d = now(); EXISTS {@a:1}:x -> 0;"
+                                     "SADD {@a:1} x; HGET {@a:1}:x o -> first"),
+    returning_member("in_multi",
+                     "MULTI; SREM {@a:1} x; SADD {@a:1} x; HGET {@a:1}:x o; EXEC -> [1, 1, 'first']"),
+    returning_member("in_script", "EVAL redis.call('SREM',KEYS[1],'x')redis.call('SADD',KEYS[1],'x')"
+                                  "return(redis.call('HGET',KEYS[1]..':x','o')) 1 {@a:1} -> first"),
 ]
 
 

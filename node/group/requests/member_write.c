@@ -40,6 +40,30 @@ static bool refuse_member_name(struct member_write *w, struct bytes name)
     return false;
 }
 
+/* Like transaction_find_logged_copy. A draft is then checked by that copy. */
+static bool read_logged_row(struct transaction *t, struct bytes key, struct transaction_value *out)
+{
+    const bool known = transaction_find_logged_copy(t, key, out);
+    if (t->reads != NULL && write_set_find(t->reads, key) == NULL) {
+        struct value *value = out->value != NULL ? value_ref(out->value) : NULL;
+        struct transaction_write *read =
+            write_set_put(t->reads, write_set_copy_key(t->reads, key), value, out->type, 0);
+        read->is_copy = true;
+        read->blind = !known;
+    }
+    return known;
+}
+
+/* See row_write.replaced. */
+static const struct value *find_replaced_row(const struct member_write *w, struct bytes key)
+{
+    const struct transaction_write *own = w->map->keeps_columns ? write_set_find(&w->t->writes, key) : NULL;
+    struct transaction_value old;
+    return own != NULL && own->value == NULL && read_logged_row(w->t, key, &old) && old.type == VALUE_HASH
+               ? old.value
+               : NULL;
+}
+
 /* Get the copy of the row @key, for the fields that its collection does not have. Returns whether these are
  * known. @existed: the collection has had the member. */
 static bool find_member_fields(
@@ -51,14 +75,8 @@ static bool find_member_fields(
     if (!map_has_member_fields(w->map)) {
         return true;
     }
-    bool known = transaction_find_copy(t, key, &now);
-    if (t->reads != NULL && !now.own && write_set_find(t->reads, key) == NULL) {
-        struct value *value = now.value != NULL ? value_ref(now.value) : NULL;
-        struct transaction_write *read =
-            write_set_put(t->reads, write_set_copy_key(t->reads, key), value, now.type, 0);
-        read->is_copy = true;
-        read->blind = !known;
-    }
+    bool known = write_set_find(&t->writes, key) != NULL ? transaction_find_copy(t, key, &now)
+                                                         : read_logged_row(t, key, &now);
     *copy = now.type == VALUE_HASH ? now.value : NULL;
     if (known) {
         return *copy != NULL || !existed;
@@ -119,6 +137,7 @@ static bool write_member_row(
     struct row_write row = {.map = map,
         .key = key,
         .copy = old,
+        .replaced = find_replaced_row(w, key),
         .change = text.data != NULL ? &change : NULL,
         .type = VALUE_HASH,
         .value = text.data != NULL ? member_make_row(map, key, copy, text) : NULL,
@@ -150,6 +169,8 @@ static bool write_member_row(
         write_set_put(writes, key, row.value, row.value != NULL ? VALUE_HASH : VALUE_STRING, 0);
     written->put = true; /* also a delete is logged, whatever an entry of the row says */
     written->blind = blind;
+    written->revives = row.value != NULL && map->def->sql_deleted != NULL &&
+                       lookup_shows_hidden_row(w->t, map, transaction_lookup(w->t, key));
     transaction_join_changes(w->t, written, row.changed_columns, &sums);
     transaction_add_work(w->t, ROW_WORK_BYTES + text.len);
     w->rows++;

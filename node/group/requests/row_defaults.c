@@ -100,9 +100,9 @@ static uint64_t await_defaults(
                               : (logged & CHANGED_MADE) != 0 &&
                                     ((logged | own_marks) & CHANGED_DELETES) == 0 &&
                                     map->def->sql_deleted == NULL;
-    const bool adds_to_row =
+    const bool updates_row =
         transaction_lookup(t, key)->now.value != NULL && (own_marks & CHANGED_DELETES) == 0;
-    const uint64_t making = adds_to_row ? CHANGED_MADE : CHANGED_MADE | CHANGED_BARE;
+    const uint64_t making = updates_row ? 0 : CHANGED_MADE | CHANGED_BARE;
     const uint64_t maybe = unloaded || (own_marks & making) != 0 ? lacking.nullable : 0;
     const uint64_t sure = lacking.not_null | (inserted ? maybe : maybe & CHANGED_EXPIRY);
     if (needs_values ? (lacking.not_null & ~own_marks) != 0 || (unloaded && (maybe | lacking.counted) != 0)

@@ -50,6 +50,8 @@ void transaction_read_in_draft(struct transaction *t, struct bytes key, struct t
 /* Get the newest copy of the mapped row @key, for a write that builds on it without reading the key. Returns
  * whether the row is known. If not, the copy is blind or outdated, or there is none. */
 bool transaction_find_copy(struct transaction *t, struct bytes key, struct transaction_value *out);
+/* The same without the writes of @t. */
+bool transaction_find_logged_copy(struct transaction *t, struct bytes key, struct transaction_value *out);
 /* See group_env.announce_work. */
 void transaction_announce_work(const struct transaction *t);
 /* Refuse all writes of @t. The first reason is told to the client. */

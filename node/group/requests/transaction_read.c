@@ -117,6 +117,11 @@ bool transaction_find_copy(struct transaction *t, struct bytes key, struct trans
             .value = own->value, .type = own->type, .expires_at_ms = own->expires_at_ms, .own = true};
         return !own->blind;
     }
+    return transaction_find_logged_copy(t, key, out);
+}
+
+bool transaction_find_logged_copy(struct transaction *t, struct bytes key, struct transaction_value *out)
+{
     const struct key_lookup *k = transaction_lookup(t, key);
     *out = k->now;
     if (k->state != KEY_NOT_LOADED) {
