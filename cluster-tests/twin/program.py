@@ -16,7 +16,9 @@ Rows = dict[str, dict[str, str | None]]  # by Row.name
 FAR_MS = "3818448000000"  # an expiry in the year 2091
 SOON_MS = "2"  # an expiry that the program waits for
 READS = ("HGETALL", "GET", "SMEMBERS", "ZRANGE", "PEXPIRETIME", "EXISTS")
-SCRIPT = """local replies = {}
+# Half of the scripts take a millisecond, so that the node runs them in slices, on a draft.
+SCRIPT = """for i = 1, #ARGV[1] % 2 * 200000 do end
+local replies = {}
 for i, command in ipairs(cjson.decode(ARGV[1])) do replies[i] = redis.pcall(unpack(command)) end
 return replies"""
 

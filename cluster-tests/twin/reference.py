@@ -207,9 +207,6 @@ class Reference:
             keeps_expiry = row.name in self.deleted and table.by_name["expires_at"].is_computed
             values["expires_at"] = self.expiries.get(row.name, "expires_at") if keeps_expiry else "DEFAULT"
         once = [column.name for column in table.columns if column.role == "once"]
-        is_used_later = any(self.schema.table_of(command[1]) is table for command in self.later)
-        if once and row.name not in self.deleted and is_used_later:
-            raise Violation("left out: the transaction that brings a row back lacks its columns of once")
         self.update(row, {name: v for name, v in (values | expressions).items() if name not in once}, ["*"])
         self.emptied.pop(row.name, None)
         if any(c.is_computed and values[c.name] == "DEFAULT" and c.name not in expressions

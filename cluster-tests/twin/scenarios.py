@@ -302,8 +302,12 @@ SCENARIOS = [
              INSERT INTO @a VALUES (1, 7, NULL);
              SELECT wb.map('@a:<id>', '@a', value => 'v', expires => 'x')""",
              "MULTI; SET @a:1 2; PERSIST @a:1; EXEC -> ['OK', 0]", "SELECT v, x IS NULL FROM @a", "2 t"),
-    returning_member("after_a_read", "SQL UPDATE @a SET d = now(); EXISTS {@a:1}:x -> 0;"
-                                     "SADD {@a:1} x; HGET {@a:1}:x o -> first"),
+    returning_member("after_a_read", "SREM {@a:1} x; SADD {@a:1} x; SREM {@a:1} x; FLUSH; WB.FORGET {@a:1}:x;"
+                                     "EXISTS {@a:1}:x -> 0; SADD {@a:1} x; HGET {@a:1}:x o -> first"),
+    returning_member("at_once", "SREM {@a:1} x; MULTI; SADD {@a:1} x; HGET {@a:1}:x o; EXEC -> [1, 'first']"),
+    returning_member("in_slow_script", "SREM {@a:1} x; EVAL for--[[]]i=1,2e6--[[]]do--[[]]end--[[]]"
+                                       "redis.call('SADD',KEYS[1],'x')"
+                                       "return(redis.call('HGET',KEYS[1]..':x','o')) 1 {@a:1} -> first"),
     returning_member("in_multi",
                      "MULTI; SREM {@a:1} x; SADD {@a:1} x; HGET {@a:1}:x o; EXEC -> [1, 1, 'first']"),
     returning_member("in_script", "EVAL redis.call('SREM',KEYS[1],'x')redis.call('SADD',KEYS[1],'x')"

@@ -4,6 +4,7 @@
 #include "node/group/database/expiry.h"
 #include "node/group/database/invalidation.h"
 #include "node/group/database/reload.h"
+#include "node/group/requests/revived_rows.h"
 
 enum {
     LOAD_KEYS_MAX = 1000, /* in one SELECT */
@@ -235,6 +236,7 @@ static void note_null_rows(
         if (load != NULL && row->hidden) {
             load->hidden_value = row->value;
             load->absence = has_expired ? ABSENCE_LAPSED : ABSENCE_HIDDEN;
+            revived_rows_on_load(load);
         } else if (load != NULL) {
             load->null_row = !has_expired;
         }

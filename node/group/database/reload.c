@@ -1,6 +1,7 @@
 #include "node/group/database/reload.h"
 
 #include "node/group/database/database_reads.h"
+#include "node/group/requests/revived_rows.h"
 #include "proto/pb.h"
 
 enum {
@@ -113,16 +114,6 @@ static void apply_following_sums(const struct map *map, const struct sums *sums,
     }
 }
 
-/* The flush will undelete the row of @load, whose columns of `once` and `reads` then keep their values. */
-static void take_kept_columns(const struct map *map, const struct load *load, struct bytes *texts)
-{
-    struct bytes hidden[MAP_FIELDS_MAX];
-    map_split_value(map, load->key, load->hidden_value, hidden);
-    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        texts[i] = map->fields[i].bit == 0 || map->fields[i].merge->only_inserted ? hidden[i] : texts[i];
-    }
-}
-
 /* Merge the row of @load into the copy *@now. The columns that unflushed writes have changed keep their
  * values, and all others take those of the row. */
 static void merge_row(
@@ -158,7 +149,7 @@ static void merge_row(
         }
     }
     if (row == NULL && load->hidden_value.data != NULL) {
-        take_kept_columns(map, load, theirs);
+        revived_row_keep_texts(map, load->key, load->hidden_value, theirs);
     }
     struct buf merged = {0};
     map_join_value(map, theirs, &merged);

@@ -12,6 +12,7 @@ struct draft {
     struct transaction t;
     struct write_set reads;
     uint32_t maps_changes; /* group_context.maps_changes when the draft began */
+    uint32_t row_waits;    /* likewise, of its request */
 };
 
 enum status transaction_pause(struct transaction *t)
@@ -28,6 +29,7 @@ struct transaction *transaction_draft_create(struct group_request *r)
     write_set_init(&d->reads, d->t.context->config.hash_seed);
     d->t.reads = &d->reads;
     d->maps_changes = d->t.context->maps_changes;
+    d->row_waits = r->progress.row_waits;
     return &d->t;
 }
 
@@ -62,7 +64,8 @@ static bool draft_read_holds(struct transaction *t, const struct transaction_wri
 bool transaction_adopt(struct transaction *t, const struct transaction *draft)
 {
     const struct draft *d = list_entry((uintptr_t)draft, struct draft, t);
-    if (d->maps_changes != t->context->maps_changes || draft->lacks_keys) {
+    if (d->maps_changes != t->context->maps_changes || d->row_waits != t->request->progress.row_waits ||
+        draft->lacks_keys) {
         return false;
     }
     for (uint32_t i = 0; i < d->reads.n; i++) {
@@ -81,6 +84,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         struct transaction_write *to = write_set_put(&t->writes, key, value, from->type, from->expires_at_ms);
         to->partial = from->partial;
         to->put = from->put;
+        to->made = from->made;
         to->revives = from->revives;
         to->pinned = from->pinned;
         to->blind = from->blind;

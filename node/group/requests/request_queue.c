@@ -6,6 +6,7 @@
 
 #include "node/group/admin/group_admin.h"
 #include "node/group/requests/added_keys.h"
+#include "node/group/requests/revived_rows.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -161,6 +162,7 @@ void request_finish(struct group_request *r, enum status status, const char *mes
     } else if (status == STATUS_UNAVAILABLE) {
         r->retry_after_ms = UNAVAILABLE_RETRY_MS;
     }
+    revived_rows_release(r);
     r->done(r);
     free(refusal);
 }

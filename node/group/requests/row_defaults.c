@@ -29,8 +29,7 @@ bool transaction_adds_row(struct transaction *t, const struct map *map, const st
     return k->state == KEY_ABSENT && (adds_member || (own->changed_columns & CHANGED_BARE) != 0);
 }
 
-/* Have the function called again when its rows are flushed and loaded, if that is possible now. */
-static void transaction_need_stored_row(struct transaction *t, struct bytes key)
+void transaction_need_stored_row(struct transaction *t, struct bytes key)
 {
     struct request_progress *progress = &t->request->progress;
     const struct state_entry *e = transaction_lookup(t, key)->entry;

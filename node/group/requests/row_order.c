@@ -181,6 +181,7 @@ static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r
         g->skipped_waits++;
         return false;
     }
+    r->progress.row_waits++;
     if (!wait_for_earlier_writes(f, r, false)) {
         r->progress.row_loads++;
         r->progress.loads_rows = true;

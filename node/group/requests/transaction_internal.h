@@ -83,6 +83,8 @@ void transaction_join_changes(
 uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key);
 /* May these writes be going to insert the row? */
 bool transaction_row_is_unborn(struct transaction *t, struct bytes key);
+/* Have the function called again when its rows are flushed and loaded, if that is possible now. */
+void transaction_need_stored_row(struct transaction *t, struct bytes key);
 /* Like transaction_await_fields, for the columns that the accepted @row compares. */
 struct row_write;
 void transaction_await_merge(struct transaction *t, const struct row_write *row);

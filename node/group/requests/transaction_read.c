@@ -1,4 +1,5 @@
 /* What a transaction reads: its own writes, else what its draft has read, else the group's newest value. */
+#include "node/group/requests/revived_rows.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
 
@@ -90,8 +91,10 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
 {
     /* To walk over a hash takes several times longer than to copy a string. */
     enum { COPIES_PER_WALK = 4 };
-    const struct transaction_write *own = write_set_find(&t->writes, key);
-    if (own == NULL && t->collections.n > 0) {
+    struct transaction_write *own = write_set_find(&t->writes, key);
+    if (own != NULL) {
+        revived_row_complete(t, own);
+    } else if (t->collections.n > 0) {
         own = write_set_find(&t->collections, key);
     }
     if (own != NULL) {

@@ -1,0 +1,71 @@
+#include "node/group/requests/revived_rows.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+
+/* May the key of @k be absent because its row of @map is soft-deleted, by a command or by its expiry? */
+static bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k)
+{
+    return map->def->sql_deleted != NULL && k->state == KEY_ABSENT &&
+           (k->pending != NULL || !k->entry->absent || k->entry->type == ABSENCE_HIDDEN ||
+               k->entry->type == ABSENCE_LAPSED);
+}
+
+void revived_row_keep_texts(const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts)
+{
+    struct bytes kept[MAP_FIELDS_MAX];
+    map_split_value(map, key, hidden, kept);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        texts[i] = map->fields[i].bit == 0 || map->fields[i].merge->only_inserted ? kept[i] : texts[i];
+    }
+}
+
+void revived_row_complete(struct transaction *t, struct transaction_write *own)
+{
+    const struct map *map = own->value != NULL && !own->blind ? transaction_map(t, own->key) : NULL;
+    if (!map_revives_columns(map) || !lookup_may_hide_row(map, transaction_lookup(t, own->key))) {
+        return;
+    }
+    struct request_progress *progress = &t->request->progress;
+    if (progress->hidden_rows == NULL) {
+        progress->hidden_rows = xmalloc(sizeof *progress->hidden_rows);
+        write_set_init(progress->hidden_rows, t->context->config.hash_seed);
+    }
+    const struct transaction_write *hidden = write_set_find(progress->hidden_rows, own->key);
+    if (hidden == NULL) {
+        transaction_need_stored_row(t, own->key);
+        return;
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    struct buf whole = {0};
+    map_split_value(map, own->key, value_bytes(own->value), texts);
+    revived_row_keep_texts(map, own->key, value_bytes(hidden->value), texts);
+    map_join_value(map, texts, &whole);
+    /* An equal value must stay, because the command may have read it already. */
+    if (whole.len <= LIMIT_VALUE_BYTES && !bytes_equal(buf_bytes(&whole), value_bytes(own->value))) {
+        write_set_replace(&t->writes, own, value_create(buf_bytes(&whole)), own->type);
+    }
+    buf_deinit(&whole);
+}
+
+void revived_rows_on_load(const struct load *load)
+{
+    for (const struct list *it = load->waits.next; it != &load->waits; it = it->next) {
+        struct write_set *rows =
+            list_entry(it, const struct load_wait, of_load)->request->progress.hidden_rows;
+        if (rows != NULL && load->hidden_value.data != NULL) {
+            write_set_put(
+                rows, write_set_copy_key(rows, load->key), value_create(load->hidden_value), VALUE_HASH, 0);
+        }
+    }
+}
+
+void revived_rows_release(struct group_request *r)
+{
+    if (r->progress.hidden_rows != NULL) {
+        write_set_deinit(r->progress.hidden_rows);
+        free(r->progress.hidden_rows);
+        r->progress.hidden_rows = NULL;
+    }
+}

@@ -1,0 +1,19 @@
+/* A soft-deleted row that comes back keeps its columns of `once` and `reads`, but the cache has no copy of
+ * such a row. Later requests wait for its flush (row_order.h). The transaction that brings the row back, and
+ * then reads it, gets these columns from a load. Pure. */
+#ifndef WB_NODE_REVIVED_ROWS_H
+#define WB_NODE_REVIVED_ROWS_H
+
+#include "node/group/requests/transaction_internal.h"
+
+/* Replace the @texts of the kept columns by those of @hidden, the value of the soft-deleted row @key. */
+void revived_row_keep_texts(
+    const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts);
+
+/* @t reads its write @own. If that brings a row back, add the kept columns, or have the row loaded first. */
+void revived_row_complete(struct transaction *t, struct transaction_write *own);
+/* @load has found a soft-deleted row. Give its value to the waiting requests that have asked for one. */
+void revived_rows_on_load(const struct load *load);
+void revived_rows_release(struct group_request *r);
+
+#endif
