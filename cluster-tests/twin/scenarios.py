@@ -312,6 +312,12 @@ SCENARIOS = [
                      "MULTI; SREM {@a:1} x; SADD {@a:1} x; HGET {@a:1}:x o; EXEC -> [1, 1, 'first']"),
     returning_member("in_script", "EVAL redis.call('SREM',KEYS[1],'x')redis.call('SADD',KEYS[1],'x')"
                                   "return(redis.call('HGET',KEYS[1]..':x','o')) 1 {@a:1} -> first"),
+    Scenario("returning_rows_show_their_long_kept_columns",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, o text, d timestamptz);
+             INSERT INTO @a SELECT i, 0, repeat('o', 900000 / i / i), now() FROM generate_series(1, 100) AS i;
+             SELECT wb.map('{@a}:<id>', '@a', fields => '{e}', reads => '{o}', deletes => 'd')""",
+             "MULTI;" + "".join(f"HSET {{@a}}:{i} e 1; HEXISTS {{@a}}:{i} o;" for i in range(1, 101)) +
+             f"EXEC -> {[1] * 200}", "SELECT sum(e), count(d) FROM @a", "100 0"),
 ]
 
 

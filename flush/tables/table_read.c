@@ -174,6 +174,15 @@ static void sql_add_value_fits(struct buf *sql, const struct map *map)
 
 /* ---- Statements ---- */
 
+/* Begin the condition under which a load returns the texts of row t. */
+static void sql_add_texts_are_needed(struct buf *sql, const struct map *map)
+{
+    if (!map->keeps_columns) { /* else some columns of a deleted row survive its undelete */
+        sql_add_live(sql, map);
+        buf_printf(sql, " AND ");
+    }
+}
+
 /* Append a query for the texts of row t, which returns no row if they are longer than $4. The stored size is
  * tested first, so that a load of many keys does not convert large rows to text in vain. OFFSET 0 makes the
  * server convert each column only once. */
@@ -182,10 +191,7 @@ static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
     buf_printf(sql, "SELECT * FROM (SELECT true AS fits");
     sql_add_texts(sql, map, map->n_keys, map->n_fields);
     buf_printf(sql, " WHERE ");
-    if (!map->keeps_columns) { /* else some columns of a deleted row survive its undelete */
-        sql_add_live(sql, map);
-        buf_printf(sql, " AND ");
-    }
+    sql_add_texts_are_needed(sql, map);
     buf_printf(sql, "0::pg_catalog.int8");
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         buf_printf(sql, " + COALESCE(pg_catalog.pg_column_size(t.%s), 0)", column_name(map, i));
@@ -294,8 +300,8 @@ char *table_read_flat_load_sql(const struct map *map, const char *fence)
     buf_printf(&sql, ", ");
     sql_add_live(&sql, map);
     buf_printf(&sql, " AS live, ");
-    sql_add_live(&sql, map);
-    buf_printf(&sql, " AND 0::pg_catalog.int8");
+    sql_add_texts_are_needed(&sql, map);
+    buf_printf(&sql, "0::pg_catalog.int8");
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         if (field_is_text(map, i)) {
             buf_printf(&sql, " + COALESCE(pg_catalog.octet_length(");

@@ -145,7 +145,8 @@ static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_lo
         table_answer_texts(result, i, TABLE_READ_TEXTS, map->n_fields - map->n_keys, texts + map->n_keys);
         map_join_value(map, texts, value);
     }
-    if (row.hidden || is_null) {
+    const bool needs_more_room = map->keeps_columns && !sent && r->value_bytes_max < LIMIT_VALUE_BYTES;
+    if ((row.hidden && !needs_more_room) || is_null) {
         row.value = value->len > 0 ? buf_bytes(value) : row.value;
         a->null_rows[a->result.null_rows_n++] = row;
         return;
