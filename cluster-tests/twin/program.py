@@ -16,9 +16,8 @@ Rows = dict[str, dict[str, str | None]]  # by Row.name
 FAR_MS = "3818448000000"  # an expiry in the year 2091
 SOON_MS = "2"  # an expiry that the program waits for
 READS = ("HGETALL", "GET", "SMEMBERS", "ZRANGE", "PEXPIRETIME", "EXISTS")
-# Half of the scripts take a millisecond, so that the node runs them in slices, on a draft.
-SCRIPT = """for i = 1, #ARGV[1] % 2 * 200000 do end
-local replies = {}
+SLOW = "for i = 1, 200000 do end "  # about a millisecond, so the node runs the script on a draft
+SCRIPT = """local replies = {}
 for i, command in ipairs(cjson.decode(ARGV[1])) do replies[i] = redis.pcall(unpack(command)) end
 return replies"""
 
@@ -47,12 +46,16 @@ class Step:
         """Another writer runs a statement. It changes one column of the key's row, or else any: "*"."""
         return self.commands[0][0] == "SQL"
 
-    def as_sent(self) -> list[Command]:
+    def as_sent(self, may_be_slow: bool = False) -> list[Command]:
         if self.form == "MULTI":
             return [("MULTI",), *self.commands, ("EXEC",)]
         if self.form == "EVAL":
             keys = sorted({command[1] for command in self.commands})
-            return [("EVAL", SCRIPT, str(len(keys)), *keys, json.dumps(self.commands))]
+            commands = json.dumps(self.commands)
+            if len(commands) % 3 == 0:  # Declare only another key of the slot, so that none is loaded first.
+                keys = ["{" + keys[0].lstrip("{").partition("}")[0] + "}"]
+            script = SLOW * (may_be_slow and len(commands) % 2 == 0) + SCRIPT
+            return [("EVAL", script, str(len(keys)), *keys, commands)]
         return list(self.commands)
 
     def __str__(self) -> str:

@@ -156,7 +156,9 @@ class Run:
         return replies
 
     def send(self, steps: list[Step]) -> Task[None]:
-        replies = iter((yield from self.ask(command for step in steps for command in step.as_sent())))
+        # A node delays the error of a slow script by up to seconds.
+        succeeds = not any(isinstance(reply, Error) for reply in self.expected.replies)
+        replies = iter((yield from self.ask(command for step in steps for command in step.as_sent(succeeds))))
         for step in steps:
             *_, reply = itertools.islice(replies, len(step.as_sent()))
             self.outcome.replies.append(tidy_step(reply, step, self.number))

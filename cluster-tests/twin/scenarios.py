@@ -81,6 +81,7 @@ def returning_member(name: str, steps: str) -> Scenario:
                     steps, "SELECT o, d IS NULL FROM @a", "first t")
 
 
+SLOW_EVAL = "EVAL " + "for i=1,2e6 do end ".replace(" ", "--[[]]")  # begins a script that runs on a draft
 UNIQUE = "CREATE TABLE @a (id int PRIMARY KEY, e int UNIQUE)"
 FAMILY = """CREATE TABLE @p (id int PRIMARY KEY, e int UNIQUE);
     CREATE TABLE @c (id int PRIMARY KEY, p int REFERENCES @p ON DELETE CASCADE);
@@ -305,8 +306,7 @@ SCENARIOS = [
     returning_member("after_a_read", "SREM {@a:1} x; SADD {@a:1} x; SREM {@a:1} x; FLUSH; WB.FORGET {@a:1}:x;"
                                      "EXISTS {@a:1}:x -> 0; SADD {@a:1} x; HGET {@a:1}:x o -> first"),
     returning_member("at_once", "SREM {@a:1} x; MULTI; SADD {@a:1} x; HGET {@a:1}:x o; EXEC -> [1, 'first']"),
-    returning_member("in_slow_script", "SREM {@a:1} x; EVAL for--[[]]i=1,2e6--[[]]do--[[]]end--[[]]"
-                                       "redis.call('SADD',KEYS[1],'x')"
+    returning_member("in_slow_script", "SREM {@a:1} x;" + SLOW_EVAL + "redis.call('SADD',KEYS[1],'x')"
                                        "return(redis.call('HGET',KEYS[1]..':x','o')) 1 {@a:1} -> first"),
     returning_member("in_multi",
                      "MULTI; SREM {@a:1} x; SADD {@a:1} x; HGET {@a:1}:x o; EXEC -> [1, 1, 'first']"),
@@ -318,6 +318,17 @@ SCENARIOS = [
              SELECT wb.map('{@a}:<id>', '@a', fields => '{e}', reads => '{o}', deletes => 'd')""",
              "MULTI;" + "".join(f"HSET {{@a}}:{i} e 1; HEXISTS {{@a}}:{i} o;" for i in range(1, 101)) +
              f"EXEC -> {[1] * 200}", "SELECT sum(e), count(d) FROM @a", "100 0"),
+    Scenario("slow_scripts_notice_rows_of_absent_keys",
+             """CREATE TABLE @a (id int PRIMARY KEY, n int, o text, d timestamptz);
+             CREATE TABLE @b (id int PRIMARY KEY, v int);
+             INSERT INTO @a VALUES (1, 5, 'first', now()), (2, 5, 'first', now()); INSERT INTO @b VALUES (1);
+             SELECT wb.map('@a:<id>', '@a', fields => '{n}', once => '{o}', deletes => 'd');
+             SELECT wb.map('@b:<id>', '@b', value => 'v', creates => false)""",
+             f"{SLOW_EVAL}redis.call('HINCRBY',ARGV[1],'n',1) 1 {{@a:1}} @a:1;"
+             f"{SLOW_EVAL}redis.call('HSET',ARGV[1],'n',1)return(redis.call('HGET',ARGV[1],'o'))"
+             " 1 {@a:2} @a:2 -> first;"
+             f"{SLOW_EVAL}return(redis.call('SET',ARGV[1],3)) 1 {{@b:1}} @b:1 -> OK",
+             "SELECT a.id, n, d IS NULL, v FROM @a AS a, @b", "1 5 f 3; 2 1 t 3"),
 ]
 
 

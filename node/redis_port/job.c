@@ -603,7 +603,8 @@ static void delay_failed_job(struct redis_job *job)
 {
     struct redis_conn *c = job->p->d.conn;
     bool failed = job->stop != JOB_KILLED && job->end != SCRIPT_NEEDS_GROUP &&
-                  (job->status != STATUS_OK || job_has_failed_late(job));
+                  (job->status != STATUS_OK || job_has_failed_late(job)) &&
+                  (job->draft == NULL || !transaction_draft_lacks_rows(job->draft));
     if (failed) {
         uint64_t rest_ms = job_rest_ms(job->all, job->cpu_us < EAGER_US ? job->cpu_us : EAGER_US);
         if (c->script_failed) {

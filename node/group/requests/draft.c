@@ -42,6 +42,16 @@ void transaction_draft_destroy(struct transaction *draft)
     }
 }
 
+bool transaction_draft_lacks_rows(const struct transaction *draft)
+{
+    for (uint32_t i = 0; i < draft->reads->n; i++) {
+        if (draft->reads->all[i].row_state == ROW_UNKNOWN) {
+            return true;
+        }
+    }
+    return draft->lacks_keys;
+}
+
 /* Does @t see the key of @read as the draft saw it? */
 static bool draft_read_holds(struct transaction *t, const struct transaction_write *read)
 {
@@ -52,7 +62,7 @@ static bool draft_read_holds(struct transaction *t, const struct transaction_wri
         return false;
     }
     if (now.value == NULL || read->value == NULL) {
-        return now.value == read->value;
+        return now.value == read->value && transaction_row_state(t, read->key) == read->row_state;
     }
     if (now.type != read->type || now.expires_at_ms != read->expires_at_ms) {
         return false;

@@ -49,6 +49,7 @@ static bool read_logged_row(struct transaction *t, struct bytes key, struct tran
         struct transaction_write *read =
             write_set_put(t->reads, write_set_copy_key(t->reads, key), value, out->type, 0);
         read->is_copy = true;
+        read->row_state = transaction_row_state(t, key);
         read->blind = !known;
     }
     return known;

@@ -45,6 +45,9 @@ void transaction_note_read(struct transaction *t, struct pending_write *w);
 /* May a read leave out the pending write of @key? Then *@applied is what it sees instead. */
 bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     const struct pending_write *w, struct transaction_value *applied);
+/* What a write of a key without a value depends on. A key without a mapping has ROW_ORDINARY. */
+enum row_state { ROW_ORDINARY, ROW_UNKNOWN, ROW_WITH_NULL, ROW_HIDDEN };
+enum row_state transaction_row_state(struct transaction *t, struct bytes key);
 /* Read @key as it was when the draft @t first read it. */
 void transaction_read_in_draft(struct transaction *t, struct bytes key, struct transaction_value *out);
 /* Get the newest copy of the mapped row @key, for a write that builds on it without reading the key. Returns

@@ -74,6 +74,22 @@ static struct transaction_value value_of_write(const struct transaction_write *w
         .value = w->value, .type = w->type, .expires_at_ms = w->expires_at_ms, .null_row = w->null_row};
 }
 
+enum row_state transaction_row_state(struct transaction *t, struct bytes key)
+{
+    const struct map *map = transaction_map(t, key);
+    if (map == NULL) {
+        return ROW_ORDINARY;
+    }
+    const struct key_lookup *k = transaction_lookup(t, key);
+    if (key_must_load(k)) {
+        return ROW_UNKNOWN;
+    }
+    if (k->now.null_row) {
+        return ROW_WITH_NULL;
+    }
+    return lookup_shows_hidden_row(t, map, k) ? ROW_HIDDEN : ROW_ORDINARY;
+}
+
 void transaction_read_in_draft(struct transaction *t, struct bytes key, struct transaction_value *out)
 {
     struct transaction_write *read = write_set_find(t->reads, key);
@@ -83,6 +99,7 @@ void transaction_read_in_draft(struct transaction *t, struct bytes key, struct t
         struct value *value = out->value != NULL ? value_ref(out->value) : NULL;
         read = write_set_put(t->reads, key, value, out->type, out->expires_at_ms);
         read->null_row = out->null_row;
+        read->row_state = transaction_row_state(t, key);
     }
     *out = value_of_write(read);
 }
