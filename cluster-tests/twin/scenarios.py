@@ -302,7 +302,8 @@ SCENARIOS = [
              """CREATE TABLE @a (id int PRIMARY KEY, v int, x timestamptz DEFAULT now() + '1 day');
              INSERT INTO @a VALUES (1, 7, NULL);
              SELECT wb.map('@a:<id>', '@a', value => 'v', expires => 'x')""",
-             "MULTI; SET @a:1 2; PERSIST @a:1; EXEC -> ['OK', 0]", "SELECT v, x IS NULL FROM @a", "2 t"),
+             "MULTI; SET @a:1 2; PERSIST @a:1; DEL @a:1; SET @a:1 2; PERSIST @a:1;"
+             "EXEC -> ['OK', 0, 1, 'OK', 0]", "SELECT v, x IS NULL FROM @a", "2 t"),
     returning_member("after_a_read", "SREM {@a:1} x; SADD {@a:1} x; SREM {@a:1} x; FLUSH; WB.FORGET {@a:1}:x;"
                                      "EXISTS {@a:1}:x -> 0; SADD {@a:1} x; HGET {@a:1}:x o -> first"),
     returning_member("at_once", "SREM {@a:1} x; MULTI; SADD {@a:1} x; HGET {@a:1}:x o; EXEC -> [1, 'first']"),
@@ -329,6 +330,13 @@ SCENARIOS = [
              " 1 {@a:2} @a:2 -> first;"
              f"{SLOW_EVAL}return(redis.call('SET',ARGV[1],3)) 1 {{@b:1}} @b:1 -> OK",
              "SELECT a.id, n, d IS NULL, v FROM @a AS a, @b", "1 5 f 3; 2 1 t 3"),
+    Scenario("expired_row_comes_back_without_a_computed_default",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, t text DEFAULT random(), d timestamptz,
+                                 x timestamptz);
+             INSERT INTO @a VALUES (1, 1, 'old', now(), now() - interval '1 hour');
+             SELECT wb.map('@a:<id>', '@a', fields => '{e, t}', deletes => 'd', expires => 'x')""",
+             "MULTI; WB.ADD @a:1 e 2; HSETNX @a:1 t mine; EXEC -> ['OK', 1]",
+             "SELECT e, t FROM @a", "2 mine"),
 ]
 
 

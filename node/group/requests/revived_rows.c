@@ -4,8 +4,7 @@
 
 #include "proto/base/alloc.h"
 
-/* May the key of @k be absent because its row of @map is soft-deleted, by a command or by its expiry? */
-static bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k)
+bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k)
 {
     return map->def->sql_deleted != NULL && k->state == KEY_ABSENT &&
            (k->pending != NULL || !k->entry->absent || k->entry->type == ABSENCE_HIDDEN ||

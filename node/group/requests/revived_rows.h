@@ -6,6 +6,8 @@
 
 #include "node/group/requests/transaction_internal.h"
 
+/* May the key of @k be absent because its row of @map is soft-deleted, by a command or by its expiry? */
+bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k);
 /* Replace the @texts of the kept columns by those of @hidden, the value of the soft-deleted row @key. */
 void revived_row_keep_texts(
     const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts);

@@ -1,5 +1,6 @@
 /* What a transaction can know about the DEFAULTs of a mapped row. Constant ones are in the copy at once
  * (row_write.c). PostgreSQL computes the others at the flush, and the copy lacks them until its reload. */
+#include "node/group/requests/revived_rows.h"
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 
@@ -94,13 +95,12 @@ static uint64_t await_defaults(
         (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
     /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. */
     const bool added = own != NULL && !own->blind && transaction_adds_row(t, map, own);
-    const bool inserted = own != NULL && (own->made || added)
-                              ? !own->revives && (own_marks & CHANGED_DELETES) == 0
-                              : (logged & CHANGED_MADE) != 0 &&
-                                    ((logged | own_marks) & CHANGED_DELETES) == 0 &&
-                                    map->def->sql_deleted == NULL;
-    const bool updates_row =
-        transaction_lookup(t, key)->now.value != NULL && (own_marks & CHANGED_DELETES) == 0;
+    const bool inserted =
+        own != NULL && (own->made || added)
+            ? !lookup_may_hide_row(map, transaction_lookup(t, key)) && (own_marks & CHANGED_DELETES) == 0
+            : (logged & CHANGED_MADE) != 0 && ((logged | own_marks) & CHANGED_DELETES) == 0 &&
+                  map->def->sql_deleted == NULL;
+    const bool updates_row = transaction_lookup(t, key)->now.value != NULL;
     const uint64_t making = updates_row ? 0 : CHANGED_MADE | CHANGED_BARE;
     const uint64_t maybe = unloaded || (own_marks & making) != 0 ? lacking.nullable : 0;
     const uint64_t sure = lacking.not_null | (inserted ? maybe : maybe & CHANGED_EXPIRY);
