@@ -6,7 +6,7 @@
 
 #include "node/group/admin/group_admin.h"
 #include "node/group/requests/added_keys.h"
-#include "node/group/requests/revived_rows.h"
+#include "node/group/requests/write_set.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -145,6 +145,8 @@ void request_finish(struct group_request *r, enum status status, const char *mes
     list_remove(&r->related);
     loads_forget_request(r);
     added_keys_drop(r, &q->added_keys_bytes);
+    write_set_destroy(r->progress.hidden_rows);
+    r->progress.hidden_rows = NULL;
     if (status != STATUS_OK && status != STATUS_NOT_FLUSHED && status != STATUS_CONDITION_FAILED &&
         status != STATUS_QUARANTINED) {
         request_clear_results(r);
@@ -162,7 +164,6 @@ void request_finish(struct group_request *r, enum status status, const char *mes
     } else if (status == STATUS_UNAVAILABLE) {
         r->retry_after_ms = UNAVAILABLE_RETRY_MS;
     }
-    revived_rows_release(r);
     r->done(r);
     free(refusal);
 }

@@ -1,7 +1,5 @@
 #include "node/group/requests/revived_rows.h"
 
-#include <stdlib.h>
-
 #include "proto/base/alloc.h"
 
 bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k)
@@ -20,11 +18,11 @@ void revived_row_keep_texts(const struct map *map, struct bytes key, struct byte
     }
 }
 
-void revived_row_complete(struct transaction *t, struct transaction_write *own)
+bool revived_row_complete(struct transaction *t, struct transaction_write *own, const struct key_lookup *k)
 {
-    const struct map *map = own->value != NULL && !own->blind ? transaction_map(t, own->key) : NULL;
-    if (!map_revives_columns(map) || !lookup_may_hide_row(map, transaction_lookup(t, own->key))) {
-        return;
+    const struct map *map = transaction_map(t, own->key);
+    if (own->value == NULL || own->blind || !lookup_may_hide_row(map, k)) {
+        return true;
     }
     struct request_progress *progress = &t->request->progress;
     if (progress->hidden_rows == NULL) {
@@ -33,8 +31,7 @@ void revived_row_complete(struct transaction *t, struct transaction_write *own)
     }
     const struct transaction_write *hidden = write_set_find(progress->hidden_rows, own->key);
     if (hidden == NULL) {
-        transaction_need_stored_row(t, own->key);
-        return;
+        return false;
     }
     struct bytes texts[MAP_FIELDS_MAX];
     struct buf whole = {0};
@@ -46,6 +43,7 @@ void revived_row_complete(struct transaction *t, struct transaction_write *own)
         write_set_replace(&t->writes, own, value_create(buf_bytes(&whole)), own->type);
     }
     buf_deinit(&whole);
+    return true;
 }
 
 void revived_rows_on_load(const struct load *load)
@@ -57,14 +55,5 @@ void revived_rows_on_load(const struct load *load)
             write_set_put(
                 rows, write_set_copy_key(rows, load->key), value_create(load->hidden_value), VALUE_HASH, 0);
         }
-    }
-}
-
-void revived_rows_release(struct group_request *r)
-{
-    if (r->progress.hidden_rows != NULL) {
-        write_set_deinit(r->progress.hidden_rows);
-        free(r->progress.hidden_rows);
-        r->progress.hidden_rows = NULL;
     }
 }

@@ -12,10 +12,10 @@ bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k);
 void revived_row_keep_texts(
     const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts);
 
-/* @t reads its write @own. If that brings a row back, add the kept columns, or have the row loaded first. */
-void revived_row_complete(struct transaction *t, struct transaction_write *own);
+/* @t reads its write @own. If that brings back the row of @k, add the kept columns. False: the row must be
+ * loaded first. */
+bool revived_row_complete(struct transaction *t, struct transaction_write *own, const struct key_lookup *k);
 /* @load has found a soft-deleted row. Give its value to the waiting requests that have asked for one. */
 void revived_rows_on_load(const struct load *load);
-void revived_rows_release(struct group_request *r);
 
 #endif

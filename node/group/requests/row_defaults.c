@@ -4,14 +4,6 @@
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 
-uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key)
-{
-    const struct key_lookup *k = transaction_lookup(t, key);
-    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
-    const uint64_t marks = overlay_changed_columns(&t->context->overlay, k->pending);
-    return row != NULL ? marks | row->changed | row->batched : marks;
-}
-
 /* Each addition has CHANGED_BARE, but most find the row that an earlier flush has left. */
 bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
 {
@@ -28,20 +20,6 @@ bool transaction_adds_row(struct transaction *t, const struct map *map, const st
     const bool adds_member = map->collections != NULL && (own->changed_columns & CHANGED_MADE) != 0 &&
                              !lookup_shows_hidden_row(t, map, k);
     return k->state == KEY_ABSENT && (adds_member || (own->changed_columns & CHANGED_BARE) != 0);
-}
-
-void transaction_need_stored_row(struct transaction *t, struct bytes key)
-{
-    struct request_progress *progress = &t->request->progress;
-    const struct state_entry *e = transaction_lookup(t, key)->entry;
-    const bool is_stuck = e != NULL && (state_entry_quarantine(e) != NULL || state_entry_aside(e) != NULL);
-    /* Each SET of a string has CHANGED_MADE. */
-    const uint64_t making = transaction_map(t, key)->kind->row_type == VALUE_HASH ? CHANGED_MADE : 0;
-    if (!is_stuck && (transaction_unflushed_marks(t, key) & (making | CHANGED_DELETES)) != 0) {
-        progress->row_need = ROW_NEEDS_INSERT;
-    } else if (progress->row_need == ROW_NEEDS_NOTHING) {
-        progress->row_need = ROW_NEEDS_LOAD;
-    }
 }
 
 /* The @columns that @copy lacks, sorted by what they may be. */

@@ -1,7 +1,5 @@
 /* What the function of a request can do beside reading (transaction_read.c): write keys, and add keys.
  * Writes are only collected here. evaluator.c runs the function, and puts its writes into the log. */
-#include <stdlib.h>
-
 #include "node/group/requests/added_keys.h"
 #include "proto/maps/key_spelling.h"
 #include "node/group/requests/large_write.h"
@@ -40,10 +38,7 @@ void transaction_deinit(struct transaction *t)
 {
     write_set_deinit(&t->writes);
     write_set_deinit(&t->collections);
-    if (t->views != NULL) {
-        write_set_deinit(t->views);
-        free(t->views);
-    }
+    write_set_destroy(t->views);
 }
 
 uint64_t transaction_now_ms(const struct transaction *t)

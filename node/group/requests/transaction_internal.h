@@ -45,6 +45,10 @@ void transaction_note_read(struct transaction *t, struct pending_write *w);
 /* May a read leave out the pending write of @key? Then *@applied is what it sees instead. */
 bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     const struct pending_write *w, struct transaction_value *applied);
+/* The masks of the logged and the pending writes of the mapped @key that are not flushed. */
+uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key);
+/* Have the function called again when its rows are flushed and loaded, if that is possible now. */
+void transaction_need_stored_row(struct transaction *t, struct bytes key);
 /* What a write of a key without a value depends on. A key without a mapping has ROW_ORDINARY. */
 enum row_state { ROW_ORDINARY, ROW_UNKNOWN, ROW_WITH_NULL, ROW_HIDDEN };
 enum row_state transaction_row_state(struct transaction *t, struct bytes key);
@@ -82,12 +86,8 @@ void transaction_join_changes(
 
 /* ---- row_defaults.c ---- */
 
-/* The masks of the logged and the pending writes of the mapped @key that are not flushed. */
-uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key);
-/* May these writes be going to insert the row? */
+/* May the unflushed writes of the mapped @key be going to insert its row? */
 bool transaction_row_is_unborn(struct transaction *t, struct bytes key);
-/* Have the function called again when its rows are flushed and loaded, if that is possible now. */
-void transaction_need_stored_row(struct transaction *t, struct bytes key);
 /* Like transaction_await_fields, for the columns that the accepted @row compares. */
 struct row_write;
 void transaction_await_merge(struct transaction *t, const struct row_write *row);

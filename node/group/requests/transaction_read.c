@@ -74,6 +74,28 @@ static struct transaction_value value_of_write(const struct transaction_write *w
         .value = w->value, .type = w->type, .expires_at_ms = w->expires_at_ms, .null_row = w->null_row};
 }
 
+uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key)
+{
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
+    const uint64_t marks = overlay_changed_columns(&t->context->overlay, k->pending);
+    return row != NULL ? marks | row->changed | row->batched : marks;
+}
+
+void transaction_need_stored_row(struct transaction *t, struct bytes key)
+{
+    struct request_progress *progress = &t->request->progress;
+    const struct state_entry *e = transaction_lookup(t, key)->entry;
+    const bool is_stuck = e != NULL && (state_entry_quarantine(e) != NULL || state_entry_aside(e) != NULL);
+    /* Each SET of a string has CHANGED_MADE. */
+    const uint64_t making = transaction_map(t, key)->kind->row_type == VALUE_HASH ? CHANGED_MADE : 0;
+    if (!is_stuck && (transaction_unflushed_marks(t, key) & (making | CHANGED_DELETES)) != 0) {
+        progress->row_need = ROW_NEEDS_INSERT;
+    } else if (progress->row_need == ROW_NEEDS_NOTHING) {
+        progress->row_need = ROW_NEEDS_LOAD;
+    }
+}
+
 enum row_state transaction_row_state(struct transaction *t, struct bytes key)
 {
     const struct map *map = transaction_map(t, key);
@@ -109,9 +131,11 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     /* To walk over a hash takes several times longer than to copy a string. */
     enum { COPIES_PER_WALK = 4 };
     struct transaction_write *own = write_set_find(&t->writes, key);
-    if (own != NULL) {
-        revived_row_complete(t, own);
-    } else if (t->collections.n > 0) {
+    if (own != NULL && map_revives_columns(transaction_map(t, key)) &&
+        !revived_row_complete(t, own, transaction_lookup(t, key))) {
+        transaction_need_stored_row(t, key);
+    }
+    if (own == NULL && t->collections.n > 0) {
         own = write_set_find(&t->collections, key);
     }
     if (own != NULL) {

@@ -1,5 +1,6 @@
 #include "node/group/requests/write_set.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 void write_set_init(struct write_set *s, uint64_t hash_seed)
@@ -20,6 +21,14 @@ void write_set_deinit(struct write_set *s)
         value_unref(s->all[i].value);
     }
     arena_deinit(&s->arena);
+}
+
+void write_set_destroy(struct write_set *s)
+{
+    if (s != NULL) {
+        write_set_deinit(s);
+        free(s);
+    }
 }
 
 void write_set_clear(struct write_set *s)

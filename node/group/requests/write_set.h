@@ -42,6 +42,7 @@ struct write_set {
 
 void write_set_init(struct write_set *s, uint64_t hash_seed);
 void write_set_deinit(struct write_set *s);
+void write_set_destroy(struct write_set *s); /* also frees @s, which may be NULL */
 /* Remove all writes. */
 void write_set_clear(struct write_set *s);
 /* Remove the deletes for which @unwanted returns true. Do not call write_set_put or write_set_find
