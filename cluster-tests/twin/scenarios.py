@@ -337,6 +337,15 @@ SCENARIOS = [
              SELECT wb.map('@a:<id>', '@a', fields => '{e, t}', deletes => 'd', expires => 'x')""",
              "MULTI; WB.ADD @a:1 e 2; HSETNX @a:1 t mine; EXEC -> ['OK', 1]",
              "SELECT e, t FROM @a", "2 mine"),
+    Scenario("reloaded_child_precedes_the_delete_in_its_transaction",
+             """CREATE TABLE @p (id int PRIMARY KEY, e int);
+             CREATE TABLE @m (p int REFERENCES @p ON DELETE CASCADE, m text, v jsonb, PRIMARY KEY (p, m));
+             INSERT INTO @p SELECT generate_series(0, 4);
+             SELECT wb.map('@p:<id>', '@p', fields => '{e}');
+             SELECT wb.map('{@p:<p>}:m', '@m', members => 'm', value => 'v')""",
+             ";".join(f"HSET {{@p:{i}}}:m z [1,2]; MULTI; DEL @p:{i}; WB.ADD {{@p:{i}}}:m:z v 3; EXEC"
+                      for i in range(5)),
+             "SELECT * FROM @m", ""),
 ]
 
 

@@ -276,10 +276,15 @@ static inline uint64_t state_version(const struct state *s, uint64_t index, uint
     return s->version_base + (index << 16 | ordinal);
 }
 
+static inline uint64_t state_index_of_version(const struct state *s, uint64_t version)
+{
+    return (version - s->version_base) >> 16;
+}
+
 /* The log index of the last write of @e, which is dirty. */
 static inline uint64_t state_entry_written(const struct state *s, const struct state_entry *e)
 {
-    return (e->version - s->version_base) >> 16;
+    return state_index_of_version(s, e->version);
 }
 
 /* How many groups this one knows to exist. 0 before Genesis. */

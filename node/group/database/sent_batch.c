@@ -101,7 +101,7 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
         /* The deletes of a transaction follow its writes, whichever key it has named first. */
         const bool ends_transaction =
             owner == g && state_entry_awaits_cascade(parent) && parent->tied_batched && e->tied_batched &&
-            state_entry_written(&g->state, parent) == state_entry_written(&g->state, e);
+            state_entry_written(&g->state, parent) == state_index_of_version(&g->state, version);
         /* Versions of two groups cannot be compared. If their clocks mislead, that is as in an outage. */
         const bool precedes_delete =
             owner != g && parent != NULL && g->state.level >= LEVEL_FLUSH_ROUNDS &&
