@@ -196,7 +196,7 @@ class Reference:
         """Give a soft-deleted or emptied row only these fields."""
         table = row.table
         values = {"unmapped": "unmapped"} | {c.name: first_value(table, c) for c in table.columns}
-        is_replaced = row.name in self.deleted | self.updated  # else an earlier step has deleted it
+        is_replaced = row.name in (self.deleted | self.updated) - self.revived  # else deleted before
         values |= {c.name: "NULL" for c in table.columns
                    if c.is_computed and not c.not_null and (is_replaced or not c.is_bound)}
         if table.deletes_softly:

@@ -346,6 +346,12 @@ SCENARIOS = [
              ";".join(f"HSET {{@p:{i}}}:m z [1,2]; MULTI; DEL @p:{i}; WB.ADD {{@p:{i}}}:m:z v 3; EXEC"
                       for i in range(5)),
              "SELECT * FROM @m", ""),
+    Scenario("undeleted_row_has_the_computed_default_of_its_bound",
+             """CREATE TABLE @a (id int PRIMARY KEY, e int, t timestamptz DEFAULT now(), d timestamptz);
+             INSERT INTO @a VALUES (1, 1, NULL, now());
+             SELECT wb.map('@a:<id>', '@a', fields => '{e}', lowest => '{t}', deletes => 'd')""",
+             "MULTI; HSET @a:1 e 2; HSETNX @a:1 t 2003-05-01T08:00:00Z; EXEC -> [1, 0]",
+             "SELECT e, t > '2004-01-01' FROM @a", "2 t"),
 ]
 
 

@@ -71,17 +71,20 @@ static uint64_t await_defaults(
         transaction_row_is_unborn(t, key) ||
         ((logged & CHANGED_BARE) != 0 && e != NULL && !transaction_row_has_defaults(t, key)) ||
         (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
-    /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. */
+    /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. But the
+     * sums of a row that comes back start from their DEFAULT. */
+    const bool comes_back = lookup_may_hide_row(map, transaction_lookup(t, key));
+    const uint64_t reset = (comes_back ? map->sum_bits : 0) | CHANGED_EXPIRY;
     const bool added = own != NULL && !own->blind && transaction_adds_row(t, map, own);
-    const bool inserted =
-        own != NULL && (own->made || added)
-            ? !lookup_may_hide_row(map, transaction_lookup(t, key)) && (own_marks & CHANGED_DELETES) == 0
-            : (logged & CHANGED_MADE) != 0 && ((logged | own_marks) & CHANGED_DELETES) == 0 &&
-                  map->def->sql_deleted == NULL;
+    const bool inserted = own != NULL && (own->made || added)
+                              ? !comes_back && (own_marks & CHANGED_DELETES) == 0
+                              : (logged & CHANGED_MADE) != 0 &&
+                                    ((logged | own_marks) & CHANGED_DELETES) == 0 &&
+                                    map->def->sql_deleted == NULL;
     const bool updates_row = transaction_lookup(t, key)->now.value != NULL;
     const uint64_t making = updates_row ? 0 : CHANGED_MADE | CHANGED_BARE;
     const uint64_t maybe = unloaded || (own_marks & making) != 0 ? lacking.nullable : 0;
-    const uint64_t sure = lacking.not_null | (inserted ? maybe : maybe & CHANGED_EXPIRY);
+    const uint64_t sure = lacking.not_null | (inserted ? maybe : maybe & reset);
     if (needs_values ? (lacking.not_null & ~own_marks) != 0 || (unloaded && (maybe | lacking.counted) != 0)
                      : unloaded && (maybe & ~sure) != 0) {
         transaction_need_stored_row(t, key);
