@@ -4,6 +4,7 @@
  * in one step. */
 #include <stdlib.h>
 
+#include "node/group/requests/request_order.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -42,10 +43,16 @@ void transaction_draft_destroy(struct transaction *draft)
     }
 }
 
-bool transaction_draft_lacks_rows(const struct transaction *draft)
+bool transaction_draft_lacks_rows(struct transaction *draft)
 {
-    for (uint32_t i = 0; i < draft->reads->n; i++) {
-        if (draft->reads->all[i].row_state == ROW_UNKNOWN) {
+    const struct group_request *r = draft->request;
+    for (uint32_t i = 0; i < r->n; i++) {
+        const struct transaction_write *read = write_set_find(draft->reads, r->keys[i]);
+        if (read == NULL || read->row_state != ROW_UNKNOWN) {
+            continue;
+        }
+        const struct key_lookup *k = transaction_lookup(draft, read->key);
+        if (!key_must_load(k) || !request_order_key_is_ready(draft->context, r, i, k)) {
             return true;
         }
     }

@@ -160,8 +160,9 @@ enum status transaction_pause(struct transaction *t);
  * until they are adopted. A draft knows no versions. Once @r is done, the draft can only be destroyed. */
 struct transaction *transaction_draft_create(struct group_request *r);
 void transaction_draft_destroy(struct transaction *draft); /* NULL is allowed */
-/* Has @draft used a mapped row that was not loaded? That may be the only cause of its error. */
-bool transaction_draft_lacks_rows(const struct transaction *draft);
+/* Has @draft used a mapped row before its load? That may be the only cause of its error, and it will not be
+ * adopted. A blind write needs no load. */
+bool transaction_draft_lacks_rows(struct transaction *draft);
 /* If no key that @draft has read has changed, give its writes to @t, which has none yet, and return true. */
 bool transaction_adopt(struct transaction *t, const struct transaction *draft);
 

@@ -1,5 +1,6 @@
 /* Mapped keys, from a command to the rows that the flush sends, with a database that the test plays. */
 #include "node/group/test/group_admin_test_help.h"
+#include "node/redis_port/conn.h"
 #include "node/redis_port/test/redis_port_test_help.h"
 #include "node/state/test/state_check.h"
 #include "node/state/rows/state_rows.h"
@@ -622,6 +623,37 @@ static void invalidate_user(struct table_bench *t)
     group_invalidate_key(t->b.f.group, bytes_from_text("user:1"));
     redis_bench_pass(&t->b, 20);
     settle(t);
+}
+
+/* Run a long script that sets user:1 without declaring it, and with a forbidden expiry. */
+static bool failed_set_is_delayed(struct table_bench *t, bool creates)
+{
+    t->map.has_is_string = t->map.is_string = 1;
+    t->map.n_fields = 2;
+    t->map.creates = creates;
+    remap(t, true);
+    ASK("SET {user:1} x", "+OK");
+    const unsigned loads = t->b.f.loads;
+    const struct redis_call_of_test *call = redis_bench_send(
+        &t->b, t->b.conn, "eval local\ts=('x'):rep(1e6);redis.call('set','user:1','a','ex',9) 1 {user:1}");
+    while (!call->done && t->b.f.loads == loads) {
+        redis_bench_pass(&t->b, 1);
+        fixture_commit(&t->b.f, UINT32_MAX);
+    }
+    assert_int_equal(call->done, creates);
+    const bool is_delayed = ((const struct redis_conn *)t->b.conn)->script_failed;
+    redis_bench_pass(&t->b, TIMEOUT_MS + SWEEP_MS);
+    return is_delayed;
+}
+
+TEST_WITH(a_long_script_that_fails_after_a_blind_write_is_delayed, setup, teardown)
+{
+    assert_true(failed_set_is_delayed(*state, true));
+}
+
+TEST_WITH(a_long_script_that_fails_before_the_load_of_its_row_is_not_delayed, setup, teardown)
+{
+    assert_false(failed_set_is_delayed(*state, false));
 }
 
 TEST_WITH(a_row_whose_string_is_null_is_a_row_unless_it_has_expired, setup, teardown)
