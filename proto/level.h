@@ -128,6 +128,10 @@ enum {
     LEVEL_REMOVED_EXPIRIES = 8,
     /* An HDEL that shares a log entry with a write of a `once` column leaves that column its DEFAULT. */
     LEVEL_ONCE_NOT_CLEARED = 8,
+    /* A reload leaves a dirty row its place in the order of the commands (PAST_COMMANDED). */
+    LEVEL_COMMAND_VERSIONS = 8,
+    /* The delete of a parent that was never inserted also ends children whose keys had rows before. */
+    LEVEL_RETURNING_ORPHANS = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

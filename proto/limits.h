@@ -14,6 +14,7 @@ enum {
     /* The keys that one transaction uses, and its writes. A version has 16 bits for a write's position in
      * its log entry. */
     LIMIT_TRANSACTION_KEYS = 65536,
+    LIMIT_TRANSACTION_WORK_BYTES = 128 * 1024 * 1024, /* of the values that it reads and writes */
     /* The members that one command may return or combine, and their bytes; those that it may name, store or
      * remove. Such a command takes up to a second. */
     LIMIT_READ_MEMBERS = 1000000,

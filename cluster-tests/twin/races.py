@@ -88,6 +88,23 @@ def assert_undeleted_rows_are_read_whole(cluster: Cluster) -> None:
         assert (writer.read(), row) == (1, ["new", "Ann"]), row
 
 
+def assert_read_children_go_with_their_parent(cluster: Cluster) -> None:
+    """A transaction creates and deletes a parent, while another client makes the cache reload the child."""
+    cluster.add_mappings("""
+        CREATE TABLE tally (id int PRIMARY KEY REFERENCES folder ON DELETE CASCADE, n int);
+        SELECT wb.map('tally:{<id>}', 'tally', adds => '{n}')""")
+    reader = cluster.connections[1]
+    for i in range(3 * RACES, 3 * RACES + 40):
+        folder, tally = f"folder:{{{i}}}", f"tally:{{{i}}}"
+        cluster.send([("MULTI",), ("HSET", folder, "name", "x"), ("WB.ADD", tally, "n", "1"), ("DEL", folder),
+                      ("EXEC",)])
+        for _ in range(40):
+            reader.send([("WB.FORGET", tally), ("HGET", tally, "n")])
+            reader.read(), reader.read()
+        cluster.receive()
+    assert not (held := cluster.flush()), held
+
+
 def count_skipped_waits(cluster: Cluster) -> int:
     opener = build_opener(ProxyHandler({}))
     pages = (opener.open(f"http://{address}/metrics") for address in cluster.env["WBCACHE_HTTP"].split(","))
@@ -110,6 +127,7 @@ def count_faults(build: str, groups: int, tables: str) -> int:
         held = cluster.flush()
         rows = {doc: "/".join(columns) for doc, *columns in cluster.sql.run("TABLE doc")}
         assert_undeleted_rows_are_read_whole(cluster)
+        assert_read_children_go_with_their_parent(cluster)
         assert_unguarded_delete_is_counted(cluster)
     wrong = Counter(f"{rows.get(doc)} for {row}" for doc, row in expected.items() if rows.get(doc) != row)
     print(f"{groups} groups: expected {Counter(expected.values())}; wrong: {wrong}; in quarantine: {held}")

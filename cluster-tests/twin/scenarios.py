@@ -25,7 +25,7 @@ class Scenario:
     """In the texts, @ stands for a prefix of tables and keys.
 
     A step is `COMMAND`, `COMMAND -> REPLY`, `SQL statement`, `FLUSH`, `wbclient ARGUMENTS`, or
-    `STOP` and `START` of PostgreSQL.
+    `STOP` and `START` of PostgreSQL. A reply may end with `...`.
     """
     name: str
     tables: str
@@ -79,6 +79,32 @@ def returning_member(name: str, steps: str) -> Scenario:
                     INSERT INTO @a VALUES (1, 'x', 'first');
                     SELECT wb.map('{@a:<id>}', '@a', members => 'm', once => '{o}', deletes => 'd')""",
                     steps, "SELECT o, d IS NULL FROM @a", "first t")
+
+
+def evicted_collection(name: str, sql: str, steps: str, result: str) -> Scenario:
+    """SQL changes a member that has an unflushed increment, and whose other fields were never loaded."""
+    return Scenario("evicted_collection_shows_sql_" + name,
+                    """CREATE TABLE @a (id int, m text, v int NOT NULL, e int, PRIMARY KEY (id, m));
+                    INSERT INTO @a VALUES (1, 'x', 3);
+                    SELECT wb.map('{@a:<id>}', '@a', members => 'm', score => 'v', adds => '{v}',
+                                  fields => '{e}')""",
+                    f"ZINCRBY {{@a:1}} 1 x; WB.FORGET {{@a:1}}; SQL {sql}; {steps}",
+                    "SELECT v FROM @a", result)
+
+
+def child_of_passing_parent(name: str, before: str, write: str, reply: str) -> Scenario:
+    """A transaction creates a parent, writes its child, and deletes the parent."""
+    return Scenario("passing_parent_has_a_child_" + name,
+                    """CREATE TABLE @p (id int PRIMARY KEY, e int);
+                    CREATE TABLE @k (id int PRIMARY KEY REFERENCES @p ON DELETE CASCADE, e int);
+                    CREATE TABLE @c (id int PRIMARY KEY, p int NOT NULL REFERENCES @p ON DELETE CASCADE,
+                                     q int REFERENCES @p ON DELETE SET NULL);
+                    INSERT INTO @p VALUES (1); INSERT INTO @c VALUES (1, 1);
+                    SELECT wb.map('{@}p:<id>', '@p', fields => '{e}');
+                    SELECT wb.map('{@}k:<id>', '@k', fields => '{e}');
+                    SELECT wb.map('{@}c:<id>', '@c', fields => '{p, q}')""",
+                    f"{before}; MULTI; HSET {{@}}p:2 e 1; {write}; DEL {{@}}p:2; EXEC -> {reply}",
+                    "SELECT id, p FROM @c UNION ALL TABLE @k", "1 1")
 
 
 SLOW_EVAL = "EVAL " + "for i=1,2e6 do end ".replace(" ", "--[[]]")  # begins a script that runs on a draft
@@ -352,7 +378,29 @@ SCENARIOS = [
              SELECT wb.map('@a:<id>', '@a', fields => '{e}', lowest => '{t}', deletes => 'd')""",
              "MULTI; HSET @a:1 e 2; HSETNX @a:1 t 2003-05-01T08:00:00Z; EXEC -> [1, 0]",
              "SELECT e, t > '2004-01-01' FROM @a", "2 t"),
+    evicted_collection("update", "UPDATE @a SET v = v + 100", "ZSCORE {@a:1} x -> 104", "104"),
+    evicted_collection("delete", "DELETE FROM @a", "ZCARD {@a:1} -> 0", ""),
+    child_of_passing_parent("that_was_deleted", "HSET {@}p:2 e 1; HSET {@}k:2 e 1; DEL {@}k:2; DEL {@}p:2",
+                            "HSET {@}k:2 e 1", "[1, 1, 1]"),
+    child_of_passing_parent("that_is_replaced", "PING", "HSET {@}k:2 e 1; DEL {@}k:2; HSET {@}k:2 e 2",
+                            "[1, 1, 1, 1, 1]"),
+    child_of_passing_parent("that_is_new", "PING", "HSET {@}c:2 p 2", "[1, 1, 1]"),
+    child_of_passing_parent("that_moves", "PING", "HSET {@}c:1 p 2", "ERR a transaction cannot create..."),
+    child_of_passing_parent("that_gets_null", "PING", "HSET {@}c:2 p 1 q 2",
+                            "ERR a transaction cannot create..."),
+    Scenario("too_large_undelete_is_refused",
+             """CREATE TABLE @a (id int PRIMARY KEY, e text, o int, d timestamptz);
+             INSERT INTO @a SELECT generate_series(1, 140), repeat('x', 1000000), 1, now();
+             SELECT wb.map('{@a}:<id>', '@a', fields => '{e}', reads => '{o}', deletes => 'd')""",
+             "MULTI;" + "".join(f"HSET {{@a}}:{i} e 1; HGET {{@a}}:{i} o;" for i in range(1, 141)) +
+             "EXEC -> TOOBIG...", "SELECT count(d) FROM @a", "140"),
 ]
+
+
+def reply_matches(reply: str, wanted: str) -> bool:
+    if wanted.endswith("..."):
+        return reply.startswith(wanted[:-3])
+    return wanted in ("", reply) and not reply.startswith("DATABASEDOWN")
 
 
 def send_steps(cluster: Cluster, steps: list[str], way: str) -> list[str]:
@@ -365,7 +413,7 @@ def send_steps(cluster: Cluster, steps: list[str], way: str) -> list[str]:
         return []
     replies = cluster.call(commands) if way == "pipeline" else [cluster.call([c])[0] for c in commands]
     return [f"{step}, but the reply is {reply}" for step, reply in zip(steps, replies)
-            if step.partition(" -> ")[2] not in ("", str(reply)) or str(reply).startswith("DATABASEDOWN")]
+            if not reply_matches(str(reply), step.partition(" -> ")[2])]
 
 
 def find_faults(cluster: Cluster, scenario: Scenario, prefix: str, way: str) -> list[str]:

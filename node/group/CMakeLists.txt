@@ -7,7 +7,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
   requests/budget_wait.c requests/type_wait.c requests/watch_wait.c requests/young_id_wait.c
   requests/flush_rounds.c requests/round_work.c requests/cascade_guards.c requests/round_message.c
-  requests/revived_rows.c requests/row_defaults.c requests/row_order.c
+  requests/deleted_parents.c requests/revived_rows.c requests/row_defaults.c requests/row_order.c
   requests/transaction_internal.c requests/transaction_read.c
   database/aside.c database/bloom.c database/change_watch.c database/database_reads.c database/expiry.c
   database/flush_driver.c database/flush_due.c database/heartbeat.c database/invalidation.c

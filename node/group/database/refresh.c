@@ -95,10 +95,12 @@ static bool key_is_in_batch(const struct group_context *g, struct bytes key)
     return e != NULL && state_entry_batch(e) != NULL;
 }
 
-static bool key_is_blind(const struct group_context *g, struct bytes key)
+/* Will a read load @key anyway? Not so for a blind member: a collection that is loaded takes its value. */
+static bool copy_is_never_read(const struct group_context *g, const struct map *map, struct bytes key)
 {
     const struct pending_write *w = overlay_find(&g->overlay, key);
-    return w != NULL ? w->blind : state_entry_blind(state_find(&g->state, key));
+    return !map_allows(map, MAP_USE_MEMBERS) &&
+           (w != NULL ? w->blind : state_entry_blind(state_find(&g->state, key)));
 }
 
 /* NULL if the row of @key cannot be loaded. */
@@ -160,8 +162,8 @@ static void refresh_start_load(struct group_context *g, struct refresh *row, con
     if (loads_find(&g->loads, row->key) != NULL) {
         return;
     }
-    if (key_is_blind(g, row->key)) {
-        refresh_end(&g->refreshes, row); /* the first read loads it */
+    if (copy_is_never_read(g, map, row->key)) {
+        refresh_end(&g->refreshes, row);
         return;
     }
     row->state = REFRESH_DUE;

@@ -18,6 +18,11 @@ void revived_row_keep_texts(const struct map *map, struct bytes key, struct byte
     }
 }
 
+static bool hidden_rows_are_full(const struct write_set *rows)
+{
+    return rows->value_bytes > LIMIT_TRANSACTION_WORK_BYTES;
+}
+
 bool revived_row_complete(struct transaction *t, struct transaction_write *own, const struct key_lookup *k)
 {
     const struct map *map = transaction_map(t, own->key);
@@ -30,6 +35,11 @@ bool revived_row_complete(struct transaction *t, struct transaction_write *own, 
         write_set_init(progress->hidden_rows, t->context->config.hash_seed);
     }
     const struct transaction_write *hidden = write_set_find(progress->hidden_rows, own->key);
+    if (hidden == NULL && hidden_rows_are_full(progress->hidden_rows)) {
+        transaction_refuse_size(t, "the soft-deleted rows of the transaction have too many bytes",
+            progress->hidden_rows->value_bytes, LIMIT_TRANSACTION_WORK_BYTES, "");
+        return true;
+    }
     if (hidden == NULL) {
         return false;
     }
@@ -51,7 +61,7 @@ void revived_rows_on_load(const struct load *load)
     for (const struct list *it = load->waits.next; it != &load->waits; it = it->next) {
         struct write_set *rows =
             list_entry(it, const struct load_wait, of_load)->request->progress.hidden_rows;
-        if (rows != NULL && load->hidden_value.data != NULL) {
+        if (rows != NULL && load->hidden_value.data != NULL && !hidden_rows_are_full(rows)) {
             write_set_put(
                 rows, write_set_copy_key(rows, load->key), value_create(load->hidden_value), VALUE_HASH, 0);
         }

@@ -1,5 +1,6 @@
 #include "node/group/requests/row_order.h"
 
+#include "node/group/requests/deleted_parents.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/rows/state_remake.h"
 
@@ -386,38 +387,12 @@ static bool write_precedes_cascade(
     return k->pending != NULL ? k->pending->value == NULL : state_entry_awaits_cascade(k->entry);
 }
 
-/* Does @t free a unique value of the row that it deletes by @w, for a new parent of that row's children? Only
- * the delete would be flushed. So the new parent would be refused, and the children would be deleted. */
-static bool delete_hides_hand_over(
-    struct transaction *t, const struct map *map, const struct transaction_write *w)
-{
-    if (!t->request->progress.moves || w->value != NULL || w->made || !map_starts_cascades(map) ||
-        (w->changed_columns & map->unique_bits) == 0) {
-        return false;
-    }
-    for (const struct transaction_write *other = t->writes.all; other < t->writes.all + t->writes.n;
-        other++) {
-        if (other->value != NULL && transaction_map(t, other->key) == map) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const struct transaction_write *w)
 {
     struct group_request *r = t->request;
     const struct map *map = transaction_map(t, w->key);
     if (map == NULL) {
         return false;
-    }
-    if (delete_hides_hand_over(t, map, w)) {
-        group_explain_refusal(r,
-            "a transaction that moves children cannot change a unique column of a row of %s "
-            "and delete that row: send the delete after the transaction",
-            map->def->sql_table);
-        request_finish(r, STATUS_INVALID, NULL);
-        return true;
     }
     const bool reorders = write_reorders_values(t, map, w);
     const bool needs_its_flush = write_needs_its_flush(t, map, w) || (reorders && map->def->updates_cascade);
@@ -454,6 +429,9 @@ bool row_order_wait_before_log(struct flush_rounds *f, struct transaction *t)
     p->holds_answer = p->cascades = p->moves = false;
     if (group_guards_cascades(t->context)) {
         note_cascades_and_moves(t);
+    }
+    if (t->writes.n > 1 && group_orders_rows(t->context) && deleted_parents_refuse(t)) {
+        return true;
     }
     for (uint32_t i = 0; i < t->writes.n && group_orders_rows(t->context); i++) {
         if (write_must_wait(f, t, &t->writes.all[i])) {

@@ -328,6 +328,22 @@ TABLES_TEST(a_read_after_the_delete_does_not_make_a_child_a_later_one, {USERS},
     assert_null(strstr(f->sent_rows, "waits"));
 }
 
+TABLES_TEST(a_reloaded_child_keeps_its_place_before_a_delete_also_in_a_snapshot, {USERS},
+    {.prefix = "post:", .fields = "user2 +likes3", .has_parent = true, .restricts = true})
+{
+    f->group->context.state.level = LEVEL_COMMAND_VERSIONS;
+    load_row(f, "user:2", "name Al");
+    pause_flush(f, true);
+    remake_user(f);
+    PIPELINE(f, "add post:1 user 1", "del user:2");
+    load_row(f, "post:1", "user 2 likes 5");
+    pass_through_snapshot(f);
+    pause_flush(f, false);
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    assert_non_null(strstr(f->sent_rows, "user:2 deleted rounds 1/0;"));
+}
+
 CASCADE_TEST(the_expiry_of_a_queued_parent_shares_its_batch_with_the_children_behind_it)
 {
     load_row(f, "user:1", "name Ann");

@@ -20,7 +20,7 @@ struct redis_command;
 /* The size of the largest reply. A reply is held in memory as a whole. */
 enum { REDIS_REPLY_BYTES_MAX = 32 * 1024 * 1024 };
 /* The most work that an EXEC or a script may do; see transaction_work. */
-enum { REDIS_WORK_MAX_BYTES = 128 * 1024 * 1024 };
+enum { REDIS_WORK_MAX_BYTES = LIMIT_TRANSACTION_WORK_BYTES };
 
 /* One evaluation of a keyed command. Errors are written as replies, and a command that replies with an error
  * must not have written anything. The group may evaluate the same request again, starting with an empty

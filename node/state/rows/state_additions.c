@@ -204,7 +204,7 @@ void state_apply_sums(struct state *s, struct bytes key, struct bytes sums, bool
         state_addition_append(s, row, sums, 0, 0);
     }
     if (sums.len > 0) {
-        row->commanded = e->version;
+        state_row_note_command(s, row);
     }
     state_order_written(s, row, 0);
     if (blind) {

@@ -133,25 +133,25 @@ static bool entry_ends_parent(const struct state_entry *e, const struct state_ba
            state_entry_row(e)->past.remake.batched != 0;
 }
 
-/* Would @row go with the parent of its @reference, instead of getting a NULL or another parent? */
-static bool row_depends_on(const struct state_row *row, const Wbmap__Reference *reference)
+bool state_orphan_can_be_given_up(const struct map *map, size_t n, bool is_first_row)
 {
+    const Wbmap__Reference *reference = map->def->references[n];
     for (size_t i = 0; i < reference->n_fields; i++) {
-        const struct map_field *field = &row->map->fields[reference->fields[i]];
-        if (reference->fields[i] >= row->map->n_keys &&
-            (!field->def->not_null || (row->changed & CHANGED_MADE) == 0)) {
+        const uint32_t field = reference->fields[i];
+        if (field >= map->n_keys && !(is_first_row && map->fields[field].def->not_null)) {
             return false;
         }
     }
-    return row->map->def->cascades;
+    return map->def->cascades;
 }
 
 /* A transaction that makes the @parent and deletes it logs one write, in the place of the first. */
 static bool child_precedes_delete(
     const struct state *s, const struct state_entry *child, const struct state_entry *parent)
 {
-    return child->version < parent->version ||
-           (state_entry_written(s, child) == state_entry_written(s, parent) && parent->tied_batched &&
+    const uint64_t version = state_row_version(state_entry_row(child));
+    return version < parent->version ||
+           (state_index_of_version(s, version) == state_entry_written(s, parent) && parent->tied_batched &&
                (state_entry_row(parent)->batched & (CHANGED_MADE | CHANGED_BARE)) != 0);
 }
 
@@ -159,8 +159,11 @@ static bool orphan_is_outlived(
     const struct state *s, const struct state_entry *e, const struct state_batch *b, struct buf *key)
 {
     const struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
-    if (row == NULL || state_entry_batch(e) != NULL || state_entry_flushed(e) != NULL ||
-        (row->changed & (CHANGED_UNCHECKED | CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+    if (row == NULL || state_entry_batch(e) != NULL || (row->changed & CHANGED_UNCHECKED) != 0) {
+        return false;
+    }
+    const bool had_row = state_entry_flushed(e) != NULL || (row->changed & CHANGED_DELETES) != 0;
+    if (had_row && s->level < LEVEL_RETURNING_ORPHANS) {
         return false;
     }
     struct bytes texts[MAP_FIELDS_MAX];
@@ -169,7 +172,7 @@ static bool orphan_is_outlived(
         const struct state_entry *parent =
             map_parent_key(row->map, i, texts, key) ? state_find(s, buf_bytes(key)) : NULL;
         if (entry_ends_parent(parent, b) && child_precedes_delete(s, e, parent) &&
-            row_depends_on(row, row->map->def->references[i])) {
+            state_orphan_can_be_given_up(row->map, i, !had_row && (row->changed & CHANGED_MADE) != 0)) {
             return true;
         }
     }

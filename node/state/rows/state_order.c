@@ -157,9 +157,9 @@ void state_order_flushed(struct state *s, struct state_row *row)
         past->flushed_us = round_us(s, past->remake.write_round);
         past->since_us = 0;
     }
-    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED | PAST_EXPIRED;
+    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED | PAST_EXPIRED | PAST_COMMANDED;
     if (row->changed == 0 && !state_row_has_open_addition(row)) {
-        past->flags &= ~(uint64_t)PAST_WRITTEN;
+        past->flags &= ~(uint64_t)(PAST_WRITTEN | PAST_COMMANDED);
     }
     list_remove(&row->undone);
 }

@@ -115,7 +115,7 @@ static uint32_t list_steps(const struct state *s, const struct state_batch *b, s
             n++;
         }
         if (row != NULL && (row->past.flags & PAST_STORING) != 0) {
-            steps[n] = (struct step){.version = e->version, .row = row, .place = n};
+            steps[n] = (struct step){.version = state_row_version(row), .row = row, .place = n};
             n++;
         }
     }

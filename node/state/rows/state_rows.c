@@ -174,7 +174,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         row->past.made_ms = s->stamp_ms;
     }
     if (changed_columns != 0) {
-        row->commanded = e->version;
+        state_row_note_command(s, row);
     }
     state_remake_written(s, row, changed_columns);
     state_order_written(s, row, changed_columns);

@@ -21,6 +21,7 @@ enum {
     PAST_DOUBTFUL = 128,
     PAST_DELETE_ABORTED = 256, /* a batch with its delete was aborted, but may have committed elsewhere */
     PAST_EXPIRED = 512,        /* only with soft deletes: its newest write is the delete by its expiry */
+    PAST_COMMANDED = 1024,     /* all replicas have its `commanded`; only while a command is unflushed */
 };
 
 /* The deletes of a key that the database has not seen yet, from level 6 on: see state_remake.h. */
@@ -59,11 +60,11 @@ struct state_row {
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
     /* Masks of changed columns: */
-    uint64_t changed;        /* of the writes that are in no batch yet */
-    uint64_t batched;        /* of the writes in its batch in flight */
-    uint64_t kept;           /* of the flushed writes that a rewind would have to repeat */
-    uint64_t commanded;      /* local: the version of its newest write that was no mere reload; 0: unknown */
-    uint64_t overwritten_at; /* local: the index of a rewind that found a flushed field set anew */
+    uint64_t changed;            /* of the writes that are in no batch yet */
+    uint64_t batched;            /* of the writes in its batch in flight */
+    uint64_t kept;               /* of the flushed writes that a rewind would have to repeat */
+    uint64_t commanded;          /* the version of its newest write that was no mere reload; 0: unknown */
+    uint64_t overwritten_at;     /* local: the index of a rewind that found a flushed field set anew */
     uint64_t deleted_stamp_ms;   /* local: the log's time at its newest delete; 0: unknown */
     struct last_copy *last_copy; /* owned, or NULL: see state_last_copy.h */
     struct list additions;       /* of state_addition.link */
@@ -75,6 +76,18 @@ struct state_row {
     struct sibling_rows *siblings_of;
     struct row_past past;
 };
+
+/* The version by which the dirty @row is ordered among other rows. A reload does not raise it. */
+static inline uint64_t state_row_version(const struct state_row *row)
+{
+    return (row->past.flags & PAST_COMMANDED) != 0 ? row->commanded : row->entry->version;
+}
+
+static inline void state_row_note_command(const struct state *s, struct state_row *row)
+{
+    row->commanded = row->entry->version;
+    row->past.flags |= s->level >= LEVEL_COMMAND_VERSIONS ? PAST_COMMANDED : 0;
+}
 
 /* Is @row soft-deleted by its expiry, so that an increment may revive it? The masks cannot tell: they also
  * have CHANGED_DELETED if the expiry was not flushed, or if DEL came earlier. */
@@ -116,6 +129,11 @@ static inline bool state_entry_lacks_row(const struct state_entry *e)
 {
     return e != NULL && state_entry_row(e) != NULL && state_entry_row(e)->missing;
 }
+
+/* The parent in the @n'th reference of a row of @map was deleted before its insert. Does giving up the row's
+ * write have the effect of the cascade? Not if the row would get a NULL. Nor if the table may still have it
+ * under another parent, which @is_first_row of its key rules out. */
+bool state_orphan_can_be_given_up(const struct map *map, size_t n, bool is_first_row);
 
 /* Is @e (may be NULL) a blind copy? */
 static inline bool state_entry_blind(const struct state_entry *e)

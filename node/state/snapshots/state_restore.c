@@ -173,6 +173,7 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
             .delete_round = m->delete_round,
             .write_round = m->write_round,
             .expired_by_ms = m->expired_by_ms}};
+    row->commanded = m->has_commanded ? m->commanded : row->entry->version;
     for (size_t i = 0; i < m->n_lives; i++) {
         row->past.lives.steps[row->past.lives.n++] = m->lives[i];
     }

@@ -68,10 +68,11 @@ static void fetch_value(const struct state_entry *e)
 }
 
 /* Encode wbsnap.Past, without the field's tag and length. */
-enum { PAST_FIELDS = 5, LATER_FIELDS = 7 };
+enum { PAST_FIELDS = 5, LATER_FIELDS = 8 };
 enum { PAST_BYTES_MAX = (PAST_FIELDS + ROW_LIVES_MAX + LATER_FIELDS) * (1 + VARINT_BYTES_MAX) };
-static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES_MAX])
+static struct bytes encode_past(const struct state_row *row, uint8_t out[PAST_BYTES_MAX])
 {
+    const struct row_past *p = &row->past;
     const uint64_t fields[PAST_FIELDS] = {
         p->flags, p->deleted_us, p->previous_in, p->flushed_us, p->since_us};
     uint8_t *at = out;
@@ -84,7 +85,8 @@ static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES
         at = put_field_varint(at, PAST_FIELDS + 1, p->lives.steps[i]);
     }
     const uint64_t later[LATER_FIELDS] = {p->remake.deleted, p->remake.batched, p->remake.delete_round,
-        p->remake.write_round, p->remake.expired_by_ms, p->made_ms, p->nulls};
+        p->remake.write_round, p->remake.expired_by_ms, p->made_ms, p->nulls,
+        state_row_version(row) != row->entry->version ? row->commanded : 0};
     for (unsigned i = 0; i < LATER_FIELDS; i++) {
         if (later[i] != 0) {
             at = put_field_varint(at, PAST_FIELDS + 2 + i, later[i]);
@@ -115,7 +117,7 @@ static size_t size_row(const struct state_row *row)
         return 0;
     }
     uint8_t room[PAST_BYTES_MAX];
-    struct bytes past = encode_past(&row->past, room);
+    struct bytes past = encode_past(row, room);
     size_t size = 5 + varint_size(row->changed) + varint_size(row->batched) + varint_size(row->kept) +
                   (past.len > 0 ? size_field_bytes(past) : 0);
     list_for_each (link, tmp, &row->additions) {
@@ -134,7 +136,7 @@ static uint8_t *put_row(uint8_t *at, const struct state_row *row)
     at = put_field_varint(at, 11, row->kept);
     at = put_field_varint(at, 12, (unsigned)row->needs_reload + row->incomplete + row->blind);
     uint8_t room[PAST_BYTES_MAX];
-    struct bytes past = encode_past(&row->past, room);
+    struct bytes past = encode_past(row, room);
     if (past.len > 0) {
         at = put_field_bytes(at, 13, past);
     }
