@@ -15,10 +15,11 @@ from runs import Run, Runner, Task, together, with_needed_flushes
 from tables import Schema
 
 # What may follow a step. `pipe` does not wait for the reply, `race` starts a flush without waiting for it,
-# and `forget` evicts the clean keys.
+# and `forget` evicts the clean keys. With `read`, other clients read the program's keys during the step.
 SCHEDULES = {"through": ["flush"], "late": [""], "random": ["", "", "flush"],
              "evicting": ["", "forget", "flush forget", "flush forget"],
-             "pipelined": ["pipe", "pipe", "pipe", "flush"], "racing": ["", "pipe", "race"]}
+             "pipelined": ["pipe", "pipe", "pipe", "flush"], "racing": ["", "pipe", "race"],
+             "observed": ["read", "read", "read", "", "pipe", "forget", "flush forget"]}
 # `leader` restarts a leader after one step. `down` marks the steps during which PostgreSQL is stopped.
 # With `warm`, the program's keys are read into memory first, so that the cache accepts more of these steps.
 FAULTS = ("leader", "outage")

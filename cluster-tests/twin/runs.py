@@ -147,18 +147,28 @@ class Run:
         self.number, self.outcome = str(next(runner.numbers)), Outcome()
         self.alone = False  # then no other run's commands come between those of this one
 
-    def ask(self, commands: Iterable[Command]) -> Task[list[Any]]:
-        own = [tuple(word.replace("@", self.number) for word in command) for command in commands]
+    def with_own_keys(self, command: Command) -> Command:
+        return tuple(word.replace("@", self.number) for word in command)
+
+    def ask(self, commands: Iterable[Command], beside: Iterable[Command] = ()) -> Task[list[Any]]:
+        """Other connections send the commands @beside at the same time, and ignore the replies."""
         if self.alone:
-            return self.cluster.call(own, int(self.number))
-        replies = self.cluster.send(own, int(self.number))
-        yield Wait.REPLIES
+            self.cluster.receive()
+        replies = self.cluster.send(list(map(self.with_own_keys, commands)), int(self.number))
+        for lane, command in enumerate(beside, int(self.number) + 1):
+            self.cluster.send([self.with_own_keys(command)], lane)
+        if self.alone:
+            self.cluster.receive()
+        else:
+            yield Wait.REPLIES
         return replies
 
     def send(self, steps: list[Step]) -> Task[None]:
         # A node delays the error of a slow script by up to seconds.
         succeeds = not any(isinstance(reply, Error) for reply in self.expected.replies)
-        replies = iter((yield from self.ask(command for step in steps for command in step.as_sent(succeeds))))
+        commands = [command for step in steps for command in step.as_sent(succeeds)]
+        reads = self.expected.reads if steps[-1].then == "read" else ()
+        replies = iter((yield from self.ask(commands, reads)))
         for step in steps:
             *_, reply = itertools.islice(replies, len(step.as_sent()))
             self.outcome.replies.append(tidy_step(reply, step, self.number))
