@@ -229,12 +229,15 @@ APP_TEST(only_young_ids_wait_for_an_attempt_to_connect)
     sql_soon(a, LAST_MARK, "*\"after\": 61,*");
     cluster_pg_restart(a->cluster, false); /* a loader that connects reads the young ids first */
     cache_soon(a, "EXISTS tag:999", "0");
+    app_reconnect(a);
+    sql(a, "INSERT INTO tag VALUES (999)", "");
+    cache_soon(a, "EXISTS tag:999", "1"); /* the watch is back, and has dropped all copies for the restart */
     app_pause_flush(a, true);
     write_for(a, 1);
     write_for(a, 50);
     cache(a, "SET login:x 50", "OK");
     cache(a, "ZADD ranks 1 1", "1");
-    cache(a, "ZREM ranks 2", "0"); /* waits for the watch, which drops all copies after a restart */
+    cache(a, "ZREM ranks 2", "0"); /* waits for the watch, which may drop them once more */
     cluster_pg_stop(a->cluster, true);
     uint64_t before = flush_failures(a);
     for (int i = 0; i < READS; i++) {
