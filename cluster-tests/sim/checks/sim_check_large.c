@@ -403,7 +403,7 @@ const struct fake_row *sim_large_find_orphan(const struct sim_large *l)
         struct inner_key room;
         const bool has_anchor =
             fake_db_find(&l->sim->db, inner_key_make(INNER_ANCHOR, inner_key_id(key), 0, &room)) != NULL;
-        if ((l->whole.was_torn || (l->whole.had_refusals && !has_anchor)) &&
+        if ((l->whole.was_torn || l->whole.had_refusals) && !has_anchor &&
             (lost_groups >> sim_group_of(l->sim, key) & 1) != 0) {
             continue;
         }

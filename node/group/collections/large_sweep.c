@@ -35,15 +35,32 @@ static bool head_may_return(const struct state *s, struct bytes owner)
     return e != NULL && (state_entry_quarantine(e) != NULL || (e->mapped && state_entry_is_head(e)));
 }
 
-static bool may_be_head_of(uint8_t type, const struct value *value, struct large_id id)
+/* Get the buckets of @id that the key with @value names. False: the key has a head that cannot be read. */
+static bool read_named_buckets(
+    uint8_t type, const struct value *value, struct large_id id, struct named_buckets *out)
 {
     struct large_head head;
-    return value_type_is_large(type) &&
-           (!large_head_decode(type, value, &head) || large_id_equal(head.id, id));
+    *out = (struct named_buckets){0};
+    if (!value_type_is_large(type)) {
+        return true;
+    }
+    if (!large_head_decode(type, value, &head)) {
+        return false;
+    }
+    if (large_id_equal(head.id, id)) {
+        *out = (struct named_buckets){.has_head = true, .first = head.first, .end = head.end};
+    }
+    return true;
 }
 
-/* Is it certain that the key @owner has no head of @id? */
-static bool head_is_gone(struct transaction *t, struct bytes owner, struct large_id id)
+static bool bucket_is_named(struct named_buckets named, uint32_t number)
+{
+    return number >= named.first && number < named.end;
+}
+
+/* Get the buckets of @id that the key @owner names in the cache. False: that is not certain. */
+static bool find_named_buckets(
+    struct transaction *t, struct bytes owner, struct large_id id, struct named_buckets *out)
 {
     const struct state *s = &t->context->state;
     if (!state_owns_key(s, owner) || head_may_return(s, owner) || !transaction_use_key(t, &owner, false) ||
@@ -52,7 +69,20 @@ static bool head_is_gone(struct transaction *t, struct bytes owner, struct large
     }
     struct transaction_value now;
     transaction_get(t, owner, &now);
-    return !may_be_head_of(now.type, now.value, id);
+    return read_named_buckets(now.type, now.value, id, out);
+}
+
+static void delete_listed_buckets(struct large_sweep *s, struct transaction *t, struct large_id id)
+{
+    for (uint32_t i = 0; i < s->n_buckets; i++) {
+        if (!bucket_is_named(s->stored, s->buckets[i])) {
+            large_write_inner(t, INNER_BUCKET, id, s->buckets[i], VALUE_STRING, NULL);
+        }
+    }
+    s->step = s->n_buckets > 0 ? STEP_HAS_MORE : STEP_DONE;
+    if (s->step == STEP_DONE && !s->stored.has_head) {
+        large_write_inner(t, INNER_ANCHOR, id, 0, VALUE_STRING, NULL);
+    }
 }
 
 static enum status evaluate_sweep_step(struct group_request *r, struct transaction *t)
@@ -62,33 +92,36 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
     const struct large_id id = inner_key_id(s->key);
     struct transaction_value stored;
     struct large_anchor anchor;
-    s->has_more = false;
+    struct named_buckets named;
+    s->step = STEP_UNCERTAIN;
     transaction_get(t, s->key, &stored);
     if (g->state.quarantine.withheld > 0 || g->state.rewinds.stamp_ms != s->rewound_stamp_ms ||
         stored.value == NULL || !large_anchor_decode(value_bytes(stored.value), &anchor) ||
-        staged_value_is_in_use(g, id) || !head_is_gone(t, anchor.owner, id)) {
+        staged_value_is_in_use(g, id) || !find_named_buckets(t, anchor.owner, id, &named)) {
         return STATUS_OK;
     }
     struct collection *c = collections_find_large(&g->collections, id);
-    if (c != NULL) {
+    if (c != NULL && !named.has_head) {
         collection_drop(&g->collections, c);
     }
     if (!s->second_walk) {
-        s->dead |= UINT64_C(1) << s->at;
-        return STATUS_OK;
-    }
-    if (s->owner_state != OWNER_HAS_NO_HEAD) {
+        s->step = STEP_DONE;
+        if (!named.has_head) {
+            s->dead |= UINT64_C(1) << s->at;
+        }
+        if (!named.has_head || s->tidied_stamp_ms != s->rewound_stamp_ms) {
+            s->due |= UINT64_C(1) << s->at;
+        }
+    } else if (s->owner_state != OWNER_LOADED) {
         s->owner = bytes_of(memcpy(s->room, anchor.owner.data, anchor.owner.len), anchor.owner.len);
         s->owner_state = OWNER_KNOWN;
-        s->has_more = true;
-        return STATUS_OK;
-    }
-    for (uint32_t i = 0; i < s->n_buckets; i++) {
-        large_write_inner(t, INNER_BUCKET, id, s->buckets[i], VALUE_STRING, NULL);
-    }
-    s->has_more = s->n_buckets > 0;
-    if (!s->has_more) {
-        large_write_inner(t, INNER_ANCHOR, id, 0, VALUE_STRING, NULL);
+        s->step = STEP_HAS_MORE;
+    } else if (named.has_head == s->stored.has_head && named.first == s->stored.first &&
+               named.end == s->stored.end) {
+        /* A value that has lost its head since the first walk may have unflushed buckets. */
+        if (named.has_head || (s->dead >> s->at & 1) != 0) {
+            delete_listed_buckets(s, t, id);
+        }
     }
     return STATUS_OK;
 }
@@ -102,8 +135,8 @@ static void go_to_next_anchor(struct large_sweep *s)
         s->awaited_index = s->context->state.applied_index;
     }
     if (s->second_walk) {
-        s->at = s->dead != 0 ? (uint32_t)__builtin_ctzll(s->dead) : s->n;
-        s->dead &= s->dead - 1;
+        s->at = s->due != 0 ? (uint32_t)__builtin_ctzll(s->due) : s->n;
+        s->due &= s->due - 1;
     }
 }
 
@@ -111,10 +144,11 @@ static void sweep_step_done(struct group_request *r)
 {
     struct large_sweep *s = list_entry(r, struct large_sweep, r);
     s->state = SWEEP_BETWEEN_STEPS;
-    if (r->status != STATUS_OK || !s->has_more) { /* the next pass makes up for a failure */
-        if (r->status != STATUS_OK) {
-            s->dead &= ~(UINT64_C(1) << s->at);
-        }
+    if (r->status != STATUS_OK || s->step == STEP_UNCERTAIN) { /* the next pass makes up for that */
+        s->due &= ~(UINT64_C(1) << s->at);
+        s->tidies_stamp_ms = s->tidied_stamp_ms;
+    }
+    if (r->status != STATUS_OK || s->step != STEP_HAS_MORE) {
         go_to_next_anchor(s);
         s->due_ms = s->context->now_ms + ANCHOR_PAUSE_MS;
     }
@@ -167,6 +201,7 @@ static void list_anchors(struct large_sweep *s)
         /* The quarantine may hold an anchor. */
         s->flushed_index = g->state.quarantine.n == 0 ? state_flushed_index(&g->state) : 0;
         s->found = 0;
+        s->tidies_stamp_ms = g->state.rewinds.stamp_ms;
     } else {
         range.first = inner_key_make(
             INNER_ANCHOR, inner_key_id(bytes_of(s->page[s->n - 1].data, INNER_KEY_BYTES)), 1, &first);
@@ -199,7 +234,7 @@ static void list_buckets(struct large_sweep *s)
     const struct load_range range = {.first = inner_key_make(INNER_BUCKET, id, s->next_bucket, &first),
         .last = inner_key_make(INNER_BUCKET, id, LARGE_BUCKETS_MAX, &last),
         .rows_max = share < SWEEP_STEP_BUCKETS ? (uint32_t)share : SWEEP_STEP_BUCKETS};
-    if (take_refused_buckets(s, id)) {
+    if (!s->stored.has_head && take_refused_buckets(s, id)) {
         submit_sweep_step(s);
     } else {
         list_parts(s, &range);
@@ -216,19 +251,23 @@ static void take_listed_buckets(struct large_sweep *s, const struct load_result 
             group_filter_add(s->context, result->rows[i].key);
         }
     }
+    if (bucket_is_named(s->stored, s->next_bucket)) {
+        s->next_bucket = s->stored.end;
+    }
     submit_sweep_step(s);
 }
 
 static void take_row_of_owner(struct large_sweep *s, const struct load_row *row)
 {
     s->state = SWEEP_BETWEEN_STEPS;
-    s->owner_state = OWNER_HAS_NO_HEAD;
+    s->owner_state = OWNER_LOADED;
+    s->stored = (struct named_buckets){0};
     if (row == NULL || !value_type_is_large(row->type) ||
         (row->expires_at_ms != 0 && row->expires_at_ms <= s->context->state.stamp_ms)) {
         return;
     }
     struct value *value = value_create(row->value);
-    if (may_be_head_of(row->type, value, inner_key_id(s->key))) {
+    if (!read_named_buckets(row->type, value, inner_key_id(s->key), &s->stored)) {
         go_to_next_anchor(s);
     }
     value_unref(value);
@@ -252,6 +291,9 @@ static void end_pass(struct large_sweep *s, bool complete)
     if (complete && s->found == 0 && s->flushed_index >= s->needed_index) {
         s->needed_index = 0;
     }
+    if (complete) {
+        s->tidied_stamp_ms = s->tidies_stamp_ms;
+    }
     s->state = SWEEP_RESTING;
     s->due_ms = 0;
 }
@@ -273,7 +315,7 @@ void large_sweep_on_listed(struct large_sweep *s, const struct load_result *resu
         return;
     }
     s->n = s->at = s->next_bucket = 0;
-    s->dead = 0;
+    s->dead = s->due = 0;
     for (uint32_t i = 0; i < result->n && i < SWEEP_PAGE_ANCHORS; i++) {
         if (key_is_inner_of(result->rows[i].key, INNER_ANCHOR)) {
             memcpy(s->page[s->n++].data, result->rows[i].key.data, INNER_KEY_BYTES);
