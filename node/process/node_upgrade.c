@@ -116,9 +116,11 @@ void node_drive_upgrade(struct node *n, uint64_t now_ms)
 void node_follow_level(const struct node_group *g)
 {
     struct node *n = g->node;
-    if (g->index != 0) {
+    /* A recovery may have taken group 0 back. It cannot wait for the lost nodes, which only it can remove. */
+    if (g->index != 0 || group_state(g->group)->unproven) {
         group_raise_level(g->group, n->level);
-    } else {
+    }
+    if (g->index == 0) {
         spread_level(n, group_state(g->group)->level);
     }
 }

@@ -39,15 +39,16 @@ static bool counters_are_mapped(struct cluster *c, void *conn)
     return sql_number_or_fail(conn, "SELECT count(*) FROM wb.maps WHERE acquired") == 2;
 }
 
-/* The cascade makes each group ask the others in which order it may write its counters. */
+/* The cascade makes each group ask the others in which order it may write its counters. `highest` needs a
+ * higher level than a group without a survivor begins with. */
 static PGconn *map_counters(struct cluster *c)
 {
     PGconn *conn = sql_connect_or_fail(c->database);
     sql_run_or_fail(conn, "CREATE TABLE site (id int PRIMARY KEY, name text);"
                           "CREATE TABLE counter (id int PRIMARY KEY, n bigint NOT NULL DEFAULT 0,"
-                          "  site int REFERENCES site ON DELETE CASCADE);"
+                          "  top int, site int REFERENCES site ON DELETE CASCADE);"
                           "SELECT wb.map('site:<id>', 'site', fields => '{name}');"
-                          "SELECT wb.map('counter:<id>', 'counter', adds => '{n}')");
+                          "SELECT wb.map('counter:<id>', 'counter', adds => '{n}', highest => '{top}')");
     cluster_wait(c, "all groups have the mapping", AWAIT_MS, counters_are_mapped, conn);
     members_expect(c, 0, "*", "flush");
     return conn;

@@ -10,9 +10,10 @@ enum { URGENT_MS = 10 * 1000 };
 void cluster_commands_raise_level(struct cluster_commands *c, uint32_t level)
 {
     struct group_context *g = c->context;
-    /* A list in flight may add a node, which the caller has not asked yet. */
+    /* A list in flight may add a node, which the caller has not asked yet. A recovered group rises before it
+     * serves: without its log it begins at LEVEL_RECOVERY, and the database's mappings may need more. */
     if (level <= g->state.level || g->state.level_held || group_is_in_flight(g, c->level) ||
-        group_is_in_flight(g, c->members) || !group_serves(g)) {
+        group_is_in_flight(g, c->members) || !g->leader_ready || !g->state.claimed) {
         return;
     }
     group_wake(g);
