@@ -132,6 +132,8 @@ enum {
     LEVEL_COMMAND_VERSIONS = 8,
     /* The delete of a parent that was never inserted also ends children whose keys had rows before. */
     LEVEL_RETURNING_ORPHANS = 8,
+    /* An expired row whose expiry is unflushed gets the record of a delete when it is given up. */
+    LEVEL_EXPIRY_RECORDS = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

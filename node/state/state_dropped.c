@@ -144,12 +144,17 @@ enum drop_part { PART_ALL, PART_SENT, PART_UNSENT };
 
 /* Set the changes of @w to a @part of those of @row, as far as they concern the @columns. False: there are
  * none. */
-static bool select_changes(
-    const struct state_row *row, enum drop_part part, uint64_t columns, struct dropped_write *w)
+static bool select_changes(const struct state *s, const struct state_row *row, enum drop_part part,
+    uint64_t columns, struct dropped_write *w)
 {
     const struct map *map = row->map;
     uint64_t changed = part == PART_SENT ? row->batched : row->changed;
-    if (w->value == NULL) { /* an expiry is no client's write */
+    if (w->value ==
+        NULL) { /* an expiry is no client's write, unless the row lacks the time that a client has set */
+        if ((changed & CHANGED_EXPIRED) != 0 && (changed & CHANGED_EXPIRY) != 0 &&
+            s->level >= LEVEL_EXPIRY_RECORDS) {
+            changed |= CHANGED_DELETED;
+        }
         w->changed_columns = changed & (columns | CHANGED_NEW);
         return (w->changed_columns & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED;
     }
@@ -204,7 +209,7 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
     bool may_have_two_owners =
         reason == DROP_IN_DOUBT && row != NULL && (row->past.flags & PAST_WRITTEN) != 0;
     bool in_parts = row != NULL && (batch != NULL || (may_have_two_owners && !row->map->kind->appended));
-    if (in_parts && select_changes(row, PART_SENT, columns, &w)) {
+    if (in_parts && select_changes(s, row, PART_SENT, columns, &w)) {
         /* An operator applies this record first, so it is the one that inserts a missing row. */
         for (uint32_t i = row->map->n_keys; batch == NULL && i < row->map->n_fields; i++) {
             const struct map_field *field = &row->map->fields[i];
@@ -221,7 +226,7 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
         w.detail =
             "has writes that were never flushed: this may be for the old row, for a new one, or for both";
     }
-    if (row == NULL || select_changes(row, in_parts ? PART_UNSENT : PART_ALL, columns, &w)) {
+    if (row == NULL || select_changes(s, row, in_parts ? PART_UNSENT : PART_ALL, columns, &w)) {
         state_add_record(s, &w, e->version + (s->applied_index << 32));
     }
 }

@@ -164,8 +164,6 @@ void state_remake_assign_rounds(const struct state *s, struct state_batch *b);
 void state_remake_leave_batch(struct state_row *row);
 
 /* ---- state_order.c: keeps state_row.past up to date, from level 5 on ---- */
-/* Has a rewind undone a delete of @row, which has been written again since that delete? */
-bool state_row_deletes_again(const struct state_row *row);
 /* A write has changed the columns and flags in the mask @changed_columns. */
 void state_order_written(struct state *s, struct state_row *row, uint64_t changed_columns);
 /* @row has entered a batch, and will be sent with the mask @changed_columns. */

@@ -6,6 +6,7 @@
 #include "node/state/snapshots/state_snapshot.h"
 #include "node/state/state_split.h"
 #include "proto/cluster/recovery.h"
+#include "proto/base/check.h"
 
 /* Initialise @empty with the settings and the reported loss of @s, but without keys, batches, sessions and
  * mappings. */
@@ -69,6 +70,7 @@ bool state_is_outrun(const struct state *s, uint64_t last_batch)
 
 void state_snapshot_outrun(const struct state *s, uint64_t last_batch, struct buf *out)
 {
+    INVARIANT(s->unproven && "a group that has served keeps its keys");
     struct state empty;
     init_without_keys(&empty, s);
     empty.flush.last_batch = empty.flush.newest_batch = last_batch;

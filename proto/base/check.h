@@ -3,8 +3,16 @@
 #ifndef WB_PROTO_BASE_CHECK_H
 #define WB_PROTO_BASE_CHECK_H
 
+#include <stdbool.h>
+
 _Noreturn void check_failed(const char *what, const char *file, int line);
 
 #define CHECK(condition) ((condition) ? (void)0 : check_failed(#condition, __FILE__, __LINE__))
+
+/* INVARIANT(condition): a CHECK that only the simulator evaluates. It may be slow, and a damaged snapshot may
+ * break it. */
+extern bool checks_invariants;
+#define INVARIANT(condition)                                                                                 \
+    (!checks_invariants || (condition) ? (void)0 : check_failed(#condition, __FILE__, __LINE__))
 
 #endif

@@ -18,6 +18,7 @@ void changed_members_init(struct changed_members *rows, struct collections *coll
     list_init(&rows->due);
     list_init(&rows->waiting);
     list_init(&rows->later);
+    list_init(&rows->reported);
 }
 
 void changed_members_remove(struct changed_members *rows, struct changed_member *row)
@@ -25,6 +26,7 @@ void changed_members_remove(struct changed_members *rows, struct changed_member 
     rows->bytes -= sizeof *row + row->key.len;
     hash_table_remove(&rows->by_key, &row->in_table);
     list_remove(&row->link);
+    list_remove(&row->report);
     free(row);
 }
 
@@ -88,6 +90,7 @@ static void changed_members_insert(
     }
     struct changed_member *row = xmalloc(sizeof *row + key.len);
     row->key = bytes_of(memcpy(row->key_data, key.data, key.len), key.len);
+    list_init(&row->report);
     rows->bytes += sizeof *row + key.len;
     hash_table_insert(&rows->by_key, &row->in_table, bytes_hash(key, rows->collections->hash_seed));
     list_push_back(&rows->due, &row->link);
@@ -98,7 +101,20 @@ void changed_members_add(struct changed_members *rows, const struct maps *maps, 
     changed_members_insert(rows, maps, key, false);
 }
 
-void changed_members_add_reported(struct changed_members *rows, const struct maps *maps, struct bytes key)
+void changed_members_add_reported(
+    struct changed_members *rows, const struct maps *maps, struct bytes key, uint64_t heard_ms)
 {
     changed_members_insert(rows, maps, key, true);
+    struct changed_member *row = rows->bytes > 0 ? changed_members_find(rows, key) : NULL;
+    if (row != NULL && list_empty(&row->report)) {
+        row->heard_ms = heard_ms;
+        list_push_back(&rows->reported, &row->report);
+    }
+}
+
+uint64_t changed_members_heard_ms(const struct changed_members *rows)
+{
+    return list_empty(&rows->reported)
+               ? UINT64_MAX
+               : list_entry(rows->reported.next, struct changed_member, report)->heard_ms;
 }

@@ -7,7 +7,9 @@
 
 struct changed_member {
     struct hash_link in_table;
-    struct list link; /* in one of the lists of struct changed_members */
+    struct list link;   /* in one of the lists of struct changed_members */
+    struct list report; /* in changed_members.reported, or empty */
+    uint64_t heard_ms;  /* then: up to when the watch had heard before it reported the row */
     struct bytes key;
     uint8_t key_data[];
 };
@@ -16,8 +18,9 @@ struct changed_members {
     struct collections *collections;
     struct hash_table by_key;
     struct list due;
-    struct list waiting; /* for the load of the row, or of its collection */
-    struct list later;   /* corrected, but due again after the sweeps of invalidation.h */
+    struct list waiting;  /* for the load of the row, or of its collection */
+    struct list later;    /* corrected, but due again after the sweeps of invalidation.h */
+    struct list reported; /* by the watch, and not yet corrected; the oldest first */
     uint64_t bytes;
 };
 
@@ -28,7 +31,10 @@ void changed_members_deinit(struct changed_members *rows);
 void changed_members_add(struct changed_members *rows, const struct maps *maps, struct bytes key);
 /* The same for the watch's report. If others have changed a large part of the collection, it is dropped
  * instead. */
-void changed_members_add_reported(struct changed_members *rows, const struct maps *maps, struct bytes key);
+void changed_members_add_reported(
+    struct changed_members *rows, const struct maps *maps, struct bytes key, uint64_t heard_ms);
+/* The earliest heard_ms of a reported row that its collection lacks; else UINT64_MAX. */
+uint64_t changed_members_heard_ms(const struct changed_members *rows);
 /* Make @key due, if it is among @rows. */
 void changed_members_wake(struct changed_members *rows, struct bytes key);
 void changed_members_remove(struct changed_members *rows, struct changed_member *row);

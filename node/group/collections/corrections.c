@@ -61,7 +61,13 @@ void corrections_turn(struct corrections *c)
         struct changed_member *row = list_entry(list_pop_front(&rows->due), struct changed_member, link);
         if (!correct_member(g, row->key)) {
             list_push_back(&rows->waiting, &row->link);
-        } else if (provisional) {
+            continue;
+        }
+        if (!list_empty(&row->report)) { /* a write since the report has built on the outdated collection */
+            refreshes_add(g, row->key, row->heard_ms);
+            list_remove(&row->report);
+        }
+        if (provisional) {
             list_push_back(&rows->later, &row->link);
         } else {
             changed_members_remove(rows, row);

@@ -11,8 +11,8 @@
  *
  * The promise: reads reflect each commit that is older than WATCH_PROMISE_MS. The watch has *heard* up to the
  * moment at which it sent the last question with a complete answer. The *lag* runs from there, or from before
- * a sweep, a refresh or an invalidated load that a leader has not finished. While the lag is above the
- * promise, the watch is *late*; reads go on, and the status tells.
+ * a sweep, a refresh, a correction or an invalidated load that a leader has not finished. While the lag is
+ * above the promise, the watch is *late*; reads go on, and the status tells.
  *
  * On a node that has had no request for some seconds, the watch *rests*: it asks once a second. The next
  * requests wait until it is within the promise again, but not for long. */

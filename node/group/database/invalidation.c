@@ -6,6 +6,7 @@
 #include "node/group/database/reload.h"
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 enum {
     SWEEP_STEPS = 4096,   /* of state_table_scan, in one turn */
@@ -56,6 +57,7 @@ static void sweep_after_flush(struct invalidation *inv)
 
 static void deferred_push(struct invalidation *inv, const struct state_entry *e)
 {
+    INVARIANT(state_entry_batch(e) != NULL);
     struct group_context *g = inv->context;
     if (inv->sweep_later && !inv->one_table && inv->later_index == g->state.applied_index) {
         return;
@@ -175,6 +177,7 @@ static void sweep_begin(struct invalidation *inv, uint64_t heard_ms)
         inv->again = true;
         inv->again_heard_ms = heard_ms;
     }
+    INVARIANT(invalidation_heard_ms(inv) <= heard_ms && "the lag includes this sweep");
 }
 
 void invalidation_add_key(struct invalidation *inv, struct bytes key)
@@ -189,7 +192,7 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
         group_filter_add(g, key);
     }
     group_drop_copy(g, key);
-    changed_members_add_reported(&g->changed_members, g->state.maps, key);
+    changed_members_add_reported(&g->changed_members, g->state.maps, key, node_heard_ms(g));
     invalidate_key(inv, key);
     refreshes_add(g, key, node_heard_ms(g));
     reload_reported_key(g, key);
@@ -249,6 +252,9 @@ uint64_t invalidation_heard_ms(const struct invalidation *inv)
     uint64_t heard_ms = loads_heard_ms(&inv->context->loads);
     if (refreshes_heard_ms(&inv->context->refreshes) < heard_ms) {
         heard_ms = refreshes_heard_ms(&inv->context->refreshes);
+    }
+    if (changed_members_heard_ms(&inv->context->changed_members) < heard_ms) {
+        heard_ms = changed_members_heard_ms(&inv->context->changed_members);
     }
     if (inv->sweeping && inv->heard_ms < heard_ms) {
         heard_ms = inv->heard_ms;

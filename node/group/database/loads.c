@@ -223,7 +223,7 @@ void loads_finish(struct loads *l, struct load *load, struct list *ready)
         }
     }
     loads_unlink(l, load);
-    if (load->invalidated && (!load->dead || load->reloads)) {
+    if (load->invalidated) { /* also a dead one: its row may have been merged into a dirty copy */
         list_push_back(&l->invalidated, &load->link);
     } else {
         free(load);

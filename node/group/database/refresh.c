@@ -5,6 +5,7 @@
 
 #include "node/group/group_context.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 enum { STEP_MS = 4, STEP_ROWS = 1000 };
 
@@ -81,6 +82,7 @@ static void refresh_make_due(struct refreshes *r, struct refresh *row, uint64_t 
     list_insert_before(&row->link, place);
     row->state = REFRESH_DUE;
     row->heard_ms = heard_ms;
+    INVARIANT(refreshes_heard_ms(r) <= heard_ms && "the lag includes this row");
 }
 
 static bool key_has_unflushed_writes(const struct group_context *g, struct bytes key)
@@ -96,7 +98,7 @@ static bool key_is_in_batch(const struct group_context *g, struct bytes key)
 }
 
 /* Will a read load @key anyway? Not so for a blind member: a collection that is loaded takes its value. */
-static bool copy_is_never_read(const struct group_context *g, const struct map *map, struct bytes key)
+static bool read_loads_anyway(const struct group_context *g, const struct map *map, struct bytes key)
 {
     const struct pending_write *w = overlay_find(&g->overlay, key);
     return !map_allows(map, MAP_USE_MEMBERS) &&
@@ -159,10 +161,11 @@ void refreshes_on_refused(struct refreshes *r)
 /* A load that is under way may be older than the change, so the refresh waits for its end. */
 static void refresh_start_load(struct group_context *g, struct refresh *row, const struct map *map)
 {
+    INVARIANT(g->leader_ready && row->state != REFRESH_APPLYING);
     if (loads_find(&g->loads, row->key) != NULL) {
         return;
     }
-    if (copy_is_never_read(g, map, row->key)) {
+    if (read_loads_anyway(g, map, row->key)) {
         refresh_end(&g->refreshes, row);
         return;
     }

@@ -2,6 +2,8 @@
 
 #include "node/group/database/database_reads.h"
 #include "node/group/requests/revived_rows.h"
+#include "node/state/rows/state_order.h"
+#include "proto/base/check.h"
 #include "proto/pb.h"
 
 enum {
@@ -66,6 +68,9 @@ static void find_unflushed(const struct group_context *g, const struct state_row
         return;
     }
     out->changed_columns |= row->changed | row->batched;
+    if (state_row_deletes_again(row)) {
+        out->changed_columns |= CHANGED_DELETED; /* the database has gone back to a row that was deleted */
+    }
     if (applied_sums_count) {
         /* The load is usable, so no Flushed of the key has applied since it began. But the key's batch in
          * flight may have committed. */
@@ -280,6 +285,7 @@ static bool tombstone_may_mislead(const struct state_row *row, const struct load
 
 static void reload_retained(struct state_entry *e, struct load *load, struct reload_entry *pending)
 {
+    INVARIANT(!state_entry_dirty(e) && overlay_find(&pending->queue->context->overlay, load->key) == NULL);
     const struct load_row *row = load->row;
     if (!e->has_value &&
         (load->null_row || (row == NULL && tombstone_may_mislead(state_entry_row(e), load)))) {

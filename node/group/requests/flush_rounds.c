@@ -377,6 +377,7 @@ static void note_flush_round_ended(struct flush_rounds *f)
 
 static void round_end(struct flush_rounds *f, enum round_kind kind)
 {
+    INVARIANT(f->of[kind].begun > f->of[kind].ended);
     struct flush_round *round = &f->of[kind];
     round->ended = round->begun;
     if (kind == ROUND_FLUSH) {
@@ -390,13 +391,14 @@ static void round_end(struct flush_rounds *f, enum round_kind kind)
     release_requests(f, round, round->ended_index);
 }
 
-/* Tell the flush whether cascades must wait. If some are set aside, begin the round that they wait for. */
+/* Tell the flush whether cascades must wait. If some may be set aside or in quarantine, begin the round that
+ * they wait for. */
 static void hold_cascades(struct flush_rounds *f)
 {
     struct group_context *g = f->order->context;
     struct flush_round *round = &f->of[ROUND_FLUSH];
     g->cascades_wait = group_holds_cascades(f);
-    if (!g->cascades_wait || g->state.aside.n == 0) {
+    if (!g->cascades_wait || g->state.aside.n + g->state.quarantine.n == 0) {
         return;
     }
     if (round->begun != round->ended) {

@@ -82,6 +82,10 @@ static bool find_member_fields(
     if (known) {
         return *copy != NULL || !existed;
     }
+    if (!existed && !map_value_is_nullable(w->map) && write_set_find(&t->writes, key) == NULL &&
+        transaction_unflushed_marks(t, key) == 0) {
+        *copy = NULL; /* it is of a row that others have deleted */
+    }
     /* A row that is no member has no fields to keep, unless only its value is NULL, or it is hidden. */
     return !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE &&
            !(w->map->def->sql_deleted != NULL && w->map->keeps_columns);

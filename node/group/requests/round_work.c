@@ -86,7 +86,8 @@ static uint64_t count_hopeful_rows(struct group_context *g, const struct round_w
         if (q->refused_stamp_ms + HOPEFUL_AGE_MS < w->stamp_ms) {
             break;
         }
-        const bool is_tried = q->refused_stamp_ms > w->pass.from_stamp_ms && !q->postponed;
+        const bool awaits_round = g->cascades_wait && state_entry_starts_cascade(q->entry);
+        const bool is_tried = awaits_round || (q->refused_stamp_ms > w->pass.from_stamp_ms && !q->postponed);
         if (!refusal_is_hopeful(g, q, w) || !refusal_concerns_work(q, w) || (retries && is_tried)) {
             continue;
         }

@@ -125,7 +125,9 @@ static bool row_is_hidden(
     if (own != NULL && !own->blind) {
         return own->value == NULL && row->map->def->sql_deleted != NULL;
     }
-    return lookup_shows_hidden_row(t, row->map, k);
+    /* A draft goes by what it has read: the copy may have been evicted since. */
+    const struct transaction_write *read = t->reads != NULL ? write_set_find(t->reads, row->key) : NULL;
+    return read != NULL ? read->row_state == ROW_HIDDEN : lookup_shows_hidden_row(t, row->map, k);
 }
 
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
@@ -489,6 +491,16 @@ static const char *addition_refusal(const struct transaction *t, const struct ma
     return NULL;
 }
 
+/* A collection also lacks the rows whose value is NULL, and those that are marked as deleted. Does an
+ * addition to such a row of @map differ from one to a missing row? */
+static bool absent_member_needs_row(const struct transaction *t, const struct map *map)
+{
+    if (!map->def->creates) {
+        return map_value_is_nullable(map);
+    }
+    return map->def->sql_deleted != NULL && !group_table_is_away(t->context, map);
+}
+
 bool transaction_add(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n)
 {
     CHECK(!request_is_read_only(t->request));
@@ -522,9 +534,9 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     struct value *member = NULL;
     if (map_allows(row.map, MAP_USE_MEMBERS) && row.blind) {
         row.old = member = transaction_member_row(t, row.map, row.key, row.old);
-        if (member == NULL && !row.map->def->creates && map_value_is_nullable(row.map) &&
+        if (member == NULL && absent_member_needs_row(t, row.map) &&
             key_must_load(transaction_lookup(t, row.key))) {
-            t->request->progress.needs_rows = t->lacks_keys = true; /* the row may exist, with a NULL */
+            t->request->progress.needs_rows = t->lacks_keys = true;
         }
         row.blind =
             map_has_member_fields(row.map) && (member != NULL || (row.map->def->creates && !row.hidden));

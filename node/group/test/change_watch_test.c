@@ -253,6 +253,23 @@ WATCH_TEST(a_dirty_row_is_refreshed_after_a_gap)
     assert_lag_lasts_until_refresh(w);
 }
 
+WATCH_TEST(so_is_a_row_that_has_changed_and_was_added_to_during_its_load)
+{
+    struct world *w = *state;
+    struct call get;
+    tables_begin(&w->f, (struct test_table[]){{.prefix = "t:", .fields = "a2 b3"}, {0}});
+    w->answer.triggers.on_tables = true;
+    tell(w, 10, 5, NULL, 0);
+    call_init_transaction(&get, "get t:1");
+    get.r.conn_id = 99;
+    call_submit(&w->f, &get);
+    tell(w, 11, 5, (struct change[]){change(10, "t:1")}, 1);
+    update_now(&w->f, "add t:1 b 2", STATUS_OK, NULL);
+    loader_answer_row(&w->f, "a 1 b 1", 0);
+    call_end(&w->f, &get, STATUS_OK, NULL);
+    assert_lag_lasts_until_refresh(w);
+}
+
 WATCH_TEST(a_new_leader_refreshes_its_dirty_rows)
 {
     struct world *w = *state;

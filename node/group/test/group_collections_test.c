@@ -318,6 +318,80 @@ TABLES_TEST(a_write_a_correction_and_a_reload_change_the_version, HASHES)
     assert_true(assert_hash(f, "a=9 b=3") > written);
 }
 
+TABLES_TEST(the_lag_of_the_watch_lasts_until_the_correction, HASHES)
+{
+    load_hash(f, "1", "a=1");
+    group_invalidate_key(f->group, bytes_from_text("h{1}:a"));
+    fixture_turn(f);
+    assert_true(invalidation_heard_ms(&f->group->invalidation) != UINT64_MAX);
+    loader_answer_row(f, "v 9", 0);
+    assert_hash(f, "a=9");
+    assert_true(invalidation_heard_ms(&f->group->invalidation) == UINT64_MAX);
+}
+
+TABLES_TEST(an_addition_to_a_hidden_member_is_not_shown,
+    {.prefix = "z{", .fields = "name2 #v3", .collection = VALUE_ZSET, .deletes_softly = true})
+{
+    struct call add;
+    struct state *s = &f->group->context.state;
+    call_update(f, &add, "add z{1}:b v 5");
+    loader_answer_null(f, true);
+    fixture_turn(f);
+    fixture_turn(f);
+    state_forget(s, state_find(s, bytes_from_text("z{1}:b"))); /* during the load of the collection */
+    answer_page(f, NULL, 0, 0);
+    assert_null(copy_of(f, "z{1}")->value);
+    fixture_turn(f);
+    fixture_turn(f);
+    loader_answer_null(f, true);
+    call_end(f, &add, STATUS_OK, NULL);
+    assert_null(copy_of(f, "z{1}")->value);
+}
+
+TABLES_TEST(a_write_between_a_report_and_its_correction_is_refreshed, HASHES)
+{
+    struct group_context *g = &f->group->context;
+    struct command c;
+    load_hash(f, "1", "a=1");
+    changed_members_add_reported(&g->changed_members, g->state.maps, bytes_from_text("h{1}:a"), 7);
+    fixture_turn(f);
+    command_begin(f, &c, "h{1}", "a=2");
+    command_end(f, &c, STATUS_OK, NULL);
+    loader_answer_row(f, "v 9", 0);
+    fixture_turn(f);
+    assert_int_equal(refreshes_heard_ms(&g->refreshes), 7);
+}
+
+TABLES_TEST(a_member_that_sql_has_deleted_gets_no_old_fields,
+    {.prefix = "z{", .fields = "name2 v3 note4", .collection = VALUE_ZSET})
+{
+    struct command c;
+    load_row(f, "z{1}:b", "v 1 note old");
+    command_begin(f, &c, "z{1}", "b=3");
+    answer_page(f, &(struct field){bytes_from_text("b"), bytes_from_text("1")}, 1, 0);
+    command_end(f, &c, STATUS_OK, NULL);
+    uint64_t batch = assert_sends(f, "z{1}:b v=3;");
+    settle_batches(f);
+    group_invalidate_key(f->group, bytes_from_text("z{1}"));
+    group_invalidate_key(f->group, bytes_from_text("z{1}:b"));
+    command_begin(f, &c, "z{1}", "b=2");
+    answer_member(f, "1", batch);
+    command_end(f, &c, STATUS_OK, NULL);
+    assert_row(f, "z{1}:b", "id=1 name=b v=2");
+}
+
+TABLES_TEST(a_stop_ends_a_script_that_has_just_been_resumed, HASHES)
+{
+    struct command c;
+    load_hash(f, "1", "a=1");
+    script_begin(f, &c, "h{1}", NULL);
+    group_resume(&c.r);
+    assert_int_equal(c.r.progress.state, REQUEST_READY);
+    request_queue_deinit(c.r.progress.queue);
+    transaction_draft_destroy(c.draft);
+    command_end(f, &c, STATUS_SHUTTING_DOWN, NULL);
+}
+
 TABLES_TEST(what_changes_nothing_keeps_the_version_and_is_not_logged, HASHES)
 {
     uint64_t version = load_hash(f, "1", "a=1");

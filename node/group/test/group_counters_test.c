@@ -513,6 +513,27 @@ TABLES_TEST(a_draft_adds_to_a_null_value, {HITS, .initial = "10", .without_creat
     assert_sends(f, "hits:1 n+=2;");
 }
 
+TABLES_TEST(a_draft_remembers_a_hidden_row_that_is_evicted, {PAGES, .deletes_softly = true})
+{
+    struct state *s = &f->group->context.state;
+    const struct bytes key = bytes_from_text("page:1"),
+                       pair[] = {bytes_from_text("views"), bytes_from_text("2")};
+    struct transaction_value now;
+    struct call c;
+    call_begin(f, &c, "get page:1");
+    loader_answer_null(f, true);
+    call_end(f, &c, STATUS_OK, "-");
+    call_begin_draft(f, &c, "get page:1; add page:1 views 1");
+    state_forget(s, state_find(s, key));
+    assert_true(transaction_add(c.draft, key, pair, 1));
+    transaction_get(c.draft, key, &now);
+    assert_null(now.value);
+    group_resume(&c.r);
+    fixture_turn(f);
+    loader_answer_null(f, true);
+    call_end(f, &c, STATUS_OK, NULL);
+}
+
 /* ---- Refusals ---- */
 
 TABLES_TEST(additions_that_do_not_fit_are_refused_as_a_whole, {PAGES})

@@ -117,6 +117,30 @@ TABLES_TEST(a_rewind_repeats_the_delete_only_if_the_database_lacks_it, {USERS})
     assert_sends(f, ANEW ";");
 }
 
+TABLES_TEST(the_deleted_row_that_a_rewind_brings_back_is_not_merged_into_the_copy,
+    {.prefix = "user:", .fields = "name2 =city3"})
+{
+    load_row(f, "user:1", "name Ann city Rome");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made deleted name=Bo rounds 0/1;");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    settle_batches(f);
+    rewind_group(f, 0);
+    f->group->context.state.control.paused = true;
+    tables_define(f, (struct test_table[]){{.prefix = "user:", .fields = "name2 =city3 age4"}, {0}});
+    tables_adopt(f); /* the masks no longer tell of the delete */
+    loads_cancel_all(&f->group->context.loads);
+    fixture_pass(f, 20);
+    loader_answer_row(f, "name Ann city Rome", 0);
+    fixture_commit(f, UINT32_MAX);
+    char room[TEST_HASH_TEXT_BYTES];
+    assert_string_equal(test_hash_print(value_bytes(state_entry_value(
+                                            state_find(group_state(f->group), bytes_from_text("user:1")))),
+                            room),
+        "id=1 name=Bo");
+}
+
 /* The application may have inserted a row between the two deletes. */
 TABLES_TEST(a_rewind_repeats_a_delete_although_the_cache_had_left_no_row_before_it, {USERS})
 {

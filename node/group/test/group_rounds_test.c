@@ -247,6 +247,23 @@ CASCADE_TEST(a_delete_from_a_pause_is_flushed_after_the_earlier_writes_of_anothe
     pair_deinit();
 }
 
+CASCADE_TEST(a_new_leader_retries_a_delete_in_quarantine)
+{
+    struct call del;
+    pair_init(f, 0);
+    call_update(f, &del, "del user:1");
+    run_pair();
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    run_pair();
+    refuse_orphan(f, "user:1");
+    fixture_depose(f);
+    fixture_elect(f, 9, group_state(f->group)->flush.last_batch);
+    pair_await_rows(f);
+    assert_true(f->sent_n > 0);
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+    pair_deinit();
+}
+
 CASCADE_TEST(a_follower_begins_no_round_for_a_delete_that_is_set_aside)
 {
     pair_init(f, 0);

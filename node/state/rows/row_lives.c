@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "proto/base/check.h"
+
 enum { LIFE_KINDS = 4 };
 
 /* Remove the first of @n numbers. */
@@ -14,6 +16,7 @@ static void numbers_shift(uint64_t *numbers, size_t n)
 
 void timeline_fork(struct timeline *t, uint64_t newest, uint64_t resumed)
 {
+    INVARIANT(resumed <= newest && (t->n == 0 || t->newest[t->n - 1] <= newest));
     if (t->n > 0 && t->newest[t->n - 1] == newest) {
         t->n--; /* no batch was begun since the last rewind, so this one replaces it */
     } else if (t->n == TIMELINE_FORKS_MAX) {
@@ -23,6 +26,7 @@ void timeline_fork(struct timeline *t, uint64_t newest, uint64_t resumed)
     }
     t->newest[t->n] = newest;
     t->resumed[t->n++] = resumed;
+    INVARIANT(timeline_has(t, newest + 1, resumed) && "later batches build on the resumed one");
 }
 
 bool timeline_has(const struct timeline *t, uint64_t last, uint64_t batch)
@@ -71,6 +75,7 @@ void row_lives_adopt(struct row_lives *lives, const struct timeline *t, uint64_t
     if (row_lives_at(lives, t, batch) == LIFE_NONE) {
         lives->steps[steps_up_to(lives, t, batch) - 1] += LIFE_CURRENT - LIFE_NONE;
     }
+    INVARIANT(row_lives_at(lives, t, batch) != LIFE_NONE);
 }
 
 void row_lives_adopt_abandoned(struct row_lives *lives, const struct timeline *t, uint64_t batch)
@@ -95,6 +100,7 @@ void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t b
         lives->steps[0] = LIFE_FORGOTTEN;
     }
     lives->steps[lives->n++] = LIFE_KINDS * batch + life;
+    INVARIANT(lives->n <= ROW_LIVES_MAX && row_lives_at(lives, t, batch) == life);
 }
 
 bool row_lives_end(struct row_lives *lives)

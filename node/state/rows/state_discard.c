@@ -5,6 +5,7 @@
 
 #include "node/state/state_dropped.h"
 #include "node/state/state_internal.h"
+#include "proto/base/check.h"
 
 static bool is_name_character(char c)
 {
@@ -149,6 +150,7 @@ bool state_orphan_can_be_given_up(const struct map *map, size_t n, bool is_first
 static bool child_precedes_delete(
     const struct state *s, const struct state_entry *child, const struct state_entry *parent)
 {
+    INVARIANT(child->has_value && !parent->has_value);
     const uint64_t version = state_row_version(state_entry_row(child));
     return version < parent->version ||
            (state_index_of_version(s, version) == state_entry_written(s, parent) && parent->tied_batched &&

@@ -4,6 +4,7 @@
 
 #include "node/state/state_internal.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 /* Writes that may only have overtaken another row are given up after both of these. */
 enum { REFUSALS_MAX = 3, REFUSED_AGE_MS = 5000 };
@@ -35,6 +36,7 @@ static void row_set_last_copy(struct state *s, struct state_row *row, struct las
 
 void state_last_copy_keep(struct state *s, struct state_row *row, struct bytes value, uint64_t expires_at_ms)
 {
+    INVARIANT(row->last_copy == NULL);
     struct last_copy *last = xmalloc(sizeof *last);
     *last = (struct last_copy){expires_at_ms, value_create(value)};
     row_set_last_copy(s, row, last);
@@ -61,6 +63,7 @@ void state_last_copy_end(struct state *s, struct state_row *row)
 void state_last_copy_give_up(
     struct state *s, struct state_row *row, enum drop_reason reason, const char *detail)
 {
+    INVARIANT(row->last_copy == NULL || !row->entry->has_value);
     const struct last_copy *last = row->last_copy;
     if (last == NULL) {
         return;

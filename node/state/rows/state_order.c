@@ -3,6 +3,7 @@
 #include "node/state/rows/state_order.h"
 
 #include "node/state/state_internal.h"
+#include "proto/base/check.h"
 
 /* Deletes stop waiting for a rewrite once the database has refused it this often, and this much time has
  * passed since the rewind. */
@@ -75,6 +76,7 @@ void state_order_forget(struct state_row *row)
 
 void state_order_written(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
+    INVARIANT(state_entry_dirty(row->entry));
     if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
@@ -91,6 +93,7 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
 
 void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
+    INVARIANT(state_entry_batch(row->entry) != NULL && row->changed == 0);
     uint64_t *flags = &row->past.flags;
     if (s->level < LEVEL_DELETE_ORDER) {
         return;
@@ -105,6 +108,7 @@ void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_
     if (!row->entry->has_value && (row->batched & CHANGED_DELETES) != 0) {
         *flags |= PAST_ENDING;
     }
+    INVARIANT((changed_columns != 0) == ((*flags & (PAST_STORING | PAST_DELETING)) != 0));
 }
 
 /* The time of the writes in @round (state_remake.h) of the batch that was flushed last. */
@@ -139,10 +143,15 @@ static void past_record_batch(const struct state *s, struct state_row *row)
     } else if ((past->flags & PAST_ENDING) != 0 && (past->flags & PAST_DELETING) != 0) {
         row_lives_add(&past->lives, &s->timeline, batch, LIFE_NONE);
     }
+    INVARIANT(
+        (past->flags & PAST_STORING) == 0 || row_lives_at(&past->lives, &s->timeline, batch) == LIFE_CURRENT);
+    INVARIANT(
+        (past->flags & PAST_ENDING) == 0 || row_lives_at(&past->lives, &s->timeline, batch) != LIFE_CURRENT);
 }
 
 void state_order_flushed(struct state *s, struct state_row *row)
 {
+    INVARIANT((row->past.flags & PAST_STORING) == 0 || (row->past.flags & PAST_ENDING) == 0);
     struct row_past *past = &row->past;
     const struct state_pin *pin = row->entry->pin;
     if (s->level < LEVEL_DELETE_ORDER) {
@@ -176,6 +185,7 @@ void state_order_trimmed(struct state_row *row)
 
 void state_order_refused(struct state *s, struct state_row *row)
 {
+    INVARIANT(state_entry_quarantine(row->entry) != NULL);
     if (list_empty(&row->undone) || row->entry->pin->quarantine->attempts < REFUSED_ATTEMPTS ||
         s->stamp_ms < s->rewinds.stamp_ms + REFUSED_AFTER_MS) {
         return;
@@ -219,10 +229,13 @@ static void past_choose_write(struct state *s, struct state_row *row, uint64_t b
             state_count_lost(s, 1, LOSS_ORDER);
         }
     }
+    INVARIANT(((past->flags & PAST_DELETE_AGAIN) == 0 || (row->changed & CHANGED_NEW) == 0) &&
+              "CHANGED_NEW would cancel the delete");
 }
 
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone)
 {
+    INVARIANT(state_entry_batch(row->entry) == NULL && row->batched == 0);
     struct row_past *past = &row->past;
     if (s->level < LEVEL_DELETE_ORDER) {
         return;
@@ -283,6 +296,7 @@ static void lower(uint64_t *us, uint64_t to)
 
 static void order_add_row(const struct state_row *row, struct state_order *order)
 {
+    INVARIANT((row->past.flags & PAST_AWAITED) != 0 && state_entry_dirty(row->entry));
     if (row_is_cascading_remake(row)) {
         lower(&order->remakes_us, row->past.deleted_us);
     }

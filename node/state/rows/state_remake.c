@@ -4,6 +4,7 @@
 
 #include "node/state/state_internal.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 bool state_row_is_remake(const struct state_row *row)
 {
@@ -45,10 +46,13 @@ void state_remake_put_back(struct state_row *row, uint64_t older)
         row->changed |= CHANGED_DELETED;
     }
     row->changed = changed_columns_join(older, row->changed);
+    INVARIANT(((older & CHANGED_DELETES) == 0 || (row->changed & CHANGED_DELETES) != 0) &&
+              "a delete is not forgotten");
 }
 
 void state_remake_written(const struct state *s, struct state_row *row, uint64_t changed_columns)
 {
+    INVARIANT(state_entry_dirty(row->entry));
     bool blind = row->entry->has_value && (changed_columns & CHANGED_EXPIRED) != 0;
     if (s->level >= LEVEL_REMAKES && (blind || !row->entry->has_value)) {
         row->past.remake.deleted = row->entry->version;
@@ -59,16 +63,19 @@ void state_remake_written(const struct state *s, struct state_row *row, uint64_t
     } else {
         row->changed = changed_columns_join(row->changed, changed_columns);
     }
+    INVARIANT(row->past.remake.deleted <= row->entry->version);
 }
 
 void state_remake_begun(struct state_row *row)
 {
+    INVARIANT(state_entry_batch(row->entry) != NULL && row->past.remake.batched == 0);
     const struct row_remake *r = &row->past.remake;
     row->past.remake = (struct row_remake){.batched = r->deleted, .expired_by_ms = r->expired_by_ms};
 }
 
 void state_remake_leave_batch(struct state_row *row)
 {
+    INVARIANT(row->past.remake.deleted == 0 || row->past.remake.batched < row->past.remake.deleted);
     const struct row_remake *r = &row->past.remake;
     state_remake_put_back(row, row->batched);
     row->batched = 0;
@@ -119,6 +126,7 @@ static uint32_t list_steps(const struct state *s, const struct state_batch *b, s
             n++;
         }
     }
+    CHECK(n <= 2 * (size_t)b->rows);
     qsort(steps, n, sizeof *steps, compare_steps);
     return n;
 }
@@ -176,6 +184,8 @@ void state_remake_assign_rounds(const struct state *s, struct state_batch *b)
             }
             raise_round(&children_round, r->write_round);
         }
+        INVARIANT(!steps[i].deletes || (row->entry->has_value ? r->delete_round < r->write_round
+                                                              : r->write_round <= r->delete_round));
     }
     buf_deinit(&key);
     free(steps);

@@ -369,6 +369,7 @@ static const char *row_refusal(const struct state_entry *e, uint64_t changed_col
  * replicated state, so their text can change only with the feature level. */
 static void row_begin_flush(struct state *s, struct state_entry *e)
 {
+    INVARIANT(e->pin->row->batched == 0 && "a row is in one batch at a time");
     const Wbmap__Map *def = e->pin->row->map->def;
     e->pin->row->batched = e->pin->row->changed;
     e->pin->row->changed = 0;
@@ -409,6 +410,7 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b)
 
 void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
+    INVARIANT(state_entry_batch(row->entry) != NULL);
     /* A new row that was deleted before its flush leaves nothing to undo, unless the delete is soft. */
     bool sent = (row->batched & CHANGED_NEW) == 0 || (row->past.flags & (PAST_STORING | PAST_DELETING)) != 0;
     /* A rewind would write the kept columns from the copy. While a key is busy, its copy must therefore
@@ -486,4 +488,5 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
     e->loaded = true;
     row_note_complete(s, e->pin->row);
     list_remove(&e->pin->row->reload);
+    INVARIANT((e->pin->row->changed | e->pin->row->batched) == 0 && "a reload replaces no unflushed write");
 }

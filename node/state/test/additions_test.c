@@ -1,4 +1,5 @@
 /* Tests of additions for which random runs are too short, or cannot tell the right result. */
+#include "node/state/state_dropped.h"
 #include "node/state/test/additions_bench.h"
 
 #define BENCH_TEST(name)                                                                                     \
@@ -196,6 +197,37 @@ BENCH_TEST(an_expired_value_from_before_its_mapping_leaves_no_sums)
     }
     add_and_flush(b, 10);
     assert_int_equal(stored(b, A), 10);
+}
+
+BENCH_TEST(such_a_value_that_expires_during_its_batch_deletes_the_row_that_it_makes)
+{
+    bench_set(b, 0, A);
+    for (int i = 0; i < BENCH_REPLICAS; i++) {
+        state_apply_changed_columns(&b->replicas[i], bytes_from_text("k:0"), CHANGED_UNCHECKED);
+    }
+    bench_begin(b, UINT32_MAX);
+    bench_next_entry(b);
+    for (int i = 0; i < BENCH_REPLICAS; i++) {
+        state_apply_write(&b->replicas[i], 0, bytes_from_text("k:0"), VALUE_STRING, NULL, 0);
+        state_apply_changed_columns(&b->replicas[i], bytes_from_text("k:0"), CHANGED_EXPIRED);
+    }
+    assert_true((state_entry_row(bench_entry(b, 0))->changed & CHANGED_EXPIRED) != 0);
+}
+
+BENCH_TEST(an_expired_row_is_recorded_only_if_its_expiry_is_unflushed)
+{
+    struct state *s = b->s;
+    for (unsigned row = 0; row < 2; row++) {
+        const struct bytes key = bytes_from_text(bench_key(row));
+        bench_next_entry(b);
+        for (struct state *r = b->replicas; r < b->replicas + BENCH_REPLICAS; r++) {
+            r->level = LEVEL_EXPIRY_RECORDS;
+            state_apply_write(r, 0, key, VALUE_STRING, NULL, 0);
+            state_apply_changed_columns(r, key, CHANGED_EXPIRED | (row == 1 ? CHANGED_EXPIRY : 0));
+            state_give_up(r, state_find(r, key), DROP_ALL_COLUMNS, DROP_IN_DOUBT, NULL);
+        }
+        assert_int_equal(s->records_made, row);
+    }
 }
 
 BENCH_TEST(a_row_that_others_have_deleted_loses_its_additions)
