@@ -1,13 +1,10 @@
-#include "cluster-tests/sim/workloads/sim_collections.h"
-#include "cluster-tests/sim/workloads/sim_counters.h"
-#include "cluster-tests/sim/workloads/sim_signups.h"
+#include "cluster-tests/sim/tables/sim_tables.h"
+#include "cluster-tests/sim/tables/table_watch.h"
 #include "cluster-tests/sim/workloads/sim_filter.h"
 #include "cluster-tests/sim/workloads/sim_large.h"
 #include "cluster-tests/sim/workloads/sim_recover.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
-#include "cluster-tests/sim/workloads/sim_shop.h"
-#include "cluster-tests/sim/workloads/sim_watch.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -23,6 +20,7 @@ enum {
     STEPS_LEAN = 25,
     LINES_BYTES_MAX = 256 * 1024 * 1024,
     RETENTION_BYTES_DEFAULT = 64 * 1024 * 1024, /* never reached */
+    ENDLESS_RETENTION_MS = 24 * 3600 * 1000,
     MINUTE_US = 60 * 1000 * 1000
 };
 
@@ -32,7 +30,7 @@ void sim_trace(struct sim *sim, const char *format, ...)
     if (sim->trace_off) {
         return;
     }
-    char *line = result->trace[result->trace_lines++ % SIM_TRACE_LINES];
+    char line[SIM_TRACE_BYTES];
     int len = snprintf(line, SIM_TRACE_BYTES, "%6" PRIu64 ".%03" PRIu64 " ms  ", sim->clock.now_us / 1000,
         sim->clock.now_us % 1000);
     va_list args;
@@ -43,6 +41,29 @@ void sim_trace(struct sim *sim, const char *format, ...)
     if (sim->config->trace != NULL) {
         fprintf(sim->config->trace, "%s\n", line);
     }
+}
+
+bool sim_act_begins(struct sim *sim, enum sim_act_kind kind)
+{
+    uint64_t number = sim->result->acts[kind]++, name = number * SIM_ACT_KINDS + kind;
+    const struct sim_acts *only = sim->config->only;
+    sim_clock_seed_event(&sim->clock, bytes_hash(bytes_of(&name, sizeof name), sim->config->seed));
+    return only == NULL || (number < SIM_ACTS_MAX && only->has[kind][number]);
+}
+
+bool sim_retains_all(const struct sim *sim)
+{
+    return sim->group_config.retention_ms == ENDLESS_RETENTION_MS;
+}
+
+void sim_features_draw(struct sim_config *config)
+{
+    struct sim_clock clock;
+    sim_clock_init(&clock, ~config->seed);
+#define X(name, option, permille, text) config->name = sim_chance(&clock, permille);
+    SIM_FEATURES(X)
+#undef X
+    sim_clock_deinit(&clock);
 }
 
 uint32_t sim_group_of(const struct sim *sim, struct bytes key)
@@ -56,11 +77,9 @@ static void on_commit(void *data, const struct fake_commit *commit)
     sim_trace(sim, "database: group %u batch %" PRIu64 " of %zu rows, without %zu", commit->group,
         commit->batch, commit->n, commit->n_refused);
     sim_travel_check_commit(sim, commit->group);
-    sim_table_check_commit(sim, commit);
-    sim_watch_committed(sim, commit);
-    sim_shop_committed(sim, commit);
+    sim_tables_committed(sim, commit);
+    sim_faults_strike(sim, AT_COMMIT, commit->group);
     sim_whole_before_commit(sim, commit);
-    sim_counters_check_commit(sim, commit);
     sim_history_check_commit(&sim->history, commit);
     sim->result->pairs_torn += sim_history_check_pairs(&sim->history, commit);
 }
@@ -70,6 +89,7 @@ static void on_changed(void *data, uint32_t group)
     struct sim *sim = data;
     sim_history_check_fence(&sim->history, group);
     sim_whole_after_commit(sim);
+    sim_tables_fence_changed(sim, group);
 }
 
 /* Draw the sizes and times of this run. They are small, so that limits are reached often. */
@@ -91,9 +111,7 @@ static void draw_configuration(struct sim *sim)
     if (sim->written_once) {
         sim->n_keys = SIM_KEYS_MAX;
     }
-    sim->travels = sim->written_once || outages || sim_chance(c, 500);
     sim->operated = sim_chance(c, 600);
-    sim->wipes = sim_chance(c, 400);
     sim->mixed = sim_chance(c, 400);
     sim->upgrade_wait_ms = sim_between(c, 0, 2000);
     sim->group_config = (struct group_config){
@@ -134,9 +152,8 @@ static void draw_configuration(struct sim *sim)
         .snapshot_trailing = (unsigned)sim_between(c, 8, 50),
         .max_inflight = 4,
         .replay_slice_bytes = sim_chance(c, 600) ? sim_between(c, 1, 500) : 0,
-        /* A quarter of the seeds take and restore snapshots by one element in each turn. Runs with a planted
-         * defect do not, so that the seeds which are known to find it stay the same. */
-        .snapshot_step_work = sim->config->seed % 4 == 3 && sim->config->node_defect == SIM_SOUND ? 1 : 0,
+        /* A quarter of the seeds take and restore snapshots by one element in each turn. */
+        .snapshot_step_work = sim->config->seed % 4 == 3 ? 1 : 0,
         .start_delay_ms = 300,
     };
 }
@@ -149,7 +166,7 @@ static void make_lean(struct sim *sim)
     sim->n_keys = 4;
     sim->evict_permille = 0;
     sim->group_memory_bytes = UINT64_MAX;
-    sim->written_once = sim->travels = sim->operated = sim->mixed = false;
+    sim->written_once = sim->operated = sim->mixed = false;
     sim->upgrade_wait_ms = 0;
     sim->group_config.genesis_level = LEVEL_OF_GENESIS;
     sim->group_config.expiry_sweep_ms = 1000;
@@ -188,6 +205,8 @@ static void sim_tear_down(struct sim *sim)
     struct sim_process *process;
     sim->trace_off = true;
     sim_cancel(&sim->clock, &sim->wiping);
+    sim_cancel(&sim->clock, &sim->strike);
+    sim_cancel(&sim->clock, &sim->fault);
     for (unsigned i = 0; i < sim->n_nodes; i++) {
         struct sim_node *n = &sim->nodes[i];
         if (n->alive && !n->crashing) {
@@ -208,12 +227,8 @@ static void sim_tear_down(struct sim *sim)
     sim_scale_deinit(sim);
     sim_recover_deinit(sim);
     free(sim->members);
-    sim_table_deinit(sim);
-    sim_watch_deinit(sim);
-    sim_shop_deinit(sim);
-    sim_counters_deinit(sim);
-    sim_signups_deinit(sim);
-    sim_collections_deinit(sim);
+    sim_tables_deinit(sim);
+    table_watch_deinit(sim);
     sim_large_deinit(sim);
     sim_greetings_deinit(sim);
     sim_rounds_deinit(sim);
@@ -294,6 +309,7 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     sim->db.on_commit = on_commit;
     sim->db.on_changed = on_changed;
     sim->db.on_data = sim;
+    sim->db.on_try = config->on_try;
     sim->db.refuses = sim_rows_refused;
     sim->db.refuses_data = sim;
     list_init(&sim->ops);
@@ -316,8 +332,10 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     if (config->slow_connects) {
         sim->db.connect_us = 700 * 1000;
     }
-    if (config->shop && sim->n_groups == 1 && sim_chance(&sim->clock, 700)) {
-        sim->n_groups = sim->group_config.group_count = 2;
+    sim_faults_draw(sim);
+    if (sim->travels && sim_chance(&sim->clock, config->tables || config->large ? 600 : 100)) {
+        sim->group_config.retention_ms = ENDLESS_RETENTION_MS;
+        sim->group_config.retention_bytes = RETENTION_BYTES_DEFAULT;
     }
     if (config->scale) {
         sim->n_groups = sim->group_config.group_count = sim_chance(&sim->clock, 600) ? 1 : 3;
@@ -336,21 +354,21 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     return sim;
 }
 
-void sim_run(const struct sim_config *config, struct sim_result *result)
+void sim_run(const struct sim_config *given, struct sim_result *result)
 {
+    struct sim_config implied = *given, *config = &implied;
+    config->scale = config->scale || config->recover;
+    config->lean = config->lean || config->recover;
     memset(result, 0, sizeof *result);
+    checks_invariants = true;
     struct sim *sim = sim_create(config, result);
-    sim_table_start(sim);
-    sim_watch_start(sim);
-    sim_shop_start(sim);
-    sim_counters_start(sim);
-    sim_signups_start(sim);
-    sim_collections_start(sim);
-    sim_large_start(sim);
-    sim_filter_start(sim);
     sim_members_start(sim);
     sim_scale_start(sim);
     sim_relay_start(sim);
+    table_watch_start(sim);
+    sim_tables_start(sim);
+    sim_large_start(sim);
+    sim_filter_start(sim);
     sim_recover_start(sim);
     sim_defect_set(config->node_defect);
     sim_cases_count_in(result);
@@ -363,17 +381,21 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     for (unsigned i = 0; i < sim->n_clients; i++) {
         sim_client_init(sim, i);
     }
-    bool is_short = (config->lean && !config->scale) || config->shop || config->counters || config->signups ||
-                    config->collections || config->large || config->recover;
+    bool is_short = (config->lean && !config->scale) || config->tables || config->large || config->recover;
     sim->faults_left = config->steps != 0 ? config->steps : is_short ? STEPS_LEAN : STEPS_DEFAULT;
     sim_faults_start(sim);
     sim_travel_start(sim);
     sim_operators_start(sim);
+    sim_clock_reseed(&sim->clock, config->seed ^ (config->timing + UINT64_C(1)) << 40);
     uint64_t end_us = (uint64_t)config->outage_minutes * MINUTE_US;
     while ((end_us != 0 ? sim->clock.now_us < end_us : sim->faults_left > 0) &&
            sim_run_until(sim, sim->clock.heap[0]->at_us)) {
     }
     sim->faults_over = true;
+    if (sim->history.has_table) {
+        sim->group_memory_bytes = UINT64_MAX; /* a request ends only when its keys fit in together */
+        sim->evict_permille = 0;              /* the last reads must find the copies that the run has left */
+    }
     sim_members_stop(sim);
     if (!sim->history.failed) {
         sim_faults_stop(sim);

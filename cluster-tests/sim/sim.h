@@ -16,33 +16,83 @@
 #include "cluster-tests/sim/fakes/fake_db.h"
 #include "cluster-tests/sim/sim_defects.h"
 
-enum { SIM_TRACE_LINES = 60, SIM_TRACE_BYTES = 200 };
+enum { SIM_TRACE_BYTES = 512, SIM_ACTS_MAX = 1 << 16 };
+
+/* What a run may have: X(name, option of wbsim, chance in permille if the seed draws it, text) */
+#define SIM_FEATURES(X)                                                                                      \
+    X(tables, "tables", 700, "mapped tables, with Redis clients, SQL writers and migrations")                \
+    X(watch, "watch", 650, "the watch, by which nodes learn what SQL has changed")                           \
+    X(relay, "relay", 150, "pipelines on unmapped keys through the plain port")                              \
+    X(large, "large", 120, "hashes, sets, sorted sets and lists that cross a small line of size")            \
+    X(scripts, "scripts", 250, "native transactions that are Lua scripts, short and long ones")              \
+    X(filter, "filter", 200, "the key filter of sole_writer")                                                \
+    X(changing_age, "changing-age", 200, "a flush age that follows the load")                                \
+    X(members, "members", 100, "nodes that join, are drained, removed and replaced, and come back")          \
+    X(scale, "scale", 120, "like --members, with groups that move between nodes and split")                  \
+    X(recover, "recover", 50,                                                                                \
+        "like --scale --lean; at the end a majority is lost, and an operator recovers")                      \
+    X(forks, "forks", 250, "database servers that tell their ids, and old primaries that come back")         \
+    X(double_failovers, "double-failovers", 50, "a new primary is replaced before any node has used it")     \
+    X(slow_connects, "slow-connects", 50, "connections to the database that open slowly")                    \
+    X(lean, "lean", 80, "few requests, and faults of nodes and network only")
+
+/* What may go wrong: see sim_faults.c. */
+enum sim_fault {
+    FAULT_CRASH,
+    FAULT_BLACKOUT,
+    FAULT_PAUSE,
+    FAULT_CUT,
+    FAULT_LOSS,
+    FAULT_LAG,
+    FAULT_HAND_OVER,
+    FAULT_DISK,
+    FAULT_CLOCK,
+    FAULT_WIPE,
+    FAULT_OUTAGE, /* from here on, of the database */
+    FAULT_REFUSAL,
+    FAULT_LOCK,
+    FAULT_TRAVEL,
+    FAULT_SERVER_CLOCK,
+    FAULT_MIGRATION,
+    FAULT_CALM,
+    FAULT_FLAKY, /* from here on, a fault lasts for the whole run */
+    FAULT_FULL_LOG,
+    FAULT_RELAY,
+    FAULT_STOP,
+    SIM_FAULTS
+};
+const char *sim_fault_name(enum sim_fault fault);
+
+/* An *act* is something that a run can do without. Acts are numbered within their kind. Each has a random
+ * stream of its own, so that leaving one out changes no other. */
+enum sim_act_kind {
+    ACT_FAULT,
+    ACT_STRIKE, /* a fault at a sim_moment */
+    ACT_OPERATOR,
+    ACT_REQUESTS, /* of a native client */
+    ACT_PIPELINE, /* of a plain client */
+    ACT_SQL,
+    ACT_COMMANDS, /* of a client of mapped tables */
+    SIM_ACT_KINDS
+};
+
+struct sim_acts {
+    bool has[SIM_ACT_KINDS][SIM_ACTS_MAX];
+};
 
 struct sim_config {
     uint64_t seed;
-    unsigned steps;             /* number of faults; 0: 60, or 25 in the modes that wbsim names */
-    unsigned outage_minutes;    /* if not 0: run for this virtual time instead, mostly with database faults */
-    bool tables;                /* with a mapped table: see sim_table.h */
-    bool watch;                 /* with tables: nodes read the record of changes, see sim_watch.h */
-    bool shop;                  /* instead, with tables that the application uses, too: see sim_shop.h */
-    bool forks;                 /* servers have ids, and an old primary may answer beside its successor */
-    bool counters;              /* instead, with counters and events: see sim_counters.h */
-    bool merges;                /* with counters: the pages have merged columns, see sim_merges.h */
-    bool follows;               /* with merges: one column follows another */
-    bool signups;               /* instead, with ids from a sequence: see sim_signups.h */
-    bool collections;           /* instead, with mapped collections: see sim_collections.h */
-    bool large;                 /* instead, with large values: see sim_large.h */
-    bool members;               /* with member changes: see sim_members.h */
-    bool scale;                 /* with member changes, a placement and splits: see sim_scale.h */
-    bool recover;               /* with scale and lean: a majority is lost, see sim_recover.h */
-    bool scripts;               /* some transactions are Lua scripts: see sim_script.c */
-    bool filter;                /* the nodes have a key filter: see sim_filter.h */
-    bool relay;                 /* with clients of the plain port: see sim_relay.h */
-    bool lean;                  /* short, with few requests and no faults of the database */
-    bool double_failovers;      /* a new primary is replaced before any node has used it */
-    bool slow_connects;         /* a new leader takes the fence late, as its connection opens slowly */
-    bool changing_age;          /* the flush age follows the load: see flush/flush_age.h */
-    enum fake_db_defect defect; /* a defect of the database that the checks must find */
+    unsigned timing;         /* another one gives other latencies, but the same settings and acts */
+    unsigned steps;          /* number of faults; 0: 60, or 25 with the features that wbsim names */
+    unsigned outage_minutes; /* if not 0: run for this virtual time instead, mostly with database faults */
+#define X(name, option, permille, text) bool name;
+    SIM_FEATURES(X)
+#undef X
+    bool names_faults;                              /* the seed does not draw the faults: the run has ... */
+    unsigned faults;                                /* ... these, as bits */
+    const struct sim_acts *only;                    /* NULL: no act is left out */
+    void (*on_try)(const struct fake_flush *flush); /* gets each batch with mapped rows; may be NULL */
+    enum fake_db_defect defect;                     /* a defect of the database that the checks must find */
     enum sim_defect node_defect; /* a defect of the nodes or clients that the checks must find */
     FILE *trace;                 /* gets every line of the trace; may be NULL */
     FILE *history;               /* gets the clients' history, see history.h; may be NULL */
@@ -53,6 +103,8 @@ struct sim_config {
     X(virtual_ms, "ms of virtual time")                                                                      \
     X(leaderships, "leaderships")                                                                            \
     X(crashes, "crashes")                                                                                    \
+    X(strikes_at_moments, "faults at a write, a COMMIT, a quarantine, a rewind, a mapping or a split")       \
+    X(entries_refused, "entries that the log refused")                                                       \
     X(wipes, "folders wiped")                                                                                \
     X(wipes_again, "of them, of a node without a vote")                                                      \
     X(caught_up, "votes regained")                                                                           \
@@ -122,19 +174,27 @@ struct sim_config {
 
 /* The same for a mapped table. */
 #define SIM_TABLE_COUNTS(X)                                                                                  \
-    X(row_commands, "commands on mapped rows")                                                               \
-    X(row_reads, "reads of mapped rows")                                                                     \
+    X(replies_judged, "replies compared with those of single statements")                                    \
+    X(replies_unjudged, "replies that no promise covered")                                                   \
+    X(rows_judged, "flushed rows compared with single statements")                                           \
+    X(rows_rewound, "of them, after time travel")                                                            \
+    X(rows_unjudged, "flushed rows that no promise covered")                                                 \
     X(copies_compared, "copies compared with their rows")                                                    \
-    X(foreign_writes, "writes of other programs")                                                            \
-    X(mappings, "calls of wb.map")                                                                           \
-    X(tables_broken, "mappings broken by ALTER TABLE")                                                       \
-    X(rows_reloaded, "retained copies replaced by their rows")                                               \
-    X(rows_merged, "rows merged into dirty copies")                                                          \
+    X(events_inserted, "events inserted")                                                                    \
+    X(foreign_writes, "rows that SQL has changed")                                                           \
+    X(mappings, "generations of the mappings")                                                               \
     X(rows_expired, "mapped rows expired")                                                                   \
-    X(rows_refused, "mapped rows put in quarantine")                                                         \
-    X(rows_tied, "mapped rows committed with another of their transaction")                                  \
-    X(rows_replaced, "mapped rows deleted and inserted by one batch")                                        \
-    X(rows_rewound, "mapped rows written after a rewind")
+    X(rows_refused, "mapped rows refused")                                                                   \
+    X(rows_taken, "of them, because SQL had inserted their key")                                             \
+    X(rows_cascaded, "rows changed by a cascade")                                                            \
+    X(round_messages, "messages of rounds that have arrived")                                                \
+    X(member_pages, "pages of members loaded")                                                               \
+    X(preloads, "collections preloaded on followers")                                                        \
+    X(writes_recorded, "records for wb.dropped")                                                             \
+    X(writes_in_doubt, "of them, for an id in doubt")                                                        \
+    X(databases_returned, "abandoned databases that returned to a group")                                    \
+    X(rows_damaged, "rows and events that were lost, and counted")                                           \
+    X(whole_after_rewind, "runs with time travel and no counted loss")
 
 /* The same for the watch. */
 #define SIM_WATCH_COUNTS(X)                                                                                  \
@@ -146,67 +206,13 @@ struct sim_config {
     X(failures_borne, "failed questions after which the copies stayed")                                      \
     X(drops_for_epoch, "drops of all copies for a new epoch")                                                \
     X(drops_for_gap, "drops of all copies for a gap in the record")                                          \
-    X(drops_for_size, "drops of all copies for too many changes")                                            \
-    X(copies_at_rest, "copies of a leader whose watch rested")                                               \
-    X(copies_within_lag, "outdated copies that the lag covered")
-
-/* The same for tables that the application uses, too. */
-#define SIM_SHOP_COUNTS(X)                                                                                   \
-    X(ordered_writes, "writes that were ordered by a flush")                                                 \
-    X(rows_remade, "deleted rows made anew")                                                                 \
-    X(round_messages, "messages of rounds that have arrived")                                                \
-    X(hasty_docs, "documents written before the flush of their remade folder")                               \
-    X(rows_cascaded, "rows deleted by a cascade")                                                            \
-    X(foreign_inserts, "inserts of the application")                                                         \
-    X(rows_taken, "new rows refused because their key was taken")                                            \
-    X(rows_passed, "rows that arrived while others stayed locked")                                           \
-    X(whole_after_rewind, "runs with time travel and no counted loss")
+    X(drops_for_size, "drops of all copies for too many changes")
 
 /* The same for runs in which servers have ids. */
 #define SIM_SERVER_COUNTS(X)                                                                                 \
     X(servers_passed, "connections that passed over a server that was left")                                 \
     X(servers_exchanged, "times that a connection reached the other of two servers")                         \
     X(servers_chosen, "returns to a server by an operator")
-
-/* The same for counters and events. */
-#define SIM_COUNTER_COUNTS(X)                                                                                \
-    X(increments_added, "increments that a batch added")                                                     \
-    X(counters_set, "counters that a batch set or deleted")                                                  \
-    X(events_inserted, "events inserted")                                                                    \
-    X(events_delayed, "of them, after being refused or set aside")                                           \
-    X(counter_reads, "reads of counters")                                                                    \
-    X(foreign_increments, "increments of other programs")                                                    \
-    X(additions_retried, "retries of increments and events")                                                 \
-    X(databases_returned, "abandoned databases that returned to a group")                                    \
-    X(additions_lost, "pages and events that were lost, and counted")                                        \
-    X(exact_after_rewinds, "groups with several rewinds and no loss")
-
-/* The same for merges. */
-#define SIM_MERGE_COUNTS(X)                                                                                  \
-    X(merged_rows, "merged rows that were as single statements make them")                                   \
-    X(hidden_rows_compared, "rows that were written and deleted softly in one batch")                        \
-    X(merged_rows_expired, "merged rows that had expired instead")                                           \
-    X(merged_answers, "reads, refusals and writes without effect that the model explains")                   \
-    X(foreign_removals, "deletes and restores of merged rows by the application")                            \
-    X(orphans_discarded, "orphans discarded")
-
-/* The same for sign-ups. */
-#define SIM_SIGNUP_COUNTS(X)                                                                                 \
-    X(writes_in_doubt, "records of writes whose id was in doubt")                                            \
-    X(writes_dropped_by_cache, "records of the cache for rows that were missing or deleted")                 \
-    X(writes_dropped_by_batch, "records of batches for deleted rows")
-
-/* The same for mapped collections. */
-#define SIM_COLLECTION_COUNTS(X)                                                                             \
-    X(collection_writes, "transactions on collections in the log")                                           \
-    X(collection_reads, "reads of collections with predictable members")                                     \
-    X(collections_compared, "copies of collections compared with their tables")                              \
-    X(trees_read, "values that were trees")                                                                  \
-    X(member_pages, "pages of members loaded")                                                               \
-    X(foreign_members, "members written by other programs")                                                  \
-    X(members_dropped, "members dropped from quarantine")                                                    \
-    X(entries_refused, "entries that the log refused")                                                       \
-    X(preloads, "collections preloaded on followers")
 
 /* The same for large values. */
 #define SIM_LARGE_COUNTS(X)                                                                                  \
@@ -290,17 +296,14 @@ struct sim_config {
 /* Cases in which the product once had a bug, and that few runs reach. sim_cases.c counts most, and
  * test/seeds.txt has a seed for each. */
 #define SIM_RARE_COUNTS(X)                                                                                   \
-    X(blind_sets_rewound, "rewinds that undid an expiry under a blind SET")                                  \
-    X(expired_in_first_batch, "values from before their mapping that expired during their batch")            \
+    X(rows_passed, "rows that arrived while others stayed locked")                                           \
     X(deeper_rewinds, "rows that still waited for one rewind when another reached further back")             \
     X(upserts_deleted_again, "deletes of upserted keys, repeated in a database without our row")             \
-    X(trusted_docs, "documents whose flush their clerk has left to the rounds")                              \
     X(unsent_rows_spared, "rows that sent nothing in a batch that failed at COMMIT")                         \
     X(reloads_outlived_writes, "outdated Reloads in flight when the log refused a write of their row")       \
     X(rows_beyond_split, "rows flushed by a group whose split a filter has not seen")                        \
     X(servers_skipped, "returns of an old primary that no node had used")                                    \
     X(nodes_supplied, "requests for a node that a placement lacked after the faults")                        \
-    X(ready_at_stop, "stale reads whose script was ready to go on when their node stopped")                  \
     X(keys_beside_sweep, "changed keys in a batch while a sweep of one table waited for that batch")         \
     X(values_withheld, "rewinds that withheld large values")                                                 \
     X(values_given_up, "withheld values that were given up")                                                 \
@@ -312,12 +315,7 @@ struct sim_config {
     SIM_COUNTS(X)                                                                                            \
     SIM_TABLE_COUNTS(X)                                                                                      \
     SIM_WATCH_COUNTS(X)                                                                                      \
-    SIM_SHOP_COUNTS(X)                                                                                       \
     SIM_SERVER_COUNTS(X)                                                                                     \
-    SIM_COUNTER_COUNTS(X)                                                                                    \
-    SIM_SIGNUP_COUNTS(X)                                                                                     \
-    SIM_MERGE_COUNTS(X)                                                                                      \
-    SIM_COLLECTION_COUNTS(X)                                                                                 \
     SIM_LARGE_COUNTS(X)                                                                                      \
     SIM_MEMBER_COUNTS(X)                                                                                     \
     SIM_SCALE_COUNTS(X)                                                                                      \
@@ -330,15 +328,16 @@ struct sim_config {
 struct sim_result {
     bool failed;
     char failure[4096];
-    char trace[SIM_TRACE_LINES][SIM_TRACE_BYTES]; /* a ring of the last lines */
-    unsigned trace_lines;                         /* so far */
-    uint64_t trace_hash;                          /* of all lines: equal for equal runs */
-    uint64_t majorities_lost;                     /* runs without the checks of the end: see sim_members.h */
+    uint64_t acts[SIM_ACT_KINDS]; /* how many have begun */
+    uint64_t trace_hash;          /* of all lines: equal for equal runs */
+    uint64_t majorities_lost;     /* runs without the checks of the end: see sim_members.h */
 #define X(name, text) uint64_t name;
     SIM_ALL_COUNTS(X)
 #undef X
 };
 
+/* Give @config the features that its seed draws. */
+void sim_features_draw(struct sim_config *config);
 void sim_run(const struct sim_config *config, struct sim_result *result);
 /* Add the counts of @r to @sum. */
 void sim_result_add(struct sim_result *sum, const struct sim_result *r);

@@ -135,6 +135,9 @@ static void check_failure(struct sim_attempt *t)
     if (t->request.status == STATUS_INVALID && t->op->kind == SIM_SCAN && t->op->sim->scale != NULL) {
         return; /* a split or a move has ended the cursor */
     }
+    if (t->request.status == STATUS_NO_SPACE && t->op->sim->log_full_permille != 0) {
+        return;
+    }
     if (t->request.status == STATUS_LOST && t->op->kind == SIM_WAIT &&
         (t->op->sim->history.groups[t->group].lost > 0 || t->op->sim->recover != NULL)) {
         return;

@@ -28,28 +28,6 @@ void __wrap_invalidation_add_key(struct invalidation *inv, struct bytes key)
     __real_invalidation_add_key(inv, key);
 }
 
-/* Only a rewind calls this from another file. */
-__typeof__(state_remake_put_back) __real_state_remake_put_back, __wrap_state_remake_put_back;
-void __wrap_state_remake_put_back(struct state_row *row, uint64_t older)
-{
-    if (row->past.remake.deleted != 0 && row->past.remake.expired_by_ms != 0 &&
-        (older & CHANGED_EXPIRY) != 0) {
-        counts->blind_sets_rewound++;
-    }
-    __real_state_remake_put_back(row, older);
-}
-
-/* The expiry of an unchecked value gets this far only while a batch is storing that value. */
-__typeof__(state_remake_written) __real_state_remake_written, __wrap_state_remake_written;
-void __wrap_state_remake_written(const struct state *s, struct state_row *row, uint64_t changed_columns)
-{
-    if ((changed_columns & CHANGED_EXPIRED) != 0 &&
-        ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
-        counts->expired_in_first_batch++;
-    }
-    __real_state_remake_written(s, row, changed_columns);
-}
-
 __typeof__(state_order_rewound) __real_state_order_rewound, __wrap_state_order_rewound;
 void __wrap_state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone)
 {
@@ -94,17 +72,6 @@ void __wrap_loads_finish(struct loads *l, struct load *load, struct list *ready)
 }
 
 /* ---- Requests ---- */
-
-__typeof__(request_queue_deinit) __real_request_queue_deinit, __wrap_request_queue_deinit;
-void __wrap_request_queue_deinit(struct request_queue *q)
-{
-    list_for_each (it, next, &q->live) {
-        if (list_entry(it, struct group_request, live)->progress.state == REQUEST_READY) {
-            counts->ready_at_stop++;
-        }
-    }
-    __real_request_queue_deinit(q);
-}
 
 __typeof__(group_filter_lacks) __real_group_filter_lacks, __wrap_group_filter_lacks;
 bool __wrap_group_filter_lacks(const struct group_context *g, struct bytes key)

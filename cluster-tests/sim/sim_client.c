@@ -51,15 +51,16 @@ static void on_think(struct sim_event *event)
     if (sim->faults_over) {
         return;
     }
-    if (c->waiting <= (c->reader ? 0 : WAITING_MAX)) {
-        send_burst(c);
-    }
+    bool acts = sim_act_begins(sim, ACT_REQUESTS);
     uint64_t most_us = c->reader ? READER_THINK_MAX_US : THINK_MAX_US;
     most_us = sim->config->lean ? LEAN_THINK_MAX_US : most_us;
     if (sim->config->outage_minutes != 0 || sim->history.has_table) {
         most_us *= SLOW_THINK_FACTOR;
     }
     sim_schedule(&sim->clock, &c->think, NULL, sim_between(&sim->clock, 100, most_us), on_think);
+    if (acts && c->waiting <= (c->reader ? 0 : WAITING_MAX)) {
+        send_burst(c);
+    }
 }
 
 void sim_client_init(struct sim *sim, unsigned index)
@@ -82,9 +83,9 @@ void sim_client_deinit(struct sim_client *c)
 
 /* The first leader of a group stamps from 1970 on until it knows a peer's clock. The jump to the true time
  * then ends the retention of all that was flushed. */
-static bool group_is_set_up(const struct sim *sim, const struct state *state)
+static bool group_is_set_up(const struct state *state)
 {
-    return (state->maps != NULL || sim->large != NULL) && state->stamp_ms > YEAR_MS;
+    return state->stamp_ms > YEAR_MS;
 }
 
 struct sim_replica *sim_client_draw_replica(struct sim *sim, uint32_t group, bool any)
@@ -94,6 +95,6 @@ struct sim_replica *sim_client_draw_replica(struct sim *sim, uint32_t group, boo
         s = &sim->nodes[sim_random(&sim->clock, sim->n_nodes)].replicas[group];
     }
     bool usable = s != NULL && sim_replica_has_group(s) && !s->node->process.paused &&
-                  group_is_set_up(sim, group_state(s->group));
+                  group_is_set_up(group_state(s->group));
     return usable ? s : NULL;
 }

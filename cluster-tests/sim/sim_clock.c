@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "proto/base/alloc.h"
-#include "proto/base/check.h"
+#include "proto/base/bytes.h"
 
 void sim_clock_init(struct sim_clock *c, uint64_t seed)
 {
-    *c = (struct sim_clock){.random_state = seed};
+    *c = (struct sim_clock){.seed = seed};
 }
 
 void sim_clock_deinit(struct sim_clock *c)
@@ -136,31 +136,48 @@ bool sim_step(struct sim_clock *c, struct sim_process **process)
     }
     *process = event->process;
     event->fire(event);
+    c->event_state = 0;
     return true;
 }
 
 /* splitmix64. Source: Steele, Lea, Flood, "Fast splittable pseudorandom number generators", 2014. */
-static uint64_t clock_next_random(struct sim_clock *c)
+static uint64_t stream_next(uint64_t *state)
 {
-    uint64_t z = (c->random_state += 0x9e3779b97f4a7c15u);
+    uint64_t z = (*state += 0x9e3779b97f4a7c15u);
     z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9u;
     z = (z ^ (z >> 27)) * 0x94d049bb133111ebu;
     return z ^ (z >> 31);
 }
 
-uint64_t sim_random(struct sim_clock *c, uint64_t n)
+void sim_clock_reseed(struct sim_clock *c, uint64_t seed)
+{
+    c->seed = seed;
+    c->event_state = 0;
+    memset(c->streams, 0, sizeof c->streams);
+}
+
+void sim_clock_seed_event(struct sim_clock *c, uint64_t seed)
+{
+    c->event_state = stream_next(&seed) | 1;
+}
+
+static uint64_t *stream_of_file(struct sim_clock *c, const char *file)
+{
+    size_t at = (uintptr_t)file % SIM_STREAMS;
+    CHECK(file != NULL);
+    while (c->streams[at].file != file && c->streams[at].file != NULL) {
+        at = (at + 1) % SIM_STREAMS;
+    }
+    if (c->streams[at].file == NULL) {
+        uint64_t seed = c->seed;
+        c->streams[at] =
+            (struct sim_stream){file, bytes_hash(bytes_from_text(strrchr(file, '/')), stream_next(&seed))};
+    }
+    return &c->streams[at].state;
+}
+
+uint64_t sim_draw(struct sim_clock *c, const char *file, uint64_t n)
 {
     CHECK(n > 0);
-    return clock_next_random(c) % n;
-}
-
-uint64_t sim_between(struct sim_clock *c, uint64_t low, uint64_t high)
-{
-    CHECK(low <= high);
-    return low + sim_random(c, high - low + 1);
-}
-
-bool sim_chance(struct sim_clock *c, unsigned permille)
-{
-    return sim_random(c, 1000) < permille;
+    return stream_next(c->event_state != 0 ? &c->event_state : stream_of_file(c, file)) % n;
 }

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "cluster-tests/sim/tables/table_calls.h"
 #include "flush/flush_error.h"
 #include "node/group/admin/upgrade.h"
 #include "node/group/requests/evaluator.h"
@@ -24,6 +25,7 @@ static enum sim_defect active;
 /* The request that is being evaluated. */
 static struct evaluation {
     const struct open_entry *entry; /* NULL: there is none */
+    const struct group_request *request;
     enum group_op op;
     unsigned writes; /* that it has added to the open entry */
 } evaluation;
@@ -53,6 +55,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_LEVEL_WITHOUT_ALL] = "level-without-all",
         [SIM_BASE_UNGUARDED] = "base-unguarded",
         [SIM_LOCK_SPLITS] = "lock-splits",
+        [SIM_RECORD_REPLACES] = "record-replaces",
         [SIM_NAMES_ALL] = "names-all",
         [SIM_ALWAYS_MADE] = "always-made",
         [SIM_ABORT_FORGETS] = "abort-forgets",
@@ -175,9 +178,10 @@ void __wrap_loads_key_written(struct loads *l, struct bytes key)
 __typeof__(evaluator_run) __real_evaluator_run, __wrap_evaluator_run;
 enum evaluated __wrap_evaluator_run(struct evaluator *e, struct group_request *r)
 {
-    evaluation = (struct evaluation){.entry = e->entry, .op = r->op};
+    evaluation = (struct evaluation){.entry = e->entry, .op = r->op, .request = r};
     enum evaluated evaluated = __real_evaluator_run(e, r);
     evaluation.entry = NULL;
+    table_calls_end_evaluation();
     return evaluated;
 }
 
@@ -307,6 +311,14 @@ struct upgrade_plan __wrap_upgrade_plan(const struct upgrade_view *view)
 }
 
 /* ---- Mapped rows ---- */
+
+__typeof__(overlay_find) __real_overlay_find, __wrap_overlay_find;
+struct pending_write *__wrap_overlay_find(const struct overlay *o, struct bytes key)
+{
+    bool mistakes = active == SIM_RECORD_REPLACES && evaluation.entry != NULL &&
+                    key_is_inner_of(key, INNER_DROPPED) && evaluation.request->n == 1;
+    return __real_overlay_find(o, mistakes ? request_key(evaluation.request, 0) : key);
+}
 
 __typeof__(state_apply_changed_columns) __real_state_apply_changed_columns,
     __wrap_state_apply_changed_columns;
@@ -563,7 +575,7 @@ void __wrap_state_row_sums(const struct state_row *row, struct sums *sums)
     }
 }
 
-/* ---- Sign-ups ---- */
+/* ---- Ids in doubt, and records ---- */
 
 __typeof__(id_marks_doubt) __real_id_marks_doubt, __wrap_id_marks_doubt;
 bool __wrap_id_marks_doubt(const struct id_marks *marks, uint64_t sequence, int64_t id)

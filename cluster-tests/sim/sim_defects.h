@@ -28,6 +28,7 @@ enum sim_defect {
     SIM_BASE_UNGUARDED, /* a write is logged as a change although a command in flight may remove its base */
     SIM_LOCK_SPLITS,    /* after a lock, batches may split transactions */
     /* only in runs with a mapped table */
+    SIM_RECORD_REPLACES,   /* the record of a WB.ADD without a row replaces the pending delete of that row */
     SIM_NAMES_ALL,         /* each write names all columns */
     SIM_ALWAYS_MADE,       /* each write inserts its row if there is none */
     SIM_ABORT_FORGETS,     /* the columns that an aborted batch had named are forgotten */
@@ -40,7 +41,7 @@ enum sim_defect {
     SIM_DELETE_OVERTAKES,  /* a delete that cascades does not wait for the flush of earlier writes */
     /* only in runs with merges */
     SIM_LAST_COPY_FORGOTTEN, /* a soft delete discards the unflushed writes of its row */
-    /* only in runs with the watch: see sim_check_watch.c */
+    /* only in runs with the watch: see table_watch.c */
     SIM_ABOVE_LAST_ID, /* a node asks for the changes above the last id, and forgets running transactions */
     SIM_GAP_IGNORED,   /* it ignores complete_from */
     SIM_EPOCH_IGNORED, /* it keeps its copies in a new epoch */
@@ -65,7 +66,7 @@ enum sim_defect {
     /* only in runs with merges */
     SIM_REWIND_REVIVES, /* increments that a rewind repeats bring back a row that is marked as deleted */
     SIM_FLOOR_ONCE,     /* the increments of a flush are bounded by 0 together, and not one by one */
-    /* only in runs with sign-ups */
+    /* only in runs with a sequence */
     SIM_IDS_TRUSTED,          /* no id is in doubt after a failover */
     SIM_DROPS_UNRECORDED,     /* the cache gives writes up without a record */
     SIM_DROPS_RECORDED_TWICE, /* the record of writes in flight stays although their batch commits */

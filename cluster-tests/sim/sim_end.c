@@ -6,15 +6,10 @@
 
 #include "cluster-tests/history/counter_sum.h"
 #include "cluster-tests/history/linear.h"
-#include "cluster-tests/sim/workloads/sim_collections.h"
-#include "cluster-tests/sim/workloads/sim_counters.h"
-#include "cluster-tests/sim/workloads/sim_signups.h"
+#include "cluster-tests/sim/tables/sim_tables.h"
 #include "cluster-tests/sim/workloads/sim_large.h"
 #include "cluster-tests/sim/workloads/sim_members.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
-#include "cluster-tests/sim/workloads/sim_shop.h"
-#include "cluster-tests/sim/workloads/sim_table.h"
-#include "node/group/group_private.h"
 #include "node/state/test/state_check.h"
 #include "proto/base/check.h"
 
@@ -38,19 +33,6 @@ struct sim_replica *sim_ready_leader(struct sim *sim, uint32_t group)
         }
     }
     return found;
-}
-
-bool sim_leader_is_informed(const struct sim_replica *s)
-{
-    const struct sim *sim = s->node->sim;
-    const struct group_context *g = &s->group->context;
-    const struct invalidation *invalidation = &s->group->invalidation;
-    const struct fake_content *content = &sim->db.content;
-    return g->state.applied_index == sim->history.groups[s->index].newest && g->state.maps != NULL &&
-           g->state.maps->generation == content->table.catalog.generation &&
-           g->state.flush.last_batch == content->fences[s->index].last_batch && g->loads.n == 0 &&
-           list_empty(&g->loads.invalidated) && invalidation->n == 0 && !invalidation->sweeping &&
-           !invalidation->sweep_later && g->changed_members.bytes == 0;
 }
 
 /* Find a key of @group that has expired, or will soon, and is not deleted. NULL: none. */
@@ -140,14 +122,18 @@ static bool is_settled(struct sim *sim)
             return false;
         }
     }
-    return list_empty(&sim->ops) && sim_roster_find_without_vote(sim) == NULL && sim_table_settled(sim) &&
-           sim_members_find_unsettled(sim) == NULL && sim_shop_find_unsettled(sim) == NULL &&
-           sim_counters_find_unsettled(sim) == NULL && sim_signups_are_settled(sim) &&
-           sim_collections_find_unsettled(sim) == NULL && sim_large_find_unsettled(sim) == NULL;
+    return list_empty(&sim->ops) && sim_roster_find_without_vote(sim) == NULL &&
+           sim_members_find_unsettled(sim) == NULL && sim_tables_find_unsettled(sim) == NULL &&
+           sim_large_find_unsettled(sim) == NULL;
 }
 
 static void fail_unsettled(struct sim *sim)
 {
+    for (size_t i = 0; i < sim->db.content.n_quarantine; i++) {
+        const struct fake_quarantine_row *q = &sim->db.content.quarantine[i];
+        sim_trace(sim, "%.*s: in quarantine with %s, after %u attempts", (int)q->key.len, q->key.data,
+            q->sqlstate, q->attempts);
+    }
     for (uint32_t g = sim->n_born; g < sim->n_groups; g++) {
         if (sim_ready_leader(sim, g) == NULL) { /* which also keeps its parent and its nodes from settling */
             sim_history_fail(
@@ -155,9 +141,6 @@ static void fail_unsettled(struct sim *sim)
         }
     }
     sim_roster_check_all_vote(sim);
-    if (sim_shop_find_unsettled(sim) != NULL) {
-        sim_history_fail(&sim->history, "%s, and no loss is counted", sim_shop_find_unsettled(sim));
-    }
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         struct sim_replica *leader = sim_ready_leader(sim, g);
         if (leader == NULL) {
@@ -182,20 +165,11 @@ static void fail_unsettled(struct sim *sim)
     if (sim_members_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_members_find_unsettled(sim));
     }
-    if (!sim_signups_are_settled(sim)) {
-        sim_history_fail(&sim->history, "a request or an account still waits long after the last fault");
-    }
-    if (sim_counters_find_unsettled(sim) != NULL) {
-        sim_history_fail(&sim->history, "%s long after the last fault", sim_counters_find_unsettled(sim));
-    }
-    if (sim_collections_find_unsettled(sim) != NULL) {
-        sim_history_fail(&sim->history, "%s long after the last fault", sim_collections_find_unsettled(sim));
+    if (sim_tables_find_unsettled(sim) != NULL) {
+        sim_history_fail(&sim->history, "%s long after the last fault", sim_tables_find_unsettled(sim));
     }
     if (sim_large_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_large_find_unsettled(sim));
-    }
-    if (!sim_table_settled(sim)) {
-        sim_history_fail(&sim->history, "the mapped table does not settle");
     }
     sim_history_fail(&sim->history, "requests are not answered long after the last fault");
 }
@@ -367,11 +341,7 @@ void sim_compare(struct sim *sim)
     compare_replicas(sim);
     compare_database(sim);
     read_everything(sim);
-    sim_table_compare(sim);
-    sim_shop_compare(sim);
-    sim_counters_compare(sim);
-    sim_signups_compare(sim);
-    sim_collections_compare(sim);
+    sim_tables_compare(sim);
     sim_large_compare(sim);
     check_counters(sim);
     check_client_history(sim);

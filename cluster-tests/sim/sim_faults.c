@@ -1,10 +1,8 @@
-/* What fails, and when: drawn from the seed. To add a fault, add a case to disturb_nodes or
- * disturb_database, and undo it in on_heal or sim_faults_heal. */
+/* What fails, and when: drawn from the seed. To add a fault, add a row to `faults`, and
+ * undo it in on_heal or sim_faults_heal. */
 #include <string.h>
 
-#include "cluster-tests/sim/workloads/sim_collections.h"
-#include "cluster-tests/sim/workloads/sim_counters.h"
-#include "cluster-tests/sim/workloads/sim_shop.h"
+#include "cluster-tests/sim/tables/sim_tables.h"
 #include "cluster-tests/sim/workloads/sim_members.h"
 
 enum {
@@ -14,9 +12,10 @@ enum {
     ADVERSARY_MAX_US = 2000 * 1000,
     CLOCK_STEP_MAX_US = 2000 * 1000,
     OUTAGE_MAX_US = 20 * 1000 * 1000,
+    BLACKOUT_BEHIND_MS = 5000,
+    STRIKE_MAX_US = 3000,
     EVERY_MIN_US = 5 * 1000,
     EVERY_MAX_US = 300 * 1000,
-    SHOP_SLOWER = 3, /* its clerks need several flushes between two faults */
     OUTAGE_EVERY_MAX_US = 3000 * 1000,
 };
 
@@ -48,10 +47,10 @@ static struct sim_node *any_node(struct sim *sim)
     return &sim->nodes[sim_draw_node(sim)];
 }
 
-/* Draw a node that leads a group, or any node. */
+/* A node that leads the group at which the fault is aimed, or any node. */
 static struct sim_node *leading_node(struct sim *sim)
 {
-    uint32_t g = (uint32_t)sim_random(&sim->clock, sim->n_groups);
+    uint32_t g = sim->struck_group;
     for (unsigned i = 0; i < sim->n_nodes; i++) {
         struct sim_node *n = &sim->nodes[i];
         if (n->alive && n->replicas[g].ready_term != 0) {
@@ -76,9 +75,18 @@ void sim_faults_crash(struct sim *sim, struct sim_node *n)
     }
 }
 
+static void crash_node(struct sim *sim)
+{
+    sim_faults_crash(sim, sim_chance(&sim->clock, 750) ? leading_node(sim) : any_node(sim));
+}
+
+/* The nodes may start again with clocks that are behind. The next leader then repeats the log's last
+ * stamp. */
 static void crash_all_nodes(struct sim *sim)
 {
+    int64_t behind_ms = sim_chance(&sim->clock, 500) ? BLACKOUT_BEHIND_MS : 0;
     for (unsigned i = 0; i < sim->n_nodes; i++) {
+        sim->nodes[i].wall_offset_ms -= behind_ms;
         sim_faults_crash(sim, &sim->nodes[i]);
     }
 }
@@ -256,38 +264,20 @@ static void on_foreign_lock_released(struct sim_event *event)
     fake_db_lock_rows(&sim->db, false);
 }
 
-static struct fake_text draw_key_to_lock(struct sim *sim)
+static struct bytes draw_key_to_lock(struct sim *sim)
 {
-    struct sim_clock *c = &sim->clock;
-    struct fake_text key = {""};
-    if (sim->shop != NULL && sim_chance(c, 600)) {
-        return shop_key(sim_shop_draw_busy_row(sim->shop));
+    if (sim->tables != NULL && sim_chance(&sim->clock, 700)) {
+        return sim_tables_draw_key(sim);
     }
-    if (sim->collections != NULL) {
-        return member_row_key(sim_collections_draw_row(sim->collections));
-    }
-    if (sim->signups != NULL) {
-        return account_key(sim->db.content.accounts.sequence);
-    }
-    if (sim->counters != NULL) {
-        return counter_key(
-            sim_chance(c, 400) ? sim->counters->hot_page : (unsigned)sim_random(c, COUNTER_PAGES));
-    }
-    if (sim->table != NULL && sim_chance(c, 600)) {
-        struct bytes user = fake_user_key((unsigned)sim_random(c, FAKE_USERS));
-        memcpy(key.chars, user.data, user.len);
-    } else {
-        memcpy(key.chars, sim->history.keys[sim_random(c, sim->n_keys)].name, SIM_KEY_BYTES);
-    }
-    return key;
+    return bytes_from_text(sim->history.keys[sim_random(&sim->clock, sim->n_keys)].name);
 }
 
 void sim_faults_lock_rows(struct sim *sim)
 {
     for (uint64_t n = sim_between(&sim->clock, 1, FAKE_LOCKED_ROWS_MAX); n > 0; n--) {
-        struct fake_text key = draw_key_to_lock(sim);
-        sim_trace(sim, "database: another client locks %s", key.chars);
-        fake_db_lock_key(&sim->db, bytes_from_text(key.chars));
+        struct bytes key = draw_key_to_lock(sim);
+        sim_trace(sim, "database: another client locks %s", key.data);
+        fake_db_lock_key(&sim->db, key);
     }
 }
 
@@ -328,82 +318,114 @@ static void set_server_clock(struct sim *sim)
     sim->db.clock_offset_us += (int64_t)sim_random(&sim->clock, CLOCK_STEP_MAX_US);
 }
 
-/* ---- Drawing the next fault ---- */
-
 static void take_database_down(struct sim *sim)
 {
     sim_trace(sim, "database: down");
     fake_db_set_down(&sim->db, true);
 }
 
-static void disturb_database(struct sim *sim)
+static void pause_some_node(struct sim *sim)
 {
-    switch (sim_random(&sim->clock, 8)) {
-    case 0:
-        take_database_down(sim);
-        break;
-    case 1:
-    case 2:
-        sim_rows_refuse(sim);
-        break;
-    case 3:
-    case 4:
-        lock_database(sim);
-        break;
-    case 5:
-    case 6:
-        travel_in_time(sim);
-        break;
-    default:
-        set_server_clock(sim);
-        break;
-    }
+    struct sim_node *n = leading_or_any_node(sim);
+    pause_node(sim, n, draw_time_us(sim));
 }
 
-static void disturb_nodes(struct sim *sim)
+static void lose_messages(struct sim *sim)
 {
-    switch (sim_random(&sim->clock, 15)) {
-    case 0:
-        sim_faults_crash(sim, any_node(sim));
-        break;
-    case 1:
-    case 2:
-    case 3:
-        sim_faults_crash(sim, leading_node(sim));
-        break;
-    case 4:
-        if (sim_chance(&sim->clock, 300)) {
-            crash_all_nodes(sim);
+    sim_trace(sim, "network: slow, and loses messages");
+    sim->net.loss_permille = (unsigned)sim_random(&sim->clock, 200);
+    sim->net.latency_max_us = 1000 * sim_between(&sim->clock, 2, 60);
+}
+
+bool sim_faults_log_is_full(struct sim *sim)
+{
+    if (sim->faults_over || sim->fault_free || !sim_chance(&sim->clock, sim->log_full_permille)) {
+        return false;
+    }
+    sim->result->entries_refused++;
+    return true;
+}
+
+/* ---- Drawing the faults ---- */
+
+static const struct {
+    const char *name;
+    unsigned usual_weight;
+    void (*begin)(struct sim *sim); /* NULL: see sim_faults_chance */
+} faults[SIM_FAULTS] = {
+    [FAULT_CRASH] = {"crash", 16, crash_node},
+    [FAULT_BLACKOUT] = {"blackout", 2, crash_all_nodes},
+    [FAULT_PAUSE] = {"pause", 8, pause_some_node},
+    [FAULT_CUT] = {"cut", 8, cut_links},
+    [FAULT_LOSS] = {"loss", 4, lose_messages},
+    [FAULT_LAG] = {"lag", 4, start_lag},
+    [FAULT_HAND_OVER] = {"hand-over", 8, transfer_leadership},
+    [FAULT_DISK] = {"slow-disk", 4, slow_disk},
+    [FAULT_CLOCK] = {"clock", 4, set_clock},
+    [FAULT_WIPE] = {"wipe", 5, lose_folder},
+    [FAULT_OUTAGE] = {"outage", 4, take_database_down},
+    [FAULT_REFUSAL] = {"refusal", 7, sim_rows_refuse},
+    [FAULT_LOCK] = {"lock", 7, lock_database},
+    [FAULT_TRAVEL] = {"travel", 9, travel_in_time},
+    [FAULT_SERVER_CLOCK] = {"server-clock", 3, set_server_clock},
+    [FAULT_MIGRATION] = {"migration", 6, sim_tables_migrate},
+    [FAULT_CALM] = {"calm", 1, sim_fault_free_begin},
+    [FAULT_FLAKY] = {"flaky-database", 1, NULL},
+    [FAULT_FULL_LOG] = {"full-log", 1, NULL},
+    [FAULT_RELAY] = {"broken-relay", 1, NULL},
+    [FAULT_STOP] = {"stop", 1, NULL},
+};
+
+const char *sim_fault_name(enum sim_fault fault)
+{
+    return faults[fault].name;
+}
+
+void sim_faults_draw(struct sim *sim)
+{
+    static const unsigned most_permille[SIM_MOMENTS] = {[AT_WRITE] = 10,
+        [AT_COMMIT] = 30,
+        [AT_QUARANTINE] = 100,
+        [AT_REWIND] = 500,
+        [AT_MAPPING] = 500,
+        [AT_SPLIT] = 900};
+    const struct sim_config *config = sim->config;
+    struct sim_clock *c = &sim->clock;
+    unsigned absent_permille = sim_chance(c, 600) ? 0 : (unsigned)sim_random(c, 1000);
+    for (unsigned f = 0; f < SIM_FAULTS; f++) {
+        unsigned weight = sim_weight(c, faults[f].usual_weight),
+                 usual = faults[f].usual_weight * SIM_WEIGHT_UNIT;
+        bool is_of_database = f >= FAULT_OUTAGE && f < FAULT_FLAKY;
+        if (sim_chance(c, absent_permille) || (config->lean && is_of_database)) {
+            weight = 0;
         }
-        break;
-    case 5:
-    case 6: {
-        struct sim_node *n = leading_or_any_node(sim);
-        pause_node(sim, n, draw_time_us(sim));
-        break;
+        if (config->names_faults) {
+            weight = (config->faults >> f & 1) != 0 ? usual : 0;
+        } else if (is_of_database && config->outage_minutes != 0) {
+            weight = 8 * usual;
+        }
+        sim->fault_weights[f] = weight;
     }
-    case 7:
-    case 8:
-        cut_links(sim);
-        break;
-    case 9:
-        sim->net.loss_permille = (unsigned)sim_random(&sim->clock, 200);
-        sim->net.latency_max_us = 1000 * sim_between(&sim->clock, 2, 60);
-        break;
-    case 10:
-    case 11:
-        transfer_leadership(sim);
-        break;
-    case 12:
-        slow_disk(sim);
-        break;
-    case 13:
-        set_clock(sim);
-        break;
-    default:
-        start_lag(sim);
-        break;
+    for (unsigned moment = 0; moment < SIM_MOMENTS; moment++) {
+        sim->strike_permille[moment] =
+            sim_chance(c, 400) ? (unsigned)sim_random(c, most_permille[moment]) : 0;
     }
+    sim->travels = sim->fault_weights[FAULT_TRAVEL] != 0;
+    /* Mapped rows and large values need several flushes between two faults. */
+    sim->fault_every_max_us = config->outage_minutes != 0
+                                  ? OUTAGE_EVERY_MAX_US
+                                  : (config->tables || config->large ? 3 : 1) * (uint64_t)EVERY_MAX_US;
+}
+
+unsigned sim_faults_chance(struct sim *sim, enum sim_fault fault, unsigned most_permille)
+{
+    bool acts = sim_act_begins(sim, ACT_FAULT) && sim->fault_weights[fault] != 0;
+    unsigned permille = acts ? (unsigned)sim_random(&sim->clock, most_permille) : 0;
+    sim->clock.event_state = 0;
+    if (permille > 0) {
+        sim_trace(sim, "fault for the whole run: %s, %u permille", faults[fault].name, permille);
+    }
+    return permille;
 }
 
 static bool has_lasting_fault(const struct sim *sim)
@@ -423,62 +445,84 @@ static uint64_t draw_fault_duration_us(struct sim *sim)
     return sim_chance(&sim->clock, 400) ? 1000 * sim_between(&sim->clock, 300, 1200) : draw_time_us(sim);
 }
 
-static void on_fault(struct sim_event *event);
-
-static void schedule_fault(struct sim *sim)
+/* Begin one of the faults below @end, or none. */
+static void begin_fault(struct sim *sim, enum sim_fault end)
 {
-    uint64_t most_us = sim->config->outage_minutes != 0 ? OUTAGE_EVERY_MAX_US : EVERY_MAX_US;
-    most_us *= sim->shop != NULL || sim->counters != NULL || sim->signups != NULL ||
-                       sim->collections != NULL || sim->large != NULL
-                   ? SHOP_SLOWER
-                   : 1;
-    sim_schedule(&sim->clock, &sim->fault, NULL, sim_between(&sim->clock, EVERY_MIN_US, most_us), on_fault);
+    unsigned weights[SIM_FAULTS];
+    memcpy(weights, sim->fault_weights, sizeof weights);
+    weights[end] = 10 * SIM_WEIGHT_UNIT;
+    unsigned fault = sim_pick(&sim->clock, weights, end + 1);
+    if (fault != end && !sim->lagged) {
+        faults[fault].begin(sim);
+    }
+    if (has_lasting_fault(sim) && !sim_scheduled(&sim->healing) && !sim->lagged) {
+        sim_schedule(&sim->clock, &sim->healing, NULL, draw_fault_duration_us(sim), on_heal);
+    }
 }
 
 static void on_fault(struct sim_event *event)
 {
     struct sim *sim = list_entry(event, struct sim, fault);
-    bool outage = sim->config->outage_minutes != 0;
     if (sim->faults_left == 0) {
         return;
     }
-    sim->faults_left -= !outage;
-    if (sim->lagged) {
-        schedule_fault(sim);
-        return;
+    sim->faults_left -= sim->config->outage_minutes == 0;
+    bool acts = sim_act_begins(sim, ACT_FAULT);
+    sim_faults_continue(sim);
+    sim->struck_group = (uint32_t)sim_random(&sim->clock, sim->n_groups);
+    if (acts) {
+        begin_fault(sim, FAULT_FLAKY);
     }
-    uint64_t die = sim->config->lean ? sim_between(&sim->clock, 30, 99) : sim_random(&sim->clock, 100);
-    if (die < 2 || (outage && die < 6)) {
-        sim_fault_free_begin(sim); /* the next fault is drawn at its end */
-        return;
+}
+
+static void on_strike(struct sim_event *event)
+{
+    struct sim *sim = list_entry(event, struct sim, strike);
+    if (sim_scheduled(&sim->fault) && sim_act_begins(sim, ACT_STRIKE)) {
+        sim->result->strikes_at_moments++;
+        begin_fault(sim, FAULT_CALM);
     }
-    if (((sim->shop != NULL || sim->collections != NULL || sim->large != NULL) && die < 10) ||
-        ((sim->counters != NULL || sim->signups != NULL) && die < 14)) {
-        travel_in_time(sim);
-    } else if (die < (outage ? 80 : 30)) {
-        disturb_database(sim);
-    } else if (die < 90) {
-        disturb_nodes(sim);
-    } else if (die < 97 && sim->wipes) {
-        lose_folder(sim);
-    } /* else nothing happens */
-    if (has_lasting_fault(sim) && !sim_scheduled(&sim->healing)) {
-        sim_schedule(&sim->clock, &sim->healing, NULL, draw_fault_duration_us(sim), on_heal);
+}
+
+void sim_faults_strike(struct sim *sim, enum sim_moment moment, uint32_t group)
+{
+    struct sim_clock *c = &sim->clock;
+    if (sim_scheduled(&sim->fault) && !sim_scheduled(&sim->strike) &&
+        sim_chance(c, sim->strike_permille[moment])) {
+        sim->struck_group = group;
+        sim_schedule(c, &sim->strike, NULL, sim_chance(c, 500) ? 0 : sim_random(c, STRIKE_MAX_US), on_strike);
     }
-    schedule_fault(sim);
+}
+
+void sim_faults_applied(const struct sim_replica *s, const Wblog__Entry *entry)
+{
+    /* A leader sends a batch, with its COMMIT, when it has applied FlushBegin. */
+    static const Wblog__Entry__CommandCase commands[SIM_MOMENTS] = {[AT_WRITE] = WBLOG__ENTRY__COMMAND_WRITES,
+        [AT_COMMIT] = WBLOG__ENTRY__COMMAND_FLUSH_BEGIN,
+        [AT_QUARANTINE] = WBLOG__ENTRY__COMMAND_QUARANTINE,
+        [AT_REWIND] = WBLOG__ENTRY__COMMAND_REWIND,
+        [AT_MAPPING] = WBLOG__ENTRY__COMMAND_MAPS,
+        [AT_SPLIT] = WBLOG__ENTRY__COMMAND_SPLIT};
+    for (unsigned moment = 0; moment < SIM_MOMENTS; moment++) {
+        if (entry->command_case == commands[moment]) {
+            sim_faults_strike(s->node->sim, moment, s->index);
+        }
+    }
 }
 
 void sim_faults_continue(struct sim *sim)
 {
-    schedule_fault(sim);
+    sim_schedule(&sim->clock, &sim->fault, NULL,
+        sim_between(&sim->clock, EVERY_MIN_US, sim->fault_every_max_us), on_fault);
 }
 
 void sim_faults_start(struct sim *sim)
 {
     struct fake_db *db = &sim->db;
-    db->cut_permille = (unsigned)sim_random(&sim->clock, 40);
-    db->transient_permille = (unsigned)sim_random(&sim->clock, 20);
-    db->slow_permille = (unsigned)sim_random(&sim->clock, 60);
+    db->cut_permille = sim_faults_chance(sim, FAULT_FLAKY, 40);
+    db->transient_permille = sim_faults_chance(sim, FAULT_FLAKY, 20);
+    db->slow_permille = sim_faults_chance(sim, FAULT_FLAKY, 60);
+    sim->log_full_permille = sim_faults_chance(sim, FAULT_FULL_LOG, 40);
     db->slow_max_us = 1000 * sim_between(&sim->clock, 20, sim->config->lean ? 20 : 3000);
     sim_schedule(&sim->clock, &sim->fault, NULL, 1000 * sim_between(&sim->clock, 100, 1500), on_fault);
 }

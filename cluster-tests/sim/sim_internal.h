@@ -115,8 +115,10 @@ struct sim_attempt {
     uint32_t given;     /* keys that a scan returned, as bits */
     struct sim_script script;
     struct sim_event travel;
-    bool submitted; /* the group has the request */
-    bool late;      /* delayed for so long that its retries may overtake it */
+    uint64_t
+        deposed_term; /* in which its node still led when it arrived, although a successor had committed */
+    bool submitted;   /* the group has the request */
+    bool late;        /* delayed for so long that its retries may overtake it */
 };
 
 /* The result of a request with a session. Every attempt must get the same one. */
@@ -245,6 +247,9 @@ struct sim_servers {
     struct sim_event exchange;
 };
 
+/* The moments at which a fault may strike, beside those that it is scheduled for. */
+enum sim_moment { AT_WRITE, AT_COMMIT, AT_QUARANTINE, AT_REWIND, AT_MAPPING, AT_SPLIT, SIM_MOMENTS };
+
 struct sim {
     const struct sim_config *config;
     struct sim_result *result;
@@ -261,21 +266,18 @@ struct sim {
     struct replica_config replica_config;
     struct sim_node nodes[SIM_NODES_MAX];
     struct sim_client clients[SIM_CLIENTS_MAX];
-    struct sim_table *table;             /* NULL: the run has none */
-    struct sim_watch *watch;             /* likewise */
-    struct sim_shop *shop;               /* likewise */
-    struct sim_counters *counters;       /* likewise */
-    struct sim_signups *signups;         /* likewise */
-    struct sim_collections *collections; /* likewise */
-    struct sim_large *large;             /* likewise */
-    struct sim_members *members;         /* NULL: they never change */
-    struct sim_scale *scale;             /* NULL: the cluster never gets a placement */
-    struct sim_relay *relay;             /* NULL: the nodes have no Redis port */
-    struct sim_recover *recover;         /* NULL: no majority is lost on purpose */
+    struct sim_tables *tables;   /* NULL: the run has none */
+    struct table_watch *watch;   /* likewise */
+    struct sim_large *large;     /* likewise */
+    struct sim_members *members; /* NULL: they never change */
+    struct sim_scale *scale;     /* NULL: the cluster never gets a placement */
+    struct sim_relay *relay;     /* NULL: the nodes have no Redis port */
+    struct sim_recover *recover; /* NULL: no majority is lost on purpose */
     struct list ops;
     struct list greetings, rounds;
     uint32_t levels[SIM_GROUPS_MAX]; /* in force, by the log */
     bool level_held;
+    bool has_skipped_waits;      /* a command has gone on without the flush that it needs, as in an outage */
     unsigned evict_permille;     /* the chance of an eviction in a turn of the loop */
     uint64_t group_memory_bytes; /* the limit of a group, as far as it has clean entries to evict */
     uint64_t late_attempts, processes_started, arrivals;
@@ -287,7 +289,6 @@ struct sim {
     bool written_once;     /* every key is written at most once */
     bool travels;          /* the database may go back in time */
     bool operated;         /* operators do things */
-    bool wipes;            /* nodes lose their folders */
     bool mixed;            /* the cluster is born at the first level, and nodes change their releases */
     uint64_t upgrade_wait_ms;
 
@@ -302,6 +303,11 @@ struct sim {
 
     /* faults (sim_faults.c) */
     unsigned faults_left;
+    unsigned fault_weights[SIM_FAULTS];
+    uint64_t fault_every_max_us;
+    unsigned strike_permille[SIM_MOMENTS], log_full_permille;
+    struct sim_event strike;
+    uint32_t struck_group; /* the group that the next fault is aimed at */
     struct sim_event fault, healing, lag, wiping;
     unsigned left_behind;       /* the node that misses the writes before that wipe */
     bool lagged;                /* a node receives its messages late: */
@@ -380,7 +386,7 @@ void sim_level_check_replica(struct sim_replica *s);
 
 void sim_client_init(struct sim *sim, unsigned index);
 void sim_client_deinit(struct sim_client *c);
-/* For the clients of mapped keys: draw a replica of @group, which is mostly its leader unless @any is set.
+/* For the clients of large values: draw a replica of @group, which is mostly its leader unless @any is set.
  * NULL: it cannot take a request now. */
 struct sim_replica *sim_client_draw_replica(struct sim *sim, uint32_t group, bool any);
 
@@ -473,13 +479,21 @@ void sim_travel_deinit(struct sim *sim);
 void sim_operators_start(struct sim *sim);
 /* Is the flush running, with the settings of the configuration? */
 bool sim_operators_settings_are_default(const struct state *state);
-/* Ask the leader @s to drop @key from its quarantine. @key must live as long as the nodes. */
-void sim_operator_drop(struct sim_replica *s, struct bytes key);
+/* Ask the leader to drop @key from its quarantine. */
+void sim_operator_drop(struct sim *sim, struct bytes key);
 void sim_operators_deinit(struct sim *sim);
 
 /* ---- sim_faults.c: what fails, and when ---- */
 
+/* Draw the weights of the faults. Call it before the workloads start. */
+void sim_faults_draw(struct sim *sim);
 void sim_faults_start(struct sim *sim);
+/* Draw the chance, below @most_permille, of the lasting @fault; 0 if the run lacks that fault. */
+unsigned sim_faults_chance(struct sim *sim, enum sim_fault fault, unsigned most_permille);
+/* Perhaps let a fault strike @group, which has reached @moment; or has applied @entry for the first time. */
+void sim_faults_strike(struct sim *sim, enum sim_moment moment, uint32_t group);
+void sim_faults_applied(const struct sim_replica *s, const Wblog__Entry *entry);
+bool sim_faults_log_is_full(struct sim *sim);
 /* Crash @n, if it is up, and start it again later. */
 void sim_faults_crash(struct sim *sim, struct sim_node *n);
 /* Crash @n and wipe its folder, unless a group would lose its majority. */
@@ -504,9 +518,6 @@ void sim_fault_free_begin(struct sim *sim);
 
 /* The replica that is the ready leader of @group, or NULL. */
 struct sim_replica *sim_ready_leader(struct sim *sim, uint32_t group);
-/* Does the leader @s know the database's mappings and last batch, and has it acted on all notifications that
- * it has got? */
-bool sim_leader_is_informed(const struct sim_replica *s);
 /* Run until everything is flushed and all replicas agree. False: it does not settle. */
 bool sim_settle(struct sim *sim);
 /* Compare the replicas, the database, and the clients' results. */
@@ -514,6 +525,11 @@ void sim_compare(struct sim *sim);
 
 /* ---- sim.c ---- */
 
+/* Begin the next act of @kind. The rest of the current event draws from the act's own random stream. False:
+ * the act is left out. */
+bool sim_act_begins(struct sim *sim, enum sim_act_kind kind);
+/* Does the retention never end? */
+bool sim_retains_all(const struct sim *sim);
 /* The group of @key after all splits so far. */
 uint32_t sim_group_of(const struct sim *sim, struct bytes key);
 /* Run until the virtual time @until_us. False: a check has failed. */

@@ -60,8 +60,9 @@ void sim_level_drive(struct sim_node *n, uint64_t now_ms)
             group_raise_level(first, plan.level);
         }
     }
-    uint32_t level = n->replicas[0].held ? group_state(first)->level : n->roster.identity.level;
-    for (uint32_t g = 1; g < n->n_groups; g++) {
+    uint32_t level = n->replicas[0].held && !group_state(first)->unproven ? group_state(first)->level
+                                                                          : n->roster.identity.level;
+    for (uint32_t g = 0; g < n->n_groups; g++) {
         group_raise_level(n->replicas[g].group, level);
     }
 }

@@ -4,16 +4,14 @@
 #include <string.h>
 
 #include "cluster-tests/sim/sim_cases.h"
-#include "cluster-tests/sim/workloads/sim_collections.h"
-#include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/tables/sim_tables.h"
+#include "cluster-tests/sim/tables/table_watch.h"
 #include "cluster-tests/sim/workloads/sim_filter.h"
 #include "cluster-tests/sim/workloads/sim_large.h"
-#include "cluster-tests/sim/workloads/sim_signups.h"
 #include "cluster-tests/sim/workloads/sim_recover.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
-#include "cluster-tests/sim/workloads/sim_shop.h"
-#include "cluster-tests/sim/workloads/sim_watch.h"
+#include "node/group/group_private.h"
 #include "node/state/snapshots/snapshot_format.h"
 #include "node/state/test/state_check.h"
 #include "proto/base/arena.h"
@@ -66,15 +64,12 @@ static uint64_t node_group_now_ms(void *data)
 static enum status env_propose(void *data, struct bytes entry, bool essential, uint64_t *index)
 {
     struct sim_replica *s = data;
-    if (!essential && (sim_collections_log_is_full(s->node->sim) || sim_large_log_is_full(s->node->sim))) {
+    if (!essential && sim_faults_log_is_full(s->node->sim)) {
         return STATUS_NO_SPACE;
     }
     enum status status = essential ? replica_propose_essential(&s->replica, entry, index)
                                    : replica_propose(&s->replica, entry, index);
     if (status == STATUS_OK) {
-        sim_table_proposed(s, *index);
-        sim_counters_proposed(s, *index);
-        sim_collections_proposed(s, *index);
         sim_large_proposed(s, *index);
     }
     return status;
@@ -237,20 +232,14 @@ static void on_first_apply(const struct sim_replica *s, uint64_t index, struct b
     CHECK(log_entry_decode(raw, &arena, &entry) == STATUS_OK);
     trace_entry(s, index, entry);
     sim_level_check_entry(s, index, entry);
-    sim_table_applied(s, index, entry);
-    sim_counters_applied(s, index, entry);
-    sim_collections_applied(s, entry);
+    sim_tables_applied(s, entry);
+    sim_faults_applied(s, entry);
     sim_large_applied(s, entry);
-    sim_signups_applied(s);
     s->node->sim->writes_logged +=
         entry->command_case == WBLOG__ENTRY__COMMAND_WRITES ? entry->writes->n_writes : 0;
     sim_members_applied(s);
     if (group_groups_known(s->group) > s->node->sim->n_groups) {
-        uint32_t child = s->node->sim->n_groups;
         sim_scale_split(s);
-        sim_table_split(s, child);
-        sim_counters_split(s, child);
-        sim_collections_split(s, child);
         sim_relay_split(s);
     }
     arena_deinit(&arena);
@@ -268,7 +257,7 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
         return;
     }
     if (index > sim->history.groups[s->index].newest) {
-        sim_collections_applying(s, index, entry);
+        sim_tables_applying(s, index, entry);
         sim_large_applying(s, index, entry);
     }
     group_on_apply(s->group, index, entry, s->starting ? 0 : sim_node_now_ms(s->node));
@@ -380,10 +369,7 @@ static void on_leader_ready(void *data, uint64_t term)
     group_on_leader_ready(s->group, term, sim_node_now_ms(s->node));
     change_watch_on_leader_ready(&s->node->host.watch, s->index);
     sim_cases_leader_ready(s);
-    sim_table_leader_ready(s);
-    sim_shop_leader_ready(s);
-    sim_counters_leader_ready(s);
-    sim_collections_leader_ready(s);
+    sim_tables_leader_ready(s);
 }
 
 static void on_leader_ended(void *data)
@@ -513,11 +499,12 @@ static void on_turn(struct sim_event *event)
     sim_relay_begin_turn(n, now_ms);
     uint64_t at_ms = group_host_turn(&n->host, now_ms, wall_ms);
     wake_ms = sim_relay_end_turn(n, at_ms < wake_ms ? at_ms : wake_ms);
-    sim_watch_check_copies(n);
+    table_watch_end_turn(n);
     sim_level_drive(n, now_ms);
     for (uint32_t g = 0; g < n->n_groups; g++) {
         check_not_halted(&n->replicas[g]);
         evict_entries(&n->replicas[g]);
+        sim->has_skipped_waits = sim->has_skipped_waits || n->replicas[g].group->context.skipped_waits > 0;
     }
     sim_filter_check(n);
     sim_cancel(&sim->clock, &n->wake);
@@ -652,7 +639,7 @@ void sim_node_boot(struct sim_node *n)
     n->process_id = ++sim->processes_started;
     n->boot_offset_ms = sim_between(&sim->clock, 1000, 100000);
     group_host_init(&n->host, NULL, NULL);
-    sim_watch_boot(n);
+    table_watch_boot(n);
     fake_slots_init(&n->slots, (unsigned)sim_between(&sim->clock, 1, sim->n_groups));
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         struct sim_replica *s = &n->replicas[g];

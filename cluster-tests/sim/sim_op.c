@@ -165,6 +165,12 @@ static void on_request_done(struct group_request *request)
     struct sim *sim = op->sim;
     t->submitted = false;
     sim_script_end(t);
+    if (t->deposed_term != 0 && t->deposed_term == sim->nodes[t->node].replicas[t->group].ready_term &&
+        !op->stale && op->session == 0 && op->n > 0 &&
+        (request->status == STATUS_OK || request->status == STATUS_CONDITION_FAILED)) {
+        sim_history_fail(&sim->history,
+            "node %u group %u: it answers a request that came after its successor", t->node, t->group);
+    }
     if (op->kind == SIM_TRANSACTION) {
         sim_transaction_note_deletes(t);
     }
@@ -209,6 +215,8 @@ static void on_request_arrived(struct sim_event *event)
     sim->result->late_attempts += t->late && t->op->resolved;
     t->request.deadline_ms = sim_node_now_ms(n) + DEADLINE_MS;
     t->submitted = true;
+    uint64_t term = n->replicas[t->group].ready_term;
+    t->deposed_term = term < n->sim->history.groups[t->group].term ? term : 0;
     t->number = ++sim->arrivals;
     group_submit(n->replicas[t->group].group, &t->request);
 }

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster-tests/sim/workloads/sim_table.h"
+#include "cluster-tests/sim/sim_internal.h"
 #include "node/group/admin/group_admin.h"
 #include "proto/base/alloc.h"
 
@@ -24,7 +24,8 @@ struct sim_command {
     uint32_t group;
     struct group_request request;
     struct group_admin admin;
-    struct bytes keys[SIM_KEYS_MAX + FAKE_USERS];
+    struct bytes keys[SIM_KEYS_MAX + FAKE_ROWS];
+    uint8_t room[2 * MAP_EVENT_ID_BYTES]; /* for a key */
 };
 
 /* Check the differences that a verification reports: without time travel only lost keys may differ. */
@@ -99,9 +100,11 @@ static void add_keys(struct sim_command *c, unsigned permille)
             c->keys[c->admin.n++] = bytes_from_text(sim->history.keys[k].name);
         }
     }
-    for (unsigned id = 0; sim->table != NULL && id < FAKE_USERS; id++) {
-        if (sim->table->rows[id].group == c->group && sim_chance(&sim->clock, QUARANTINED_PERMILLE)) {
-            c->keys[c->admin.n++] = fake_user_key(id);
+    const struct fake_schema *schema = &sim->db.content.schema;
+    for (unsigned row = 0; row < FAKE_ROWS; row++) {
+        if (fake_row_is_possible(schema, row) && sim_group_of(sim, fake_row_key(schema, row)) == c->group &&
+            sim_chance(&sim->clock, QUARANTINED_PERMILLE)) {
+            c->keys[c->admin.n++] = fake_row_key(schema, row);
         }
     }
 }
@@ -113,11 +116,15 @@ static void command_submit(struct sim_command *c, struct sim_node *n)
     sim_node_schedule_turn(n);
 }
 
-void sim_operator_drop(struct sim_replica *s, struct bytes key)
+void sim_operator_drop(struct sim *sim, struct bytes key)
 {
-    struct sim_command *c = command_create(s->node->sim, s->index, ADMIN_QUARANTINE_DROP);
-    c->keys[c->admin.n++] = key;
-    command_submit(c, s->node);
+    struct sim_node *n = find_leader(sim, sim_group_of(sim, key));
+    if (n != NULL) {
+        struct sim_command *c = command_create(sim, sim_group_of(sim, key), ADMIN_QUARANTINE_DROP);
+        CHECK(key.len <= sizeof c->room);
+        c->keys[c->admin.n++] = bytes_of(memcpy(c->room, key.data, key.len), key.len);
+        command_submit(c, n);
+    }
 }
 
 static void draw_settings(struct sim_command *c)
@@ -224,15 +231,16 @@ static void on_operator(struct sim_event *event)
             hold_level(sim, false);
         }
     } else {
-        if (sim->mixed && sim_chance(&sim->clock, HOLD_PERMILLE)) {
+        bool acts = sim_act_begins(sim, ACT_OPERATOR);
+        in_us = sim_between(&sim->clock, EVERY_MIN_US, EVERY_MAX_US);
+        if (acts && sim->mixed && sim_chance(&sim->clock, HOLD_PERMILLE)) {
             hold_level(sim, !sim->level_held);
         }
         uint32_t group = (uint32_t)sim_random(&sim->clock, sim->n_groups);
         struct sim_node *n = find_leader(sim, group);
-        if (n != NULL) {
+        if (acts && n != NULL) {
             command_submit(command_draw(sim, group), n);
         }
-        in_us = sim_between(&sim->clock, EVERY_MIN_US, EVERY_MAX_US);
     }
     sim_schedule(&sim->clock, &sim->operator_, NULL, in_us, on_operator);
 }

@@ -1,6 +1,5 @@
 /* Rows that the database refuses: by key or by value, for a while or for the rest of the run. */
-#include "cluster-tests/sim/workloads/sim_collections.h"
-#include "cluster-tests/sim/workloads/sim_counters.h"
+#include "cluster-tests/sim/tables/sim_tables.h"
 #include "cluster-tests/sim/workloads/sim_large.h"
 
 enum {
@@ -15,8 +14,7 @@ bool sim_rows_refused(void *data, const struct fake_write *write, struct fake_re
     const struct sim_key *key = sim_history_key(&sim->history, write->key);
     size_t k = key == NULL ? 0 : (size_t)(key - sim->history.keys);
     if (key == NULL) {
-        return sim_counters_refused(sim, write, out) || sim_collections_refused(sim, write, out) ||
-               sim_large_refused(sim, write, out);
+        return (fake_db_key_is_mapped(write->key) ? sim_tables_refused : sim_large_refused)(sim, write, out);
     }
     if (sim->rules[k].until_us <= sim->clock.now_us) {
         return false;
@@ -50,6 +48,7 @@ void sim_rows_refuse(struct sim *sim)
     }
     sim_trace(sim, "database: refuses rows of up to %llu keys%s", (unsigned long long)keys,
         for_good ? ", for good" : "");
+    sim_tables_refuse_row(sim);
 }
 
 void sim_rows_repair(struct sim *sim)

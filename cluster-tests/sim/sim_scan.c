@@ -109,7 +109,7 @@ uint32_t sim_scan_check(struct sim_attempt *t)
         struct bytes name = bytes_of(keys.data + at + 4, len);
         const struct sim_key *key = sim_history_key(h, name);
         at += 4 + (size_t)len;
-        if (fake_user_id(name) >= 0) {
+        if (fake_db_key_is_mapped(name)) {
             continue; /* written before its group had the mapping */
         }
         if (fake_db_key_is_of_large(name) && !key_is_inner(name)) {

@@ -4,10 +4,7 @@
  * each copy is a new server, and the old primary may come back as the first host of the nodes' connection
  * string. Only one of the two servers is the fake database at a time: they are exchanged whenever a
  * connection would end at the other one. */
-#include "cluster-tests/sim/workloads/sim_collections.h"
-#include "cluster-tests/sim/workloads/sim_counters.h"
-#include "cluster-tests/sim/workloads/sim_shop.h"
-#include "cluster-tests/sim/workloads/sim_watch.h"
+#include "cluster-tests/sim/tables/sim_tables.h"
 
 enum { COPY_MAX_US = 500 * 1000 };
 
@@ -20,28 +17,16 @@ static void copy_database(struct sim *sim, struct sim_copy *copy)
     copy->made_us = sim->clock.now_us;
 }
 
-static bool may_fork(const struct sim *sim)
-{
-    if (sim->servers.n > 0) {
-        return sim->servers.abandoned_return;
-    }
-    if (sim->collections != NULL) {
-        return sim->collections->forks;
-    }
-    return sim->shop == NULL && sim->counters == NULL && sim->signups == NULL && sim->large == NULL;
-}
-
 static void replace_database(struct sim *sim, const struct sim_copy *copy)
 {
-    sim_counters_replacing_database(sim, &copy->content);
+    struct fake_content before;
+    fake_content_copy(&before, &sim->db.content);
     fake_db_become(&sim->db, &copy->content);
     sim_history_database_replaced(&sim->history, copy->versions);
-    sim_table_database_replaced(sim);
-    sim_watch_database_replaced(sim);
-    sim_shop_database_replaced(sim);
-    sim_collections_database_replaced(sim);
+    sim_tables_database_replaced(sim, &before);
+    fake_content_deinit(&before);
     sim->result->travels++;
-    for (unsigned i = 0; i < SIM_COPIES && !may_fork(sim); i++) {
+    for (unsigned i = 0; i < SIM_COPIES && !sim->servers.abandoned_return; i++) {
         sim->copies[i].made = sim->copies[i].made && sim->copies[i].made_us <= copy->made_us;
     }
     for (uint32_t g = 0; g < sim->n_groups; g++) {
@@ -93,7 +78,7 @@ static void exchange_servers(struct sim *sim)
     fake_content_deinit(&sim->primary.content);
     sim->primary = answered;
     answer_as(sim, sim->servers.parked);
-    for (unsigned i = 0; i < SIM_COPIES && !may_fork(sim); i++) {
+    for (unsigned i = 0; i < SIM_COPIES && !sim->servers.abandoned_return; i++) {
         sim->copies[i].made = false;
     }
 }
@@ -236,14 +221,16 @@ static void on_copy(struct sim_event *event)
 void sim_travel_start(struct sim *sim)
 {
     struct sim_servers *s = &sim->servers;
-    if (sim->config->forks || (sim->counters != NULL && sim->counters->forks)) {
+    s->abandoned_return = sim_chance(&sim->clock, sim->history.has_table ? 350
+                                                  : sim->config->forks   ? 500
+                                                                         : 800);
+    if (sim->config->forks) {
         s->ids[s->n++] = sim->db.id = (struct server_id){.system = 1, .timeline = 1, .mark = 1};
-        s->abandoned_return = sim_chance(&sim->clock, 500);
         sim->db.on_dial = on_dial;
-        sim_trace(
-            sim, "abandoned databases %s", s->abandoned_return ? "may return" : "are only old primaries");
     }
     if (sim->travels) {
+        sim_trace(
+            sim, "abandoned databases %s", s->abandoned_return ? "may return" : "are only old primaries");
         sim_schedule(&sim->clock, &sim->copying, NULL, COPY_MAX_US, on_copy);
     }
 }
@@ -252,7 +239,8 @@ bool sim_travel(struct sim *sim, bool standby)
 {
     const struct sim_copy *copy = &sim->copies[sim_random(&sim->clock, SIM_COPIES)];
     bool has_ids = sim->servers.n > 0;
-    bool returns = (has_ids || may_fork(sim)) && sim->primary.made && sim_chance(&sim->clock, 300);
+    bool returns =
+        (has_ids || sim->servers.abandoned_return) && sim->primary.made && sim_chance(&sim->clock, 300);
     if (!sim->travels || sim->db.standby || (!copy->made && !returns)) {
         return false;
     }
@@ -283,7 +271,7 @@ void sim_travel_end_standby(struct sim *sim)
     if (!sim->db.standby) {
         return;
     }
-    bool promoted = !may_fork(sim) || sim_chance(&sim->clock, 500);
+    bool promoted = !sim->servers.abandoned_return || sim_chance(&sim->clock, 500);
     sim_trace(sim, promoted ? "database: the standby is promoted" : "database: the primary is back");
     if (!promoted && sim->servers.n > 0) {
         exchange_servers(sim);

@@ -58,7 +58,7 @@ void sim_history_check_commit(struct sim_history *h, const struct fake_commit *c
 {
     for (size_t i = 0; i < commit->n; i++) {
         struct sim_key *key = sim_history_key(h, commit->writes[i].key);
-        if (fake_db_key_is_of_large(commit->writes[i].key)) {
+        if (fake_db_key_is_of_large(commit->writes[i].key) || fake_db_key_is_mapped(commit->writes[i].key)) {
             continue;
         }
         if (key == NULL) {

@@ -9,60 +9,21 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cluster-tests/sim/tables/sim_tables.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
 #include "node/redis_port/pending.h"
 #include "proto/base/check.h"
 
 enum { FINISH_US = 30 * 1000 * 1000, FINISH_STEP_US = 50 * 1000 };
 
-/* One element of a reply. */
-struct plain_result {
-    char type; /* its first byte */
-    int64_t number;
-    struct bytes text; /* of a bulk string */
-};
-
-enum plain_outcome { PLAIN_DONE, PLAIN_REFUSED, PLAIN_UNKNOWN };
-
-static struct plain_result take_result(struct bytes *reply)
+static enum sim_reply_kind judge_reply(struct sim *sim, struct bytes reply)
 {
-    const uint8_t *end = memchr(reply->data, '\n', reply->len);
-    CHECK(end != NULL);
-    size_t len = (size_t)(end + 1 - reply->data);
-    struct plain_result result = {.text = bytes_of(reply->data, 0),
-        .type = (char)reply->data[0],
-        .number = sim_history_number(bytes_of(reply->data + 1, len - 1))};
-    if (result.type == '$' && result.number >= 0) {
-        result.text = bytes_of(reply->data + len, (size_t)result.number);
-        len += result.text.len + 2;
-    }
-    CHECK(len <= reply->len);
-    *reply = bytes_of(reply->data + len, reply->len - len);
-    return result;
-}
-
-static bool reply_begins(struct bytes reply, const char *text)
-{
-    return bytes_begin_with(reply, bytes_from_text(text));
-}
-
-static enum plain_outcome judge_reply(struct sim *sim, struct bytes reply)
-{
-    static const char *const refusals[] = {
-        "-TRYAGAIN ", "-CLUSTERDOWN ", "-TIMEOUT ", "-OOM ", "-DATABASEDOWN ", "-EXECABORT ", "*-1\r\n"};
-    if (reply.len == 0 || reply_begins(reply, "-UNKNOWN ")) {
-        sim->result->plain_unknown++;
-        return PLAIN_UNKNOWN;
-    }
-    for (size_t i = 0; i < sizeof refusals / sizeof *refusals; i++) {
-        if (reply_begins(reply, refusals[i])) {
-            sim->result->plain_refused++;
-            sim->result->plain_overtaken += i == 0;
-            return PLAIN_REFUSED;
-        }
-    }
-    sim->result->plain_done++;
-    return PLAIN_DONE;
+    enum sim_reply_kind kind = sim_reply_kind(reply);
+    sim->result->plain_done += kind == SIM_REPLY_DONE;
+    sim->result->plain_refused += kind == SIM_REPLY_REFUSED;
+    sim->result->plain_unknown += kind == SIM_REPLY_UNKNOWN;
+    sim->result->plain_overtaken += bytes_begin_with(reply, bytes_from_text("-TRYAGAIN "));
+    return kind;
 }
 
 void sim_relay_note_step(struct plain_client *c, struct plain_step *step)
@@ -79,7 +40,7 @@ void sim_relay_note_step(struct plain_client *c, struct plain_step *step)
 
 /* ---- Counters ---- */
 
-static int64_t counter_value(const struct plain_result *result)
+static int64_t counter_value(const struct sim_reply *result)
 {
     if (result->type == ':') {
         return result->number;
@@ -134,21 +95,24 @@ enum status __wrap_redis_pending_count_reply(struct redis_pending *p, enum statu
 {
     const struct sim_node *n = p->d.context->config.data;
     uint64_t conn_id = p->d.conn->client->id;
-    struct plain_client *c = &n->sim->relay->clients[conn_id % PLAIN_CLIENTS];
-    if (!p->r.transaction.read_only && conn_id <= c->doubtful_conn_id) {
-        doubt_lists(c);
+    struct sim_relay *relay = n->sim->relay;
+    unsigned place = conn_id % SIM_CONNECTIONS_MAX;
+    if (place >= relay->n_clients) {
+        sim_tables_evaluated(n, p);
+    } else if (!p->r.transaction.read_only && conn_id <= relay->clients[place].doubtful_conn_id) {
+        doubt_lists(&relay->clients[place]);
     }
     return __real_redis_pending_count_reply(p, status);
 }
 
 /* Run @step on @list, which is empty if the key is absent, and return the result that it must have. The text
  * of the result is borrowed from @list. */
-static struct plain_result run_on_list(struct buf *list, const struct plain_step *step)
+static struct sim_reply run_on_list(struct buf *list, const struct plain_step *step)
 {
-    static const struct plain_result nil = {.type = '$', .number = -1};
+    static const struct sim_reply nil = {.type = '$', .number = -1};
     int64_t len = (int64_t)list->len;
     if (step->act == PLAIN_GET) {
-        return len == 0 ? nil : (struct plain_result){'$', len, buf_bytes(list)};
+        return len == 0 ? nil : (struct sim_reply){'$', len, buf_bytes(list)};
     }
     if ((step->act == PLAIN_SET_NX && len > 0) || (step->act == PLAIN_SET_XX && len == 0)) {
         return nil;
@@ -157,21 +121,21 @@ static struct plain_result run_on_list(struct buf *list, const struct plain_step
         buf_clear(list);
     }
     if (step->act == PLAIN_DEL) {
-        return (struct plain_result){.type = ':', .number = len > 0};
+        return (struct sim_reply){.type = ':', .number = len > 0};
     }
     char text[SIM_VALUE_BYTES];
     buf_append(list, text, sim_value_text(SIM_LIST, step->serial, text));
     if (step->act == PLAIN_APPEND) {
-        return (struct plain_result){.type = ':', .number = (int64_t)list->len};
+        return (struct sim_reply){.type = ':', .number = (int64_t)list->len};
     }
-    return (struct plain_result){.type = '+'};
+    return (struct sim_reply){.type = '+'};
 }
 
-static void check_list(struct plain_client *c, const struct plain_step *step, const struct plain_result *got)
+static void check_list(struct plain_client *c, const struct plain_step *step, const struct sim_reply *got)
 {
     struct sim *sim = c->relay->sim;
     struct plain_list *list = &c->lists[(step->key - PLAIN_COUNTERS) % PLAIN_OWN_KEYS];
-    struct plain_result wanted = run_on_list(&list->value, step);
+    struct sim_reply wanted = run_on_list(&list->value, step);
     if (step->serial != 0 && got->type == '$') {
         sim_history_value_refused(&sim->history, sim->n_keys + step->key, step->serial);
     }
@@ -192,15 +156,15 @@ static void check_list(struct plain_client *c, const struct plain_step *step, co
 /* ---- Replies ---- */
 
 static void note_failed_step(
-    struct plain_client *c, const struct plain_step *step, enum plain_outcome outcome)
+    struct plain_client *c, const struct plain_step *step, enum sim_reply_kind outcome)
 {
     struct sim *sim = c->relay->sim;
-    if (outcome == PLAIN_UNKNOWN && step->key >= PLAIN_COUNTERS && step->act != PLAIN_GET) {
-        c->doubtful_conn_id = c->conn_id;
+    if (outcome == SIM_REPLY_UNKNOWN && step->key >= PLAIN_COUNTERS && step->act != PLAIN_GET) {
+        c->doubtful_conn_id = c->connection.id;
         doubt_lists(c);
-    } else if (outcome == PLAIN_REFUSED && step->act == PLAIN_INCR) {
+    } else if (outcome == SIM_REPLY_REFUSED && step->act == PLAIN_INCR) {
         c->relay->counters[step->key].possible--;
-    } else if (outcome == PLAIN_REFUSED && step->serial != 0) {
+    } else if (outcome == SIM_REPLY_REFUSED && step->serial != 0) {
         sim_history_value_refused(&sim->history, sim->n_keys + step->key, step->serial);
     }
 }
@@ -209,13 +173,16 @@ static void check_results(struct plain_client *c, const struct plain_call *call,
 {
     struct sim_history *h = &c->relay->sim->history;
     struct bytes rest = reply;
-    struct plain_result head = take_result(&rest);
+    struct sim_reply head = sim_reply_take(&rest);
+    bool has_lost = false;
     int64_t values[PLAIN_STEPS_MAX] = {0};
     for (unsigned i = 0; i < call->n; i++) {
-        struct plain_result result = head.type == '*' ? take_result(&rest) : head; /* MSET has one for all */
+        struct sim_reply result = head.type == '*' ? sim_reply_take(&rest) : head; /* MSET has one for all */
         if (result.type == '-') {
             sim_history_fail(
                 h, "plain client %u gets %.*s", c->index, (int)reply.len, (const char *)reply.data);
+        } else if (sim_relay_key(c->relay, call->steps[i].key)->lost) {
+            has_lost = true; /* the key may have gone back to an older value */
         } else if (call->steps[i].key < PLAIN_COUNTERS) {
             values[i] = counter_value(&result);
             check_counter(c, &call->steps[i], values[i]);
@@ -223,7 +190,7 @@ static void check_results(struct plain_client *c, const struct plain_call *call,
             check_list(c, &call->steps[i], &result);
         }
     }
-    if (call->n == 2 && call->steps[0].key / 2 == PLAIN_TWINS / 2 && values[0] != values[1]) {
+    if (call->n == 2 && call->steps[0].key / 2 == PLAIN_TWINS / 2 && values[0] != values[1] && !has_lost) {
         sim_history_fail(h, "plain client %u sees half of a transaction: %" PRId64 " and %" PRId64, c->index,
             values[0], values[1]);
     }
@@ -232,26 +199,20 @@ static void check_results(struct plain_client *c, const struct plain_call *call,
 static void trace_reply(const struct plain_client *c, const struct plain_call *call, struct bytes reply)
 {
     static const char *const acts[] = {"get", "set", "set-nx", "set-xx", "append", "del", "incr"};
-    char steps[SIM_TRACE_BYTES] = "", text[SIM_TRACE_BYTES / 2] = "";
+    char steps[SIM_TRACE_BYTES] = "";
     size_t at = 0;
     for (const struct plain_step *s = call->steps; s < call->steps + call->n; s++) {
         at += (size_t)snprintf(steps + at, sizeof steps - at, " %s %s %.0" PRIu64, acts[s->act],
             sim_relay_key(c->relay, s->key)->name, s->serial);
     }
-    for (size_t i = 0; i < reply.len && i + 1 < sizeof text; i++) {
-        text[i] = (char)(reply.data[i] < ' ' ? ' ' : reply.data[i]);
-    }
-    sim_trace(c->relay->sim, "plain client %u:%s -> %s", c->index, steps, text);
+    sim_trace(c->relay->sim, "plain client %u:%s -> %s", c->index, steps, sim_reply_describe(reply).chars);
 }
 
 bool sim_relay_check_reply(struct plain_client *c, const struct plain_call *call, struct bytes reply)
 {
-    if (call->n == 0) {
-        return true; /* an error shows in the reply of EXEC */
-    }
     trace_reply(c, call, reply);
-    enum plain_outcome outcome = judge_reply(c->relay->sim, reply);
-    if (outcome == PLAIN_DONE) {
+    enum sim_reply_kind outcome = judge_reply(c->relay->sim, reply);
+    if (outcome == SIM_REPLY_DONE) {
         check_results(c, call, reply);
         return true;
     }
@@ -266,7 +227,7 @@ bool sim_relay_check_reply(struct plain_client *c, const struct plain_call *call
 void sim_relay_finish(struct sim *sim)
 {
     uint64_t end_us = sim->clock.now_us + FINISH_US, until_us = sim->clock.now_us;
-    for (unsigned i = 0; sim->relay != NULL && i < PLAIN_CLIENTS; i++) {
+    for (unsigned i = 0; sim->relay != NULL && i < sim->relay->n_clients; i++) {
         while (!sim->relay->clients[i].finished && until_us < end_us && !sim->history.failed) {
             until_us += FINISH_STEP_US;
             sim_run_until(sim, until_us);

@@ -1,9 +1,9 @@
-/* Periods without faults, in which clients go on writing. At their end the flush must have caught up, and
- * the database must say that it is fresh. In runs with a shop, rows may stay locked throughout: then the
+/* Periods without faults, in which clients go on writing. At their end the flush must have caught up, and the
+ * database must say that it is fresh. In runs with mapped tables, rows may stay locked throughout: then the
  * others must have arrived. */
-#include "cluster-tests/sim/workloads/sim_shop.h"
+#include "cluster-tests/sim/tables/sim_tables.h"
+#include "cluster-tests/sim/tables/table_watch.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
-#include "cluster-tests/sim/workloads/sim_watch.h"
 
 enum {
     PERIOD_US = 8000 * 1000,
@@ -25,7 +25,7 @@ static void check_group_is_fresh(struct sim *sim, uint32_t group)
     if (!sim_operators_settings_are_default(group_state(leader->group))) {
         return; /* an operator's request arrived late */
     }
-    if (sim_shop_deletes_may_wait(sim)) {
+    if (sim_tables_deletes_may_wait(sim)) {
         return;
     }
     group_info(leader->group, sim_node_now_ms(leader->node), &info);
@@ -73,9 +73,9 @@ static void on_fair_end(struct sim_event *event)
         return;
     }
     sim_roster_check_all_vote(sim);
-    sim_watch_check_lags(sim);
+    table_watch_check_lags(sim);
     if (sim->db.n_locked_keys > 0) {
-        sim_shop_check_progress(sim);
+        sim_tables_check_progress(sim);
         fake_db_lock_rows(&sim->db, false);
     } else {
         for (uint32_t g = 0; g < sim->n_groups; g++) {
@@ -103,7 +103,7 @@ void sim_fault_free_begin(struct sim *sim)
     sim->saved_slow_permille = sim->db.slow_permille;
     sim->saved_connect_us = sim->db.connect_us;
     sim_faults_heal(sim);
-    if (sim->shop != NULL && sim_chance(&sim->clock, 700)) {
+    if (sim->tables != NULL && sim_chance(&sim->clock, 400)) {
         sim_faults_lock_rows(sim);
     }
     sim_schedule(&sim->clock, &sim->fault_free_end, NULL, PERIOD_US + sim->db.slow_max_us, on_fair_end);

@@ -340,8 +340,8 @@ static void add_record(struct sim_history *h, struct sim_key *key, struct sim_re
         sim_history_fail(h, "%s: version %" PRIu64 " is written after version %" PRIu64, key->name,
             record->version, before->version);
     }
-    if (key->lost) {
-        /* Its base may be older than the write before it. */
+    if (key->lost || key->is_free) {
+        /* After a loss, its base may be older than the write before it. */
     } else if (record->value == NULL) {
         check_delete(h, key, before, record);
     } else {

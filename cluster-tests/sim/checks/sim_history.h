@@ -40,6 +40,7 @@ struct sim_record {
 struct sim_key {
     char name[SIM_KEY_BYTES];
     enum sim_key_kind kind;
+    bool is_free; /* it gets all commands, so only its way from the log to the database is checked */
     uint32_t group;
     struct sim_record *records; /* by version */
     size_t n, capacity;

@@ -29,9 +29,8 @@ void statement_free(struct fake_db *db, struct statement *st)
     flush_batch_deinit(&st->batch);
     fake_quarantine_free(st->copy, st->n_copy);
     free(st->writes);
-    free(st->users);
-    free(st->shop_writes);
-    free(st->counter_writes);
+    arena_deinit(&st->arena);
+    maps_unref(st->maps);
     free(st->refused);
     fake_faults_free(st->faults, st->n_faults);
     free(st);

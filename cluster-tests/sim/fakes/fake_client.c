@@ -143,20 +143,6 @@ static void on_isolated(struct fake_flusher *f, const struct answer *a)
     free(faults);
 }
 
-static struct maps *maps_of_catalog(const struct fake_db *db, const struct fake_catalog *catalog)
-{
-    if (catalog->is_shop) {
-        return fake_shop_maps(catalog, db->defect == FAKE_DB_CASCADES_UNORDERED);
-    }
-    if (catalog->has_collections) {
-        return fake_collections_maps(catalog);
-    }
-    if (catalog->has_accounts) {
-        return fake_accounts_maps(catalog);
-    }
-    return catalog->has_counters ? fake_counters_maps(catalog) : fake_catalog_maps(catalog);
-}
-
 static void on_answer(struct sim_event *event)
 {
     struct answer a = *list_entry(event, struct answer, event);
@@ -178,12 +164,12 @@ static void on_answer(struct sim_event *event)
     case ANSWER_ACQUIRED:
         f->epoch = a.row.epoch;
         f->lock_timed_out = false;
-        f->catalog = a.catalog;
+        f->generation = a.schema.generation;
         a.row.last_batches = a.last_batches;
         a.row.n_last_batches = a.n_last_batches;
-        a.row.ids =
-            (struct id_survey){a.row.incarnation, a.row.incarnation, bytes_of(a.marks.rows, a.marks.len)};
-        a.row.maps = maps_of_catalog(f->db, &a.catalog);
+        a.row.ids = (struct id_survey){
+            a.row.incarnation, a.row.incarnation, bytes_of(a.sequence.marks, a.sequence.marks_len)};
+        a.row.maps = fake_schema_maps(&a.schema, f->db->defect == FAKE_DB_CASCADES_UNORDERED);
         f->events->acquired(f->events_data, &a.row);
         maps_unref(a.row.maps);
         break;
@@ -258,7 +244,7 @@ static void flusher_acquire(void *flusher, const struct flush_identity *id, uint
 static void send_statement(struct fake_flusher *f, struct statement *st)
 {
     f->under_way++;
-    st->catalog = f->catalog;
+    st->generation = f->generation;
     if (f->backend == NULL) {
         CHECK(!list_empty(&f->answers));
         statement_free(f->db, st);
@@ -267,15 +253,33 @@ static void send_statement(struct fake_flusher *f, struct statement *st)
     }
 }
 
-static struct shop_write decode_shop_write(const struct fake_db *db, const struct flush_table_row *row)
+static struct bytes statement_keep(struct statement *st, struct bytes borrowed)
 {
-    struct shop_write w = shop_write_of(row);
-    if (db->defect == FAKE_DB_NEW_OVERWRITES) {
-        w.changed_columns &= ~CHANGED_NEW;
-    } else if (db->defect == FAKE_DB_DELETE_JOINED && !row->row.deleted) {
-        w.changed_columns &= ~CHANGED_DELETED;
+    if (borrowed.len == 0) {
+        return borrowed.data == NULL ? borrowed : bytes_from_text("");
     }
-    return w;
+    return bytes_of(memcpy(arena_alloc(&st->arena, borrowed.len), borrowed.data, borrowed.len), borrowed.len);
+}
+
+static void copy_table_rows(
+    const struct fake_flusher *f, const struct flush_batch *batch, struct statement *st)
+{
+    st->n_table_rows = batch->n_table_rows;
+    st->table_rows = arena_alloc(&st->arena, (st->n_table_rows + 1) * sizeof *st->table_rows);
+    st->maps = st->n_table_rows > 0 ? maps_ref(batch->table_rows[0].map->owner) : NULL;
+    for (size_t i = 0; i < st->n_table_rows; i++) {
+        struct flush_table_row *w = &st->table_rows[i];
+        *w = batch->table_rows[i];
+        CHECK(w->map->owner == st->maps && st->maps->generation == f->generation);
+        w->row.key = statement_keep(st, w->row.key);
+        w->row.value = statement_keep(st, w->row.value);
+        w->sums = statement_keep(st, w->sums);
+        if (f->db->defect == FAKE_DB_NEW_OVERWRITES) {
+            w->changed_columns &= ~CHANGED_NEW;
+        } else if (f->db->defect == FAKE_DB_DELETE_JOINED && !w->row.deleted) {
+            w->changed_columns &= ~CHANGED_DELETED;
+        }
+    }
 }
 
 static void flusher_send(void *flusher, struct flush_batch *batch)
@@ -292,24 +296,7 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
     f->yielding_batch = batch->yields ? batch->id : 0;
     st->epoch = f->epoch;
     st->batch = *batch;
-    st->users = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->users);
-    st->shop_writes = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->shop_writes);
-    st->counter_writes = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->counter_writes);
-    for (uint32_t i = 0; i < batch->n_table_rows; i++) {
-        const struct map *map = batch->table_rows[i].map;
-        CHECK(map->owner->generation == f->catalog.generation && map->def->facts == f->catalog.facts);
-        if (f->catalog.is_shop) {
-            st->shop_writes[st->n_shop_writes++] = decode_shop_write(f->db, &batch->table_rows[i]);
-        } else if (f->catalog.has_collections) {
-            st->counter_writes[st->n_counter_writes++] = member_write_of(&batch->table_rows[i]);
-        } else if (f->catalog.has_accounts) {
-            st->counter_writes[st->n_counter_writes++] = account_write_of(&batch->table_rows[i]);
-        } else if (f->catalog.has_counters) {
-            st->counter_writes[st->n_counter_writes++] = counter_write_of(&f->catalog, &batch->table_rows[i]);
-        } else {
-            st->users[st->n_users++] = fake_user_write_of(&batch->table_rows[i]);
-        }
-    }
+    copy_table_rows(f, batch, st);
     flush_batch_init(batch);
     statement_decode_batch(st);
     f->isolating = st->batch.isolate ? FAKE_ISOLATING : FAKE_NOT_ISOLATING;

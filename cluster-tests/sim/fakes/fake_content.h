@@ -2,9 +2,8 @@
 #ifndef WB_SIM_FAKE_CONTENT_H
 #define WB_SIM_FAKE_CONTENT_H
 
-#include "cluster-tests/sim/fakes/fake_accounts.h"
-#include "cluster-tests/sim/fakes/fake_collections.h"
-#include "cluster-tests/sim/fakes/fake_shop.h"
+#include "cluster-tests/sim/fakes/fake_dropped.h"
+#include "cluster-tests/sim/fakes/fake_flush.h"
 #include "cluster-tests/sim/sim_net.h"
 #include "flush/flush.h"
 
@@ -39,17 +38,26 @@ struct fake_fence {
     size_t n_batches, batches_capacity;
 };
 
+enum { FAKE_EVENTS_MAX = 1024 };
+
+/* What the checks of tables/ note about the mapped rows. It goes back in time with them. */
+struct fake_notes {
+    uint64_t through[FAKE_ROWS];       /* the row has its commands up to this log index */
+    uint32_t foreign_lives[FAKE_ROWS]; /* see oracle_row.foreign_life */
+    int64_t added[FAKE_ROWS];          /* by batches and records; see oracle_row.added */
+    bool has_event[FAKE_EVENTS_MAX];
+};
+
 struct fake_content {
     struct fake_row *rows;
     size_t n_rows, rows_capacity;
     struct fake_quarantine_row *quarantine;
     size_t n_quarantine;
     struct fake_fence fences[SIM_GROUPS_MAX];
-    struct fake_table table;
-    struct fake_shop shop;
-    struct fake_counters counters;
-    struct fake_accounts accounts;
-    struct fake_collection collections[COLLECTIONS];
+    struct fake_schema schema;
+    struct fake_rows tuples;
+    struct fake_sequence sequence;
+    struct fake_notes notes;
     uint64_t version_ceiling; /* above every version ever written */
 };
 

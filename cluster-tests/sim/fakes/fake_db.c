@@ -88,8 +88,7 @@ const struct fake_row *fake_db_find(const struct fake_db *db, struct bytes key)
 
 bool fake_db_key_is_mapped(struct bytes key)
 {
-    return fake_user_id(key) >= 0 || shop_id(key) >= 0 || counter_id(key) >= 0 || account_id(key) >= 0 ||
-           member_row_id(key) >= 0;
+    return fake_row_of_key(key) >= 0;
 }
 
 bool fake_db_key_is_of_large(struct bytes key)

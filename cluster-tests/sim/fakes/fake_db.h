@@ -58,10 +58,9 @@ struct fake_commit {
     size_t n;
     const struct fake_write *refused; /* rows of the batch that were left out */
     size_t n_refused;
-    const struct fake_table *table; /* as the batch leaves them */
-    const struct fake_shop *shop;
-    const struct counter_write *counter_writes;
-    size_t n_counter_writes;
+    const struct fake_flush *tables;
+    const struct fake_record *records;
+    size_t n_records;
 };
 
 /* Planted defects of the database or the fence, for tests of the checks. wbsim --defect NAME switches one
@@ -74,7 +73,7 @@ enum fake_db_defect {
     FAKE_DB_SKIPS_BAD_ROWS,     /* a batch commits without its refused rows, and the flush is not told */
     FAKE_DB_COMMITS_ISOLATED,   /* an isolating batch commits before its bad rows are in the log */
     FAKE_DB_HIDES_FAULTS,       /* an isolating batch leaves out its bad rows, and reports none */
-    /* only in runs with a shop */
+    /* only in runs with mapped tables */
     FAKE_DB_NEW_OVERWRITES,     /* a new row is written as an upsert */
     FAKE_DB_CASCADES_UNORDERED, /* nodes are not told that deletes cascade, and write them again at once */
     FAKE_DB_DELETE_JOINED,      /* a delete that is done again, and the insert after it, become an update */
@@ -125,11 +124,11 @@ struct fake_db {
     /* Does a new connection of a node with @servers end at this server? NULL: always. */
     bool (*on_dial)(void *data, const struct servers *servers);
     void *on_data;
-    bool hid_refusal[SIM_GROUPS_MAX]; /* a row was refused that isolation could not find */
+    void (*on_try)(const struct fake_flush *flush); /* see sim_config.on_try */
+    bool hid_refusal[SIM_GROUPS_MAX];               /* a row was refused that isolation could not find */
     uint64_t commits, lost_answers, fences_acquired, fence_waits, refused;
     uint64_t isolations, faults, commit_refusals, heartbeats, lock_timeouts, terminated, slot_waits;
     uint64_t yields, rows_yielded, sent_again, rows_taken, member_pages, buckets_loaded, fences_copied;
-    uint64_t counter_loads[COUNTER_KEYS]; /* how often each page or stream was loaded */
 };
 
 void fake_db_init(struct fake_db *db, struct sim_clock *clock);
@@ -179,7 +178,7 @@ struct fake_flusher {
     struct backend *backend; /* NULL: not connected */
     uint64_t epoch;          /* acquired on this connection; 0: none */
     struct flush_identity identity;
-    struct fake_catalog catalog; /* when the fence was acquired */
+    uint64_t generation; /* of the mappings, when the fence was acquired */
     uint64_t last_answer_us;
     struct list answers; /* on their way to this client */
     unsigned under_way;  /* calls without an answer */

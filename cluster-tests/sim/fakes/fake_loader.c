@@ -26,7 +26,8 @@ struct load {
     size_t value_bytes;
     struct bytes *later; /* borrowed from keys */
     uint32_t later_n;
-    struct load_row hidden[COUNTER_PAGES]; /* the rows that are marked as deleted */
+    struct load_row hidden[FAKE_ROWS]; /* load_result.null_rows */
+    struct arena arena;                /* for the values of mapped rows */
     uint32_t hidden_n;
     uint32_t list_max;    /* of a listing, whose first key is `keys` */
     struct buf list_last; /* empty: it has no last key */
@@ -34,11 +35,11 @@ struct load {
     uint64_t last_batches[SIM_GROUPS_MAX];
     uint32_t n_last_batches;
     /* of load_members */
-    struct load_page pages[COLLECTIONS];
+    struct load_page pages[FAKE_IDS];
     uint32_t n_pages, page_rows_max; /* page_rows_max is 0 for other loads */
     unsigned first_member;
-    struct field members[COLLECTIONS][COLLECTION_MEMBERS];
-    struct fake_text member_texts[COLLECTIONS][COLLECTION_MEMBERS];
+    struct field members[FAKE_IDS][FAKE_MEMBERS];
+    struct fake_text member_texts[FAKE_IDS][FAKE_MEMBERS];
     /* of read_changes */
     bool reads_record;
     struct changes_question question; /* `seen.open` is in `keys` */
@@ -56,6 +57,7 @@ static void load_free(struct load *load)
         buf_deinit(&load->copies[2 * i + 1]);
     }
     maps_unref(load->map != NULL ? load->map->owner : NULL);
+    arena_deinit(&load->arena);
     free(load->copies);
     free(load->rows);
     free(load->later);
@@ -122,108 +124,52 @@ static void load_read_row(struct load *load, struct bytes key)
         .expires_at_ms = row->expires_at_ms};
 }
 
-static void load_read_user(struct load *load, struct bytes key)
+static void load_read_tuple(struct load *load, struct bytes key)
 {
-    const struct fake_table *table = &load->loader->db->content.table;
-    int id = fake_user_id(key);
-    CHECK(id >= 0);
-    if (!table->users[id].exists) {
+    const struct fake_db *db = load->loader->db;
+    const struct map *map = load->map;
+    int at = fake_row_of_key(key);
+    CHECK(at >= 0 && !map->kind->appended);
+    const struct fake_tuple *tuple = &db->content.tuples.all[at];
+    struct load_row row = {
+        .key = key, .type = map->kind->row_type, .expires_at_ms = tuple->expires_ms, .hidden = tuple->hidden};
+    bool is_null = row.type == VALUE_STRING && tuple->cells[FAKE_VALUE_COLUMN] == FAKE_NULL;
+    if (!tuple->exists) {
         return;
     }
-    if (load->n > 0 && sim_chance(load->loader->db->clock, 200)) {
+    if (!is_null && (!row.hidden || map->keeps_columns)) {
+        struct buf value = {0};
+        fake_tuple_load(tuple, map, key, &value);
+        row.value = bytes_of(memcpy(arena_alloc(&load->arena, value.len), value.data, value.len), value.len);
+        buf_deinit(&value);
+    }
+    if (is_null || row.hidden) {
+        load->hidden[load->hidden_n++] = row;
+    } else if (load->n > 0 && sim_chance(db->clock, 200)) {
         load->later[load->later_n++] = key;
-        return;
-    }
-    struct buf *value = &load->copies[2 * (size_t)load->n + 1];
-    fake_table_load(table, load->map, (unsigned)id, value);
-    load->rows[load->n++] = (struct load_row){.key = key,
-        .value = buf_bytes(value),
-        .type = VALUE_HASH,
-        .expires_at_ms = fake_text_number(table->users[id].columns[COLUMN_EXPIRES])};
-}
-
-static void load_read_shop_row(struct load *load, struct bytes key)
-{
-    int id = shop_id(key);
-    CHECK(id >= 0);
-    struct shop_row row = load->loader->db->content.shop.rows[id];
-    if (row.life != 0) {
-        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
-        shop_hash_of_row((unsigned)id, row, value);
-        load->rows[load->n++] = (struct load_row){.key = key, .value = buf_bytes(value), .type = VALUE_HASH};
-    }
-}
-
-static void load_read_page(struct load *load, struct bytes key)
-{
-    struct fake_db *db = load->loader->db;
-    int id = counter_id(key);
-    CHECK(id >= 0);
-    db->counter_loads[id]++;
-    if (!counter_is_stream((unsigned)id) && db->content.counters.pages[id].exists) {
-        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
-        fake_page_load((unsigned)id, db->content.counters.pages[id], value);
-        load->rows[load->n++] = (struct load_row){.key = key, .value = buf_bytes(value), .type = VALUE_HASH};
-    }
-}
-
-static void load_read_account(struct load *load, struct bytes key)
-{
-    unsigned id = (unsigned)account_id(key);
-    const struct fake_account *account = &load->loader->db->content.accounts.all[id];
-    if (account->life == ACCOUNT_LIVE) {
-        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
-        fake_page_load(id, (struct fake_page){.visits = account->visits}, value);
-        load->rows[load->n++] = (struct load_row){.key = key, .value = buf_bytes(value), .type = VALUE_HASH};
-    }
-}
-
-static void load_read_merged_row(struct load *load, struct bytes key)
-{
-    int id = counter_id(key);
-    CHECK(id >= 0);
-    const struct merged_row *row = &load->loader->db->content.counters.merged[id];
-    if (row->hidden) {
-        load->hidden[load->hidden_n++] = (struct load_row){.key = key, .hidden = true};
-    } else if (row->exists) {
-        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
-        merged_row_load((unsigned)id, row, value);
-        load->rows[load->n++] = (struct load_row){
-            .key = key, .value = buf_bytes(value), .type = VALUE_HASH, .expires_at_ms = row->expires_ms};
-    }
-}
-
-static void load_read_member(struct load *load, struct bytes key)
-{
-    const struct fake_collection *all = load->loader->db->content.collections;
-    int row = member_row_id(key);
-    CHECK(row >= 0);
-    if (fake_collection_has(&all[row / COLLECTION_MEMBERS], (unsigned)row % COLLECTION_MEMBERS)) {
-        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
-        fake_member_load(all, load->map, (unsigned)row, value);
-        load->rows[load->n++] = (struct load_row){.key = key, .value = buf_bytes(value), .type = VALUE_HASH};
+    } else {
+        load->rows[load->n++] = row;
     }
 }
 
 static void load_read_members(struct load *load, struct bytes key)
 {
-    int id = collection_id(key);
-    CHECK(id >= 0 && load->n_pages < COLLECTIONS);
-    const struct fake_collection *table = &load->loader->db->content.collections[id];
-    struct load_page *page = &load->pages[load->n_pages++];
-    page->members = load->members[id];
-    for (unsigned m = load->first_member; m < COLLECTION_MEMBERS && page->after.data == NULL; m++) {
-        if (!fake_collection_has(table, m)) {
-            continue;
+    int first = fake_row_of_key(key);
+    CHECK(first >= 0 && load->n_pages < FAKE_IDS);
+    const struct fake_tuple *tuples = &load->loader->db->content.tuples.all[first];
+    const struct map_field *value = map_value_field(load->map);
+    uint32_t i = load->n_pages++, rows = 0;
+    struct load_page *page = &load->pages[i];
+    page->members = load->members[i];
+    for (unsigned m = load->first_member; m < FAKE_MEMBERS && page->after.data == NULL; m++) {
+        if (fake_tuple_is_live(&tuples[m])) {
+            load->members[i][page->n++] = (struct field){.name = fake_member_name(m),
+                .value = value == NULL ? bytes_from_text("")
+                                       : fake_cell_print(value, tuples[m].cells[FAKE_VALUE_COLUMN],
+                                             &load->member_texts[i][m])};
         }
-        struct fake_text *text = &load->member_texts[id][m];
-        if (collection_kind_of((unsigned)id) != KIND_SET) {
-            *text = fake_text_of((uint64_t)table->values[m]);
-        }
-        load->members[id][page->n++] =
-            (struct field){.name = member_name(m), .value = bytes_from_text(text->chars)};
-        if (page->n == load->page_rows_max) {
-            page->after = member_name(m);
+        if (tuples[m].exists && ++rows == load->page_rows_max) {
+            page->after = fake_member_name(m);
         }
     }
     load->loader->db->member_pages++;
@@ -235,18 +181,8 @@ static void load_read_key(struct load *load, struct bytes key)
         load_read_row(load, key);
     } else if (load->page_rows_max > 0) {
         load_read_members(load, key);
-    } else if (load->loader->db->content.table.catalog.has_collections) {
-        load_read_member(load, key);
-    } else if (load->loader->db->content.table.catalog.is_shop) {
-        load_read_shop_row(load, key);
-    } else if (load->loader->db->content.table.catalog.has_accounts) {
-        load_read_account(load, key);
-    } else if (load->loader->db->content.table.catalog.has_merges) {
-        load_read_merged_row(load, key);
-    } else if (load->loader->db->content.table.catalog.has_counters) {
-        load_read_page(load, key);
     } else {
-        load_read_user(load, key);
+        load_read_tuple(load, key);
     }
 }
 
@@ -299,8 +235,8 @@ static void load_arrived(struct sim_event *event)
     load->failed = db->down || sim_chance(db->clock, db->cut_permille);
     load->in_recovery = db->standby;
     load->server = db->id;
-    load->broken = load->map != NULL && db->content.table.catalog.broken;
-    load->maps_generation = db->content.table.catalog.generation;
+    load->broken = load->map != NULL && db->content.schema.tables[load->map->def->id - 1].broken;
+    load->maps_generation = db->content.schema.generation;
     if (!load->failed && load->reads_record) {
         load_read_record(load);
     } else if (!load->failed) {
@@ -390,11 +326,11 @@ static void loader_load_table(void *loader, uint64_t token, const struct flush_i
 static void loader_load_members(void *loader, uint64_t token, const struct flush_identity *id,
     const struct map *map, const struct bytes *keys, uint32_t n, struct bytes after, uint32_t rows_max)
 {
-    CHECK(rows_max > 0 && (after.data == NULL || (n == 1 && member_id(after) >= 0)));
+    CHECK(rows_max > 0 && (after.data == NULL || (n == 1 && after.len == 1)));
     struct load *load = load_send(loader, token, id, 0);
     load_set_keys(load, map, keys, n);
     load->page_rows_max = rows_max;
-    load->first_member = after.data != NULL ? (unsigned)member_id(after) + 1 : 0;
+    load->first_member = after.data != NULL ? after.data[0] - (unsigned)'w' + 1 : 0;
 }
 
 static void loader_load(
@@ -410,7 +346,7 @@ struct search {
     struct fake_loader *loader;
     uint64_t token, before_ms;
     uint32_t keys_max;
-    bool mapped;
+    uint64_t map_id;    /* 0: wb.entry */
     struct bytes *keys; /* the answer; each is malloc'd */
     uint32_t n;
 };
@@ -469,14 +405,16 @@ static void search_table(struct search *search)
     free((void *)(uintptr_t)found);
 }
 
-static void search_users(struct search *search)
+static void search_tuples(struct search *search)
 {
-    const struct fake_table *table = &search->loader->db->content.table;
-    search->keys = xcalloc(FAKE_USERS, sizeof *search->keys);
-    for (unsigned id = 0; id < FAKE_USERS && search->n < search->keys_max; id++) {
-        uint64_t expires_ms = fake_text_number(table->users[id].columns[COLUMN_EXPIRES]);
-        struct bytes key = fake_user_key(id);
-        if (expires_ms != 0 && expires_ms < search->before_ms) {
+    const struct fake_content *content = &search->loader->db->content;
+    search->keys = xcalloc(FAKE_IDS, sizeof *search->keys);
+    for (unsigned id = 0; id < FAKE_IDS && search->n < search->keys_max; id++) {
+        unsigned row = fake_row_of(id, (unsigned)search->map_id - 1, 0);
+        const struct fake_tuple *tuple = &content->tuples.all[row];
+        struct bytes key = fake_row_key(&content->schema, row);
+        if (fake_tuple_is_visible(fake_table_of(&content->schema, row), tuple) && tuple->expires_ms != 0 &&
+            tuple->expires_ms < search->before_ms) {
             search->keys[search->n++] = bytes_of(memcpy(xmalloc(key.len), key.data, key.len), key.len);
         }
     }
@@ -489,7 +427,7 @@ static void search_arrived(struct sim_event *event)
     struct fake_loader *l = search->loader;
     struct fake_db *db = l->db;
     if (!db->down && !db->standby && !sim_chance(db->clock, db->cut_permille)) {
-        (search->mapped ? search_users : search_table)(search);
+        (search->map_id != 0 ? search_tuples : search_table)(search);
     }
     uint64_t delay_us = fake_db_latency(db);
     if (sim_chance(db->clock, db->slow_permille)) {
@@ -505,7 +443,7 @@ static void loader_find_expired_in_table(
     struct search *search = xcalloc(1, sizeof *search);
     search->loader = l;
     search->token = token;
-    search->mapped = map != NULL;
+    search->map_id = map != NULL ? map->def->id : 0;
     search->before_ms = page.before_ms;
     search->keys_max = page.keys_max;
     list_push_back(&l->searches, &search->link);

@@ -24,14 +24,12 @@ struct statement {
     bool terminate; /* acquire: terminate the backends in the way */
     uint64_t epoch; /* batch, note */
     struct flush_batch batch;
-    bool again;                    /* it replaces the rows of the isolating batch before it */
-    struct fake_user_write *users; /* the batch's table_rows */
-    size_t n_users;
-    struct shop_write *shop_writes; /* likewise */
-    size_t n_shop_writes;
-    struct counter_write *counter_writes; /* likewise */
-    size_t n_counter_writes;
-    struct fake_catalog catalog;      /* as its client knows it */
+    bool again;                         /* it replaces the rows of the isolating batch before it */
+    struct flush_table_row *table_rows; /* copies of the batch's, in `arena` */
+    size_t n_table_rows;
+    struct arena arena;
+    struct maps *maps;                /* a reference to theirs, or NULL */
+    uint64_t generation;              /* of the mappings, as its client knows it */
     struct flush_heartbeat heartbeat; /* finish, note; of an isolating batch, when it is finished */
     bool has_copy;
     struct fake_quarantine_row *copy;
@@ -91,7 +89,7 @@ void transaction_end(struct backend *b);
 struct fake_fault {
     struct buf key;
     char sqlstate[6];
-    const char *message;
+    char message[64];
 };
 /* An answer of the server. Answers reach the client later, in this order, if it is still connected. */
 struct answer {
@@ -109,12 +107,12 @@ struct answer {
     } kind;
     struct flush_inspected inspected;
     struct fence_row row;
-    struct fake_marks marks;
+    struct fake_sequence sequence;
     uint64_t last_batches[SIM_GROUPS_MAX];
     uint32_t n_last_batches;
-    struct fake_catalog catalog;
+    struct fake_schema schema;
     bool has_exact;
-    uint8_t exact[SHOP_ROWS / 4]; /* see flusher_events.stored */
+    uint8_t exact[FAKE_ROWS / 4]; /* see flusher_events.stored */
     uint64_t batch;
     int64_t clock_us;
     struct fake_fault *faults; /* heap */

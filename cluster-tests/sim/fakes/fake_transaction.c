@@ -1,4 +1,5 @@
 /* The transactions of the fake database: checks under the lock, and the COMMIT. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,7 +14,6 @@
 
 enum { LOST_COMMIT_PERMILLE = 100 };
 enum { OID_BYTEA = 17, OID_INT8 = 20, OID_TIMESTAMPTZ = 1184 };
-#define USER_REFUSED "the row does not fit its table"
 static const struct fake_refusal row_is_locked = {
     FAKE_AT_STATEMENT, SQLSTATE_LOCKED, "could not obtain lock"};
 
@@ -118,44 +118,27 @@ static bool is_refused(const struct fake_db *db, const struct fake_write *w, str
     return db->refuses != NULL && db->refuses(db->refuses_data, w, why);
 }
 
-/* The SQLSTATE with which the mapped table refuses @w, or NULL. */
-static const char *user_refusal(const struct fake_db *db, const struct fake_user_write *w)
+/* Try the mapped rows of the current batch, without changing the tables. */
+static bool tables_accept(const struct backend *b, struct fake_flush *f)
 {
-    struct fake_user user = db->content.table.users[w->id];
-    return fake_user_apply(&user, w, 0);
+    const struct fake_db *db = b->db;
+    f->schema = &db->content.schema;
+    f->before = &db->content.tuples;
+    f->writes = b->current->table_rows;
+    f->n = b->current->n_table_rows;
+    f->now_ms = (uint64_t)fake_db_clock_us(db) / 1000;
+    return f->n == 0 || fake_flush_try(f);
 }
 
-/* The SQLSTATE with which the shop refuses the write at *@at of the current batch, or NULL. */
-static const char *shop_refusal(const struct backend *b, size_t *at)
-{
-    struct fake_shop shop = b->db->content.shop;
-    return fake_shop_apply(&shop, b->current->shop_writes, b->current->n_shop_writes, 0, at);
-}
-
-static bool shop_write_meets_lock(const struct fake_db *db, const struct shop_write *w)
+static bool table_row_meets_lock(const struct fake_db *db, const struct flush_table_row *w)
 {
     for (unsigned i = 0; i < db->n_locked_keys; i++) {
-        int id = shop_id(bytes_from_text(db->locked_keys[i].chars));
-        if (id >= 0 && fake_shop_locks(&db->content.shop, w, (unsigned)id)) {
+        int row = fake_row_of_key(bytes_from_text(db->locked_keys[i].chars));
+        if (row >= 0 && fake_flush_locks(&db->content.schema, &db->content.tuples, w, (unsigned)row)) {
             return true;
         }
     }
     return db->rows_locked;
-}
-
-/* The key of the page, event or member @i of @st, for its locks and refusals. */
-static struct fake_write counter_write_at(const struct statement *st, size_t i)
-{
-    return (struct fake_write){.key = bytes_from_text(st->counter_writes[i].key)};
-}
-
-static bool counter_write_is_refused(const struct backend *b, size_t i, struct fake_refusal *why)
-{
-    const struct counter_write *w = &b->current->counter_writes[i];
-    const struct fake_write key = counter_write_at(b->current, i);
-    *why = (struct fake_refusal){FAKE_AT_STATEMENT, SQLSTATE_MISSING, "the row is missing"};
-    return (w->awaits_row && b->db->content.accounts.all[w->id].life != ACCOUNT_LIVE) ||
-           is_refused(b->db, &key, why);
 }
 
 /* ---- Checks ---- */
@@ -229,10 +212,8 @@ static bool fence_permits(struct backend *b, uint64_t last_batch)
 static bool mapping_has_changed(const struct backend *b)
 {
     const struct statement *st = b->current;
-    const struct fake_catalog *now = &b->db->content.table.catalog;
-    bool heartbeat = st->kind == STATEMENT_HEARTBEAT;
-    return ((heartbeat || st->kind == STATEMENT_BATCH) && now->generation != st->catalog.generation) ||
-           ((heartbeat || st->n_users > 0) && now->facts != st->catalog.facts);
+    return (st->kind == STATEMENT_HEARTBEAT || st->kind == STATEMENT_BATCH) &&
+           b->db->content.schema.generation != st->generation;
 }
 
 bool transaction_permitted(struct backend *b)
@@ -263,18 +244,8 @@ bool transaction_meets_lock(const struct backend *b)
             return true;
         }
     }
-    for (size_t i = 0; i < st->n_users; i++) {
-        if (fake_db_key_is_locked(b->db, fake_user_key(st->users[i].id))) {
-            return true;
-        }
-    }
-    for (size_t i = 0; i < st->n_shop_writes; i++) {
-        if (shop_write_meets_lock(b->db, &st->shop_writes[i])) {
-            return true;
-        }
-    }
-    for (size_t i = 0; i < st->n_counter_writes; i++) {
-        if (fake_db_key_is_locked(b->db, counter_write_at(st, i).key)) {
+    for (size_t i = 0; i < st->n_table_rows; i++) {
+        if (table_row_meets_lock(b->db, &st->table_rows[i])) {
             return true;
         }
     }
@@ -309,8 +280,8 @@ static void commit_acquire(struct backend *b)
     fence->epoch++;
     b->db->fences_acquired++;
     struct answer taken = {.kind = ANSWER_ACQUIRED,
-        .catalog = b->db->content.table.catalog,
-        .marks = b->db->content.accounts.marks,
+        .schema = b->db->content.schema,
+        .sequence = b->db->content.sequence,
         .n_last_batches = fake_content_fence_rows(&b->db->content, &b->current->identity),
         .row = {.schema_version = SCHEMA_VERSION,
             .server.id = b->db->id,
@@ -355,14 +326,33 @@ static void report_change(struct backend *b)
     }
 }
 
-static void write_records(struct fake_db *db, const struct statement *st)
+static struct fake_record *read_records(struct statement *st)
 {
-    if (st->catalog.has_accounts && st->batch.n_dropped > 0) {
-        struct array records = array_open(&st->batch.dropped, OID_BYTEA);
-        for (struct bytes json; records.n-- > 0 && array_next(&records, &json);) {
-            fake_accounts_record(&db->content.accounts, json);
+    struct fake_record *records = arena_alloc(&st->arena, (st->batch.n_dropped + 1) * sizeof *records);
+    struct array texts =
+        st->batch.n_dropped > 0 ? array_open(&st->batch.dropped, OID_BYTEA) : (struct array){0};
+    for (uint32_t i = 0; i < st->batch.n_dropped; i++) {
+        struct bytes json;
+        CHECK(array_next(&texts, &json));
+        records[i] = fake_record_parse(json);
+    }
+    return records;
+}
+
+/* The triggers record what a cascade changes, but not the flush's own rows. */
+static void store_tuples(struct fake_db *db, const struct fake_flush *f)
+{
+    struct fake_changes *changes = &db->changes;
+    fake_changes_begin(changes, 0);
+    for (unsigned row = 0; row < FAKE_ROWS; row++) {
+        db->content.tuples.all[row] = f->after.all[row];
+        db->content.tuples.all[row].old = f->after.all[row].exists;
+        if (f->cascaded[row] && fake_row_is_possible(f->schema, row)) {
+            fake_changes_add(
+                changes, changes->n_running - 1, fake_row_table(row) + 1, fake_row_key(f->schema, row));
         }
     }
+    fake_changes_end(changes, changes->n_running - 1);
 }
 
 static void write_rows(struct backend *b)
@@ -373,15 +363,11 @@ static void write_rows(struct backend *b)
     if (db->defect == FAKE_DB_LOSES_COMMITS && sim_chance(db->clock, LOST_COMMIT_PERMILLE)) {
         st->n_writes = 0;
     }
-    struct fake_table table = db->content.table;
-    for (size_t i = 0; i < st->n_users; i++) {
-        CHECK(fake_user_apply(&table.users[st->users[i].id], &st->users[i], st->batch.id) == NULL);
-        table.batches[st->users[i].id] = st->batch.id;
+    struct fake_flush tables;
+    CHECK(tables_accept(b, &tables));
+    if (db->on_try != NULL && tables.n > 0) {
+        db->on_try(&tables);
     }
-    struct fake_shop shop = db->content.shop;
-    size_t refused;
-    CHECK(fake_shop_apply(&shop, st->shop_writes, st->n_shop_writes, db->clock->now_us, &refused) == NULL);
-    counter_writes_sort(st->counter_writes, st->n_counter_writes);
     if (db->on_commit != NULL) {
         const struct fake_commit commit = {.group = st->identity.group,
             .batch = st->batch.id,
@@ -389,10 +375,9 @@ static void write_rows(struct backend *b)
             .n = st->n_writes,
             .refused = st->refused,
             .n_refused = st->n_refused,
-            .table = &table,
-            .shop = &shop,
-            .counter_writes = st->counter_writes,
-            .n_counter_writes = st->n_counter_writes};
+            .tables = &tables,
+            .records = read_records(st),
+            .n_records = st->batch.n_dropped};
         db->on_commit(db->on_data, &commit);
     }
     for (size_t i = 0; i < st->n_writes; i++) {
@@ -408,28 +393,10 @@ static void write_rows(struct backend *b)
             fake_content_upsert(&db->content, &row);
         }
     }
-    for (size_t i = 0; i < st->n_counter_writes; i++) {
-        const struct counter_write *w = &st->counter_writes[i];
-        if (st->catalog.has_collections) {
-            fake_member_apply(db->content.collections, w);
-        } else if (st->catalog.has_accounts) {
-            fake_accounts_apply(&db->content.accounts, w);
-        } else if (st->catalog.has_merges) {
-            merged_write_apply(&w->merged, st->catalog.merged, &db->content.counters.merged[w->id]);
-        } else if (!counter_is_stream(w->id)) {
-            fake_page_apply(&db->content.counters.pages[w->id], w);
-        }
+    if (tables.n > 0) {
+        store_tuples(db, &tables);
     }
-    write_records(db, st);
-    db->content.table = table;
-    db->content.shop = shop;
     fake_fence_advance(current_fence(b), st->batch.id);
-}
-
-static void note_exact(struct answer *a, uint32_t place, bool exact)
-{
-    CHECK(place < 8 * sizeof a->exact);
-    a->exact[place / 8] |= (uint8_t)(exact << place % 8);
 }
 
 static void send_committed(struct backend *b)
@@ -437,30 +404,10 @@ static void send_committed(struct backend *b)
     struct answer committed = {
         .kind = ANSWER_COMMITTED, .batch = b->current->batch.id, .clock_us = b->current->clock_us};
     committed.has_exact = b->current->batch.n_table_rows > 0 && !b->current->batch.isolate;
-    for (size_t i = 0; i < b->current->n_users; i++) {
-        const struct fake_user_write *w = &b->current->users[i];
-        note_exact(&committed, w->place, fake_table_has(&b->db->content.table, w->id, &w->sent));
-    }
-    for (size_t i = 0; i < b->current->n_shop_writes; i++) {
-        const struct shop_write *w = &b->current->shop_writes[i];
-        note_exact(&committed, w->place, shop_rows_match(b->db->content.shop.rows[w->id], w->sent));
-    }
-    for (size_t i = 0; i < b->current->n_counter_writes; i++) {
-        const struct counter_write *w = &b->current->counter_writes[i];
-        if (w->place >= 8 * sizeof committed.exact) {
-            continue;
-        }
-        if (b->current->catalog.has_collections) {
-            note_exact(&committed, w->place, fake_member_is_exact(b->db->content.collections, w));
-        } else if (b->current->catalog.has_accounts) {
-            const struct fake_account *account = &b->db->content.accounts.all[w->id];
-            note_exact(
-                &committed, w->place, account->life == ACCOUNT_LIVE && account->visits == w->sent.visits);
-        } else if (b->current->catalog.has_merges) {
-            note_exact(&committed, w->place,
-                merged_rows_look_equal(&b->db->content.counters.merged[w->id], &w->merged.sent));
-        } else if (!counter_is_stream(w->id)) {
-            note_exact(&committed, w->place, fake_pages_equal(b->db->content.counters.pages[w->id], w->sent));
+    for (size_t i = 0; i < b->current->n_table_rows; i++) {
+        const struct flush_table_row *w = &b->current->table_rows[i];
+        if (w->place < 8 * sizeof committed.exact && fake_flush_is_exact(&b->db->content.tuples, w)) {
+            committed.exact[w->place / 8] |= (uint8_t)(1U << w->place % 8);
         }
     }
     send_answer(b, &committed);
@@ -475,20 +422,21 @@ static bool find_refused_row(const struct backend *b, struct fake_refusal *why)
             return true;
         }
     }
-    for (size_t i = 0; i < st->n_users; i++) {
-        *why = (struct fake_refusal){FAKE_AT_STATEMENT, user_refusal(b->db, &st->users[i]), USER_REFUSED};
-        if (why->sqlstate != NULL) {
+    for (size_t i = 0; i < st->n_table_rows; i++) {
+        if (is_refused(b->db, &(struct fake_write){.key = st->table_rows[i].row.key}, why)) {
             return true;
         }
     }
-    for (size_t i = 0; i < st->n_counter_writes; i++) {
-        if (counter_write_is_refused(b, i, why)) {
-            return true;
-        }
+    struct fake_flush tables;
+    if (tables_accept(b, &tables)) {
+        return false;
     }
-    size_t at;
-    *why = (struct fake_refusal){FAKE_AT_STATEMENT, shop_refusal(b, &at), USER_REFUSED};
-    return why->sqlstate != NULL;
+    if (b->db->on_try != NULL) {
+        b->db->on_try(&tables);
+    }
+    *why =
+        (struct fake_refusal){FAKE_AT_STATEMENT, tables.violation.sqlstate, "a row does not fit its table"};
+    return true;
 }
 
 /* Leave the row of @w out of the batch. The log must name those that are not just locked. */
@@ -497,7 +445,7 @@ static void add_fault(struct statement *st, const struct fake_write *w, const st
     struct fake_fault *f = &st->faults[st->n_faults++];
     buf_append(&f->key, w->key.data, w->key.len);
     memcpy(f->sqlstate, why->sqlstate, sizeof f->sqlstate);
-    f->message = why->message;
+    snprintf(f->message, sizeof f->message, "%s", why->message);
     if (why != &row_is_locked) {
         st->refused[st->n_refused++] = *w;
     }
@@ -508,43 +456,29 @@ static bool must_yield(const struct backend *b, struct bytes key)
     return b->current->batch.yields && fake_db_key_is_locked(b->db, key);
 }
 
-static void remove_shop_write(struct statement *st, size_t at, const struct fake_refusal *why)
+static void remove_table_row(struct statement *st, size_t at, const struct fake_refusal *why)
 {
-    struct shop_write removed = st->shop_writes[at], *behind = &st->shop_writes[--st->n_shop_writes];
-    st->shop_writes[at] = *behind;
-    *behind = removed; /* the fault borrows its key */
-    add_fault(st, &(struct fake_write){.key = bytes_from_text(behind->key.chars)}, why);
+    add_fault(st, &(struct fake_write){.key = st->table_rows[at].row.key}, why);
+    st->table_rows[at] = st->table_rows[--st->n_table_rows];
 }
 
-static void remove_refused_shop_writes(struct backend *b)
+static void remove_refused_table_rows(struct backend *b)
 {
     struct statement *st = b->current;
-    for (size_t i = st->n_shop_writes; st->batch.yields && i-- > 0;) {
-        if (shop_write_meets_lock(b->db, &st->shop_writes[i])) {
-            remove_shop_write(st, i, &row_is_locked);
+    struct fake_refusal why;
+    for (size_t i = st->n_table_rows; i-- > 0;) {
+        if (st->batch.yields && table_row_meets_lock(b->db, &st->table_rows[i])) {
+            remove_table_row(st, i, &row_is_locked);
+        } else if (is_refused(b->db, &(struct fake_write){.key = st->table_rows[i].row.key}, &why)) {
+            remove_table_row(st, i, &why);
         }
     }
-    size_t at;
-    for (const char *sqlstate; (sqlstate = shop_refusal(b, &at)) != NULL;) {
-        b->db->rows_taken += strcmp(sqlstate, SQLSTATE_TAKEN) == 0;
-        remove_shop_write(st, at, &(struct fake_refusal){FAKE_AT_STATEMENT, sqlstate, USER_REFUSED});
-    }
-}
-
-static void remove_refused_counter_writes(struct backend *b)
-{
-    struct statement *st = b->current;
-    for (size_t i = st->n_counter_writes; i-- > 0;) {
-        struct fake_write w = counter_write_at(st, i);
-        struct fake_refusal why;
-        bool locked = must_yield(b, w.key);
-        if (locked || counter_write_is_refused(b, i, &why)) {
-            struct counter_write removed = st->counter_writes[i];
-            st->counter_writes[i] = st->counter_writes[--st->n_counter_writes];
-            st->counter_writes[st->n_counter_writes] = removed; /* the fault borrows its key */
-            w = counter_write_at(st, st->n_counter_writes);
-            add_fault(st, &w, locked ? &row_is_locked : &why);
-        }
+    for (struct fake_flush tables; !tables_accept(b, &tables);) {
+        char message[2 * FAKE_TEXT_BYTES];
+        snprintf(message, sizeof message, "it violates \"%s\"", tables.violation.constraint.chars);
+        b->db->rows_taken += strcmp(tables.violation.sqlstate, SQLSTATE_TAKEN) == 0;
+        remove_table_row(st, tables.refused,
+            &(struct fake_refusal){FAKE_AT_STATEMENT, tables.violation.sqlstate, message});
     }
 }
 
@@ -566,16 +500,7 @@ static void remove_refused_rows(struct backend *b, bool all)
         }
     }
     st->n_writes = kept;
-    for (size_t i = st->n_users; i-- > 0;) {
-        const struct fake_write w = {.key = fake_user_key(st->users[i].id)};
-        const struct fake_refusal why = {FAKE_AT_STATEMENT, user_refusal(b->db, &st->users[i]), USER_REFUSED};
-        if (must_yield(b, w.key) || why.sqlstate != NULL) {
-            add_fault(st, &w, must_yield(b, w.key) ? &row_is_locked : &why);
-            st->users[i] = st->users[--st->n_users];
-        }
-    }
-    remove_refused_shop_writes(b);
-    remove_refused_counter_writes(b);
+    remove_refused_table_rows(b);
 }
 
 static void commit_batch(struct backend *b)
@@ -629,9 +554,9 @@ static void commit_isolated(struct backend *b)
 {
     struct statement *st = b->current;
     struct fake_refusal why;
-    size_t at;
+    struct fake_flush tables;
     st->isolated = false;
-    if (shop_refusal(b, &at) != NULL) {
+    if (!tables_accept(b, &tables)) {
         /* Another group has changed a row that this batch has locked. Its rows are applied only now. */
         transaction_fail(b, FLUSH_ERROR_TRANSIENT, "40P01", "deadlock detected");
         return;
@@ -681,7 +606,7 @@ static void commit_heartbeat(struct backend *b)
     }
     store_heartbeat(b, &b->current->heartbeat);
     b->db->heartbeats++;
-    fake_accounts_mark(&b->db->content.accounts, 1 + (uint64_t)b->db->restores);
+    fake_sequence_mark(&b->db->content.sequence, 1 + (uint64_t)b->db->restores);
     struct answer noted = {.kind = ANSWER_HEARTBEAT, .clock_us = b->current->clock_us};
     send_answer(b, &noted);
     report_change(b);

@@ -46,6 +46,7 @@ TEST(plain_runs_reach_every_kind_of_fault)
     enum { SEEDS = 30 };
     struct sim_result sum = {0};
     run_seeds((struct sim_config){0}, 1, SEEDS, &sum);
+    run_seeds((struct sim_config){.names_faults = true, .faults = 1U << FAULT_TRAVEL}, 1, 15, &sum);
     SIM_COUNTS(ASSERT_REACHED)
     assert_true(sum.acknowledged > 1000);
     assert_true(sum.reads > 1000);
@@ -62,49 +63,14 @@ TEST(minutes_with_frequent_outages_of_the_database_pass)
     assert_true(sum.fault_free_periods > 0);
 }
 
-TEST(runs_with_a_mapped_table_reach_every_count)
+TEST(runs_with_mapped_tables_reach_every_count)
 {
     struct sim_result sum = {0};
-    run_seeds((struct sim_config){.tables = true}, 1, 12, &sum);
+    run_seeds((struct sim_config){.tables = true, .watch = true}, 1, 80, &sum);
     SIM_TABLE_COUNTS(ASSERT_REACHED)
-}
-
-TEST(runs_with_the_watch_reach_every_count)
-{
-    enum { SEEDS = 4, SEEDS_MAX = 20 };
-    const struct sim_config mode = {.tables = true, .watch = true};
-    struct sim_result sum = {0};
-    run_seeds(mode, 1, SEEDS, &sum);
-    for (uint64_t seed = SEEDS + 1; seed <= SEEDS_MAX && sum.fault_free_periods == 0; seed++) {
-        run_seed(mode, seed, &sum);
-    }
     SIM_WATCH_COUNTS(ASSERT_REACHED)
-    assert_true(sum.fault_free_periods > 0);
-}
-
-TEST(runs_with_a_shop_reach_every_count)
-{
-    struct sim_result sum = {0};
-    for (uint64_t seed = 14; seed <= 17; seed++) {
-        run_seed((struct sim_config){.shop = true, .forks = seed % 2 == 0}, seed, &sum);
-    }
-    run_seed((struct sim_config){.shop = true}, 2, &sum); /* for hasty_docs */
-    SIM_SHOP_COUNTS(ASSERT_REACHED)
-}
-
-TEST(runs_with_counters_reach_every_count)
-{
-    struct sim_result sum = {0};
-    run_seeds((struct sim_config){.counters = true}, 1, 16, &sum);
-    SIM_COUNTER_COUNTS(ASSERT_REACHED)
-}
-
-TEST(runs_with_collections_reach_every_count)
-{
-    struct sim_result sum = {0};
-    run_seeds((struct sim_config){.collections = true}, 1, 10, &sum);
-    SIM_COLLECTION_COUNTS(ASSERT_REACHED)
-    assert_true(sum.rewinds > 0 && sum.mappings > 0 && sum.snapshots_installed > 0 && sum.lost_answers > 0);
+    /* An oracle that excuses most of what happens would find little. */
+    assert_true(sum.rows_judged > 2 * sum.rows_unjudged && sum.replies_judged > sum.replies_unjudged);
 }
 
 TEST(runs_with_large_values_reach_every_count)

@@ -13,7 +13,7 @@ void sim_filter_start(struct sim *sim)
     c->key_filter_bytes_min = sim_between(&sim->clock, 1, 100);
     c->key_filter_bytes_max = c->key_filter_bytes_min + sim_random(&sim->clock, 100);
     c->key_page_rows = (unsigned)sim_between(&sim->clock, 1, 12);
-    if (sim->shop == NULL && sim->counters == NULL && sim->signups == NULL && sim_chance(&sim->clock, 600)) {
+    if (!sim_retains_all(sim) && sim_chance(&sim->clock, 600)) {
         c->retention_ms = sim_between(&sim->clock, 1, 50); /* only keys that leave memory need the filter */
     }
 }

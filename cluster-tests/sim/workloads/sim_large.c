@@ -9,7 +9,6 @@
 enum {
     TICK_MAX_US = 30 * 1000,
     REFUSED_MAX_US = 1000 * 1000,
-    ENDLESS_RETENTION_MS = 24 * 3600 * 1000,
     SOON_MS = 20000, /* keys that expire within this time must be deleted before the end */
     SWEEP_MAX_US = 30 * 1000 * 1000,
 };
@@ -29,15 +28,6 @@ void __wrap_state_large_order_queue(struct state *s, uint32_t rows)
 {
     if (!sim_defect_is_on(SIM_CUTS_UNORDERED)) {
         __real_state_large_order_queue(s, rows);
-    }
-}
-
-/* In other runs a sweep would find nothing, but shift the draws on which the seeds of rare cases depend. */
-__typeof__(large_sweep_turn) __real_large_sweep_turn, __wrap_large_sweep_turn;
-void __wrap_large_sweep_turn(struct large_sweep *s)
-{
-    if (s->context->config.large_line_bytes != 0) {
-        __real_large_sweep_turn(s);
     }
 }
 
@@ -71,16 +61,6 @@ bool sim_large_refused(struct sim *sim, const struct fake_write *w, struct fake_
            bytes_hash(w->key, l->refused_until_us) % REFUSED_ONE_IN == 0;
 }
 
-bool sim_large_log_is_full(struct sim *sim)
-{
-    if (sim->large == NULL || sim->faults_over || sim->fault_free ||
-        !sim_chance(&sim->clock, sim->large->log_full_permille)) {
-        return false;
-    }
-    sim->result->entries_refused++;
-    return true;
-}
-
 static void disturb_large_values(struct sim_large *l)
 {
     struct sim *sim = l->sim;
@@ -112,9 +92,7 @@ static void on_large_tick(struct sim_event *event)
 {
     struct sim_large *l = list_entry(event, struct sim_large, tick);
     struct sim *sim = l->sim;
-    if (sim->faults_over) { /* the last reads must find the trees that the run has left */
-        sim->group_memory_bytes = UINT64_MAX;
-        sim->evict_permille = 0;
+    if (sim->faults_over) {
         for (uint32_t g = 0; g < sim->n_groups && l->cuts; g++) {
             if (sim_ready_leader(sim, g) != NULL) {
                 sim_ready_leader(sim, g)->group->context.flush.limits.cut = false;
@@ -137,20 +115,17 @@ static void configure_for_large_values(struct sim *sim)
     sim->history.has_table = true;
     sim->n_clients = 1; /* it only reads */
     sim->mixed = false;
-    sim->travels = sim_chance(clock, 500);
     sim->group_memory_bytes = sim_chance(clock, 200) ? sim_between(clock, 10000, 100000) : UINT64_MAX;
     sim->replica_config.snapshot_log_bytes *= MORE;
-    config->genesis_level = LEVEL_COLLECTIONS;
+    config->genesis_level =
+        config->genesis_level > LEVEL_COLLECTIONS ? config->genesis_level : LEVEL_COLLECTIONS;
     config->large_line_bytes = (uint32_t)sim_between(clock, 600, 1500);
     config->collection_page_rows = (uint32_t)sim_between(clock, 2, 20);
     config->dirty_bytes_max = 1000000;
     config->dirty_entries_max = sim_chance(clock, 300) ? 120 : config->dirty_entries_max;
     config->flush.batch_rows *= sim->large->cuts ? 2 : MORE;
     config->flush.batch_bytes = (config->flush.batch_bytes + 200) * MORE;
-    if (sim->travels && sim_chance(clock, 500)) {
-        config->retention_ms = ENDLESS_RETENTION_MS;
-        config->retention_bytes = UINT32_MAX;
-    } else if (sim_chance(clock, 700)) { /* buckets leave memory */
+    if (!sim_retains_all(sim) && sim_chance(clock, 700)) { /* buckets leave memory */
         config->retention_ms = sim_between(clock, 1, 500);
     }
 }
@@ -166,7 +141,6 @@ void sim_large_start(struct sim *sim)
     l->sim = sim;
     l->evict_permille = sim_chance(clock, 700) ? (unsigned)sim_random(clock, 300) : 0;
     l->sweep_permille = sim_chance(clock, 800) ? (unsigned)sim_random(clock, 300) : 0;
-    l->log_full_permille = sim_chance(clock, 500) ? (unsigned)sim_random(clock, 60) : 0;
     l->cuts = sim_chance(clock, 400);
     l->refuses = sim_chance(clock, 400);
     l->moments = xmalloc(sizeof *l->moments);

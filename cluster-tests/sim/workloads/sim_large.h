@@ -111,7 +111,6 @@ struct sim_large {
     uint64_t requests;
     struct sim_event tick;
     unsigned evict_permille, sweep_permille; /* in a tick */
-    unsigned log_full_permille;              /* of an entry */
     uint64_t refused_until_us;               /* the database refuses some rows */
     bool cuts, refuses; /* in this run: batches cut transactions; the database refuses rows */
     struct whole_check whole;
@@ -138,7 +137,6 @@ struct sim_large {
 void sim_large_start(struct sim *sim);
 void sim_large_deinit(struct sim *sim);
 bool sim_large_refused(struct sim *sim, const struct fake_write *w, struct fake_refusal *out);
-bool sim_large_log_is_full(struct sim *sim);
 /* At the end of the run: what is not yet as it must be, or NULL. */
 const char *sim_large_find_unsettled(struct sim *sim);
 /* At the end of the run, when all is settled. */

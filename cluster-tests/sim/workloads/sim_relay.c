@@ -9,6 +9,7 @@
 #include "proto/base/clock.h"
 
 enum {
+    LOOK_NS = 30 * 1000,
     OTHER_KEYS_MAX = 8,
     SPLIT_GROUPS_MIN = 7,
     SCALING_MAX_US = 10000 * 1000,
@@ -18,16 +19,19 @@ enum {
     STALL_MAX_US = 800 * 1000,
 };
 
-/* The port times scripts by the real clocks. Here they stand still, so that a seed replays. */
+/* The port times scripts by the real clocks. Here they advance with each look, so that a seed replays. */
+static uint64_t script_clock_ns;
+
 __typeof__(clock_boot_ns) __wrap_clock_boot_ns, __wrap_clock_thread_ns;
 uint64_t __wrap_clock_boot_ns(void)
 {
-    return 0;
+    script_clock_ns += LOOK_NS;
+    return script_clock_ns;
 }
 
 uint64_t __wrap_clock_thread_ns(void)
 {
-    return 0;
+    return script_clock_ns;
 }
 
 /* ---- What a port can ask ---- */
@@ -159,7 +163,7 @@ static void aim_at_splits(struct sim_node *n)
             continue;
         }
         for (struct plain_client *c = clients; c < clients + PLAIN_CLIENTS; c++) {
-            if (c->node == n) {
+            if (c->connection.node == n) {
                 plain_client_aim(c, g);
             }
         }
@@ -203,9 +207,9 @@ void sim_relay_crashed(struct sim_node *n)
     r->stop_us = 0;
     sim_relay_links_crashed(n);
     redis_port_stop(r->port);
-    for (struct plain_client *c = relay->clients; c < relay->clients + PLAIN_CLIENTS; c++) {
-        if (c->node == n) {
-            plain_client_disconnect(c);
+    for (unsigned i = 0; i < relay->n_connections; i++) {
+        if (relay->connections[i]->node == n) {
+            sim_connection_close(relay->connections[i]);
         }
     }
     redis_port_end_relays(r->port, sim_node_now_ms(n));
@@ -239,7 +243,7 @@ static void stall_node(struct sim_node *n, uint64_t duration_us)
 void sim_relay_split(const struct sim_replica *parent)
 {
     struct sim *sim = parent->node->sim;
-    if (sim->relay == NULL || sim->fault_free || (sim->faults_over && !sim_relay_is_scaling(sim)) ||
+    if (!sim->config->relay || sim->fault_free || (sim->faults_over && !sim_relay_is_scaling(sim)) ||
         !sim_chance(&sim->clock, SPLIT_STRIKE_PERMILLE)) {
         return;
     }
@@ -307,7 +311,7 @@ static void add_keys(struct sim *sim)
 {
     struct sim_history *h = &sim->history;
     sim->n_keys = h->n_keys = sim->n_keys < OTHER_KEYS_MAX ? sim->n_keys : OTHER_KEYS_MAX;
-    for (unsigned k = 0; k < PLAIN_KEYS; k++) {
+    for (unsigned k = 0; k < PLAIN_KEYS && sim->config->relay; k++) {
         struct sim_key *key = &h->keys[h->n_keys++];
         *key = (struct sim_key){.kind = k < PLAIN_COUNTERS ? SIM_COUNTER : SIM_LIST};
         snprintf(key->name, sizeof key->name, "plain%u{%u}", k, k / 2);
@@ -317,27 +321,28 @@ static void add_keys(struct sim *sim)
 
 void sim_relay_start(struct sim *sim)
 {
-    if (!sim->config->relay) {
+    if (!sim->config->relay && !sim->config->tables) {
         return;
     }
     struct sim_clock *c = &sim->clock;
     struct sim_relay *relay = sim->relay = xcalloc(1, sizeof *relay);
     relay->sim = sim;
-    sim->written_once = sim->travels = sim->mixed = false; /* no write of a plain client may be lost */
-    sim->group_config.genesis_level = LEVEL_OF_GENESIS;
+    relay->n_clients = sim->config->relay ? PLAIN_CLIENTS : 0;
+    script_clock_ns = 0;
+    sim->written_once = false;
     sim->n_clients = 2;
     add_keys(sim);
-    if (sim->scale != NULL && sim->scale->groups < SPLIT_GROUPS_MIN) {
+    if (sim->config->relay && sim->scale != NULL && sim->scale->groups < SPLIT_GROUPS_MIN) {
         sim->scale->groups = SPLIT_GROUPS_MIN;
     }
     relay->timeout_ms = sim_chance(c, 300) ? (unsigned)sim_between(c, 200, 1000) : 5000;
     relay->leader_wait_ms = (unsigned)sim_between(c, 50, 1500);
-    relay->break_permille = sim_chance(c, 300) ? 0 : (unsigned)sim_random(c, 15);
-    relay->stop_permille = (unsigned)sim_random(c, 10);
+    relay->break_permille = sim_faults_chance(sim, FAULT_RELAY, 15);
+    relay->stop_permille = sim_faults_chance(sim, FAULT_STOP, 10);
     relay->client_bytes = sim_chance(c, 200) ? 128 * 1024 : 64 * 1024 * 1024;
     relay->think_max_us = 1000 * sim_between(c, 5, 60);
     list_init(&relay->frames);
-    for (unsigned i = 0; i < PLAIN_CLIENTS; i++) {
+    for (unsigned i = 0; i < relay->n_clients; i++) {
         plain_client_init(relay, i);
     }
     sim_schedule(c, &relay->tick, NULL, 0, on_tick);

@@ -1,5 +1,6 @@
-/* Runs with the plain port. Each node has the product's Redis port: front, lanes and back. Plain clients send
- * pipelines to any node. In other runs these functions do nothing.
+/* Runs with the plain port. Each node has the product's Redis port: front, lanes and back. The clients of
+ * mapped tables use it, and with sim_config.relay the *plain clients*, which send pipelines on unmapped keys
+ * to any node. In other runs these functions do nothing.
  *
  * The clients' keys follow the other keys in sim_history, so the log and the database are checked for them,
  * too. They come in pairs of one slot. Each client has lists of its own, and all clients share the
@@ -7,8 +8,7 @@
 #ifndef WB_SIM_RELAY_H
 #define WB_SIM_RELAY_H
 
-#include "cluster-tests/sim/sim_internal.h"
-#include "node/redis_port/redis_port.h"
+#include "cluster-tests/sim/sim_connection.h"
 
 enum {
     PLAIN_CLIENTS = 4,
@@ -30,25 +30,16 @@ struct plain_step {
     uint64_t doubts; /* plain_client.doubts at that time */
 };
 
-/* One command. */
+/* A command whose reply has results; so not MULTI, WATCH, or one that is only queued. */
 struct plain_call {
-    struct resp_request request;
-    struct conn_gate gate;
-    struct list link;            /* in plain_client.calls */
-    struct plain_client *client; /* NULL: the connection has closed, and the reply frees the call */
-    bool answered;
-    unsigned n; /* 0: MULTI, WATCH, or a command that is only queued */
+    unsigned n;
     struct plain_step steps[PLAIN_STEPS_MAX];
 };
 
 struct plain_client {
     struct sim_relay *relay;
     unsigned index;
-    struct sim_node *node; /* NULL: it has no connection */
-    void *conn;
-    uint64_t conn_id;  /* unique in the run, and `index` modulo PLAIN_CLIENTS */
-    struct list calls; /* oldest first; a call leaves when it and all earlier ones are answered */
-    unsigned n_calls;
+    struct sim_connection connection;
     bool refused;  /* a command has failed since the last pipeline was sent */
     bool finished; /* after the last fault, it has read all its keys */
     bool reads_all;
@@ -101,7 +92,10 @@ struct sim_relay {
 
     struct plain_client clients[PLAIN_CLIENTS];
     struct plain_counter counters[PLAIN_COUNTERS];
-    uint64_t connections;
+    unsigned n_clients;
+    struct sim_connection *connections[SIM_CONNECTIONS_MAX]; /* first those of the plain clients */
+    unsigned n_connections;
+    uint64_t opened; /* how often any of them has; the port needs rising ids */
 };
 
 static inline struct sim_key *sim_relay_key(const struct sim_relay *relay, unsigned key)
@@ -143,8 +137,6 @@ void sim_relay_links_deinit(struct sim_relay *relay);
 void plain_client_init(struct sim_relay *relay, unsigned index);
 /* Send a pipeline now, on one key of @group if the client has one. */
 void plain_client_aim(struct plain_client *c, uint32_t group);
-/* The outcome of its unanswered commands is unknown. */
-void plain_client_disconnect(struct plain_client *c);
 
 /* ---- sim_check_relay.c: what must hold ---- */
 

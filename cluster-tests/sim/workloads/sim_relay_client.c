@@ -1,91 +1,49 @@
 /* Plain clients. Each keeps a connection to some node, and sends pipelines in which many commands share a
- * key, and many writes change nothing. This file also stands for the server (rpc/server/resp_server.h), which
- * passes replies on in the order of their commands. */
-#include <stdlib.h>
-#include <string.h>
+ * key, and many writes change nothing. */
 
 #include "cluster-tests/sim/workloads/sim_members.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
-#include "proto/base/alloc.h"
-#include "proto/base/check.h"
 
 enum {
     PIPELINE_MAX = 8,
     CALLS_MAX = 8, /* the most unanswered commands with which it sends a new pipeline */
     AIMED_CALLS_MAX = 64,
-    WORDS_MAX = 12,
     MOVE_PERMILLE = 20,
     HANG_UP_PERMILLE = 2,
 };
 
 /* ---- Calls ---- */
 
-static void call_free(struct plain_call *call)
+static void on_plain_reply(struct sim_resp *request, struct bytes reply)
 {
-    arena_deinit(&call->request.arena);
-    buf_deinit(&call->request.reply);
-    free(call);
-}
-
-static void on_reply(struct resp_request *request)
-{
-    struct plain_call *call = list_entry(request, struct plain_call, request);
-    struct plain_client *c = call->client;
-    CHECK(!call->answered);
-    call->answered = true;
-    if (c == NULL) {
-        call_free(call);
-        return;
-    }
-    while (sim_node_runs(c->node) && !list_empty(&c->calls)) {
-        struct plain_call *first = list_entry(c->calls.next, struct plain_call, link);
-        if (!first->answered) {
-            break;
-        }
-        CHECK(first->request.reply.len > 0);
-        if (!sim_relay_check_reply(c, first, buf_bytes(&first->request.reply))) {
-            c->refused = true;
-        }
-        list_remove(&first->link);
-        c->n_calls--;
-        call_free(first);
+    struct plain_client *c = list_entry(request->connection, struct plain_client, connection);
+    if (request->data != NULL && !sim_relay_check_reply(c, request->data, reply)) {
+        c->refused = true;
     }
 }
 
-static void add_word(struct plain_call *call, const char *word)
+static void add_word(struct sim_resp *call, const char *word)
 {
-    struct resp_request *r = &call->request;
-    size_t len = strlen(word);
-    CHECK(r->n < WORDS_MAX);
-    r->args[r->n++] = bytes_of(memcpy(arena_alloc(&r->arena, len + 1), word, len + 1), len);
+    sim_resp_add(call, bytes_from_text(word));
 }
 
-static struct plain_call *call_create(struct plain_client *c, const char *command)
+static struct sim_resp *call_create(struct plain_client *c, const char *command)
 {
-    struct plain_call *call = xcalloc(1, sizeof *call);
-    uint64_t now_ms = sim_node_now_ms(c->node);
-    call->client = c;
-    call->request = (struct resp_request){.on_reply = on_reply,
-        .received_ms = now_ms,
-        .received_us = now_ms * 1000,
-        .client = c->conn,
-        .gate = &call->gate};
-    call->request.args = arena_alloc(&call->request.arena, WORDS_MAX * sizeof *call->request.args);
+    struct sim_resp *call = sim_resp_create(&c->connection);
     add_word(call, command);
     return call;
 }
 
-/* The reply of @call has the results of the @n @steps. */
-static void call_send(struct plain_call *call, const struct plain_step *steps, unsigned n)
+/* The reply of @request has the results of the @n @steps. */
+static void call_send(struct sim_resp *request, const struct plain_step *steps, unsigned n)
 {
-    struct plain_client *c = call->client;
-    for (; call->n < n; call->n++) {
+    struct plain_call *call = request->data = arena_alloc(&request->resp.arena, sizeof *call);
+    for (call->n = 0; call->n < n; call->n++) {
         call->steps[call->n] = steps[call->n];
-        sim_relay_note_step(c, &call->steps[call->n]);
+        sim_relay_note_step(
+            list_entry(request->connection, struct plain_client, connection), &call->steps[call->n]);
     }
-    list_push_back(&c->calls, &call->link);
-    c->n_calls++;
-    redis_port_on_request(sim_relay_awake_port(c->node), &call->request);
+    sim_resp_send(request);
 }
 
 /* ---- Commands ---- */
@@ -118,7 +76,7 @@ static struct plain_step draw_step(struct plain_client *c, unsigned key)
     return make_step(c, of_lists[sim_random(clock, sizeof of_lists / sizeof *of_lists)], key);
 }
 
-static void add_text(struct plain_call *call, const struct plain_step *step)
+static void add_text(struct sim_resp *call, const struct plain_step *step)
 {
     char text[SIM_VALUE_BYTES];
     if (step->serial != 0) {
@@ -127,9 +85,9 @@ static void add_text(struct plain_call *call, const struct plain_step *step)
     }
 }
 
-static struct plain_call *call_of_step(struct plain_client *c, const struct plain_step *step)
+static struct sim_resp *call_of_step(struct plain_client *c, const struct plain_step *step)
 {
-    struct plain_call *call = call_create(c, act_words[step->act].command);
+    struct sim_resp *call = call_create(c, act_words[step->act].command);
     add_word(call, sim_relay_key(c->relay, step->key)->name);
     add_text(call, step);
     if (act_words[step->act].option != NULL) {
@@ -141,13 +99,13 @@ static struct plain_call *call_of_step(struct plain_client *c, const struct plai
 static void send_multi(struct plain_client *c, const struct plain_step steps[2])
 {
     if (sim_chance(&c->relay->sim->clock, 200)) {
-        struct plain_call *watch = call_create(c, "WATCH");
+        struct sim_resp *watch = call_create(c, "WATCH");
         add_word(watch, sim_relay_key(c->relay, steps[0].key)->name);
-        call_send(watch, NULL, 0);
+        sim_resp_send(watch);
     }
-    call_send(call_create(c, "MULTI"), NULL, 0);
-    call_send(call_of_step(c, &steps[0]), NULL, 0);
-    call_send(call_of_step(c, &steps[1]), NULL, 0);
+    sim_resp_send(call_create(c, "MULTI"));
+    sim_resp_send(call_of_step(c, &steps[0]));
+    sim_resp_send(call_of_step(c, &steps[1]));
     call_send(call_create(c, "EXEC"), steps, 2);
 }
 
@@ -163,7 +121,7 @@ static void send_script(struct plain_client *c, const struct plain_step steps[2]
         "end\n"
         "return results";
     bool declares = sim_chance(&c->relay->sim->clock, 500);
-    struct plain_call *call = call_create(c, "EVAL");
+    struct sim_resp *call = call_create(c, "EVAL");
     add_word(call, source);
     add_word(call, declares ? "2" : "1");
     add_word(call, sim_relay_key(c->relay, steps[0].key)->name);
@@ -190,7 +148,7 @@ static unsigned own_key(const struct plain_client *c, unsigned i)
 static void send_to_many(struct plain_client *c, enum plain_act act)
 {
     unsigned first = (unsigned)sim_random(&c->relay->sim->clock, PLAIN_OWN_KEYS);
-    struct plain_call *call = call_create(c, act == PLAIN_GET ? "MGET" : "MSET");
+    struct sim_resp *call = call_create(c, act == PLAIN_GET ? "MGET" : "MSET");
     struct plain_step steps[PLAIN_STEPS_MAX];
     for (unsigned i = 0; i < PLAIN_STEPS_MAX; i++) {
         steps[i] = make_step(c, act, own_key(c, first + i));
@@ -252,57 +210,26 @@ static void read_all_keys(struct plain_client *c)
 
 /* ---- Connections ---- */
 
-void plain_client_disconnect(struct plain_client *c)
-{
-    struct redis_port *port = c->relay->nodes[c->node->index].port;
-    sim_trace(c->relay->sim, "plain client %u: leaves node %u", c->index, c->node->index);
-    list_for_each (it, next, &c->calls) {
-        struct plain_call *call = list_entry(it, struct plain_call, link);
-        (void)sim_relay_check_reply(c, call, (struct bytes){0});
-        list_remove(it);
-        call->client = call->request.client = NULL;
-        if (call->answered) {
-            call_free(call);
-        }
-    }
-    c->n_calls = 0;
-    c->node = NULL;
-    c->reads_all = c->refused = false;
-    redis_port_on_close(port, c->conn);
-}
-
-static void connect_to_any_node(struct plain_client *c)
-{
-    struct sim *sim = c->relay->sim;
-    struct sim_node *n = &sim->nodes[sim_draw_node(sim)];
-    struct redis_port *port = sim_relay_awake_port(n);
-    if (port != NULL) {
-        sim_trace(sim, "plain client %u: connects to node %u", c->index, n->index);
-        c->node = n;
-        c->conn_id = ++c->relay->connections * PLAIN_CLIENTS + c->index;
-        c->conn = redis_port_on_open_plain(port, NULL, c->conn_id, "127.0.0.1:5000", "127.0.0.1:6379");
-    }
-}
-
 static void use_connection(struct plain_client *c)
 {
     struct sim *sim = c->relay->sim;
-    bool idle = c->n_calls == 0, ends = sim->faults_over && !sim_relay_is_scaling(sim);
-    bool leaves = c->conn_id == c->doubtful_conn_id; /* so that the checks can tell its late writes */
+    bool idle = c->connection.n_requests == 0, ends = sim->faults_over && !sim_relay_is_scaling(sim);
+    bool leaves = c->connection.id == c->doubtful_conn_id; /* so that the checks can tell its late writes */
     /* A removed node with an empty folder refuses for ever if all nodes of its file are removed, too. */
-    bool stranded = ends && c->refused && !sim_node_is_member(c->node);
+    bool stranded = ends && c->refused && !sim_node_is_member(c->connection.node);
     if (idle && c->reads_all && !c->refused) {
         c->finished = true;
     } else if (idle && (leaves || sim_chance(&sim->clock, c->refused ? 300 : MOVE_PERMILLE) || stranded)) {
-        plain_client_disconnect(c);
+        sim_connection_close(&c->connection);
     } else if (ends && idle) {
         c->refused = false;
         read_all_keys(c);
-    } else if (!ends && !leaves && c->n_calls <= CALLS_MAX) {
+    } else if (!ends && !leaves && c->connection.n_requests <= CALLS_MAX &&
+               sim_act_begins(sim, ACT_PIPELINE)) {
         c->refused = false;
         send_pipeline(c);
         if (sim_chance(&sim->clock, HANG_UP_PERMILLE)) {
-            plain_client_disconnect(c);
+            sim_connection_close(&c->connection);
         }
     }
 }
@@ -311,13 +238,14 @@ static void on_think(struct sim_event *event)
 {
     struct plain_client *c = list_entry(event, struct plain_client, think);
     struct sim_clock *clock = &c->relay->sim->clock;
-    if (c->node == NULL) {
-        connect_to_any_node(c);
-    } else if (sim_relay_awake_port(c->node) != NULL) {
+    if (c->connection.node == NULL) {
+        c->reads_all = c->refused = false;
+        sim_connection_open(&c->connection);
+    } else if (sim_relay_awake_port(c->connection.node) != NULL) {
         use_connection(c);
     }
     if (!c->finished) {
-        sim_schedule(clock, event, c->node != NULL ? &c->node->process : NULL,
+        sim_schedule(clock, event, c->connection.node != NULL ? &c->connection.node->process : NULL,
             sim_between(clock, 100, c->relay->think_max_us), on_think);
     }
 }
@@ -328,7 +256,7 @@ void plain_client_aim(struct plain_client *c, uint32_t group)
     for (unsigned tries = 0; sim_relay_key(c->relay, key)->group != group && tries < PLAIN_KEYS; tries++) {
         key = draw_key(c);
     }
-    for (unsigned i = 0; i < PIPELINE_MAX && c->n_calls < AIMED_CALLS_MAX; i++) {
+    for (unsigned i = 0; i < PIPELINE_MAX && c->connection.n_requests < AIMED_CALLS_MAX; i++) {
         send_command(c, key);
     }
 }
@@ -338,7 +266,7 @@ void plain_client_init(struct sim_relay *relay, unsigned index)
     struct plain_client *c = &relay->clients[index];
     c->relay = relay;
     c->index = index;
-    list_init(&c->calls);
+    sim_connection_init(&c->connection, relay->sim, on_plain_reply);
     for (unsigned i = 0; i < PLAIN_OWN_KEYS; i++) {
         c->lists[i].known = true;
     }

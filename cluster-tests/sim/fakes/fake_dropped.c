@@ -1,0 +1,39 @@
+#include "cluster-tests/sim/fakes/fake_dropped.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "proto/base/check.h"
+
+struct fake_record fake_record_parse(struct bytes json)
+{
+    struct fake_record record = {0};
+    json_t *object = json_loadb((const char *)json.data, json.len, 0, NULL), *sums = NULL;
+    const char *key, *reason;
+    CHECK(json_unpack(object, "{s:s, s:s, s?o}", "key", &key, "reason", &reason, "sums", &sums) == 0);
+    snprintf(record.key, sizeof record.key, "%s", key);
+    snprintf(record.reason, sizeof record.reason, "%s", reason);
+    record.row = fake_row_of_key(bytes_from_text(key));
+    for (void *it = json_object_iter(sums); it != NULL; it = json_object_iter_next(sums, it)) {
+        unsigned column = (unsigned)(json_object_iter_key(it)[0] - 'a');
+        if (column < FAKE_COLUMNS) {
+            record.sums[column] = strtoll(json_string_value(json_object_iter_value(it)), NULL, 10);
+        }
+    }
+    json_decref(object);
+    return record;
+}
+
+void fake_sequence_mark(struct fake_sequence *s, uint64_t incarnation)
+{
+    if (load_be64(s->marks) != incarnation) {
+        s->marks_len = s->marks_len < sizeof s->marks ? s->marks_len + FAKE_MARK_BYTES : s->marks_len;
+        memmove(s->marks + FAKE_MARK_BYTES, s->marks, s->marks_len - FAKE_MARK_BYTES);
+    }
+    const uint64_t numbers[] = {incarnation, incarnation, FAKE_SEQUENCE, s->next - 1, FAKE_IDS};
+    for (size_t i = 0; i < FAKE_MARK_BYTES / 8; i++) {
+        store_be32(s->marks + 8 * i + 4, (uint32_t)numbers[i]);
+    }
+}

@@ -1,0 +1,29 @@
+/* The records that the cache sends to wb.dropped, and the sequence whose ids it may doubt. */
+#ifndef WB_SIM_FAKE_DROPPED_H
+#define WB_SIM_FAKE_DROPPED_H
+
+#include "cluster-tests/sim/fakes/fake_schema.h"
+
+enum { FAKE_MARKS_MAX = 16, FAKE_MARK_BYTES = 40 };
+
+struct fake_record {
+    char key[2 * MAP_EVENT_ID_BYTES];
+    char reason[FAKE_TEXT_BYTES];
+    int row; /* see fake_row_of_key */
+    int64_t sums[FAKE_COLUMNS];
+};
+
+/* The sequence of the parent's ids, with wb.sequence_mark. A plain value. */
+struct fake_sequence {
+    unsigned next;
+    uint32_t owners[FAKE_IDS]; /* for the checks: differs whenever the id is given out; 0: it never was */
+    uint8_t marks[FAKE_MARKS_MAX * FAKE_MARK_BYTES]; /* id_survey.rows */
+    size_t marks_len;
+};
+
+/* Parse a record of node/state/state_dropped.h. */
+struct fake_record fake_record_parse(struct bytes json);
+/* What a heartbeat does. Each @incarnation is a site of its own. */
+void fake_sequence_mark(struct fake_sequence *s, uint64_t incarnation);
+
+#endif

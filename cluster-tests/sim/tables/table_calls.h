@@ -1,0 +1,69 @@
+/* Follows each *call* (a command, a MULTI or a script) from its client into the log, and checks its reply.
+ *
+ * A call that writes is judged at its place in the log, also if its client gets no reply. A call that writes
+ * nothing must have a reply that the view gave between its start and its end, in the order of its pipeline.
+ *
+ * The relay carries no number of a call. So a call is recognised by its connection and its words, and the
+ * case of the command's letters tells equal calls apart. */
+#ifndef WB_SIM_TABLE_CALLS_H
+#define WB_SIM_TABLE_CALLS_H
+
+#include "cluster-tests/sim/sim_connection.h"
+#include "cluster-tests/sim/tables/table_events.h"
+#include "cluster-tests/sim/tables/table_oracle.h"
+
+enum { CALLS_PER_CONNECTION = 8 }; /* unanswered ones: "DEL" has eight spellings */
+
+struct table_call {
+    /* Set by the client. */
+    struct table_command commands[CALL_COMMANDS_MAX];
+    unsigned n;
+    bool is_transaction;
+    struct buf text; /* for the trace */
+    /* private */
+    uint32_t number;
+    uint64_t connection, words_hash;
+    uint64_t generation; /* of the mappings for which it was made */
+    unsigned rows;       /* as from model_command_rows */
+    struct list link;    /* in table_calls.open until it is answered */
+    uint64_t index;      /* in the log; 0: none */
+    uint64_t reply_hash; /* of that evaluation */
+    bool was_refused;
+    /* While it is not in the log. */
+    struct buf possible; /* the replies that the view has given, each ending with a 0 */
+    bool is_uncertain;
+    bool is_overtaken; /* a later call of its pipeline has written its key */
+    uint64_t known_us; /* see oracle_row_is_certain */
+    uint64_t sent_us;  /* by its client */
+};
+
+struct table_calls {
+    struct table_oracle *oracle;
+    struct table_events *events;
+    struct table_call **all;
+    uint32_t n;
+    struct list open;
+    struct list proposed; /* evaluations that have gone into an entry */
+    uint64_t
+        redefined[FAKE_TABLES]; /* the last generation that has changed the meaning of a table's commands */
+};
+
+void table_calls_init(struct table_calls *calls, struct table_oracle *oracle, struct table_events *events);
+void table_calls_deinit(struct table_calls *calls);
+
+/* @call (heap, taken over) is about to be sent as @request. */
+void table_calls_add(struct table_calls *calls, struct table_call *call, const struct sim_resp *request);
+void table_calls_view_changed(struct table_calls *calls, unsigned ids);
+/* Give the oracle the statements of the @entry of writes, before any replica applies it. */
+void table_calls_logged(struct table_calls *calls, uint32_t group, uint64_t index, const Wblog__Entry *entry);
+/* @reply is empty if the connection has closed. */
+void table_calls_answered(struct table_calls *calls, struct table_call *call, struct bytes reply);
+
+struct redis_pending;
+/* The port of @n has evaluated @p. */
+void table_calls_evaluated(
+    struct table_calls *calls, const struct sim_node *n, const struct redis_pending *p);
+/* The group is done with the request that it has evaluated last. */
+void table_calls_end_evaluation(void);
+
+#endif
