@@ -51,7 +51,7 @@ wb_test(sim_history_test SOURCES test/sim_history_test.c LIBS sim_cluster)
 wb_test(sim_check_results_test SOURCES test/sim_check_results_test.c LIBS sim_cluster)
 wb_test(sim_check_transaction_test SOURCES test/sim_check_transaction_test.c LIBS sim_cluster)
 wb_test(fake_flush_test SOURCES test/fake_flush_test.c ${PROJECT_SOURCE_DIR}/flush/pg/flush/test/write_probe.c
-        LIBS sim_cluster flusher_probe LABELS database defects)
+        LIBS sim_cluster flusher_probe LABELS database simulator defects)
 
 # The label `defects` keeps a test in the release build. Only the short runs below have sanitizers.
 wb_test(sim_test SOURCES test/sim_test.c LIBS sim_cluster LABELS simulator defects)
