@@ -39,7 +39,6 @@ enum sim_defect {
     SIM_DELETE_FORGOTTEN,  /* a write cancels the unflushed delete of its row */
     SIM_CASCADE_UNAWAITED, /* a parent is written before its delete's flush, unseen by other groups */
     SIM_DELETE_OVERTAKES,  /* a delete that cascades does not wait for the flush of earlier writes */
-    /* only in runs with merges */
     SIM_LAST_COPY_FORGOTTEN, /* a soft delete discards the unflushed writes of its row */
     /* only in runs with the watch: see table_watch.c */
     SIM_ABOVE_LAST_ID, /* a node asks for the changes above the last id, and forgets running transactions */
@@ -55,7 +54,7 @@ enum sim_defect {
     /* only in runs with scripts */
     SIM_KEYS_UNLOADED, /* a key that a script finds is not loaded first */
     SIM_DRAFT_FORGETS, /* a draft is adopted although what it has read has changed */
-    /* only in runs with counters */
+    /* only with --tables: counters, events and merges */
     SIM_ADDITIONS_JOINED, /* a batch joins the additions of its row, as if all were as old as the first */
     SIM_BATCHES_MERGED,   /* stored additions name the last batch of their row, not their own */
     SIM_REWIND_TOO_FAR,   /* after time travel, additions of the database's last batch are due again */
@@ -63,14 +62,13 @@ enum sim_defect {
     SIM_SET_KEPT,         /* any time travel repeats a set of a counter */
     SIM_LOAD_ADDS_AGAIN,  /* a load gets the sums of a batch in flight, although it has seen that batch */
     SIM_IDS_REPEATED,     /* a new leader may give an event the id of an earlier one */
-    /* only in runs with merges */
-    SIM_REWIND_REVIVES, /* increments that a rewind repeats bring back a row that is marked as deleted */
-    SIM_FLOOR_ONCE,     /* the increments of a flush are bounded by 0 together, and not one by one */
-    /* only in runs with a sequence */
+    SIM_REWIND_REVIVES,   /* increments that a rewind repeats bring back a row that is marked as deleted */
+    SIM_FLOOR_ONCE,       /* the increments of a flush are bounded by 0 together, and not one by one */
+    /* only with --tables: ids in doubt, and wb.dropped */
     SIM_IDS_TRUSTED,          /* no id is in doubt after a failover */
     SIM_DROPS_UNRECORDED,     /* the cache gives writes up without a record */
     SIM_DROPS_RECORDED_TWICE, /* the record of writes in flight stays although their batch commits */
-    /* only in runs with collections */
+    /* only with --tables: collections */
     SIM_DIRTY_NOT_PATCHED, /* the rows that are dirty when a load begins are not laid over its pages */
     SIM_STALE_IGNORED,     /* rows that change without a command are not brought into the copies */
     SIM_COPIES_REWOUND,    /* copies survive a rewind */

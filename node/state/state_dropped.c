@@ -149,8 +149,8 @@ static bool select_changes(const struct state *s, const struct state_row *row, e
 {
     const struct map *map = row->map;
     uint64_t changed = part == PART_SENT ? row->batched : row->changed;
-    if (w->value ==
-        NULL) { /* an expiry is no client's write, unless the row lacks the time that a client has set */
+    if (w->value == NULL) {
+        /* An expiry is no client's write. But an unflushed EXPIRE is one, and has led to this delete. */
         if ((changed & CHANGED_EXPIRED) != 0 && (changed & CHANGED_EXPIRY) != 0 &&
             s->level >= LEVEL_EXPIRY_RECORDS) {
             changed |= CHANGED_DELETED;

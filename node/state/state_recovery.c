@@ -5,8 +5,8 @@
 #include "node/state/state_internal.h"
 #include "node/state/snapshots/state_snapshot.h"
 #include "node/state/state_split.h"
-#include "proto/cluster/recovery.h"
 #include "proto/base/check.h"
+#include "proto/cluster/recovery.h"
 
 /* Initialise @empty with the settings and the reported loss of @s, but without keys, batches, sessions and
  * mappings. */

@@ -63,7 +63,7 @@ void corrections_turn(struct corrections *c)
             list_push_back(&rows->waiting, &row->link);
             continue;
         }
-        if (!list_empty(&row->report)) { /* a write since the report has built on the outdated collection */
+        if (!list_empty(&row->report)) { /* a write may have built on the outdated collection */
             refreshes_add(g, row->key, row->heard_ms);
             list_remove(&row->report);
         }
