@@ -134,6 +134,12 @@ enum {
     LEVEL_RETURNING_ORPHANS = 8,
     /* An expired row whose expiry is unflushed gets the record of a delete when it is given up. */
     LEVEL_EXPIRY_RECORDS = 8,
+    /* Events that were set aside keep their order through a rewind or an aborted batch. */
+    LEVEL_EVENT_ORDER = 8,
+    /* A delete on which no other row depends does not wait for the locked rows of its slot. */
+    LEVEL_UNTIED_DELETES = 8,
+    /* A rewind into the merged oldest record repeats no delete that the database has. */
+    LEVEL_STORED_DELETES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

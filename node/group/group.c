@@ -34,6 +34,7 @@ struct group *group_create(const struct group_config *config, const struct group
 
     flush_driver_init(&group->flush, g);
     collection_loads_init(&group->collection_loads, queue);
+    group->collection_loads.invalidation = &group->invalidation;
     group->preload = (struct preload){.loads = &group->collection_loads};
     large_trees_init(&group->trees, queue);
     group->sweep = (struct large_sweep){.context = g, .queue = queue};

@@ -425,3 +425,8 @@ uint64_t state_scan_databases(const struct state *s, uint32_t skipped, uint64_t 
     struct scan_filter p = {.state = s, .visit = visit, .data = data};
     return state_table_scan_databases(s->table, skipped, cursor, steps, visit_if_present, &p);
 }
+
+uint32_t state_flushed_max(void)
+{
+    return STATE_FLUSHED_MAX;
+}

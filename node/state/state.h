@@ -298,6 +298,8 @@ static inline uint32_t state_groups_known(const struct state *s)
 enum { STATE_RETAINED_BYTES = 256 };
 /* At most this many flushed batches are remembered. Beyond that, the two oldest records are merged. */
 enum { STATE_FLUSHED_MAX = 4096 };
+/* That number. The simulator replaces this function at link time. */
+uint32_t state_flushed_max(void);
 
 /* At most this many absences are remembered. Beyond that, the oldest is forgotten. */
 enum { STATE_ABSENCES_MAX = 65536 };

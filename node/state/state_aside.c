@@ -317,14 +317,18 @@ static uint8_t *waiting_events_by_slot(const struct state *s, const struct state
 /* Mark the events among @rows (of one slot) that are behind an event which leaves, or which is @waiting
  * already. Returns whether any was marked. An event that a rewind has undone is exempt, as deletes wait for
  * it. */
-static bool add_later_events(struct candidate *rows, uint32_t n, enum slot_events waiting)
+static bool add_later_events(
+    const struct state *s, struct candidate *rows, uint32_t n, enum slot_events waiting)
 {
     uint64_t first = UINT64_MAX, first_untied = UINT64_MAX; /* the lowest versions that leave */
     for (uint32_t i = 0; i < n; i++) {
         const struct state_entry *e = rows[i].entry;
         if (rows[i].leaves && state_entry_is_event(e)) {
             first = e->version < first ? e->version : first;
-            first_untied = !rows[i].tied && e->version < first_untied ? e->version : first_untied;
+            /* The first mark must pass, even if an older level has left the marks out of order. */
+            const bool holds_marks =
+                !rows[i].tied && !(rows[i].behind && e->pin->aside != NULL && s->level >= LEVEL_EVENT_ORDER);
+            first_untied = holds_marks && e->version < first_untied ? e->version : first_untied;
         }
     }
     bool more = false;
@@ -381,7 +385,7 @@ static void add_dependent_rows(
             }
             uint64_t before = oldest != NULL && oldest[slot] != 0 ? oldest[slot] : UINT64_MAX;
             if (add_later_deletes(s, &rows[first], end - first, before) ||
-                (events != NULL && add_later_events(&rows[first], end - first, events[slot]))) {
+                (events != NULL && add_later_events(s, &rows[first], end - first, events[slot]))) {
                 more = true;
             }
         }
@@ -390,6 +394,23 @@ static void add_dependent_rows(
     free(bundles);
     free(events);
     free(oldest);
+}
+
+/* Events share a first_dirty within a log entry, and after a rewind. Keep their marks in their order. */
+static void aside_pass_later_events(struct state *s, struct state_aside *a)
+{
+    struct list *before = a->link.next;
+    for (struct list *link = a->link.prev; link != &s->aside.all; link = link->prev) {
+        const struct state_aside *other = list_entry(link, struct state_aside, link);
+        const bool is_event = state_entry_is_event(other->pin->entry);
+        if (other->first_dirty != a->first_dirty ||
+            (is_event && other->pin->entry->version < a->pin->entry->version)) {
+            break;
+        }
+        before = is_event ? link : before;
+    }
+    list_remove(&a->link);
+    list_insert_before(&a->link, before);
 }
 
 static void set_rows_aside(struct state *s, struct candidate *rows, uint32_t n)
@@ -406,6 +427,9 @@ static void set_rows_aside(struct state *s, struct candidate *rows, uint32_t n)
         struct state_entry *e = by_place[i];
         if (e != NULL && e->pin->aside == NULL) {
             state_aside_enter(s, e, e->pin->batched.first_dirty, e->pin->batched.dirty_stamp_ms);
+            if (state_entry_is_event(e) && s->level >= LEVEL_EVENT_ORDER) {
+                aside_pass_later_events(s, e->pin->aside);
+            }
         }
     }
     free(by_place);

@@ -190,6 +190,9 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         if (state_entry_row(e) != NULL) {
             state_before_change(s, e);
             e->pin->row->kept = 0;
+            if (((e->pin->row->changed | e->pin->row->batched) & CHANGED_DELETES) == 0) {
+                state_last_copy_end(s, e->pin->row);
+            }
             state_additions_release_stored(s, e->pin->row);
             state_order_trimmed(e->pin->row);
         }
@@ -223,7 +226,7 @@ static void records_trim(struct state *s, uint64_t retained_min)
 
 void state_trim(struct state *s)
 {
-    while (s->retained.n_batches > STATE_FLUSHED_MAX) {
+    while (s->retained.n_batches > state_flushed_max()) {
         records_merge_oldest(s);
     }
     records_trim(s, 0);
@@ -375,6 +378,9 @@ static void rows_rewind(struct state *s, uint64_t last_batch)
     if (any) {
         dirty_backdate(s, &to.oldest);
     }
+    if (any && s->level >= LEVEL_EVENT_ORDER && s->maps != NULL && s->maps->any_appends) {
+        state_sort_queued_events(s); /* a batch may have had them in any order, since the flush sorts it */
+    }
     list_for_each (link, tmp, &s->flush.queue) {
         entry_rewound(s, state_queue_entry(link), &to, false);
     }
@@ -469,7 +475,7 @@ static bool batch_was_aborted(const struct state *s, uint64_t batch)
             return record_of(link)->id < batch;
         }
     }
-    return batch > 0 && s->retained.n_batches < STATE_FLUSHED_MAX;
+    return batch > 0 && s->retained.n_batches < state_flushed_max();
 }
 
 /* Count the row of @e as lost if it was inserted or deleted lately. */

@@ -66,6 +66,8 @@ void state_tie(struct state *s, struct state_entry *e);
 /* Remove @e from the queue. If @e is then no longer dirty, the caller must put it into another list, or call
  * state_release_if_clean. */
 void state_unqueue(struct state *s, struct state_entry *e);
+/* Let the queued events swap places until their versions rise. All keys must have one first_dirty. */
+void state_sort_queued_events(struct state *s);
 /* Count state.flush.tables anew. No batch may be in flight. */
 void state_recount_places(struct state *s);
 /* Like state_oldest_dirty_stamp_ms, without the keys that are set aside; state.stamp_ms if there is none. */

@@ -106,6 +106,43 @@ void state_unqueue(struct state *s, struct state_entry *e)
     }
 }
 
+struct queued_event {
+    uint64_t version;
+    struct list *link;
+};
+
+static int compare_queued_events(const void *a, const void *b)
+{
+    const struct queued_event *x = a, *y = b;
+    return x->version < y->version ? -1 : x->version > y->version;
+}
+
+void state_sort_queued_events(struct state *s)
+{
+    struct list **places = xcalloc(s->flush.queued + 1, sizeof *places); /* NULL for an event */
+    struct queued_event *events = xcalloc(s->flush.queued + 1, sizeof *events);
+    size_t n = 0, n_events = 0;
+    list_for_each (link, tmp, &s->flush.queue) {
+        const struct state_entry *e = state_queue_entry(link);
+        INVARIANT(s->writer == NULL && e->pin->queued.first_dirty ==
+                                           state_queue_entry(s->flush.queue.next)->pin->queued.first_dirty);
+        if (state_entry_is_event(e)) {
+            events[n_events++] = (struct queued_event){e->version, link};
+        } else {
+            places[n] = link;
+        }
+        n++;
+    }
+    qsort(events, n_events, sizeof *events, compare_queued_events);
+    for (size_t i = 0, next = 0; i < n; i++) {
+        struct list *link = places[i] != NULL ? places[i] : events[next++].link;
+        list_remove(link);
+        list_push_back(&s->flush.queue, link);
+    }
+    free(events);
+    free(places);
+}
+
 struct state_batch *state_batch_add(struct state *s, uint64_t id)
 {
     struct state_batch *b = xcalloc(1, sizeof *b);

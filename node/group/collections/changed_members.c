@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 enum {
     CHANGED_BYTES_MAX = 32 << 20,
@@ -106,10 +107,20 @@ void changed_members_add_reported(
 {
     changed_members_insert(rows, maps, key, true);
     struct changed_member *row = rows->bytes > 0 ? changed_members_find(rows, key) : NULL;
-    if (row != NULL && list_empty(&row->report)) {
+    if (row == NULL || (!list_empty(&row->report) && row->heard_ms <= heard_ms)) {
+        return;
+    }
+    const uint64_t oldest_ms = changed_members_heard_ms(rows);
+    list_remove(&row->report);
+    if (list_empty(&rows->reported) ||
+        list_entry(rows->reported.prev, struct changed_member, report)->heard_ms <= heard_ms) {
         row->heard_ms = heard_ms;
         list_push_back(&rows->reported, &row->report);
+    } else { /* an older report, from a refresh */
+        row->heard_ms = heard_ms < oldest_ms ? heard_ms : oldest_ms;
+        list_push_front(&rows->reported, &row->report);
     }
+    INVARIANT(changed_members_heard_ms(rows) <= heard_ms && "the lag includes this member");
 }
 
 uint64_t changed_members_heard_ms(const struct changed_members *rows)

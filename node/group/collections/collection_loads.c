@@ -79,8 +79,10 @@ static void refuse_collection(struct collection_loads *l, struct collection *c)
 
 static void patch_dirty_row(void *data, const struct state_entry *e)
 {
-    struct group_context *g = data;
+    const struct collection_loads *l = data;
+    struct group_context *g = l->context;
     struct bytes key = state_entry_key(e);
+    invalidation_before_copied(l->invalidation, key);
     /* A blind copy of a member with further fields lacks only those. */
     if (!state_entry_blind(e) || map_has_member_fields(state_entry_row(e)->map)) {
         collections_on_row_applied(&g->collections, g->state.maps, key, state_entry_value(e), e->type, false);
@@ -115,7 +117,7 @@ static void gather_dirty_rows(struct collection_loads *l)
         steps_max -= steps;
         c->load->steps_left -= steps;
         list_push_back(c->load->steps_left > 0 ? &l->gathering : &l->small.collections, &c->link);
-        state_collection_visit(&g->state, c->key, steps, patch_dirty_row, g); /* may drop all collections */
+        state_collection_visit(&g->state, c->key, steps, patch_dirty_row, l); /* may drop all collections */
     }
     if (!list_empty(&l->gathering)) {
         group_wake_at(g, g->now_ms);

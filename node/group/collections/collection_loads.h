@@ -8,6 +8,7 @@
 #ifndef WB_NODE_COLLECTION_LOADS_H
 #define WB_NODE_COLLECTION_LOADS_H
 
+#include "node/group/database/invalidation.h"
 #include "node/group/requests/request_queue.h"
 
 /* The collections that wait for their next page. */
@@ -19,6 +20,7 @@ struct page_queue {
 struct collection_loads {
     struct group_context *context;
     struct request_queue *queue;
+    const struct invalidation *invalidation;
     struct list gathering;          /* of collection.link: their dirty rows are put into their patches */
     struct page_queue small, large; /* so that a large collection does not hold up small ones */
     struct list postponed;          /* of collection.link: the database has other mappings or batches */

@@ -247,6 +247,13 @@ void invalidation_doubt_all(struct invalidation *inv)
     }
 }
 
+/* See invalidation_heard_ms. */
+static uint64_t sweeps_heard_ms(const struct invalidation *inv)
+{
+    const uint64_t heard_ms = inv->sweeping ? inv->heard_ms : UINT64_MAX;
+    return inv->again && inv->again_heard_ms < heard_ms ? inv->again_heard_ms : heard_ms;
+}
+
 uint64_t invalidation_heard_ms(const struct invalidation *inv)
 {
     uint64_t heard_ms = loads_heard_ms(&inv->context->loads);
@@ -256,10 +263,14 @@ uint64_t invalidation_heard_ms(const struct invalidation *inv)
     if (changed_members_heard_ms(&inv->context->changed_members) < heard_ms) {
         heard_ms = changed_members_heard_ms(&inv->context->changed_members);
     }
-    if (inv->sweeping && inv->heard_ms < heard_ms) {
-        heard_ms = inv->heard_ms;
+    return sweeps_heard_ms(inv) < heard_ms ? sweeps_heard_ms(inv) : heard_ms;
+}
+
+void invalidation_before_copied(const struct invalidation *inv, struct bytes key)
+{
+    if (sweeps_heard_ms(inv) != UINT64_MAX && !sweep_spares(inv, key)) {
+        refreshes_add(inv->context, key, sweeps_heard_ms(inv));
     }
-    return inv->again && inv->again_heard_ms < heard_ms ? inv->again_heard_ms : heard_ms;
 }
 
 void invalidation_before_loaded(struct group_context *g, struct bytes key)
@@ -350,7 +361,6 @@ static void sweep_continue(struct invalidation *inv)
 static void invalidate_refreshed_key(struct group_context *g, struct bytes key)
 {
     struct state_entry *e = state_find(&g->state, key);
-    changed_members_add(&g->changed_members, g->state.maps, key);
     if (e != NULL) {
         invalidate_entry(g, e);
     }

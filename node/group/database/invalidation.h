@@ -52,6 +52,8 @@ void invalidation_doubt_all(struct invalidation *inv);
 uint64_t invalidation_heard_ms(const struct invalidation *inv);
 /* The row of @key has been loaded. Invalidate a doubted copy now, so that the row can take its place. */
 void invalidation_before_loaded(struct group_context *g, struct bytes key);
+/* A collection takes the dirty row @key. A sweep that comes only after the row's flush would miss that. */
+void invalidation_before_copied(const struct invalidation *inv, struct bytes key);
 /* Continue the invalidations that could not be completed at once. Call this after the turn's requests. */
 void invalidation_turn(struct invalidation *inv);
 

@@ -92,9 +92,8 @@ void loads_forget_request(struct group_request *request)
 void loads_key_written(struct loads *l, struct bytes key)
 {
     struct load *load = loads_find(l, key);
-    if (load != NULL && !load->written) {
+    if (load != NULL) {
         load->dead = load->written = true;
-        l->written_n++;
     }
 }
 
@@ -202,9 +201,6 @@ static void loads_unlink(struct loads *l, struct load *load)
 {
     hash_table_remove(&l->by_key, &load->in_table);
     l->n--;
-    if (load->written) {
-        l->written_n--;
-    }
     list_remove(&load->link);
 }
 

@@ -72,7 +72,6 @@ struct loads {
     struct list held;
     struct list postponed;
     struct list collecting;  /* of mapped collections: see collections/collection_loads.h */
-    uint32_t written_n;      /* how many loads have `written` set */
     struct list invalidated; /* finished loads, no longer in by_key, whose copies must be invalidated */
     uint64_t last_token;
 };

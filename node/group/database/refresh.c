@@ -105,11 +105,15 @@ static bool read_loads_anyway(const struct group_context *g, const struct map *m
            (w != NULL ? w->blind : state_entry_blind(state_find(&g->state, key)));
 }
 
-/* NULL if the row of @key cannot be loaded. */
+/* NULL if the row of @key cannot be loaded. The key of a collection, which is dirty if it was written before
+ * its mapping, has no row. */
 static const struct map *readable_map(const struct group_context *g, struct bytes key)
 {
     const struct map *map = maps_find(g->state.maps, key);
-    return map != NULL && map->kind->read_back && map->def->broken == NULL ? map : NULL;
+    return map != NULL && map->kind->read_back && map->def->broken == NULL &&
+                   maps_find_collection(g->state.maps, key) == NULL
+               ? map
+               : NULL;
 }
 
 void refreshes_add(struct group_context *g, struct bytes key, uint64_t heard_ms)
@@ -211,6 +215,7 @@ void refreshes_turn(struct group_context *g, void (*on_clean)(struct group_conte
         const struct map *map = readable_map(g, row->key);
         next = it->next;
         if (!g->leader_ready || map == NULL || !key_has_unflushed_writes(g, row->key)) {
+            changed_members_add_reported(&g->changed_members, g->state.maps, row->key, row->heard_ms);
             on_clean(g, row->key);
             refresh_end(r, row);
         } else if (row->state == REFRESH_APPLYING) {

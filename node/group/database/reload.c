@@ -67,16 +67,17 @@ static void find_unflushed(const struct group_context *g, const struct state_row
     if (row == NULL) {
         return;
     }
-    out->changed_columns |= row->changed | row->batched;
+    /* The load is usable, so no Flushed of the key has applied since it began. But the key's batch in flight
+     * may have committed, and then inserts no row any more. */
+    const struct state_batch *batch = state_entry_batch(row->entry);
+    const bool has_batch = batch != NULL && batch->id <= last_batch;
+    out->changed_columns |= row->changed | (row->batched & ~(has_batch ? CHANGED_MADE | CHANGED_BARE : 0));
     if (state_row_deletes_again(row)) {
         out->changed_columns |= CHANGED_DELETED; /* the database has gone back to a row that was deleted */
     }
     if (applied_sums_count) {
-        /* The load is usable, so no Flushed of the key has applied since it began. But the key's batch in
-         * flight may have committed. */
-        const struct state_batch *batch = state_entry_batch(row->entry);
         struct sums due;
-        state_row_due_sums(row, batch != NULL && batch->id <= last_batch, &due);
+        state_row_due_sums(row, has_batch, &due);
         sums_add_earlier(&out->sums, &due);
     }
 }

@@ -79,7 +79,9 @@ static bool find_member_fields(
     bool known = write_set_find(&t->writes, key) != NULL ? transaction_find_copy(t, key, &now)
                                                          : read_logged_row(t, key, &now);
     *copy = now.type == VALUE_HASH ? now.value : NULL;
-    if (known) {
+    /* If only the row's copy has the member, then others have changed the row between the two loads. */
+    const bool disagrees = !existed && member_text_of_row(w->map, *copy, VALUE_HASH).data != NULL;
+    if (known && !disagrees) {
         return *copy != NULL || !existed;
     }
     if (!existed && !map_value_is_nullable(w->map) && write_set_find(&t->writes, key) == NULL &&
@@ -87,7 +89,7 @@ static bool find_member_fields(
         *copy = NULL; /* it is of a row that others have deleted */
     }
     /* A row that is no member has no fields to keep, unless only its value is NULL, or it is hidden. */
-    return !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE &&
+    return !known && !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE &&
            !(w->map->def->sql_deleted != NULL && w->map->keeps_columns);
 }
 

@@ -309,10 +309,6 @@ static enum load_need find_load_need(
                  : request_wants_key(g, r, map, k)) {
             return LOAD_OPTIONAL;
         }
-    } else if (g->loads.written_n == 0 && g->state.maps == NULL) {
-        /* Skip the search: a key in memory has a load only if it is mapped, or was written during the
-         * load. */
-        return LOAD_NOT_NEEDED;
     }
     const struct load *load = loads_find(&g->loads, key);
     bool waits = load != NULL && ((load->confirms_delete && !request_is_read_only(r)) ||

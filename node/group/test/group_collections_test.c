@@ -362,6 +362,34 @@ TABLES_TEST(a_write_between_a_report_and_its_correction_is_refreshed, HASHES)
     assert_int_equal(refreshes_heard_ms(&g->refreshes), 7);
 }
 
+TABLES_TEST(a_dirty_member_that_is_flushed_before_its_sweep_stays_in_the_lag, HASHES)
+{
+    struct group_context *g = &f->group->context;
+    struct command c;
+    load_hash(f, "1", "a=1");
+    command_begin(f, &c, "h{1}", "a=2");
+    command_end(f, &c, STATUS_OK, NULL);
+    group_drop_copy(g, bytes_from_text("h{1}"));
+    f->group->invalidation.sweeping = true;
+    f->group->invalidation.heard_ms = 7;
+    collection_loads_begin(&f->group->collection_loads, bytes_from_text("h{1}"));
+    collection_loads_turn(&f->group->collection_loads);
+    f->group->invalidation.sweeping = false;
+    assert_sends(f, "h{1}:a v=2;");
+    settle_batches(f);
+    fixture_pass(f, 10);
+    assert_int_equal(changed_members_heard_ms(&g->changed_members), 7);
+}
+
+TABLES_TEST(a_key_from_before_its_mapping_does_not_stay_in_the_lag, {.prefix = "other:", .fields = "v2"})
+{
+    set_now(f, "h{1}", "text");
+    tables_define(f, (struct test_table[]){HASHES, {0}});
+    tables_adopt(f);
+    refreshes_add(&f->group->context, bytes_from_text("h{1}"), 7);
+    assert_true(invalidation_heard_ms(&f->group->invalidation) == UINT64_MAX);
+}
+
 TABLES_TEST(a_member_that_sql_has_deleted_gets_no_old_fields,
     {.prefix = "z{", .fields = "name2 v3 note4", .collection = VALUE_ZSET})
 {
@@ -378,6 +406,17 @@ TABLES_TEST(a_member_that_sql_has_deleted_gets_no_old_fields,
     answer_member(f, "1", batch);
     command_end(f, &c, STATUS_OK, NULL);
     assert_row(f, "z{1}:b", "id=1 name=b v=2");
+}
+
+TABLES_TEST(a_member_that_only_an_old_copy_has_is_inserted,
+    {.prefix = "h{", .fields = "name2 v3 note4", .collection = VALUE_HASH})
+{
+    struct command c;
+    load_row(f, "h{1}:b", "v 1 note old");
+    command_begin(f, &c, "h{1}", "b=2");
+    answer_member(f, "1", 0);
+    command_end(f, &c, STATUS_OK, NULL);
+    assert_sends(f, "h{1}:b made v=2;");
 }
 
 TABLES_TEST(a_stop_ends_a_script_that_has_just_been_resumed, HASHES)

@@ -192,6 +192,12 @@ TABLES_TEST(a_read_does_not_add_a_batch_in_flight_that_its_load_has, {PAGES})
     assert_loads_as(f, "views 101", batch, "id=7 views=111");
 }
 
+TABLES_TEST(nor_does_that_batch_insert_a_row_that_sql_has_deleted_since, {PAGES})
+{
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_loads_as(f, NULL, assert_sends(f, "page:7 made bare views+=1;"), "-");
+}
+
 TABLES_TEST(a_read_replaces_a_retained_blind_copy, {PAGES})
 {
     update_now(f, "add page:7 views 1", STATUS_OK, NULL);

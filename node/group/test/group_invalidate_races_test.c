@@ -56,6 +56,29 @@ GROUP_TEST(an_invalidated_comparison_leaves_the_copy_stale)
     assert_in_memory(f, "k", "ours");
 }
 
+/* The rewind makes the key dirty, so the write itself needs no load. */
+GROUP_TEST(a_write_after_a_rewind_does_not_overtake_the_read_before_it)
+{
+    struct ask get, set;
+    retain(f);
+    set_flushed(f, "k", "old");
+    change_row_elsewhere(f, "k");
+    start_miss(f, &get, "k");
+    db_failed(f, FLUSH_ERROR_OUTAGE, "connection refused");
+    fixture_pass(f, 10);
+    db_taken(f, 0);
+    fixture_commit(f, 1);
+    ask_set(f, &set, "k", "new", 1);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_false(set.done);
+    loader_fail(f, "connection refused");
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&get, STATUS_DATABASE_DOWN);
+    assert_done(&set, STATUS_OK);
+}
+
 /* ---- Leadership ---- */
 
 GROUP_TEST(waiting_for_a_forget_ends_with_the_leadership)

@@ -453,6 +453,39 @@ SOFT_TEST(a_new_row_is_inserted_before_its_soft_delete)
     assert_sends(f, "user:1 deleted after made name=Bo;");
 }
 
+SOFT_TEST(a_last_copy_ends_with_the_retention_of_its_delete)
+{
+    struct state *s = &f->group->context.state;
+    const struct bytes key = bytes_from_text("user:1");
+    write_and_delete(f, LEVEL_LAST_COPIES);
+    assert_sends(f, WRITES_AND_DELETE);
+    settle_batches(f);
+    state_apply_write(s, 0, key, VALUE_STRING, NULL, 0); /* as a reload writes it: dirty, without marks */
+    state_apply_retention(s, 0, 0);
+    state_apply_trim(s, s->flush.last_batch, 1);
+    assert_null(state_entry_row(state_find(s, key))->last_copy);
+}
+
+TABLES_TEST(a_rewind_into_merged_records_repeats_no_stored_delete, {USERS})
+{
+    write_and_delete(f, LEVEL_STORED_DELETES);
+    const uint64_t stored = assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    for (int i = 0; i < STATE_FLUSHED_MAX; i++) {
+        update_now(f, "add user:2 visits 1", STATUS_OK, NULL);
+        assert_sends(f, "user:2 made bare visits+=1;");
+        settle_batches(f);
+    }
+    rewind_group(f, stored);
+    assert_sends(f, "user:2 made visits+=4096;");
+}
+
+TABLES_TEST(a_delete_without_dependents_is_tied_to_no_other_row, {USERS})
+{
+    write_and_delete(f, LEVEL_UNTIED_DELETES);
+    assert_int_equal(group_state(f->group)->flush.tied, 0);
+}
+
 /* Another remake in the batch moves later deletes to round 1. */
 TABLES_TEST(that_insert_precedes_its_children, {USERS, .deletes_softly = true}, {POSTS, .restricts = true})
 {

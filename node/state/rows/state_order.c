@@ -243,6 +243,12 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     if (past->lives.n > 0) {
         past_choose_write(s, row, batch);
     }
+    /* A merged record also undoes batches that the database has. SQL may have inserted the row again. */
+    if (undone && s->level >= LEVEL_STORED_DELETES && !row->entry->has_value && map_deletes_rows(row->map) &&
+        (past->flags & PAST_WRITTEN) == 0 && (row->changed & CHANGED_DELETED) != 0 &&
+        row_lives_end_is_stored(&past->lives, &s->timeline, batch)) {
+        row->changed = 0;
+    }
     /* A row that an earlier rewind has undone, and that was not flushed since, still counts as undone. */
     if ((past->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0) {
         undone = true;

@@ -182,7 +182,8 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
      * keeps its old place, so the delete would otherwise overtake those writes, and could cascade to their
      * rows. */
     if ((changed_columns & CHANGED_DELETED) != 0 && state_entry_queued(e) &&
-        e->pin->queued.first_dirty < s->applied_index) {
+        e->pin->queued.first_dirty < s->applied_index &&
+        (map_has_dependents(row->map) || s->level < LEVEL_UNTIED_DELETES)) {
         state_tie(s, e);
     }
 }

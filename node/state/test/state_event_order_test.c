@@ -1,4 +1,5 @@
 /* Tests that events keep their order when some are set aside, and that none waits for ever. */
+#include "node/state/state_aside.h"
 #include "node/state/test/state_test_help.h"
 #include "node/state/test/state_test_tables.h"
 
@@ -138,5 +139,62 @@ TEST(a_transaction_and_an_event_between_its_own_do_not_wait_for_each_other)
     resume_events(&t, "2");
     flush_events(&t, 9, UNLOCKED);
     assert_string_equal(t.stored, "01342");
+    state_deinit(&t.s);
+}
+
+TEST(a_rewind_puts_lost_events_before_waiting_ones)
+{
+    struct stream t;
+    stream_init(&t);
+    t.s.level = LEVEL_EVENT_ORDER;
+    append(&t, 4, false);
+    flush_events(&t, 9, 2);
+    append(&t, 1, false);
+    assert_true(rewind_to(&t.s, t.s.applied_index + 1, 0));
+    flush_events(&t, 9, 0);
+    for (int i = 0; i < 5; i++) { /* as the leader does */
+        next_entry(&t);
+        state_apply_resume(
+            &t.s, state_entry_key(list_entry(t.s.aside.all.next, struct state_aside, link)->pin->entry));
+        flush_events(&t, 1, UNLOCKED);
+    }
+    assert_string_equal(t.stored, "0101234");
+    state_deinit(&t.s);
+}
+
+TEST(a_rewind_sorts_the_events_of_a_batch_with_a_resumed_one)
+{
+    struct stream t;
+    stream_init(&t);
+    t.s.level = LEVEL_EVENT_ORDER;
+    append(&t, 1, false);
+    flush_events(&t, 9, 0);
+    append(&t, 1, false);
+    resume_events(&t, "0");
+    flush_events(&t, 9, UNLOCKED);
+    assert_true(rewind_to(&t.s, t.s.applied_index + 1, 0));
+    flush_events(&t, 1, UNLOCKED);
+    flush_events(&t, 1, UNLOCKED);
+    assert_string_equal(t.stored, "0101");
+    state_deinit(&t.s);
+}
+
+/* The rewind of an older level leaves the marks in the order 2, 3, 0, 1. */
+TEST(events_do_not_wait_for_each_other_in_a_circle)
+{
+    struct stream t;
+    stream_init(&t);
+    append(&t, 4, false);
+    flush_events(&t, 9, 2);
+    assert_true(rewind_to(&t.s, t.s.applied_index + 1, 0));
+    flush_events(&t, 9, 0);
+    t.s.level = LEVEL_EVENT_ORDER;
+    for (int i = 0; i < 4 && t.s.aside.n > 0; i++) {
+        resume_events(&t, "2031");
+        while (t.s.flush.queued > 0) {
+            flush_events(&t, 2, UNLOCKED);
+        }
+    }
+    assert_int_equal(t.s.aside.n, 0);
     state_deinit(&t.s);
 }
