@@ -11,15 +11,15 @@ target_link_libraries(fake_db PUBLIC sim_io flush_core PRIVATE PkgConfig::JANSSO
 
 add_library(sim_cluster STATIC
             sim.c sim_answer.c sim_cases.c sim_client.c sim_connection.c sim_defects.c sim_end.c sim_faults.c
-            sim_level.c sim_links.c sim_node.c sim_op.c sim_operator.c sim_outcome.c sim_request.c
-            sim_roster.c sim_rounds.c sim_rows.c sim_scan.c sim_transaction.c sim_travel.c
+            sim_level.c sim_links.c sim_node.c sim_op.c sim_operator.c sim_outcome.c sim_replica.c
+            sim_request.c sim_roster.c sim_rounds.c sim_rows.c sim_scan.c sim_transaction.c sim_travel.c
             checks/sim_check_database.c checks/sim_check_large.c checks/sim_check_members.c
             checks/sim_check_relay.c checks/sim_check_results.c checks/sim_check_scale.c
             checks/sim_check_transaction.c checks/sim_check_whole.c checks/sim_fault_free.c
             checks/sim_history.c checks/sim_recover_check.c
             tables/sim_tables.c tables/table_calls.c tables/table_clients.c tables/table_commands.c
-            tables/table_copies.c tables/table_events.c tables/table_model.c tables/table_oracle.c
-            tables/table_schema.c tables/table_watch.c tables/table_writers.c
+            tables/table_copies.c tables/table_events.c tables/table_model.c tables/table_native.c
+            tables/table_oracle.c tables/table_schema.c tables/table_watch.c tables/table_writers.c
             workloads/sim_filter.c workloads/sim_large.c workloads/sim_large_client.c
             workloads/sim_large_model.c workloads/sim_members.c workloads/sim_recover.c
             workloads/sim_recover_defects.c workloads/sim_relay.c workloads/sim_relay_client.c
@@ -31,7 +31,7 @@ target_link_libraries(sim_cluster PUBLIC
 # The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.
 foreach(source sim_cases.c sim_defects.c checks/sim_check_relay.c tables/table_calls.c tables/table_watch.c
         workloads/sim_recover_defects.c workloads/sim_relay.c workloads/sim_relay_defects.c
-        workloads/sim_script.c workloads/sim_large.c)
+        workloads/sim_script.c workloads/sim_large.c tables/sim_tables.c tables/table_native.c)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} text)
   string(REGEX MATCHALL "__wrap_[a-z_]+\\(" wrappers "${text}")

@@ -147,6 +147,7 @@ struct sim_config {
     X(watches_failed, "transactions refused because a watched key had changed")                              \
     X(ordered, "pairs of transactions of one connection with a checked order")                               \
     X(pairs_torn, "commits with half of a transaction, where that is allowed")                               \
+    X(keys_listed, "keys that a listing had to give")                                                        \
     X(scans, "whole scans")                                                                                  \
     X(expired, "keys expired")                                                                               \
     X(evicted, "entries evicted")                                                                            \
@@ -174,6 +175,7 @@ struct sim_config {
 
 /* The same for a mapped table. */
 #define SIM_TABLE_COUNTS(X)                                                                                  \
+    X(native_calls, "native requests on mapped tables")                                                      \
     X(replies_judged, "replies compared with those of single statements")                                    \
     X(replies_unjudged, "replies that no promise covered")                                                   \
     X(rows_judged, "flushed rows compared with single statements")                                           \

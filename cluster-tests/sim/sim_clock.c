@@ -168,12 +168,17 @@ static uint64_t *stream_of_file(struct sim_clock *c, const char *file)
     while (c->streams[at].file != file && c->streams[at].file != NULL) {
         at = (at + 1) % SIM_STREAMS;
     }
-    if (c->streams[at].file == NULL) {
+    struct sim_stream *stream = &c->streams[at];
+    if (stream->file == NULL) {
         uint64_t seed = c->seed;
-        c->streams[at] =
-            (struct sim_stream){file, bytes_hash(bytes_from_text(strrchr(file, '/')), stream_next(&seed))};
+        seed = bytes_hash(bytes_from_text(strrchr(file, '/')), stream_next(&seed));
+        *stream = (struct sim_stream){.file = file, .seed = seed, .state = seed};
     }
-    return &c->streams[at].state;
+    if (stream->begun_us != c->now_us) {
+        uint64_t instant = stream->begun_us = c->now_us;
+        stream->state = stream->seed ^ stream_next(&instant);
+    }
+    return &stream->state;
 }
 
 uint64_t sim_draw(struct sim_clock *c, const char *file, uint64_t n)

@@ -2,6 +2,7 @@
  * Nothing in the simulator uses a real clock or random source, so a seed always gives the same run.
  *
  * Each source file draws from a random stream of its own, so a new draw in one file shifts no other file's.
+ * Each stream begins anew at each instant, so an event that is left out shifts no later event's draws.
  *
  * A sim_process is one operating system process. While it is paused its events wait, in their order. */
 #ifndef WB_SIM_CLOCK_H
@@ -31,7 +32,8 @@ enum { SIM_STREAMS = 251, SIM_WEIGHT_UNIT = 4 };
 
 struct sim_stream {
     const char *file; /* NULL: the place is free */
-    uint64_t state;
+    uint64_t seed, state;
+    uint64_t begun_us;
 };
 
 struct sim_clock {

@@ -111,6 +111,7 @@ struct sim_attempt {
     struct sim_seen seen[SIM_OP_KEYS_MAX]; /* of a transaction */
     uint64_t number;                       /* rises with each request that reaches a node */
     struct group_scan scan;
+    struct key_listing listing;
     const char *prefix; /* of a scan */
     uint32_t given;     /* keys that a scan returned, as bits */
     struct sim_script script;
@@ -176,6 +177,9 @@ struct sim_scan {
     const char *prefix;
     uint32_t looks;
     uint64_t cursor;
+    bool lists; /* all keys, and not only those in memory */
+    struct key_listing listing;
+    struct sim_before befores[SIM_KEYS_MAX]; /* of the first request of a listing */
     uint32_t present; /* keys, as bits, that were in the node's memory at every request so far */
     uint32_t given;   /* keys, as bits, that were returned */
 };
@@ -348,6 +352,8 @@ void sim_node_drop_replica(void *node, uint32_t group);
 /* Does the process of @s know its group? Else there is no `group` to give a request to. */
 bool sim_replica_has_group(const struct sim_replica *s);
 uint64_t sim_node_now_ms(const struct sim_node *n);
+/* The wall clock of most nodes, as in node/process/node_group.c. */
+uint64_t sim_node_wall_ms(struct sim_node *n);
 /* The time of day on a clock that is @offset_ms ahead. */
 uint64_t sim_wall_ms(const struct sim *sim, int64_t offset_ms);
 

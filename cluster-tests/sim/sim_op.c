@@ -290,7 +290,10 @@ static void send_attempt(struct sim_op *op, unsigned node)
     if (op->scan != NULL) {
         t->scan = (struct group_scan){.cursor = op->scan->cursor,
             .prefix = bytes_from_text(op->scan->prefix),
-            .looks = op->scan->looks};
+            .looks = op->scan->looks,
+            .listing = op->scan->lists ? &t->listing : NULL,
+            .without_tables = true};
+        t->listing = op->scan->listing;
         t->prefix = op->scan->prefix;
     }
     buf_init(&t->scan.keys);

@@ -1,9 +1,11 @@
 /* Operators: they pause and resume the flush, change its settings, list, retry and drop quarantined keys,
- * verify, acknowledge losses, and hold and release the level. Their requests go to a group directly. */
+ * verify, forget mapped keys, acknowledge losses, and hold and release the level. Their requests go to a
+ * group directly. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster-tests/sim/sim_internal.h"
+#include "cluster-tests/sim/tables/sim_tables.h"
 #include "node/group/admin/group_admin.h"
 #include "proto/base/alloc.h"
 
@@ -15,6 +17,7 @@ enum {
     LOOKS = 50,
     QUARANTINED_PERMILLE = 400,
     HOLD_PERMILLE = 400,
+    FORGET_PERMILLE = 300,
     GIVE_UP_PERMILLE = 200
 };
 
@@ -160,8 +163,15 @@ static struct sim_command *command_draw(struct sim *sim, uint32_t group)
     if (sim_history_quarantine_size(&sim->history, group) > 0 && sim_chance(clock, GIVE_UP_PERMILLE)) {
         kind = ADMIN_QUARANTINE_DROP;
     }
+    if (sim->tables != NULL && sim_chance(clock, FORGET_PERMILLE)) {
+        kind = ADMIN_FORGET_KEY;
+    }
     struct sim_command *c = command_create(sim, group, kind);
     switch (kind) {
+    case ADMIN_FORGET_KEY:
+        c->keys[c->admin.n++] = sim_tables_draw_key(sim);
+        c->admin.kind = sim_group_of(sim, c->keys[0]) == group ? kind : ADMIN_QUARANTINE_LIST;
+        break;
     case ADMIN_CONTROL:
         c->admin.reset = sim_chance(clock, 300);
         c->admin.acknowledge_loss = sim_chance(clock, 100);

@@ -1,5 +1,6 @@
 /* Scans: they must return every key that was in the node's memory at each of their requests. (That is
- * known for stale scans only, which are answered as soon as the node has read its memory.) */
+ * known for stale scans only, which are answered as soon as the node has read its memory.) A listing
+ * at the leader must return every key that existed from its first request to its last. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,6 +22,7 @@ static struct sim_scan *scan_create(struct sim_client *c, uint32_t group, unsign
         .prefix = prefixes[sim_random(&sim->clock, sizeof prefixes / sizeof *prefixes)],
         .looks = (uint32_t)sim_between(&sim->clock, 1, LOOKS_MAX),
         .present = UINT32_MAX};
+    scan->lists = sim_chance(&sim->clock, scan->stale ? 200 : 700);
     return scan;
 }
 
@@ -76,6 +78,9 @@ void sim_scan_note_present(struct sim_attempt *t)
         present |= (uint32_t)(there && has_prefix(name, scan->prefix)) << k;
     }
     scan->present &= scan->stale ? present : 0;
+    if (scan->listing.pass == LISTING_NEW) {
+        memcpy(scan->befores, t->op->befores, sizeof scan->befores);
+    }
 }
 
 static bool key_ever_existed(const struct sim_key *key)
@@ -123,12 +128,30 @@ uint32_t sim_scan_check(struct sim_attempt *t)
             sim_history_fail(h, "a scan for '%s' gave %s", t->prefix, key->name);
         }
         unsigned k = (unsigned)(key - h->keys);
-        if (!op->stale) {
-            sim_history_check_exists(h, k, &op->befores[k], true);
+        if (!op->stale && op->scan != NULL && !key->is_free) {
+            sim_history_check_exists(h, k, &op->scan->befores[k], true);
         }
         given |= UINT32_C(1) << k;
     }
     return given;
+}
+
+/* The keys, as bits, that have existed since the listing @scan began. */
+static uint32_t find_lasting_keys(struct sim *sim, const struct sim_scan *scan)
+{
+    uint32_t keys = 0;
+    for (unsigned k = 0; k < sim->n_keys && !scan->stale; k++) {
+        const struct sim_key *key = &sim->history.keys[k];
+        const struct sim_before *before = &scan->befores[k];
+        bool lasts = before->floor != 0 && !before->gone && !key->lost && key->group == scan->group &&
+                     has_prefix(bytes_from_text(key->name), scan->prefix);
+        for (size_t i = key->n; lasts && i-- > 0 && key->records[i].version >= before->floor;) {
+            lasts = key->records[i].value != NULL && key->records[i].expires_at_ms == 0;
+        }
+        keys |= (uint32_t)lasts << k;
+        sim->result->keys_listed += lasts;
+    }
+    return keys;
 }
 
 void sim_scan_answered(struct sim_op *op, const struct sim_attempt *t)
@@ -144,10 +167,11 @@ void sim_scan_answered(struct sim_op *op, const struct sim_attempt *t)
     }
     scan->given |= t->given;
     scan->cursor = t->scan.cursor;
-    if (scan->cursor != 0) {
+    scan->listing = t->listing;
+    if (scan->lists ? scan->listing.pass != LISTING_DONE : scan->cursor != 0) {
         return;
     }
-    uint32_t missing = scan->present & ~scan->given;
+    uint32_t missing = (scan->lists ? find_lasting_keys(sim, scan) : scan->present) & ~scan->given;
     for (unsigned k = 0; k < sim->n_keys; k++) {
         if ((missing >> k & 1) != 0 && sim->history.keys[k].group == scan->group) {
             sim_history_fail(&sim->history,

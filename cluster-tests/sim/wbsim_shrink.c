@@ -70,7 +70,7 @@ static uint64_t failure_kind(const char *failure)
     return hash;
 }
 
-/* Whatever is left out shifts the latencies of the rest. So a few timings are tried. */
+/* Whatever is left out can shift a race. So a few timings are tried. */
 static bool shrinker_still_fails(struct shrinker *s)
 {
     struct sim_config config = *s->config;
@@ -112,6 +112,15 @@ static bool shrinker_drop_parts(struct shrinker *s, enum sim_act_kind kind, unsi
     return parts < n;
 }
 
+static void shrinker_print_progress(const struct shrinker *s)
+{
+    unsigned left = 0;
+    for (unsigned i = 0; i < SIM_ACT_KINDS * SIM_ACTS_MAX; i++) {
+        left += s->acts->has[i / SIM_ACTS_MAX][i % SIM_ACTS_MAX];
+    }
+    printf("  after %u runs, %u faults and commands are left\n", s->tries, left);
+}
+
 void wbsim_shrink(struct sim_config *config, struct sim_result *result, struct sim_acts *room)
 {
     struct shrinker s = {.config = config, .result = result, .acts = room};
@@ -138,6 +147,7 @@ void wbsim_shrink(struct sim_config *config, struct sim_result *result, struct s
         for (unsigned kind = 0; kind < SIM_ACT_KINDS; kind++) {
             goes_on = shrinker_drop_parts(&s, kind, parts) || goes_on;
         }
+        shrinker_print_progress(&s);
     }
 }
 

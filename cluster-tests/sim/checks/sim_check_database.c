@@ -339,7 +339,7 @@ static void note_cut_batch(struct sim_history *h, uint32_t group, uint64_t index
 {
     struct sim_group_history *g = &h->groups[group];
     g->cut_at_old_level = g->cut_at_old_level || state->level < LEVEL_SET_ASIDE;
-    if (!g->cut_at_old_level && !h->db->hid_refusal[group]) {
+    if (!g->cut_at_old_level && !h->forces_cuts && !h->db->hid_refusal[group]) {
         return;
     }
     g->cut_batch = index;

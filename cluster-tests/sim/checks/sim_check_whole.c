@@ -74,8 +74,11 @@ void sim_whole_before_commit(struct sim *sim, const struct fake_commit *commit)
     for (unsigned key = 0; l != NULL && key < LARGE_KEYS; key++) {
         struct large_content stored;
         if (sim_group_of(sim, large_key(key)) == commit->group) {
-            sim_large_read_rows(l, key, &stored);
+            const struct large_head head = sim_large_read_rows(l, key, &stored);
             list_names(&stored, l->whole.stored[key]);
+            if (l->whole.was_torn && head.serial != 0 && head.members != stored.n) {
+                l->whole.is_torn[key] = true; /* a restore has brought that state back */
+            }
         }
     }
 }

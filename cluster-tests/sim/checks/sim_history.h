@@ -117,6 +117,7 @@ struct sim_group_history {
 struct sim_history {
     const struct fake_db *db;  /* NULL: there is none */
     bool retention_is_by_time; /* the memory limit does not shorten it */
+    bool forces_cuts;          /* the simulator itself makes the leaders cut their batches */
     bool has_table;            /* the log also has mapped rows or large values, with their own checks */
     bool travelled;            /* the database went back in time at least once */
     struct sim_key keys[SIM_KEYS_MAX];

@@ -46,6 +46,7 @@ struct fake_notes {
     uint32_t foreign_lives[FAKE_ROWS]; /* see oracle_row.foreign_life */
     int64_t added[FAKE_ROWS];          /* by batches and records; see oracle_row.added */
     bool has_event[FAKE_EVENTS_MAX];
+    bool has_record[FAKE_RECORD_IDS];
 };
 
 struct fake_content {

@@ -15,6 +15,8 @@ struct fake_record fake_record_parse(struct bytes json)
     CHECK(json_unpack(object, "{s:s, s:s, s?o}", "key", &key, "reason", &reason, "sums", &sums) == 0);
     snprintf(record.key, sizeof record.key, "%s", key);
     snprintf(record.reason, sizeof record.reason, "%s", reason);
+    record.id =
+        bytes_hash(bytes_from_text(json_string_value(json_object_get(object, "id"))), 0) % FAKE_RECORD_IDS;
     record.row = fake_row_of_key(bytes_from_text(key));
     for (void *it = json_object_iter(sums); it != NULL; it = json_object_iter_next(sums, it)) {
         unsigned column = (unsigned)(json_object_iter_key(it)[0] - 'a');

@@ -4,12 +4,13 @@
 
 #include "cluster-tests/sim/fakes/fake_schema.h"
 
-enum { FAKE_MARKS_MAX = 16, FAKE_MARK_BYTES = 40 };
+enum { FAKE_MARKS_MAX = 16, FAKE_MARK_BYTES = 40, FAKE_RECORD_IDS = 4096 };
 
 struct fake_record {
     char key[2 * MAP_EVENT_ID_BYTES];
     char reason[FAKE_TEXT_BYTES];
-    int row; /* see fake_row_of_key */
+    unsigned id; /* a hash, below FAKE_RECORD_IDS */
+    int row;     /* see fake_row_of_key */
     int64_t sums[FAKE_COLUMNS];
 };
 

@@ -295,7 +295,7 @@ bool fake_flush_is_exact(const struct fake_rows *rows, const struct flush_table_
 {
     const struct fake_tuple *tuple = &rows->all[write_row(w)];
     if (w->row.deleted) {
-        return !fake_tuple_is_live(tuple);
+        return w->map->def->sql_deleted != NULL ? tuple->hidden : !tuple->exists;
     }
     return !w->map->kind->appended && fake_tuple_is_live(tuple) &&
            !write_withholds_copy(w, w->changed_columns) && tuple->expires_ms == w->row.expires_at_ms &&

@@ -206,7 +206,9 @@ static void load_list_keys(struct load *load)
         }
         struct buf *copy = &load->copies[2 * (size_t)load->n];
         buf_append(copy, lowest.data, lowest.len);
-        load->rows[load->n++].key = buf_bytes(copy);
+        const struct fake_row *row = fake_db_find(load->loader->db, lowest);
+        load->rows[load->n++] =
+            (struct load_row){.key = buf_bytes(copy), .type = row->type, .expires_at_ms = row->expires_at_ms};
     }
     load->n_last_batches = fake_content_fence_rows(content, &load->identity);
     for (uint32_t g = 0; g < load->n_last_batches; g++) {
@@ -275,7 +277,6 @@ static struct load *load_send(
     return load;
 }
 
-/* The rows lack their types and expiries: only the sweep of large values lists here. */
 static void loader_list(
     void *loader, uint64_t token, const struct flush_identity *id, const struct load_range *range)
 {

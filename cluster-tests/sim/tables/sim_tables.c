@@ -12,6 +12,7 @@
 #include "cluster-tests/sim/workloads/sim_recover.h"
 #include "flush/flush_error.h"
 #include "node/group/group_private.h"
+#include "node/redis_port/pending.h"
 #include "proto/base/alloc.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
@@ -211,8 +212,10 @@ void sim_tables_leader_ready(const struct sim_replica *s)
 
 void sim_tables_evaluated(const struct sim_node *n, const struct redis_pending *p)
 {
-    if (n->sim->tables != NULL) {
-        table_calls_evaluated(&n->sim->tables->calls, n, p);
+    struct sim_tables *t = n->sim->tables;
+    struct table_call *call = t != NULL ? table_calls_find(&t->calls, p) : NULL;
+    if (call != NULL) {
+        table_calls_evaluated(&t->calls, call, &n->replicas[p->group], &p->r, &p->d.request->reply);
     }
 }
 
@@ -284,6 +287,12 @@ void sim_tables_applied(const struct sim_replica *s, const Wblog__Entry *entry)
     if (entry->command_case == WBLOG__ENTRY__COMMAND_QUARANTINE) {
         note_refusals(t, entry->quarantine);
     }
+    if (entry->command_case == WBLOG__ENTRY__COMMAND_FORGET && entry->forget->n_keys == 2 &&
+        entry->forget->keys[1]->version == FORGET_ANY_VERSION) {
+        unsigned row = (unsigned)fake_row_of_key(pb_bytes(entry->forget->keys[1]->key));
+        sim_trace(sim, "%s: WB.FORGET", oracle_key(&t->oracle, row));
+        t->oracle.rows[row].forgotten = true;
+    }
     if (entry->command_case != WBLOG__ENTRY__COMMAND_WRITES || state->aside.n > 0) {
         table_events_note_delays(&t->events, state);
     }
@@ -308,9 +317,11 @@ void sim_tables_committed(struct sim *sim, const struct fake_commit *commit)
         oracle_check_commit(&t->oracle, commit);
         table_events_check_commit(&t->events, commit);
     }
-    /* wb.dropped ignores a record that it has, but only a database that returns is sent one again. */
+    /* wb.dropped ignores a record that it has. */
     for (const struct fake_record *r = commit->records; r < commit->records + commit->n_records; r++) {
-        for (unsigned c = 0; c < FAKE_COLUMNS && r->row >= 0 && !t->oracle.has_returned; c++) {
+        bool is_new = !sim->db.content.notes.has_record[r->id];
+        sim->db.content.notes.has_record[r->id] = true;
+        for (unsigned c = 0; c < FAKE_COLUMNS && r->row >= 0 && is_new && !t->oracle.has_returned; c++) {
             if (fake_table_of(&t->schema, (unsigned)r->row)->columns[c].role == ROLE_ADDS) {
                 sim->db.content.notes.added[r->row] += r->sums[c];
             }
@@ -419,6 +430,7 @@ static void drop_refused_rows(struct sim_tables *t)
         if (row >= 0 && refusal_has_cause(t, (unsigned)row, q->sqlstate) && sim_chance(&t->sim->clock, 100)) {
             if (db->content.tuples.all[row].expires_ms != 0) { /* or it would be refused again and again */
                 t->sim->db.content.tuples.all[row].expires_ms = 0;
+                t->oracle.rows[row].copy = COPY_AWAITS_FLUSH;
                 oracle_doubt(&t->oracle, (unsigned)row, PART_ALL);
             }
             sim_operator_drop(t->sim, buf_bytes(&q->key));
@@ -527,6 +539,14 @@ static void on_tables_tick(struct sim_event *event)
     sim_schedule(&sim->clock, event, NULL, sim_random(&sim->clock, TICK_MAX_US), on_tables_tick);
 }
 
+/* A real cluster merges its oldest records after half an hour. Replaced as in sim_defects.c. */
+static uint32_t records_max = STATE_FLUSHED_MAX;
+__typeof__(state_flushed_max) __wrap_state_flushed_max;
+uint32_t __wrap_state_flushed_max(void)
+{
+    return records_max;
+}
+
 static void configure_for_tables(struct sim *sim)
 {
     struct sim_clock *clock = &sim->clock;
@@ -579,6 +599,9 @@ void sim_tables_start(struct sim *sim)
     table_calls_init(&t->calls, &t->oracle, &t->events);
     table_clients_start(&t->clients, &t->calls, &t->habits);
     table_writers_start(&t->writers, &t->oracle, &t->habits);
+    if (!sim_retains_all(sim) && sim_chance(clock, 300)) {
+        records_max = (uint32_t)sim_between(clock, 8, 64);
+    }
     sim_schedule(clock, &t->tick, NULL, TICK_MAX_US, on_tables_tick);
 }
 
@@ -593,5 +616,6 @@ void sim_tables_deinit(struct sim *sim)
         oracle_deinit(&t->oracle);
         free(t);
         sim->tables = NULL;
+        records_max = STATE_FLUSHED_MAX;
     }
 }

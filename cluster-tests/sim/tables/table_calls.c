@@ -26,6 +26,7 @@ struct evaluation {
     struct fake_tuple found[FAKE_FAMILY];
     unsigned found_parts[FAKE_FAMILY]; /* see table_copy_read */
     bool was_certain[FAKE_FAMILY];
+    bool found_other[FAKE_FAMILY]; /* a command on the own key of a member has not seen `found` */
     struct buf reply;
 };
 
@@ -119,8 +120,8 @@ static void check_reply_without_write(struct table_calls *calls, struct table_ca
     for_each_row_of (row, call) {
         /* Any of several rows could be the lost one. */
         bool is_ambiguous = o->rows[row].rewound && (call->rows & (call->rows - 1)) != 0;
-        call->is_uncertain =
-            call->is_uncertain || is_ambiguous || !oracle_row_is_certain(o, row, call->known_us);
+        call->is_uncertain = call->is_uncertain || is_ambiguous || call->sent_us < o->rows[row].restored_us ||
+                             !oracle_row_is_certain(o, row, call->known_us);
     }
     if (call->is_uncertain || !call_is_modelled(calls, call)) {
         o->sim->result->replies_unjudged += call->rows != 0;
@@ -142,15 +143,16 @@ static void check_reply_without_write(struct table_calls *calls, struct table_ca
 
 /* ---- The start and the end of a call ---- */
 
-void table_calls_add(struct table_calls *calls, struct table_call *call, const struct sim_resp *request)
+void table_calls_add(
+    struct table_calls *calls, struct table_call *call, uint64_t connection, const struct resp_request *words)
 {
     if ((calls->n & (calls->n - 1)) == 0) {
         calls->all = xrealloc(calls->all, (2 * (size_t)calls->n + 1) * sizeof *calls->all);
     }
     calls->all[calls->n++] = call;
     call->number = calls->n;
-    call->connection = request->connection->id;
-    call->words_hash = hash_words(&request->resp);
+    call->connection = connection;
+    call->words_hash = words != NULL ? hash_words(words) : 0;
     call->generation = calls->oracle->schema->generation;
     call->known_us = UINT64_MAX;
     call->sent_us = calls->oracle->sim->clock.now_us;
@@ -183,12 +185,13 @@ void table_calls_answered(struct table_calls *calls, struct table_call *call, st
 /* The evaluation that goes into the open entry if its request is the next one to move. */
 static struct {
     struct table_calls *calls;
-    const struct redis_pending *pending;
+    const struct group_request *request;
+    const struct buf *reply;
     const struct group_context *context;
     struct evaluation evaluation;
 } newest;
 
-static struct table_call *find_call(const struct table_calls *calls, const struct redis_pending *p)
+struct table_call *table_calls_find(const struct table_calls *calls, const struct redis_pending *p)
 {
     uint64_t hash = hash_words(p->d.request);
     for (uint32_t i = calls->n; i-- > 0;) {
@@ -199,21 +202,38 @@ static struct table_call *find_call(const struct table_calls *calls, const struc
     return NULL;
 }
 
-void table_calls_evaluated(struct table_calls *calls, const struct sim_node *n, const struct redis_pending *p)
+static bool call_names_row_key(const struct table_call *call, unsigned row)
 {
-    struct table_call *call = find_call(calls, p);
-    const struct group_context *g = &n->replicas[p->group].group->context;
-    struct evaluation *e = &newest.evaluation;
-    if (call == NULL) {
-        return;
+    for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
+        if (c->row == row && (c->form == KIND_HASH || c->verb == VERB_ADD)) {
+            return true;
+        }
     }
+    return false;
+}
+
+/* An undeleted copy gets these columns only from a load. */
+static unsigned columns_kept_while_hidden(const struct fake_table *t)
+{
+    return t->hides
+               ? fake_table_columns(t, ROLE_READS, ROLE_READS) | fake_table_columns(t, ROLE_ONCE, ROLE_ONCE)
+               : 0;
+}
+
+void table_calls_evaluated(struct table_calls *calls, struct table_call *call, const struct sim_replica *s,
+    const struct group_request *r, const struct buf *reply)
+{
+    const struct sim_node *n = s->node;
+    const struct group_context *g = &s->group->context;
+    struct evaluation *e = &newest.evaluation;
     newest.calls = calls;
-    newest.pending = p;
+    newest.request = r;
+    newest.reply = reply;
     newest.context = g;
     *e = (struct evaluation){.call = call,
-        .group = p->group,
+        .group = s->index,
         .term = g->term,
-        .stamp_ms = p->r.stamp_ms,
+        .stamp_ms = r->stamp_ms,
         .known_us = table_watch_known_us(n),
         .owner = n->sim->db.content.sequence.owners[fake_row_id(call_first_row(call))],
         .is_modelled = maps_generation(g->state.maps) == call->generation && g->state.level == level_max()};
@@ -223,16 +243,26 @@ void table_calls_evaluated(struct table_calls *calls, const struct sim_node *n, 
         e->is_away = e->is_away || (map != NULL && group_table_is_away(g, map));
     }
     for_each_row_of (row, call) {
-        e->was_certain[row % FAKE_FAMILY] = calls->oracle->rows[row].copy == COPY_CERTAIN;
+        const struct oracle_row *known = &calls->oracle->rows[row];
+        /* Without a watch, no lag tells that a new leader has yet to correct its preloaded collection. */
+        bool awaits_correction = !n->sim->config->watch && known->foreign_parts != 0 &&
+                                 changed_members_are_pending(&g->changed_members);
+        call->is_uncertain = call->is_uncertain || awaits_correction;
+        e->was_certain[row % FAKE_FAMILY] = known->copy == COPY_CERTAIN && !awaits_correction;
+        e->found_other[row % FAKE_FAMILY] =
+            call_names_row_key(call, row) && table_copies_disagree(g, calls->oracle->schema, row);
         e->found_parts[row % FAKE_FAMILY] =
             table_copy_read(g, calls->oracle->schema, row, &e->found[row % FAKE_FAMILY]);
+        if (e->is_away && columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0) {
+            call->is_uncertain = true;
+        }
     }
     if (e->is_away) { /* an old copy is better than an error; and some commands are refused */
         e->known_us = 0;
-        call->is_uncertain = call->is_uncertain || !p->r.transaction.read_only;
+        call->is_uncertain = call->is_uncertain || !request_is_read_only(r);
     }
     /* Followers may apply a write before the leader, which has then not acknowledged it. */
-    const struct sim_group_history *log = &n->sim->history.groups[p->group];
+    const struct sim_group_history *log = &n->sim->history.groups[s->index];
     bool is_behind = g->term == log->term && g->state.applied_index < log->newest;
     call->is_uncertain = call->is_uncertain || !e->is_modelled || is_behind;
     call->known_us = e->known_us < call->known_us ? e->known_us : call->known_us;
@@ -242,14 +272,13 @@ void table_calls_evaluated(struct table_calls *calls, const struct sim_node *n, 
 __typeof__(request_move) __real_request_move, __wrap_request_move;
 void __wrap_request_move(struct group_request *r, enum request_state next, struct list *list)
 {
-    const struct redis_pending *p = newest.pending;
-    const struct proposal *open = p != NULL && r == &p->r ? newest.context->overlay.open : NULL;
+    const struct proposal *open = r == newest.request ? newest.context->overlay.open : NULL;
     if (open != NULL && list == &open->writers) {
         struct evaluation *e = xmalloc(sizeof *e);
         *e = newest.evaluation;
         e->proposal = open->seq;
         e->writes_end = open->n_writes;
-        buf_append(&e->reply, p->d.request->reply.data, p->d.request->reply.len);
+        buf_append(&e->reply, newest.reply->data, newest.reply->len);
         list_push_back(&newest.calls->proposed, &e->link);
     }
     __real_request_move(r, next, list);
@@ -257,7 +286,7 @@ void __wrap_request_move(struct group_request *r, enum request_state next, struc
 
 void table_calls_end_evaluation(void)
 {
-    newest.pending = NULL;
+    newest.request = NULL;
 }
 
 static void evaluation_free(struct evaluation *e)
@@ -304,11 +333,7 @@ static bool take_found_rows(struct table_calls *calls, const struct evaluation *
         const struct fake_tuple *found = &e->found[row % FAKE_FAMILY], got = model_readable(t, found);
         unsigned parts = e->found_parts[row % FAKE_FAMILY];
         bool is_certain = e->was_certain[row % FAKE_FAMILY] && oracle_row_is_certain(o, row, e->known_us);
-        /* An undeleted copy gets the columns that its row has kept only when a command reads it. */
-        unsigned kept = t->hides ? fake_table_columns(t, ROLE_READS, ROLE_READS) |
-                                       fake_table_columns(t, ROLE_ONCE, ROLE_ONCE)
-                                 : 0;
-        if (is_certain && (fake_tuples_differ(&wanted, &got) & parts & ~kept) != 0) {
+        if (is_certain && (fake_tuples_differ(&wanted, &got) & parts & ~columns_kept_while_hidden(t)) != 0) {
             oracle_fail(o, row, "call %u finds %s, but single statements make %s", e->call->number,
                 fake_tuple_describe(&got).chars, fake_tuple_describe(&wanted).chars);
         }
@@ -330,9 +355,8 @@ static bool take_found_rows(struct table_calls *calls, const struct evaluation *
         }
         /* The cache may insert a child again, in case of a cascade. A member has two copies, which may
          * differ. */
-        if (parts != 0 && !wanted.exists &&
-            (fake_table_has_members(t) ? found->exists || !o->sim->config->watch
-                                       : found->exists && t->link != LINK_NONE)) {
+        if (e->found_other[row % FAKE_FAMILY] || (parts != 0 && !wanted.exists && found->exists &&
+                                                     (fake_table_has_members(t) || t->link != LINK_NONE))) {
             oracle_doubt(o, row, PART_ALL);
         }
         if (parts != 0 && found->exists && !wanted.exists &&
@@ -371,7 +395,8 @@ static void add_statements(struct table_calls *calls, const struct evaluation *e
         s.owner = fake_row_table(sql->row) == 0 ? e->owner : 0;
         if (sql->finds_no_row && writes_record_row(writes, sql->row)) {
             s.dropped_index = s.index;
-        } else if ((o->rows[sql->row].foreign_parts & PART_LIFE) != 0 &&
+        } else if (((o->rows[sql->row].foreign_parts & PART_LIFE) != 0 ||
+                       o->rows[sql->row].copy != COPY_CERTAIN) &&
                    writes_record_row(writes, sql->row)) {
             oracle_doubt(o, sql->row, PART_ALL); /* the cache takes a missing row for a soft-deleted one */
         }

@@ -51,8 +51,9 @@ struct table_calls {
 void table_calls_init(struct table_calls *calls, struct table_oracle *oracle, struct table_events *events);
 void table_calls_deinit(struct table_calls *calls);
 
-/* @call (heap, taken over) is about to be sent as @request. */
-void table_calls_add(struct table_calls *calls, struct table_call *call, const struct sim_resp *request);
+/* @call (heap, taken over) is about to be sent. @words is NULL for a native request. */
+void table_calls_add(struct table_calls *calls, struct table_call *call, uint64_t connection,
+    const struct resp_request *words);
 void table_calls_view_changed(struct table_calls *calls, unsigned ids);
 /* Give the oracle the statements of the @entry of writes, before any replica applies it. */
 void table_calls_logged(struct table_calls *calls, uint32_t group, uint64_t index, const Wblog__Entry *entry);
@@ -60,9 +61,11 @@ void table_calls_logged(struct table_calls *calls, uint32_t group, uint64_t inde
 void table_calls_answered(struct table_calls *calls, struct table_call *call, struct bytes reply);
 
 struct redis_pending;
-/* The port of @n has evaluated @p. */
-void table_calls_evaluated(
-    struct table_calls *calls, const struct sim_node *n, const struct redis_pending *p);
+/* The call that a port has made @p of; or NULL. */
+struct table_call *table_calls_find(const struct table_calls *calls, const struct redis_pending *p);
+/* The leader @s has evaluated @call as @r. @reply must stay valid until table_calls_end_evaluation. */
+void table_calls_evaluated(struct table_calls *calls, struct table_call *call, const struct sim_replica *s,
+    const struct group_request *r, const struct buf *reply);
 /* The group is done with the request that it has evaluated last. */
 void table_calls_end_evaluation(void);
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/sim/tables/table_native.h"
 #include "proto/base/alloc.h"
 
 enum {
@@ -51,7 +52,7 @@ static void send_call(struct table_client *client, struct table_call *call, stru
         }
     }
     request->data = call;
-    table_calls_add(client->all->calls, call, request);
+    table_calls_add(client->all->calls, call, client->connection.id, &request->resp);
     sim_resp_send(request);
 }
 
@@ -182,13 +183,17 @@ static void send_drawn_call(struct table_client *client, unsigned row)
     struct table_call *call = xcalloc(1, sizeof *call);
     struct buf lines[CALL_COMMANDS_MAX] = {0};
     call->n =
-        form == FORM_SINGLE || form == FORM_FREE ? 1 : (unsigned)sim_between(clock, 2, CALL_COMMANDS_MAX);
+        form == FORM_SINGLE || form >= FORM_FREE ? 1 : (unsigned)sim_between(clock, 2, CALL_COMMANDS_MAX);
     for (unsigned i = 0; i < call->n; i++) {
         call->commands[i] = form == FORM_FREE ? table_command_draw_free(clock, c->habits, lines)
                                               : draw_command(c, row, form, &lines[i]);
         row = draw_row_of_family(c, fake_row_id(row));
     }
-    send_lines(client, call, form, lines);
+    if (form == FORM_NATIVE && table_native_send(c->calls, call, buf_bytes(lines))) {
+        buf_deinit(lines);
+    } else {
+        send_lines(client, call, form == FORM_NATIVE ? FORM_SINGLE : form, lines);
+    }
 }
 
 /* Delete a parent from which a child has moved away, but not yet in the database. Chance seldom does that. */
@@ -235,24 +240,28 @@ static void on_clients_think(struct sim_event *event)
     if (sim->faults_over) {
         return;
     }
-    bool acts = sim_act_begins(sim, ACT_COMMANDS);
+    bool may_end_pipeline = sim_act_begins(sim, ACT_COMMANDS);
     sim_schedule(clock, event, NULL, sim_between(clock, 100, c->think_max_us), on_clients_think);
     struct table_client *client = &c->all[sim_random(clock, c->n)];
     uint64_t left = sim_between(clock, 1, c->pipeline_max);
     unsigned row = draw_row_of_family(c, draw_id(c));
-    if (!acts || sim->db.content.schema.generation == 0 ||
-        !client_is_ready(client, sim_chance(clock, MOVE_PERMILLE))) {
-        return;
-    }
-    for (; left > 0 && client->sent - client->answered < CALLS_PER_CONNECTION; left--) {
-        send_drawn_call(client, row);
+    bool hangs_up = sim_chance(clock, HANG_UP_PERMILLE);
+    bool is_ready =
+        sim->db.content.schema.generation != 0 && client_is_ready(client, sim_chance(clock, MOVE_PERMILLE));
+    for (; left > 0; left--) {
+        bool acts = sim_act_begins(sim, ACT_COMMANDS);
         if (sim_chance(clock, 500)) {
             row = draw_row_of_family(c, sim_chance(clock, 600) ? fake_row_id(row) : draw_id(c));
         }
+        if (acts && is_ready && client->sent - client->answered < CALLS_PER_CONNECTION) {
+            send_drawn_call(client, row);
+        }
     }
-    delete_left_parent(client);
-    if (sim_chance(clock, HANG_UP_PERMILLE)) {
-        sim_connection_close(&client->connection);
+    if (may_end_pipeline && is_ready) {
+        delete_left_parent(client);
+        if (hangs_up) {
+            sim_connection_close(&client->connection);
+        }
     }
 }
 
@@ -262,7 +271,7 @@ void table_clients_start(
     struct table_clients *c, struct table_calls *calls, const struct table_habits *habits)
 {
     static const unsigned usual[CALL_FORMS] = {
-        [FORM_MULTI] = 2, [FORM_SCRIPT] = 1, [FORM_SLOW_SCRIPT] = 1, [FORM_FREE] = 2};
+        [FORM_MULTI] = 2, [FORM_SCRIPT] = 1, [FORM_SLOW_SCRIPT] = 1, [FORM_FREE] = 2, [FORM_NATIVE] = 3};
     struct sim *sim = calls->oracle->sim;
     *c = (struct table_clients){.calls = calls, .habits = habits};
     for (unsigned form = 0; form < CALL_FORMS; form++) {

@@ -8,7 +8,7 @@
 
 enum { TABLE_CLIENTS = 6 };
 
-enum call_form { FORM_SINGLE, FORM_MULTI, FORM_SCRIPT, FORM_SLOW_SCRIPT, FORM_FREE, CALL_FORMS };
+enum call_form { FORM_SINGLE, FORM_MULTI, FORM_SCRIPT, FORM_SLOW_SCRIPT, FORM_FREE, FORM_NATIVE, CALL_FORMS };
 
 struct table_client {
     struct table_clients *all;

@@ -55,6 +55,14 @@ unsigned table_copy_read(
     return parts;
 }
 
+bool table_copies_disagree(const struct group_context *g, const struct fake_schema *schema, unsigned row)
+{
+    struct fake_tuple member, whole;
+    return maps_find_collection(g->state.maps, fake_row_owner_key(row)) != NULL &&
+           read_member(g, row, &member) != 0 && read_row(g, fake_row_key(schema, row), &whole) != 0 &&
+           member.exists != whole.exists;
+}
+
 /* Does the leader @s know the database's mappings and last batch, and has it acted on all that it has
  * heard? */
 static bool leader_is_informed(const struct table_oracle *o, const struct sim_replica *s)

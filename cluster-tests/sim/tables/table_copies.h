@@ -10,5 +10,7 @@ unsigned table_copy_read(
 /* If the leader of the family @id has nothing left to learn, check that its clean copies equal their rows.
  * Returns whether that was so. */
 bool table_copies_check(struct table_oracle *o, unsigned id);
+/* Does only one of two copies have the member @row: that of its collection, or that of its own key? */
+bool table_copies_disagree(const struct group_context *g, const struct fake_schema *schema, unsigned row);
 
 #endif

@@ -109,7 +109,9 @@ static bool event_may_pass(
 {
     return earlier->was_refused || later->was_refused || earlier->is_excused ||
            (earlier->was_aside &&
-               (earlier->in_transaction || later->in_transaction || sim->history.travelled));
+               (earlier->in_transaction || later->in_transaction ||
+                   (sim->history.travelled &&
+                       fake_table_of(&sim->db.content.schema, earlier->stream)->link != LINK_NONE)));
 }
 
 static const char *judge_insert(

@@ -106,7 +106,8 @@ static bool write_has_no_promise(
 {
     const struct fake_tuple *tuple = &v->rows.all[s->row];
     bool may_have_lapsed = tuple->hidden && tuple->expires_ms != 0; /* by the database's clock */
-    bool has_null_value = fake_tuple_is_live(tuple) && !fake_tuple_is_visible(t, tuple);
+    bool has_null_value =
+        fake_tuple_is_live(tuple) && fake_table_has_value(t) && tuple->cells[FAKE_VALUE_COLUMN] == FAKE_NULL;
     /* The flush joins the writes to a row that SQL has deleted with those that insert it again. */
     bool joins_missed = v->missed[s->row] && statement_finds_row(s, tuple);
     bool may_insert_child =
@@ -393,10 +394,15 @@ static void step_execute(struct model_step *step)
  * to cluster-tests/twin. */
 static bool step_is_beyond_model(const struct model_step *step)
 {
-    for (unsigned i = 0; i < step->call->n_statements && step->command->verb >= VERB_SET; i++) {
+    for (unsigned i = 0; i < step->call->n_statements; i++) {
         const struct row_statement *s = &step->call->statements[i];
         unsigned computed = fake_table_computed(step->table);
-        if (s->row == step->command->row &&
+        if (fake_row_table(s->row) == fake_row_table(step->command->row) && step->command->form > KIND_SET &&
+            s->verb <= SQL_INSERT &&
+            step->call->family[s->row % FAKE_FAMILY].cells[FAKE_VALUE_COLUMN] == FAKE_NULL) {
+            return true; /* PostgreSQL refuses a member without its value */
+        }
+        if (s->row == step->command->row && step->command->verb >= VERB_SET &&
             (s->verb == SQL_DELETE || (step->command->columns & computed) != 0)) {
             return true;
         }

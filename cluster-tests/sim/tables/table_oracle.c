@@ -182,7 +182,7 @@ void oracle_row_dropped(struct table_oracle *o, unsigned row, uint64_t index, co
     }
     update_view(o, &o->sim->db.content.tuples);
     bool has_cause = r->unmodelled || r->rewound || r->troubled || r->refused_index != 0 ||
-                     (r->foreign_parts & PART_LIFE) != 0;
+                     (r->foreign_parts & PART_LIFE) != 0 || (before.hidden && strcmp(reason, "mapping") == 0);
     if (!has_cause && fake_tuples_differ(&before, &o->view.rows.all[row]) != 0) {
         oracle_fail(o, row, "its writes are given up as %s, without a cause", reason);
     }
@@ -283,6 +283,9 @@ static unsigned parts_without_promise(const struct table_oracle *o, const struct
 {
     unsigned counters = fake_table_columns(fake_table_of(o->schema, row), ROLE_ADDS, ROLE_NONNEGATIVE);
     const struct oracle_row *r = &o->rows[row];
+    if (r->rewound && v->missed[row] && (r->foreign_parts & PART_LIFE) != 0) {
+        return PART_ALL; /* the cache takes a row that others have deleted for a lost one, and inserts it */
+    }
     if (o->has_returned) {
         counters = 0; /* a set that was repeated for one database is repeated for the one that returns */
     }
@@ -329,7 +332,8 @@ static void check_additions(
                content->sequence.owners[fake_row_id(row)] != 0) {
         wrong = "the row gets an increment of a stranger";
     } else if (sent < due && !resets && sim_retains_all(o->sim) && o->rows[row].foreign_parts == 0 &&
-               !o->rows[row].troubled) {
+               !o->rows[row].troubled && !o->rows[row].forgotten &&
+               fake_tuple_is_live(&commit->tables->after.all[row])) {
         wrong = "it lacks an increment that was certainly due";
     }
     if (wrong != NULL) {
@@ -452,6 +456,14 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
         if (!fake_row_is_possible(o->schema, row)) {
             continue;
         }
+        if (wanted.undeleted[row] && !f->before->all[row].exists && o->sim->has_skipped_waits) {
+            /* promises.md, "During an outage": the row's first life is never inserted. */
+            const struct fake_table *t = fake_table_of(o->schema, row);
+            free_parts |= fake_table_computed(t) | fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
+        }
+        if (f->cascaded[row] && o->rows[row].refused_index > o->sim->db.content.notes.through[row]) {
+            free_parts = PART_ALL; /* PostgreSQL has not accepted the write that moves it away */
+        }
         if ((fake_tuples_differ(&wanted.rows.all[row], &got.rows.all[row]) & ~free_parts) != 0) {
             oracle_fail(o, row, "batch %" PRIu64 " makes %s of %s, but single statements make %s",
                 commit->batch, fake_tuple_describe(&got.rows.all[row]).chars,
@@ -547,6 +559,7 @@ void oracle_check_state(struct table_oracle *o, uint32_t group, const struct sta
         }
         if (r->rewound && (fake_table_of(o->schema, row)->link == LINK_NONE || !some_parent_is_rewound(o))) {
             r->rewound = false;
+            r->restored_us = o->sim->clock.now_us;
             r->foreign_life = content->notes.foreign_lives[row];
             await_clean_copy(r);
             note_view(o, ALL_IDS);

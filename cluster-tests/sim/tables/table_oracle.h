@@ -34,6 +34,8 @@ struct oracle_row {
     unsigned foreign_parts; /* that SQL or a cascade has ever written */
     uint32_t foreign_life;  /* rises with each of their inserts and deletes */
     bool rewound;           /* the database was replaced, and the row has not been clean since */
+    uint64_t restored_us;   /* when `rewound` was last cleared */
+    bool forgotten;         /* WB.FORGET may have ended its retention */
     bool damaged;
     bool unmodelled;        /* it has had a command or a mapping whose increments the oracle does not know */
     bool troubled;          /* PostgreSQL has had a reason to refuse it */

@@ -6,7 +6,7 @@
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"
 
-enum { LATE_MAX_US = 1000 * 1000 }; /* without faults, but with bulk transactions and slow sweeps */
+enum { LATE_MAX_US = 1000 * 1000 }; /* without faults, but with bulk transactions */
 
 struct watching_node {
     uint64_t first_ms;           /* of its first answer, by its clock */
@@ -23,12 +23,12 @@ struct table_watch {
 /* ---- Sweeps of several turns, although there are few keys; made as in sim_defects.c ---- */
 
 static uint32_t sweep_steps; /* in one turn; 0: as in the product */
-static bool sweeping;
+static bool sweeping;        /* slowly, which is a fault like others */
 
 __typeof__(invalidation_turn) __real_invalidation_turn, __wrap_invalidation_turn;
 void __wrap_invalidation_turn(struct invalidation *inv)
 {
-    sweeping = true;
+    sweeping = sweep_steps != 0 && !((struct sim_replica *)inv->context->env.data)->node->sim->fault_free;
     __real_invalidation_turn(inv);
     sweeping = false;
 }
@@ -37,8 +37,7 @@ __typeof__(state_table_scan) __real_state_table_scan, __wrap_state_table_scan;
 uint64_t __wrap_state_table_scan(const struct state_table *t, uint64_t cursor, uint32_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data)
 {
-    return __real_state_table_scan(
-        t, cursor, sweeping && sweep_steps != 0 ? sweep_steps : steps, visit, data);
+    return __real_state_table_scan(t, cursor, sweeping ? sweep_steps : steps, visit, data);
 }
 
 /* ---- The run ---- */

@@ -176,7 +176,7 @@ static void compare_tables(const struct fake_flush *f)
 
 /* ---- A batch ---- */
 
-/* A row that is not exact is loaded again, which is always safe. */
+/* A row that is not exact is loaded again, which is always safe. So the fake may call more rows exact. */
 static void compare_exact_rows(const struct fake_flush *f)
 {
     for (size_t i = 0; i < f->n && i + 1 < sizeof writer.exact; i++) {

@@ -141,7 +141,7 @@ void sim_large_start(struct sim *sim)
     l->sim = sim;
     l->evict_permille = sim_chance(clock, 700) ? (unsigned)sim_random(clock, 300) : 0;
     l->sweep_permille = sim_chance(clock, 800) ? (unsigned)sim_random(clock, 300) : 0;
-    l->cuts = sim_chance(clock, 400);
+    l->cuts = sim->history.forces_cuts = sim_chance(clock, 400);
     l->refuses = sim_chance(clock, 400);
     l->moments = xmalloc(sizeof *l->moments);
     arena_init(&l->contents);
