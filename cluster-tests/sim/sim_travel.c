@@ -190,7 +190,8 @@ void sim_travel_check_commit(struct sim *sim, uint32_t group)
         s->written[group] = s->answering;
     }
     const struct sim_replica *leader = sim_ready_leader(sim, group);
-    if (s->n > 0 && !s->abandoned_return && leader != NULL &&
+    /* Of a batch in a merged record, the group cannot know whether it was aborted. */
+    if (s->n > 0 && !s->abandoned_return && leader != NULL && state_flushed_max() == STATE_FLUSHED_MAX &&
         (group_state(leader->group)->lost.causes & LOSS_RETURNED) != 0) {
         sim_history_fail(&sim->history, "group %u counts a loss for a database that it has left", group);
     }

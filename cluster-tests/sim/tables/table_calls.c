@@ -244,18 +244,18 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
     }
     for_each_row_of (row, call) {
         const struct oracle_row *known = &calls->oracle->rows[row];
-        /* Without a watch, no lag tells that a new leader has yet to correct its preloaded collection. */
-        bool awaits_correction = !n->sim->config->watch && known->foreign_parts != 0 &&
+        /* A new leader must first correct its preloaded collections. The lag includes only SQL's changes. */
+        bool awaits_correction = (known->troubled || (!n->sim->config->watch && known->foreign_parts != 0)) &&
                                  changed_members_are_pending(&g->changed_members);
-        call->is_uncertain = call->is_uncertain || awaits_correction;
-        e->was_certain[row % FAKE_FAMILY] = known->copy == COPY_CERTAIN && !awaits_correction;
+        bool may_lag =
+            awaits_correction ||
+            (e->is_away && columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0);
+        call->is_uncertain = call->is_uncertain || may_lag;
+        e->was_certain[row % FAKE_FAMILY] = known->copy == COPY_CERTAIN && !may_lag;
         e->found_other[row % FAKE_FAMILY] =
             call_names_row_key(call, row) && table_copies_disagree(g, calls->oracle->schema, row);
         e->found_parts[row % FAKE_FAMILY] =
             table_copy_read(g, calls->oracle->schema, row, &e->found[row % FAKE_FAMILY]);
-        if (e->is_away && columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0) {
-            call->is_uncertain = true;
-        }
     }
     if (e->is_away) { /* an old copy is better than an error; and some commands are refused */
         e->known_us = 0;
@@ -349,6 +349,10 @@ static bool take_found_rows(struct table_calls *calls, const struct evaluation *
             continue;
         }
         is_known = false;
+        if (parts != 0 && found->exists && !tuple->exists && t->hides && o->rows[row].copy == COPY_CERTAIN) {
+            o->rows[row].copy =
+                COPY_AWAITS_CLEAN; /* until its flush, a delete seems to have hidden the row */
+        }
         if (parts == 0 && !wanted.exists && fake_table_columns(t, ROLE_ONCE, ROLE_ONCE) != 0) {
             oracle_doubt(
                 o, row, fake_table_columns(t, ROLE_ONCE, ROLE_ONCE)); /* a blind copy may have old ones */
