@@ -240,8 +240,8 @@ struct group_request {
         uint64_t number;          /* rises with each request */
         struct added_keys *added; /* keys that its function has found; NULL: none */
         char *refusal;            /* see group_explain_refusal; malloc'd, or NULL */
-        bool loaded;              /* it has waited for a load */
-        bool checks_maps;         /* unless `loaded`: it waits for a load, to notice new mappings */
+        uint8_t loads;            /* how often it has waited for loads; it stops counting at a few */
+        bool checks_maps;         /* without `loads`: it waits for a load, to notice new mappings */
         bool writes_member;   /* it has written the key of a member, and so needs the member's collection */
         bool needs_rows;      /* it cannot add to rows that are not loaded */
         bool awaits_tree;     /* its function needs the tree of a large value: see large_read.h */

@@ -396,20 +396,31 @@ static void add_dependent_rows(
     free(oldest);
 }
 
-/* Events share a first_dirty within a log entry, and after a rewind. Keep their marks in their order. */
-static void aside_pass_later_events(struct state *s, struct state_aside *a)
+/* Has the mark at @link the first_dirty of the event @a, and is it no event on the other side of @a? */
+static bool aside_may_pass(
+    const struct state *s, const struct list *link, const struct state_aside *a, bool forwards)
+{
+    const struct state_aside *other = list_entry(link, const struct state_aside, link);
+    return link != &s->aside.all && other->first_dirty == a->first_dirty &&
+           (!state_entry_is_event(other->pin->entry) ||
+               (other->pin->entry->version < a->pin->entry->version) == forwards);
+}
+
+/* Events share a first_dirty within a log entry, and after a rewind. Put the new mark @a into their order.
+ * The search begins at the mark @near, which may be NULL. */
+static void aside_place_event(struct state *s, struct state_aside *a, const struct state_aside *near)
 {
     struct list *before = a->link.next;
-    for (struct list *link = a->link.prev; link != &s->aside.all; link = link->prev) {
-        const struct state_aside *other = list_entry(link, struct state_aside, link);
-        const bool is_event = state_entry_is_event(other->pin->entry);
-        if (other->first_dirty != a->first_dirty ||
-            (is_event && other->pin->entry->version < a->pin->entry->version)) {
-            break;
-        }
-        before = is_event ? link : before;
-    }
     list_remove(&a->link);
+    if (near != NULL && near->first_dirty == a->first_dirty) {
+        before = near->link.next;
+    }
+    while (aside_may_pass(s, before->prev, a, false)) {
+        before = before->prev;
+    }
+    while (aside_may_pass(s, before, a, true)) {
+        before = before->next;
+    }
     list_insert_before(&a->link, before);
 }
 
@@ -421,6 +432,7 @@ static void set_rows_aside(struct state *s, struct candidate *rows, uint32_t n)
             by_place[rows[i].place] = rows[i].entry;
         }
     }
+    const struct state_aside *last_event = NULL;
     /* Create the marks in the batch's order, so that state_aside_enter need not search far for their
      * places. */
     for (uint32_t i = 0; i < n; i++) {
@@ -428,7 +440,8 @@ static void set_rows_aside(struct state *s, struct candidate *rows, uint32_t n)
         if (e != NULL && e->pin->aside == NULL) {
             state_aside_enter(s, e, e->pin->batched.first_dirty, e->pin->batched.dirty_stamp_ms);
             if (state_entry_is_event(e) && s->level >= LEVEL_EVENT_ORDER) {
-                aside_pass_later_events(s, e->pin->aside);
+                aside_place_event(s, e->pin->aside, last_event);
+                last_event = e->pin->aside;
             }
         }
     }

@@ -678,7 +678,7 @@ static void count_new_keys(struct transaction *t)
 static void count_use(struct evaluator *e, struct transaction *t)
 {
     const struct group_request *r = t->request;
-    for (uint32_t i = 0; i < r->n && !r->progress.loaded; i++) {
+    for (uint32_t i = 0; i < r->n && r->progress.loads == 0; i++) {
         const struct key_lookup *k = transaction_lookup(t, request_key(r, i));
         if (k->collection != NULL) {
             collection_touch(&e->context->collections, k->collection, e->context->now_ms);

@@ -224,7 +224,7 @@ static void read_buckets(
             t->request->progress.awaited_end = end;
         } else if (k.now.value != NULL && k.now.type == head->type) {
             large_bucket_add_to(head, number, k.now.value, tree);
-            if (k.pending == NULL && !t->request->progress.loaded) {
+            if (k.pending == NULL && t->request->progress.loads == 0) {
                 state_touch(k.entry);
             }
         }

@@ -6,6 +6,7 @@
 /* The most keys that may be loading at once. A load goes on after its requests have timed out, so a slow
  * database would otherwise let loads pile up. */
 enum { LOADS_MAX = LIMIT_TRANSACTION_KEYS + 32768 };
+enum { OPTIONAL_LOADS_MAX = 3 }; /* of one request */
 
 void request_order_init(struct request_order *o, struct request_queue *queue)
 {
@@ -218,6 +219,14 @@ static bool map_hides_members(const struct map *map)
     return map_allows(map, MAP_USE_MEMBERS) && (map->def->sql_deleted != NULL || map_value_is_nullable(map));
 }
 
+/* May @r wait for a row of @map that it can do without? A load can end without a usable copy although the
+ * table is there, for example if the row has changed meanwhile. */
+static bool request_may_try_load(
+    const struct group_context *g, const struct group_request *r, const struct map *map)
+{
+    return r->progress.loads < OPTIONAL_LOADS_MAX && !group_table_is_away(g, map);
+}
+
 /* Should an addition try to load the row of @k, which others have changed? If they have deleted it, the copy
  * must not pass for that of a stored row. And a collection must not take a row that it leaves out for a new
  * one. */
@@ -228,7 +237,7 @@ static bool addition_wants_key(const struct group_context *g, const struct group
     return k->pending == NULL &&
            (k->entry != NULL ? (map->insert_differs || may_be_hidden) && group_doubts_entry(g, k->entry)
                              : may_be_hidden) &&
-           !r->progress.loaded && !group_table_is_away(g, map);
+           request_may_try_load(g, r, map);
 }
 
 bool request_reads_key(const struct group_request *r, uint32_t i)
@@ -256,7 +265,7 @@ static bool request_needs_key(
     return request_reads_key(r, i);
 }
 
-/* Should a blind write try to load its row of @map first? Yes, once, if an SQL sequence generates the table's
+/* Should a blind write try to load its row of @map first? Yes if an SQL sequence generates the table's
  * keys: a write that creates the row gets CHANGED_NEW, and so cannot overwrite a row that another program
  * inserts with the same key. Also if rows expire: an expired row must be deleted, and not updated. And if
  * the value would be merged with an outdated copy, or with additions that may have missed a soft-deleted row.
@@ -268,7 +277,7 @@ static bool request_wants_key(const struct group_context *g, const struct group_
     return map != NULL &&
            (map->def->key_has_sequence || map->def->sql_expires != NULL ||
                (map->needs_old_texts && (is_outdated || (lookup_is_blind(k) && addition_may_miss(map))))) &&
-           !r->progress.loaded && !group_table_is_away(g, map);
+           request_may_try_load(g, r, map);
 }
 
 /* Does an earlier request of the same connection as @r wait for the load of @key? The search begins with the
@@ -427,7 +436,7 @@ static bool wait_for_loads(
             key_lookup(g, request_key(r, i), r->stale ? VIEW_STALE : VIEW_NEWEST, stamp_ms, &k);
         }
         enum load_need need = find_load_need(g, r, i, only != NULL ? only : &k);
-        bool only_checks_maps = need == LOAD_NOT_NEEDED && r->progress.checks_maps && !r->progress.loaded;
+        bool only_checks_maps = need == LOAD_NOT_NEEDED && r->progress.checks_maps && r->progress.loads == 0;
         if (only_checks_maps ||
             (need == LOAD_NOT_NEEDED && loads_rows && key_is_loadable_row(g, request_key(r, i)))) {
             need = LOAD_OPTIONAL;
@@ -455,7 +464,7 @@ static bool wait_for_loads(
     if (strongest == LOAD_NOT_NEEDED) {
         return false;
     }
-    r->progress.loaded = true;
+    r->progress.loads += r->progress.loads < OPTIONAL_LOADS_MAX;
     r->progress.load_for_order = strongest == LOAD_OPTIONAL;
     if (strongest == LOAD_REQUIRED && !r->progress.missed) {
         r->progress.missed = true;

@@ -375,7 +375,7 @@ static void transaction_refuse_unmapped(struct transaction *t, struct bytes key,
     bool misspelled =
         transaction_map(t, key) == NULL && key_is_misleading(t->context->state.maps, NULL, key, spelling);
     transaction_refuse(t, "%s", misspelled ? spelling : why);
-    if (t->reads == NULL && !t->request->progress.loaded) {
+    if (t->reads == NULL && t->request->progress.loads == 0) {
         t->request->progress.checks_maps = t->lacks_keys = true;
     }
 }

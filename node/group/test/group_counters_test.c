@@ -198,6 +198,25 @@ TABLES_TEST(nor_does_that_batch_insert_a_row_that_sql_has_deleted_since, {PAGES}
     assert_loads_as(f, NULL, assert_sends(f, "page:7 made bare views+=1;"), "-");
 }
 
+TABLES_TEST(an_addition_loads_a_changed_row_again_if_the_first_load_is_useless,
+    {.prefix = "page:", .fields = "+views2 ~first3"})
+{
+    struct call add;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views+=1;");
+    settle_batches(f);
+    group_invalidate_key(f->group, bytes_from_text("page:7"));
+    call_update(f, &add, "add page:7 views 2");
+    loads_key_written(&f->group->context.loads, bytes_from_text("page:7"));
+    for (int i = 0; i < 3 && !add.done; i++) {
+        fixture_pass(f, 2);
+        loader_answer_row(f, "views 5 first 9", last_batch(f));
+        fixture_commit(f, UINT32_MAX);
+    }
+    call_end(f, &add, STATUS_OK, NULL);
+    assert_row(f, "page:7", "id=7 views=7 first=9");
+}
+
 TABLES_TEST(a_read_replaces_a_retained_blind_copy, {PAGES})
 {
     update_now(f, "add page:7 views 1", STATUS_OK, NULL);
