@@ -140,6 +140,8 @@ enum {
     LEVEL_UNTIED_DELETES = 8,
     /* A rewind into the merged oldest record repeats no delete that the database has. */
     LEVEL_STORED_DELETES = 8,
+    /* An SADD that is given up gets a record, also if the further fields of its member were not loaded. */
+    LEVEL_MEMBER_RECORDS = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -161,13 +161,11 @@ struct fake_description sim_reply_describe(struct bytes reply)
         const uint8_t *start = reply.data;
         struct sim_reply part = sim_reply_take(&reply);
         struct bytes shown = bytes_of(start + 1, (size_t)(reply.data - start) - 3);
-        if (part.type == '$' || part.type == '*') {
-            shown = part.number < 0    ? bytes_from_text("nil")
-                    : part.type == '*' ? bytes_from_text("[")
-                                       : part.text;
+        if (part.type == '$' || (part.type == '*' && part.number < 0)) {
+            shown = part.number < 0 ? bytes_from_text("nil") : part.text;
         }
-        len +=
-            (size_t)snprintf(text.chars + len, sizeof text.chars - len, "%.*s ", (int)shown.len, shown.data);
+        len += (size_t)snprintf(text.chars + len, sizeof text.chars - len,
+            part.type == '*' ? "[%.*s] " : "%.*s ", (int)shown.len, shown.data);
     }
     return text;
 }

@@ -4,6 +4,8 @@
 #include "cluster-tests/sim/wbsim_options.h"
 #include "cluster-tests/sim/wbsim_shrink.h"
 
+enum { PROGRESS_SEEDS = 100 };
+
 static void report_failure(const struct wbsim_options *o, struct sim_config config, struct sim_result *r)
 {
     static struct sim_acts needed;
@@ -21,7 +23,7 @@ static void report_failure(const struct wbsim_options *o, struct sim_config conf
 }
 
 /* Run all seeds, and add their counts to @sum. Returns how many failed. */
-static uint64_t run_seeds(const struct wbsim_options *o, FILE *history, struct sim_result *sum)
+static uint64_t run_seeds(struct wbsim_options *o, FILE *history, struct sim_result *sum)
 {
     uint64_t failed = 0;
     for (uint64_t seed = o->from;; seed++) {
@@ -41,9 +43,13 @@ static uint64_t run_seeds(const struct wbsim_options *o, FILE *history, struct s
         if (r.failed) {
             failed++;
             report_failure(o, config, &r);
+            o->to = o->stops ? seed : o->to;
         }
         if (seed == o->to) {
             return failed;
+        }
+        if ((seed - o->from + 1) % PROGRESS_SEEDS == 0) {
+            printf("at seed %" PRIu64 ": %" PRIu64 " failed so far\n", seed, failed);
         }
     }
 }

@@ -41,6 +41,7 @@ void wbsim_print_usage(void)
          "Simulates a cluster with faults, and checks every promise after every step. Each seed draws its\n"
          "features, settings and faults.\n"
          "  --new-seeds N       run N seeds (at most 1000000) from a random one on, and print which\n"
+         "  --until-failure     stop after the first seed that fails\n"
          "  --shrink            leave out what a failure does not need, and tell the rest as a story\n"
          "  --verbose           print the whole trace\n"
          "  --counts            print what the seeds reached together\n"
@@ -52,7 +53,7 @@ void wbsim_print_usage(void)
          "  --history F         write what the clients of the last seed saw to the file F, for wbcheck\n"
          "  --defect NAME       switch a planted defect on, which the checks must find: see below\n"
          "Features, in any combination. If you name one, the seeds draw no others:\n"
-         "  --plain             none: only native clients of unmapped keys, which every run has");
+         "  --plain             no further one: native clients of unmapped keys, which every run has");
     for (size_t i = 0; i < sizeof features / sizeof *features; i++) {
         printf("  --%-17s %s\n", features[i].option, features[i].text);
     }
@@ -240,6 +241,7 @@ static const struct option long_options[] = {
     {"only", required_argument, NULL, 'a'},
     {"defect", required_argument, NULL, 'd'},
     {"history", required_argument, NULL, 'H'},
+    {"until-failure", no_argument, NULL, 'u'},
     {"shrink", no_argument, NULL, 'k'},
     {"verbose", no_argument, NULL, 'v'},
     {"counts", no_argument, NULL, 'c'},
@@ -286,6 +288,10 @@ bool wbsim_options_parse(int argc, char **argv, struct wbsim_options *o)
         if (letter == '?') {
             return false;
         }
+        if ((letter == 's' || letter == 'w') && o->has_seeds) {
+            fprintf(stderr, "wbsim: give the seeds only once, such as --seeds 1..2\n");
+            return false;
+        }
         const char *wanted = long_options[i].has_arg ? parse_value(letter, optarg, o) : NULL;
         if (wanted != NULL) {
             fprintf(stderr, "wbsim: --%s takes %s, not '%s'\n", long_options[i].name, wanted, optarg);
@@ -295,6 +301,7 @@ bool wbsim_options_parse(int argc, char **argv, struct wbsim_options *o)
             *wbsim_feature(&o->config, (unsigned)i) = true;
         }
         o->names_features = o->names_features || letter == 'F';
+        o->stops = o->stops || letter == 'u';
         o->shrinks = o->shrinks || letter == 'k';
         o->verbose = o->verbose || letter == 'v';
         o->counts = o->counts || letter == 'c';

@@ -6,7 +6,7 @@
 
 struct wbsim_options {
     uint64_t from, to;
-    bool has_seeds, tells, is_new, names_features, verbose, counts, shrinks, help;
+    bool has_seeds, tells, is_new, names_features, verbose, counts, shrinks, stops, help;
     const char *history;
     struct sim_config config;
     struct sim_acts only;

@@ -153,6 +153,13 @@ void wbsim_shrink(struct sim_config *config, struct sim_result *result, struct s
 
 /* ---- The story ---- */
 
+static bool schema_line_is_of(const char *line, char table)
+{
+    const char *create = strstr(line, "TABLE "), *map = strstr(line, "map('");
+    return (create != NULL && create[strlen("TABLE ")] == table) ||
+           (map != NULL && map[strlen("map('")] == table);
+}
+
 /* A failure about a mapped key begins with that key. Its story has the key, and the faults. */
 static bool line_bears_on(const char *line, const char *failure)
 {
@@ -160,8 +167,11 @@ static bool line_bears_on(const char *line, const char *failure)
         " group ", "{", "starts, and", "is voter", "resumes", "FAILED", "drops all"};
     char key[sizeof "p:{0}"];
     snprintf(key, sizeof key, "%s", failure);
+    if (strstr(line, "  schema: ") != NULL) {
+        return fake_db_key_is_mapped(bytes_from_text(key)) && schema_line_is_of(line, key[0]);
+    }
     if (!fake_db_key_is_mapped(bytes_from_text(key)) || strstr(line, key) != NULL ||
-        strstr(line, " REWIND ") != NULL || strstr(line, "  schema: ") != NULL) {
+        strstr(line, " REWIND ") != NULL || strstr(line, ": leadership of ") != NULL) {
         return true;
     }
     for (size_t i = 0; i < sizeof noise / sizeof *noise; i++) {
@@ -186,7 +196,7 @@ void wbsim_tell(struct sim_config config, const char *failure)
         const char *damage = strstr(line, "damage: ");
         is_over = damage != NULL && strncmp(damage + strlen("damage: "), failure, sizeof "p:{0}") == 0;
         if (strstr(line, " 0.000 ms  schema: ") != NULL) {
-            fputs(fake_db_key_is_mapped(bytes_from_text(failure)) ? line : "", stdout);
+            fputs(line_bears_on(line, failure) ? line : "", stdout);
         } else if (line_bears_on(line, failure)) {
             memcpy(lines[n++ % STORY_LINES], line, sizeof line);
         }

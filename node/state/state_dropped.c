@@ -163,6 +163,8 @@ static bool select_changes(const struct state *s, const struct state_row *row, e
     } else if ((changed & CHANGED_DELETES) != 0) {
         changed |= map->field_bits & ~map->sum_bits;
     }
+    const bool adds_set_member = (changed & columns & CHANGED_MADE) != 0 &&
+                                 map->kind->key_type == VALUE_SET && s->level >= LEVEL_MEMBER_RECORDS;
     if (row->blind) {
         columns &= ~CHANGED_MADE; /* the other fields of the copy are only defaults */
     }
@@ -175,7 +177,7 @@ static bool select_changes(const struct state *s, const struct state_row *row, e
         state_row_due_sums(row, part == PART_UNSENT, &w->sums);
     }
     w->sums.counters &= columns & ~(changed | row->changed);
-    return (w->changed_columns | w->sums.counters) != 0 &&
+    return ((w->changed_columns | w->sums.counters) != 0 || adds_set_member) &&
            (!map->kind->appended || state_row_has_due_addition(row));
 }
 

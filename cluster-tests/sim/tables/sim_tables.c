@@ -243,6 +243,11 @@ static void note_records(struct sim_tables *t, const Wblog__Entry *entry, const 
         const struct fake_record record = fake_record_parse(value_bytes(state_entry_value(e)));
         t->sim->result->writes_recorded++;
         t->sim->result->writes_in_doubt += strcmp(record.reason, "in doubt") == 0;
+        bool is_discarded = strcmp(record.reason, "orphan") == 0 || strcmp(record.reason, "duplicate") == 0;
+        if (is_discarded && !fake_table_of(&t->schema, (unsigned)record.row)->discards) {
+            sim_history_fail(&t->sim->history, "%s: it is given up as %s, but its mapping has no discards",
+                record.key, record.reason);
+        }
         if (record.row >= 0 && fake_row_is_possible(&t->schema, (unsigned)record.row)) {
             oracle_row_dropped(&t->oracle, (unsigned)record.row, state->applied_index, record.reason);
         } else {

@@ -39,7 +39,7 @@ static const char *const templates[FAKE_KINDS][TABLE_VERBS] = {
         [VERB_SET] = "SADD k m",
         [VERB_DELETE] = "SREM k m",
         [VERB_DELETE_MEMBERS] = "DEL k",
-        [VERB_OTHER] = "SPOP k|SPOP k 2|SDIFFSTORE k k k|SUNIONSTORE k k"},
+        [VERB_OTHER] = "SADD k m z|SREM k m z|SPOP k|SPOP k 2|SDIFFSTORE k k k|SUNIONSTORE k k"},
     [KIND_ZSET] = {[VERB_READ] = "ZRANGE k 0 -1 WITHSCORES",
         [VERB_SET] = "ZADD k v m",
         [VERB_SET_IF_ABSENT] = "ZADD k NX v m",
@@ -47,7 +47,8 @@ static const char *const templates[FAKE_KINDS][TABLE_VERBS] = {
         [VERB_ADD] = "WB.ADD r p",
         [VERB_DELETE] = "ZREM k m",
         [VERB_DELETE_MEMBERS] = "DEL k",
-        [VERB_OTHER] = "ZPOPMIN k|ZADD k GT v m|ZREMRANGEBYRANK k 0 1|ZRANGESTORE k k 0 1"},
+        [VERB_OTHER] =
+            "ZADD k v m 500 z|ZREM k m z|ZPOPMIN k|ZADD k GT v m|ZREMRANGEBYRANK k 0 1|ZRANGESTORE k k 0 1"},
     [KIND_MAP] = {[VERB_READ] = "HGETALL k",
         [VERB_SET] = "HSET k m v",
         [VERB_SET_IF_ABSENT] = "HSETNX k m v",
@@ -55,7 +56,7 @@ static const char *const templates[FAKE_KINDS][TABLE_VERBS] = {
         [VERB_ADD] = "WB.ADD r p",
         [VERB_DELETE] = "HDEL k m",
         [VERB_DELETE_MEMBERS] = "DEL k",
-        [VERB_OTHER] = "HMSET k m v"},
+        [VERB_OTHER] = "HMSET k m v z 500|HDEL k m z"},
 };
 
 #define ANY_TYPE                                                                                             \
@@ -151,6 +152,7 @@ struct table_habits table_habits_draw(struct sim_clock *clock)
         [VERB_PERSIST] = 1};
     struct table_habits h = {0};
     for (unsigned verb = 0; verb < TABLE_VERBS; verb++) {
+        CHECK((usual[verb] != 0 || verb >= VERB_APPEND) && "a new verb needs a weight");
         h.verbs[verb] = sim_weight(clock, usual[verb]);
     }
     h.verbs[VERB_OTHER] = sim_chance(clock, 150) ? sim_weight(clock, 2) : 0;
@@ -261,6 +263,7 @@ struct table_command table_command_draw(struct sim_clock *clock, const struct ta
             /* Those of `adds` are positive, so that one too many cannot hide in a sum. */
             c.values[i] =
                 (int64_t)sim_between(clock, 1, AMOUNT_MAX) - (role == ROLE_ADDS ? 0 : AMOUNT_MAX * 2 / 3);
+            c.values[i] += c.values[i] == 0 && c.form >= KIND_SET; /* an unchanged member is not written */
         }
     }
     if (c.verb == VERB_EXPIRE ||

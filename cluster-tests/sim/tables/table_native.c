@@ -97,8 +97,10 @@ enum status __wrap_native_update(struct group_request *r, struct transaction *t)
 
 static bool command_is_native(const struct table_command *c)
 {
-    return c->form < KIND_SET && c->verb != VERB_OTHER && c->verb != VERB_EXPIRY_TIME &&
-           c->verb != VERB_PERSIST && (c->verb != VERB_SET_IF_ABSENT || c->form == KIND_STRING);
+    const unsigned verbs = 1 << VERB_READ | 1 << VERB_SET | 1 << VERB_CLEAR | 1 << VERB_INCREMENT |
+                           1 << VERB_ADD | 1 << VERB_DELETE | 1 << VERB_EXPIRE | 1 << VERB_APPEND;
+    return (c->form < KIND_SET && (verbs >> c->verb & 1) != 0) ||
+           (c->form == KIND_STRING && c->verb == VERB_SET_IF_ABSENT);
 }
 
 /* @value gets the bytes of the result's `value`. */

@@ -38,6 +38,8 @@ void table_writers_fill(struct sim *sim, const struct fake_schema *schema, const
                 struct fake_tuple tuple = draw_tuple(&sim->clock, habits, &schema->tables[table]);
                 tuple.hidden = schema->tables[table].hides && tuple.cells[0] % 3 == 0;
                 store_if_valid(sim, schema, row, &tuple);
+                sim_trace(sim, "%s: it begins as %s", fake_row_key(schema, row).data,
+                    fake_tuple_describe(&sim->db.content.tuples.all[row]).chars);
             }
         }
     }

@@ -242,6 +242,9 @@ void invalidation_doubt_all(struct invalidation *inv)
 {
     inv->context->state.doubt_epoch++;
     inv->context->doubts_copies = true;
+    if (inv->context->siblings != NULL) {
+        inv->context->siblings->lag_grew = true; /* by the changed members of preloaded collections */
+    }
     if (!sweep_for_dirty_rows(inv)) {
         sweep_add(inv, false, 0, UINT64_MAX);
     }

@@ -1,6 +1,7 @@
 /* The copies of mapped collections: their loads, writes, corrections and versions, and the preload. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
+#include "node/state/state_dropped.h"
 #include "proto/base/alloc.h"
 #include "proto/pb.h"
 
@@ -388,6 +389,30 @@ TABLES_TEST(a_key_from_before_its_mapping_does_not_stay_in_the_lag, {.prefix = "
     tables_adopt(f);
     refreshes_add(&f->group->context, bytes_from_text("h{1}"), 7);
     assert_true(invalidation_heard_ms(&f->group->invalidation) == UINT64_MAX);
+}
+
+TABLES_TEST(a_new_leader_has_its_lag_counted_again, HASHES)
+{
+    static struct group_siblings siblings;
+    f->group->context.siblings = &siblings;
+    invalidation_doubt_all(&f->group->invalidation);
+    f->group->context.siblings = NULL;
+    assert_true(siblings.lag_grew);
+}
+
+TABLES_TEST(a_blind_member_of_a_set_is_given_up_with_a_record,
+    {.prefix = "s{", .fields = "name2 note3 =slug4", .collection = VALUE_SET, .deletes_softly = true})
+{
+    struct state *s = &f->group->context.state;
+    struct command c;
+    s->level = LEVEL_MEMBER_RECORDS;
+    command_begin(f, &c, "s{1}", "b=0");
+    answer_page(f, NULL, 0, 0);
+    command_end(f, &c, STATUS_OK, NULL);
+    const struct state_entry *e = state_find(s, bytes_from_text("s{1}:b"));
+    assert_true(state_entry_blind(e));
+    state_give_up(s, e, DROP_ALL_COLUMNS, DROP_OPERATOR, NULL);
+    assert_int_equal(s->records_made, 1);
 }
 
 TABLES_TEST(a_member_that_sql_has_deleted_gets_no_old_fields,
