@@ -130,6 +130,12 @@ static bool row_is_hidden(
     return read != NULL ? read->row_state == ROW_HIDDEN : lookup_shows_hidden_row(t, row->map, k);
 }
 
+static bool lookup_shows_removal_by_others(const struct transaction *t, const struct key_lookup *k)
+{
+    return k->state == KEY_ABSENT && (k->pending != NULL || !k->entry->absent) &&
+           (lookup_marks(t, k) & CHANGED_DELETES) == 0;
+}
+
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -163,6 +169,9 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         row->copy = copy.type == row->map->kind->row_type ? copy.value : NULL;
     }
     if (!row_write_check(row)) {
+        if (row->hidden && own == NULL && lookup_shows_removal_by_others(t, &k)) {
+            transaction_need_stored_row(t, row->key); /* the row may be gone, and not hidden */
+        }
         transaction_refuse(t, "%s", row->refusal);
         return false;
     }

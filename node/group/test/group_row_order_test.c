@@ -453,6 +453,27 @@ SOFT_TEST(a_new_row_is_inserted_before_its_soft_delete)
     assert_sends(f, "user:1 deleted after made name=Bo;");
 }
 
+SOFT_TEST(an_increment_finds_out_whether_sql_has_hidden_or_removed_a_dirty_row)
+{
+    struct call incr;
+    load_row(f, "user:1", "name Ann visits 5");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    loads_start(&f->group->context.loads, bytes_from_text("user:1"));
+    run(f);
+    answer_load(f, NULL);
+    call_update(f, &incr, "incr user:1 visits 2");
+    assert_false(incr.done);
+    for (unsigned i = 0, answered = f->loads; i < 10 && !incr.done; i++) {
+        run(f);
+        settle_batches(f);
+        if (f->loads > answered) {
+            answered = f->loads;
+            answer_load(f, NULL);
+        }
+    }
+    call_end(f, &incr, STATUS_OK, "2");
+}
+
 SOFT_TEST(a_last_copy_ends_with_the_retention_of_its_delete)
 {
     struct state *s = &f->group->context.state;
