@@ -142,6 +142,8 @@ enum {
     LEVEL_STORED_DELETES = 8,
     /* An SADD that is given up gets a record, also if the further fields of its member were not loaded. */
     LEVEL_MEMBER_RECORDS = 8,
+    /* After a rewind into the merged oldest record, one that goes further back counts its rows again. */
+    LEVEL_RECOUNTED_LOSSES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

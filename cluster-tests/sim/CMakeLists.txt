@@ -19,7 +19,8 @@ add_library(sim_cluster STATIC
             checks/sim_history.c checks/sim_recover_check.c
             tables/sim_tables.c tables/table_calls.c tables/table_clients.c tables/table_commands.c
             tables/table_copies.c tables/table_events.c tables/table_model.c tables/table_native.c
-            tables/table_oracle.c tables/table_schema.c tables/table_watch.c tables/table_writers.c
+            tables/table_oracle.c tables/table_records.c tables/table_schema.c tables/table_watch.c
+            tables/table_writers.c
             workloads/sim_filter.c workloads/sim_large.c workloads/sim_large_client.c
             workloads/sim_large_model.c workloads/sim_members.c workloads/sim_recover.c
             workloads/sim_recover_defects.c workloads/sim_relay.c workloads/sim_relay_client.c

@@ -193,6 +193,7 @@ struct sim_config {
     X(member_pages, "pages of members loaded")                                                               \
     X(preloads, "collections preloaded on followers")                                                        \
     X(writes_recorded, "records for wb.dropped")                                                             \
+    X(records_judged, "records for wb.dropped were compared with their command")                             \
     X(writes_in_doubt, "of them, for an id in doubt")                                                        \
     X(databases_returned, "abandoned databases that returned to a group")                                    \
     X(rows_damaged, "rows and events that were lost, and counted")                                           \

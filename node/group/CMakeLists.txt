@@ -14,7 +14,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   database/key_lease.c database/key_scan.c database/loads.c
   database/quarantine_retry.c database/read_through.c database/reload.c database/retry_parents.c
   database/retry_timing.c database/sent_batch.c
-  database/refresh.c database/xact_set.c group.c
+  database/refresh.c database/xact_set.c group.c group_info.c
   group_apply.c group_context.c group_host.c key_lookup.c log_change.c overlay.c requests/added_keys.c
   requests/column_text.c requests/commit_delay.c requests/cursors.c requests/draft.c requests/evaluator.c
   requests/flush_waiters.c requests/native.c requests/open_entry.c

@@ -449,21 +449,29 @@ static void additions_rewind(struct state *s)
 }
 
 /* The oldest record may have merged batches that are long past with batches after @batch. Its trimmed rows
- * get a record of their own if the database still has all of them. */
+ * get a record of their own if the database still has all of them. If it may have some, both records count
+ * them: a later rewind can go further back. */
 static void records_spare_old_rows(struct state *s, uint64_t batch)
 {
     struct retained_batch *merged =
         list_empty(&s->retained.batches) ? NULL : record_of(s->retained.batches.next);
-    if (merged == NULL || merged->trimmed_until == 0 || merged->trimmed_until > batch ||
-        merged->id <= batch) {
+    if (merged == NULL || merged->id <= batch) {
+        return;
+    }
+    const bool has_all = merged->trimmed_until != 0 && merged->trimmed_until <= batch;
+    const bool may_have_some = s->level >= LEVEL_RECOUNTED_LOSSES && merged->trimmed > 0 && !merged->undone &&
+                               merged->first_dirty < batch;
+    if (!has_all && !may_have_some) {
         return;
     }
     struct retained_batch *past = records_add_first(s, batch);
     past->trimmed = merged->trimmed;
     past->trimmed_causes = merged->trimmed_causes;
     past->trimmed_until = merged->trimmed_until < batch ? merged->trimmed_until : 0;
-    merged->trimmed = merged->trimmed_until = 0;
-    merged->trimmed_causes = 0;
+    if (has_all) {
+        merged->trimmed = merged->trimmed_until = 0;
+        merged->trimmed_causes = 0;
+    }
 }
 
 /* Was @batch aborted? Then it has committed on a server that the cluster left before it heard the answer. Of

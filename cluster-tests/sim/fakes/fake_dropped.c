@@ -7,23 +7,32 @@
 
 #include "proto/base/check.h"
 
+static void parse_columns(json_t *object, int64_t cells[FAKE_COLUMNS])
+{
+    for (void *it = json_object_iter(object); it != NULL; it = json_object_iter_next(object, it)) {
+        unsigned column = (unsigned)(json_object_iter_key(it)[0] - 'a');
+        if (column < FAKE_COLUMNS && json_is_string(json_object_iter_value(it))) {
+            cells[column] = strtoll(json_string_value(json_object_iter_value(it)), NULL, 10);
+        }
+    }
+}
+
 struct fake_record fake_record_parse(struct bytes json)
 {
     struct fake_record record = {0};
-    json_t *object = json_loadb((const char *)json.data, json.len, 0, NULL), *sums = NULL;
-    const char *key, *reason;
-    CHECK(json_unpack(object, "{s:s, s:s, s?o}", "key", &key, "reason", &reason, "sums", &sums) == 0);
+    json_t *object = json_loadb((const char *)json.data, json.len, 0, NULL);
+    const char *key, *reason, *detail = "";
+    CHECK(json_unpack(object, "{s:s, s:s, s?s}", "key", &key, "reason", &reason, "detail", &detail) == 0);
     snprintf(record.key, sizeof record.key, "%s", key);
     snprintf(record.reason, sizeof record.reason, "%s", reason);
     record.id =
         bytes_hash(bytes_from_text(json_string_value(json_object_get(object, "id"))), 0) % FAKE_RECORD_IDS;
     record.row = fake_row_of_key(bytes_from_text(key));
-    for (void *it = json_object_iter(sums); it != NULL; it = json_object_iter_next(sums, it)) {
-        unsigned column = (unsigned)(json_object_iter_key(it)[0] - 'a');
-        if (column < FAKE_COLUMNS) {
-            record.sums[column] = strtoll(json_string_value(json_object_iter_value(it)), NULL, 10);
-        }
-    }
+    parse_columns(json_object_get(object, "sums"), record.sums);
+    parse_columns(json_object_get(object, "fields"), record.fields);
+    record.expires_ms = (uint64_t)json_integer_value(json_object_get(object, "expires_at"));
+    record.deleted = json_is_true(json_object_get(object, "deleted"));
+    record.with_parent = strcmp(detail, "its parent was deleted") == 0;
     json_decref(object);
     return record;
 }

@@ -9,9 +9,11 @@ enum { FAKE_MARKS_MAX = 16, FAKE_MARK_BYTES = 40, FAKE_RECORD_IDS = 4096 };
 struct fake_record {
     char key[2 * MAP_EVENT_ID_BYTES];
     char reason[FAKE_TEXT_BYTES];
-    unsigned id; /* a hash, below FAKE_RECORD_IDS */
-    int row;     /* see fake_row_of_key */
-    int64_t sums[FAKE_COLUMNS];
+    unsigned id;                                      /* a hash, below FAKE_RECORD_IDS */
+    int row;                                          /* see fake_row_of_key */
+    int64_t sums[FAKE_COLUMNS], fields[FAKE_COLUMNS]; /* 0: none */
+    uint64_t expires_ms;
+    bool deleted, with_parent;
 };
 
 /* The sequence of the parent's ids, with wb.sequence_mark. A plain value. */

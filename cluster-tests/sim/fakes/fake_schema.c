@@ -277,7 +277,7 @@ static void message_fill(struct map_message *m, const struct fake_schema *schema
     def->constraints = m->constraint_list;
     PUT(def, writes, true);
     PUT(def, creates, t->creates);
-    PUT(def, deletes, t->kind != KIND_STREAM);
+    PUT(def, deletes, t->kind != KIND_STREAM && !t->forbids_deletes);
     PUT(def, is_string, t->kind == KIND_STRING);
     PUT(def, appends, t->kind == KIND_STREAM);
     PUT(def, discards_orphans, t->discards);
@@ -389,7 +389,7 @@ void fake_schema_map_sql(const struct fake_schema *schema, unsigned table, struc
     for (enum fake_role role = ROLE_READS; role <= ROLE_FOLLOWS; role++) {
         put_role_argument(t, role, out);
     }
-    buf_printf(out, "%s%s%s%s);", t->creates ? "" : ", creates => false",
-        t->expires ? ", expires => 'expires'" : "", t->hides ? ", deletes => 'deleted'" : "",
-        t->discards ? ", discards => '{orphans,duplicates}'" : "");
+    buf_printf(out, "%s%s%s%s%s);", t->creates ? "" : ", creates => false",
+        t->forbids_deletes ? ", deletes => false" : "", t->expires ? ", expires => 'expires'" : "",
+        t->hides ? ", deletes => 'deleted'" : "", t->discards ? ", discards => '{orphans,duplicates}'" : "");
 }

@@ -57,6 +57,7 @@ struct fake_table {
     enum { LINK_NONE, LINK_BY_KEY, LINK_BY_COLUMN } link; /* the foreign key to the parent */
     enum { ON_DELETE_CASCADE, ON_DELETE_RESTRICT, ON_DELETE_SET_NULL } on_delete;
     bool creates, expires, discards;
+    bool forbids_deletes;
     bool hides;            /* deletes are soft */
     bool unmapped, broken; /* by wb.unmap; by ALTER TABLE */
     unsigned first_field;  /* the mapping lists the columns from this one on */

@@ -6,6 +6,7 @@
 
 #include "cluster-tests/sim/tables/table_clients.h"
 #include "cluster-tests/sim/tables/table_copies.h"
+#include "cluster-tests/sim/tables/table_records.h"
 #include "cluster-tests/sim/tables/table_schema.h"
 #include "cluster-tests/sim/tables/table_watch.h"
 #include "cluster-tests/sim/tables/table_writers.h"
@@ -219,43 +220,6 @@ void sim_tables_evaluated(const struct sim_node *n, const struct redis_pending *
     }
 }
 
-static bool entry_writes_key(const Wblog__Entry *entry, struct bytes key)
-{
-    for (size_t i = 0; entry->command_case == WBLOG__ENTRY__COMMAND_WRITES && i < entry->writes->n_writes;
-        i++) {
-        if (bytes_equal(pb_bytes(entry->writes->writes[i]->key), key)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Find the records for wb.dropped that applying @entry has made. */
-static void note_records(struct sim_tables *t, const Wblog__Entry *entry, const struct state *state)
-{
-    uint64_t version = state_version(state, state->applied_index, 0);
-    list_for_each (it, next, &state->flush.queue) {
-        const struct state_entry *e = state_queue_entry(it);
-        if (e->version != version || !e->has_value || !key_is_inner_of(state_entry_key(e), INNER_DROPPED) ||
-            entry_writes_key(entry, state_entry_key(e))) {
-            continue;
-        }
-        const struct fake_record record = fake_record_parse(value_bytes(state_entry_value(e)));
-        t->sim->result->writes_recorded++;
-        t->sim->result->writes_in_doubt += strcmp(record.reason, "in doubt") == 0;
-        bool is_discarded = strcmp(record.reason, "orphan") == 0 || strcmp(record.reason, "duplicate") == 0;
-        if (is_discarded && !fake_table_of(&t->schema, (unsigned)record.row)->discards) {
-            sim_history_fail(&t->sim->history, "%s: it is given up as %s, but its mapping has no discards",
-                record.key, record.reason);
-        }
-        if (record.row >= 0 && fake_row_is_possible(&t->schema, (unsigned)record.row)) {
-            oracle_row_dropped(&t->oracle, (unsigned)record.row, state->applied_index, record.reason);
-        } else {
-            table_events_excuse(&t->events, bytes_from_text(record.key));
-        }
-    }
-}
-
 static void note_refusals(struct sim_tables *t, const Wblog__Quarantine *quarantine)
 {
     for (Wblog__Fault **f = quarantine->faults; f < quarantine->faults + quarantine->n_faults; f++) {
@@ -308,7 +272,7 @@ void sim_tables_applied(const struct sim_replica *s, const Wblog__Entry *entry)
         sim_history_fail(
             &sim->history, "group %u maps ids of a sequence, but would not notice a failover", s->index);
     }
-    note_records(t, entry, state);
+    table_records_check(&t->oracle, &t->events, entry, state);
     oracle_check_state(&t->oracle, s->index, state);
 }
 

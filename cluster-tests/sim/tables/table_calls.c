@@ -18,7 +18,7 @@ struct evaluation {
     struct table_call *call;
     uint32_t group;
     uint64_t term, proposal;
-    uint32_t writes_end; /* in its entry */
+    uint32_t writes_begin, writes_end; /* in its entry */
     uint64_t stamp_ms, known_us;
     uint32_t owner;
     bool is_modelled;
@@ -375,10 +375,10 @@ static bool take_found_rows(struct table_calls *calls, const struct evaluation *
     return is_known;
 }
 
-/* Has the entry a record for wb.dropped about @row? */
-static bool writes_record_row(const Wblog__Writes *writes, unsigned row)
+/* Has @e written a record for wb.dropped about @row? */
+static bool writes_record_row(const struct evaluation *e, const Wblog__Writes *writes, unsigned row)
 {
-    for (size_t i = 0; i < writes->n_writes; i++) {
+    for (size_t i = e->writes_begin; i < e->writes_end; i++) {
         const Wblog__Write *w = writes->writes[i];
         if (key_is_inner_of(pb_bytes(w->key), INNER_DROPPED) &&
             fake_record_parse(pb_bytes(w->value)).row == (int)row) {
@@ -397,11 +397,11 @@ static void add_statements(struct table_calls *calls, const struct evaluation *e
         struct logged_statement s = {
             .sql = *sql, .index = e->call->index, .call = e->call->number, .sent_us = e->call->sent_us};
         s.owner = fake_row_table(sql->row) == 0 ? e->owner : 0;
-        if (sql->finds_no_row && writes_record_row(writes, sql->row)) {
+        if (sql->finds_no_row && writes_record_row(e, writes, sql->row)) {
             s.dropped_index = s.index;
         } else if (((o->rows[sql->row].foreign_parts & PART_LIFE) != 0 ||
                        o->rows[sql->row].copy != COPY_CERTAIN) &&
-                   writes_record_row(writes, sql->row)) {
+                   writes_record_row(e, writes, sql->row)) {
             oracle_doubt(o, sql->row, PART_ALL); /* the cache takes a missing row for a soft-deleted one */
         }
         oracle_add(o, s);
@@ -469,11 +469,11 @@ static bool judge_logged_call(
     return fits;
 }
 
-/* The events of @e are the first ones from the write @first on. */
-static void add_events(
-    struct table_calls *calls, const struct evaluation *e, const Wblog__Writes *writes, size_t first)
+static void add_events(struct table_calls *calls, const struct evaluation *e, const Wblog__Writes *writes)
 {
     const struct table_call *call = e->call;
+    const bool has_failed = e->reply.data[0] == '-'; /* a script ends at its first error */
+    size_t first = e->writes_begin;
     for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
         if (c->verb != VERB_APPEND) {
             continue;
@@ -486,7 +486,7 @@ static void add_events(
             table_events_add(calls->events, pb_bytes(writes->writes[i]->key),
                 fake_table_of(calls->oracle->schema, c->row), c, call->is_transaction);
             first = i + 1;
-        } else if (e->is_modelled && call_is_modelled(calls, call)) {
+        } else if (!has_failed && e->is_modelled && call_is_modelled(calls, call)) {
             oracle_fail(calls->oracle, c->row, "the event of call %u is not in the log", call->number);
         }
     }
@@ -544,8 +544,9 @@ void table_calls_logged(struct table_calls *calls, uint32_t group, uint64_t inde
         }
         if (e->term == entry->term && e->proposal == entry->proposal) {
             log_expiries(calls, index, entry, done, e->writes_end);
+            e->writes_begin = (uint32_t)done;
             log_call(calls, e, index, entry->writes);
-            add_events(calls, e, entry->writes, done);
+            add_events(calls, e, entry->writes);
             done = e->writes_end;
         }
         evaluation_free(e);

@@ -259,6 +259,9 @@ struct table_command table_command_draw(struct sim_clock *clock, const struct ta
     for (unsigned i = 0; i < FAKE_COLUMNS; i++) {
         enum fake_role role = t->columns[i].role;
         c.values[i] = c.verb == VERB_CLEAR ? FAKE_NULL : table_value_draw(clock, habits, t, i);
+        if (c.verb == VERB_SET && role == ROLE_NONNEGATIVE && c.values[i] % 1000 < habits->bad_permille) {
+            c.values[i] = -c.values[i];
+        }
         if (c.verb == VERB_INCREMENT || (c.verb == VERB_ADD && fake_role_counts(role))) {
             /* Those of `adds` are positive, so that one too many cannot hide in a sum. */
             c.values[i] =

@@ -342,6 +342,19 @@ static bool step_is_forbidden(const struct model_step *step)
 {
     const struct table_command *c = step->command;
     bool creates = c->verb == VERB_SET || c->verb == VERB_SET_IF_ABSENT || c->verb == VERB_INCREMENT;
+    bool deletes = c->verb == VERB_DELETE || c->verb == VERB_DELETE_MEMBERS;
+    for (unsigned column = 0; column < FAKE_COLUMNS && c->verb == VERB_SET; column++) {
+        if ((c->columns >> column & 1) != 0 && step->table->columns[column].role == ROLE_NONNEGATIVE &&
+            c->values[column] < 0) {
+            return true;
+        }
+    }
+    for (unsigned place = 0; place < FAKE_FAMILY && deletes && step->table->forbids_deletes; place++) {
+        if ((model_command_rows(c) >> place & 1) != 0 &&
+            fake_tuple_is_visible(step->table, &step->call->family[place])) {
+            return true;
+        }
+    }
     return (creates && !fake_tuple_is_live(step->tuple) && !step->table->creates) ||
            (c->verb == VERB_INCREMENT && step->tuple->hidden && c->form < KIND_SET);
 }

@@ -22,7 +22,9 @@ struct native_call {
 
 static void put_bulk(struct buf *out, struct bytes text)
 {
-    buf_printf(out, "$%zu\r\n%.*s\r\n", text.len, (int)text.len, (const char *)text.data);
+    buf_printf(out, "$%zu\r\n", text.len);
+    buf_append(out, text.data, text.len);
+    buf_printf(out, "\r\n");
 }
 
 static void put_result(const struct table_command *c, const struct operation_result *result, struct buf *out)

@@ -258,6 +258,11 @@ void oracle_database_replaced(struct table_oracle *o, const struct fake_content 
     o->first_pending = 0;
     for_each_pending (s, o) {
         has_drop[s->sql.row] = has_drop[s->sql.row] || s->dropped_index != 0;
+        if (s->sql.verb == SQL_DELETE_IF_EXPIRED && s->sql.was_live &&
+            now->notes.foreign_lives[s->sql.row] != o->rows[s->sql.row].foreign_life) {
+            /* An expiry that a lost SQL write has prevented is not repeated, nor is its cascade. */
+            s->sql = (struct row_statement){.verb = SQL_UNKNOWN, .row = s->sql.row, .parts = PART_ALL};
+        }
     }
     for (unsigned row = 0; row < FAKE_ROWS; row++) {
         struct oracle_row *r = &o->rows[row];

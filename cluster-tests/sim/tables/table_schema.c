@@ -104,6 +104,10 @@ struct fake_schema table_schema_draw(struct sim_clock *clock)
         draw_columns(clock, 0, child);
         child->columns[FAKE_LINK_COLUMN].role = ROLE_FIELDS;
     }
+    for (struct fake_table *t = schema.tables; t < schema.tables + FAKE_TABLES; t++) {
+        t->forbids_deletes =
+            t->kind != KIND_STREAM && !t->hides && !t->expires && draw_feature(clock, richness, 120);
+    }
     return schema;
 }
 

@@ -189,9 +189,7 @@ static bool addition_may_miss(const struct map *map)
     return !map->def->creates || map->def->sql_deleted != NULL;
 }
 
-/* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if @k has
- * a delete that an addition would undo, although it must not. */
-static bool addition_needs_row(const struct map *map, const struct key_lookup *k)
+bool addition_needs_row(const struct map *map, const struct key_lookup *k)
 {
     bool deleted = k->pending == NULL && k->entry != NULL && !k->entry->has_value;
     return map->def->sql_expires != NULL || (addition_may_miss(map) && deleted);
@@ -261,6 +259,9 @@ static bool request_needs_key(
     }
     if (map_expiry_cascades(map) && g->state.level >= LEVEL_CASCADE_WAITS) {
         return true; /* if the row has expired, its cascade must come before the write: see row_order.h */
+    }
+    if (map != NULL && map->def->sql_expires != NULL && map->needs_old_texts) {
+        return true; /* the value is compared with the row's, unless that row has expired */
     }
     return request_reads_key(r, i);
 }

@@ -49,6 +49,9 @@ bool request_order_wait_for_keys(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only);
 /* False if @r writes its @i'th key blindly. */
 bool request_reads_key(const struct group_request *r, uint32_t i);
+/* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if @k has
+ * a delete that an addition would undo, although it must not. */
+bool addition_needs_row(const struct map *map, const struct key_lookup *k);
 /* Can @r use its @i'th key, whose lookup is @k, without a load and without the delete of an expired value? */
 bool request_order_key_is_ready(
     const struct group_context *g, const struct group_request *r, uint32_t i, const struct key_lookup *k);

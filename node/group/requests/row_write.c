@@ -251,11 +251,10 @@ static void row_note_beaten_bound(struct row_write *w, const struct map_field *f
     if (field->merge->bound == BOUND_AT_LEAST ? order <= 0 : order >= 0) {
         return;
     }
-    if (w->is_new) {
+    w->loses_to_default = !w->is_new;
+    if (w->is_new || w->is_unborn) { /* in an outage, the write cannot wait for the insert */
         sums_add(w->sums, field->bit, &initial);
         w->defaulted_bits |= field->bit;
-    } else {
-        w->loses_to_default = true;
     }
 }
 
@@ -392,18 +391,6 @@ static bool row_merge_texts(struct row_write *w, struct bytes *texts, char (*roo
     return true;
 }
 
-/* A new row gets the DEFAULT of @field. Later values are compared with it, even if they share its flush. */
-static void row_bound_by_default(struct row_write *w, const struct map_field *field)
-{
-    struct sum sum;
-    /* A write of a following field without @field must be refused, and not take the DEFAULT for it. */
-    bool is_followed = (map_following_bits(w->map, field->bit) & w->changed_columns) != 0;
-    if (w->absent && !w->hidden && !is_followed && field->bit != 0 && merge_compares(field->merge) &&
-        field->initial.data != NULL && sum_parse(field, field->initial, w->wide_sums, &sum)) {
-        sums_add(w->sums, field->bit, &sum);
-    }
-}
-
 /* Make w->value of @texts, which may point into it. */
 static bool row_make_value(struct row_write *w, const struct bytes *texts)
 {
@@ -437,7 +424,6 @@ static bool row_complete_value(struct row_write *w)
         const struct map_field *field = &map->fields[i];
         if (is_partial && w->old == NULL && texts[i].data == NULL) {
             texts[i] = field->initial;
-            row_bound_by_default(w, field);
         } else if (is_partial && texts[i].data == NULL && (w->changed_columns & field->bit) != 0) {
             w->clears = w->clears || !(field->def->not_null || field->merge->only_inserted);
         } else if (!is_partial && field->bit == 0 &&

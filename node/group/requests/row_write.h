@@ -19,6 +19,7 @@ struct row_write {
     bool null_row;                           /* the key is absent, but has a row, whose value is NULL */
     bool hidden;                             /* the key is absent, but has a row that is marked as deleted */
     bool is_new;                             /* this transaction has made the row of an absent key */
+    bool is_unborn;                          /* an earlier command may have, and is not flushed yet */
     bool blind;                              /* for the caller: the new copy is blind (state_row.blind) */
     bool wide_sums;                          /* see sum_parse */
     uint8_t type;

@@ -136,6 +136,13 @@ static bool lookup_shows_removal_by_others(const struct transaction *t, const st
            (lookup_marks(t, k) & CHANGED_DELETES) == 0;
 }
 
+/* See row_write.is_unborn. The write that makes a string gives its only column a value. */
+static bool row_awaits_insert(struct transaction *t, const struct row_write *row)
+{
+    return row->map->needs_old_texts && row->old != NULL && row->map->kind->row_type == VALUE_HASH &&
+           transaction_row_is_unborn(t, row->key);
+}
+
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -159,6 +166,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
+    row->is_unborn = row_awaits_insert(t, row);
     row->is_new = own != NULL && (own->made || transaction_adds_row(t, row->map, own));
     row->replaced =
         own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
@@ -417,6 +425,7 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     }
     row->replaced = own && now.value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old = now.value;
+    row->is_unborn = known && row_awaits_insert(t, row);
     row->is_new = own && k.state == KEY_ABSENT;
     row->type = now.value != NULL ? now.type : row->map->kind->row_type;
     row->null_row = now.null_row;
@@ -531,10 +540,10 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     }
     uint64_t expires_at_ms;
     row.blind = !transaction_find_base(t, &row, &expires_at_ms);
-    if (row.map->def->sql_expires != NULL && row.map->sum_bits == 0 && row.type == VALUE_STRING &&
-        row.blind && transaction_lookup(t, row.key)->state == KEY_NOT_LOADED) {
-        transaction_refuse(
-            t, "the row of %s may have expired, and cannot be read now: use SET", row.map->def->sql_table);
+    if (row.type == VALUE_STRING && row.blind && transaction_lookup(t, row.key)->state == KEY_NOT_LOADED &&
+        addition_needs_row(row.map, transaction_lookup(t, row.key))) { /* the request could have been a SET */
+        transaction_refuse(t, "the row of %s may have %s, and cannot be read now: use SET",
+            row.map->def->sql_table, row.map->def->sql_expires != NULL ? "expired" : "been deleted");
         if (t->reads == NULL && !group_table_is_away(t->context, row.map)) {
             t->request->progress.needs_rows = t->lacks_keys = true;
         }

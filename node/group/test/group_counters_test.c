@@ -1,6 +1,7 @@
 /* Counters in a group: how increments are joined, what the flush gets, and what reads see. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
+#include "node/state/state_internal.h"
 #include "node/state/test/state_check.h"
 
 #define PAGES .prefix = "page:", .fields = "title2 +views3 $cost4 =slug5"
@@ -557,6 +558,83 @@ TABLES_TEST(a_draft_remembers_a_hidden_row_that_is_evicted, {PAGES, .deletes_sof
     fixture_turn(f);
     loader_answer_null(f, true);
     call_end(f, &c, STATUS_OK, NULL);
+}
+
+TABLES_TEST(a_draft_that_undeletes_an_evicted_row_asks_for_the_kept_columns,
+    {.prefix = "page:", .fields = "title2 =slug3", .deletes_softly = true})
+{
+    struct state *s = &f->group->context.state;
+    const struct bytes key = bytes_from_text("page:1");
+    struct transaction_value now;
+    struct buf no_fields = {0};
+    struct call c;
+    call_begin(f, &c, "get page:1");
+    loader_answer_null(f, true);
+    call_end(f, &c, STATUS_OK, "-");
+    call_begin_draft(f, &c, "get page:1; add page:1 title a");
+    state_forget(s, state_find(s, key));
+    fields_begin(&no_fields);
+    fields_end(&no_fields, 0);
+    transaction_put(c.draft, key, VALUE_HASH, value_create(buf_bytes(&no_fields)), 0);
+    transaction_get(c.draft, key, &now);
+    assert_int_equal(c.r.progress.row_need, ROW_NEEDS_LOAD);
+    buf_deinit(&no_fields);
+    transaction_draft_destroy(c.draft);
+    group_on_leader_ended(f->group);
+    call_end(f, &c, STATUS_NOT_LEADER, NULL);
+}
+
+TABLES_TEST(an_addition_to_a_string_does_not_undo_a_soft_delete_whose_copy_is_outdated,
+    {HITS, .deletes_softly = true})
+{
+    struct state *s = &f->group->context.state;
+    struct call add;
+    load_row(f, "hits:1", "n 5");
+    update_now(f, "del hits:1", STATUS_OK, NULL);
+    state_row_request_reload(s, state_entry_row(state_find(s, bytes_from_text("hits:1"))), true);
+    call_begin(f, &add, "add hits:1 n 2");
+    fixture_pass(f, 2);
+    loader_answer_row(f, "n 5", last_batch(f));
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 2);
+    call_end(f, &add, STATUS_OK, NULL);
+    assert_false(state_find(s, bytes_from_text("hits:1"))->has_value);
+}
+
+/* ---- Compared columns ---- */
+
+#define SCORES .prefix = "score:", .fields = "name2 ^best3", .initial = "10"
+
+/* SQL may insert the row first, and must then keep its own value. */
+TABLES_TEST(a_new_row_sends_no_bound_that_no_command_has_written, {SCORES})
+{
+    load_row(f, "score:1", NULL);
+    update_now(f, "set score:1 name Ann", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made name=Ann;");
+}
+
+TABLES_TEST(a_value_that_cannot_wait_for_the_insert_still_loses_to_the_default, {SCORES})
+{
+    load_row(f, "score:1", NULL);
+    update_now(f, "set score:1 name Ann", STATUS_OK, NULL);
+    f->group->context.state.control.paused = true;
+    update_now(f, "set score:1 best 3", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    assert_sends(f, "score:1 made name=Ann best>=10;");
+}
+
+TABLES_TEST(a_whole_value_is_not_compared_with_a_row_that_may_have_expired,
+    {.prefix = "best:", .fields = "^n2", .is_string = true, .expires = true})
+{
+    struct call set;
+    call_init_update(&set, "del best:1");
+    set.operations[0].kind = OPERATION_SET;
+    set.operations[0].value = bytes_from_text("3");
+    call_submit(f, &set);
+    assert_false(set.r.progress.load_for_order); /* so the request fails if the load does */
+    loader_answer_row(f, "n 5", last_batch(f));
+    call_end(f, &set, STATUS_OK, NULL);
+    assert_row(f, "best:1", "5");
 }
 
 /* ---- Refusals ---- */

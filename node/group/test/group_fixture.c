@@ -94,10 +94,13 @@ static void print_table_row(FILE *out, const struct flush_table_row *r)
         const struct sum *sum = sums_find(&sums, r->map->fields[i].bit);
         char room[SUM_TEXT_BYTES];
         if (sum != NULL) {
-            text = amount_print(sum->added, 0, room);
+            text = amount_print(sum_adds(sum) ? sum->added : sum->bound, 0, room);
         }
         if ((mask & r->map->fields[i].bit) != 0) {
-            fprintf(out, " %s%s", r->map->fields[i].def->name, sum != NULL ? "+=" : "=");
+            fprintf(out, " %s%s", r->map->fields[i].def->name,
+                sum == NULL     ? "="
+                : sum_adds(sum) ? "+="
+                                : ">=");
             fwrite(text.data, 1, text.len, out);
         }
     }

@@ -264,6 +264,25 @@ TEST(rows_from_long_ago_in_a_merged_record_are_lost_only_by_a_rewind_to_before_t
     state_deinit(&s);
 }
 
+TEST(a_second_rewind_into_a_merged_record_counts_a_loss_again)
+{
+    enum { LATER = 2 * LONG_MS, BATCHES = STATE_FLUSHED_MAX + 10, END = LATER + 3 * BATCHES };
+    struct state s;
+    init_with_retention(&s, LONG_MS, UINT64_MAX);
+    s.level = LEVEL_RECOUNTED_LOSSES;
+    put_and_flush(&s, 1, "old", "1"); /* batch 2 */
+    put_and_flush(&s, 4, "too", "2");
+    for (uint64_t i = 0; i < BATCHES; i++) {
+        put_and_flush(&s, LATER + 3 * i, "busy", "v");
+    }
+    assert_true(rewind_to(&s, END, 2));
+    state_apply_loss_acknowledged(&s, s.lost.rows);
+    restore_from_snapshot(&s);
+    assert_true(rewind_to(&s, END + 1, 0));
+    assert_true(s.lost.rows > 0);
+    state_deinit(&s);
+}
+
 TEST(the_loss_of_a_forgotten_copy_is_not_blamed_on_the_retention)
 {
     struct state s;

@@ -1,0 +1,113 @@
+#include "cluster-tests/sim/tables/table_records.h"
+
+#include <string.h>
+
+#include "proto/pb.h"
+
+static bool entry_writes_key(const Wblog__Entry *entry, struct bytes key)
+{
+    for (size_t i = 0; entry->command_case == WBLOG__ENTRY__COMMAND_WRITES && i < entry->writes->n_writes;
+        i++) {
+        if (bytes_equal(pb_bytes(entry->writes->writes[i]->key), key)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* May the parent of the row of @s have been deleted with or after @s? */
+static bool parent_delete_follows(const struct table_oracle *o, const struct logged_statement *s)
+{
+    bool moves = fake_table_of(o->schema, s->sql.row)->link == LINK_BY_COLUMN;
+    for (const struct logged_statement *d = o->statements; d < o->statements + o->n; d++) {
+        if (d->sql.verb >= SQL_DELETE && d->index >= s->index && fake_row_table(d->sql.row) == 0 &&
+            (moves || fake_row_id(d->sql.row) == fake_row_id(s->sql.row))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What @record lacks of the statement @s; or NULL. */
+static const char *find_lack(
+    const struct table_oracle *o, const struct fake_record *record, const struct row_statement *s)
+{
+    const struct fake_table *t = fake_table_of(o->schema, s->row);
+    if (s->verb == SQL_DELETE) {
+        return record->deleted || t->hides ? NULL : "delete"; /* a new hidden row has only its writes */
+    }
+    if ((s->parts & PART_EXPIRY) != 0 && record->expires_ms != s->time_ms) {
+        return "expiry";
+    }
+    for (unsigned c = 0; c < FAKE_COLUMNS; c++) {
+        if ((s->parts >> c & 1) != 0 && t->columns[c].role == ROLE_FIELDS && s->values[c] != FAKE_NULL &&
+            record->fields[c] != s->values[c]) {
+            return "value";
+        }
+    }
+    return NULL;
+}
+
+/* @record is the last one that the entry @index has made for its row. It must have the row's last write. */
+static void check_last_record(struct table_oracle *o, const struct fake_record *record, uint64_t index)
+{
+    const unsigned row = (unsigned)record->row;
+    const struct logged_statement *last = NULL;
+    bool may_delete = false;
+    for (const struct logged_statement *s = o->statements; s < o->statements + o->n; s++) {
+        if (s->sql.row == row && s->index <= index) {
+            may_delete = may_delete || s->sql.verb >= SQL_DELETE;
+            last = s->sql.verb != SQL_UNKNOWN || s->sql.increments != 0 ? s : last; /* not an oracle_doubt */
+        }
+    }
+    if (last == NULL || last->call == 0 || last->dropped_index != index || last->sql.finds_no_row ||
+        last->index <= o->sim->db.content.notes.through[row] || o->rows[row].unmodelled ||
+        o->rows[row].rewound) {
+        return;
+    }
+    /* These reasons may give up single fields. */
+    const bool is_partial = strstr("orphan duplicate mapping", record->reason) != NULL;
+    const char *lack = is_partial ? NULL : find_lack(o, record, &last->sql);
+    o->sim->result->records_judged++;
+    if (lack != NULL) {
+        oracle_fail(o, row, "its record lacks the %s of call %u", lack, last->call);
+    } else if (record->deleted && !may_delete) {
+        oracle_fail(o, row, "its record has a delete that nobody has sent");
+    } else if (record->with_parent && !parent_delete_follows(o, last)) {
+        oracle_fail(o, row, "call %u is given up with a parent that was not deleted since", last->call);
+    }
+}
+
+void table_records_check(
+    struct table_oracle *o, struct table_events *events, const Wblog__Entry *entry, const struct state *state)
+{
+    uint64_t version = state_version(state, state->applied_index, 0);
+    struct fake_record last = {.row = -1};
+    list_for_each (it, next, &state->flush.queue) {
+        const struct state_entry *e = state_queue_entry(it);
+        if (e->version != version || !e->has_value || !key_is_inner_of(state_entry_key(e), INNER_DROPPED) ||
+            entry_writes_key(entry, state_entry_key(e))) {
+            continue;
+        }
+        const struct fake_record record = fake_record_parse(value_bytes(state_entry_value(e)));
+        o->sim->result->writes_recorded++;
+        o->sim->result->writes_in_doubt += strcmp(record.reason, "in doubt") == 0;
+        bool is_discarded = strcmp(record.reason, "orphan") == 0 || strcmp(record.reason, "duplicate") == 0;
+        if (is_discarded && !fake_table_of(o->schema, (unsigned)record.row)->discards) {
+            sim_history_fail(&o->sim->history, "%s: it is given up as %s, but its mapping has no discards",
+                record.key, record.reason);
+        }
+        if (record.row >= 0 && fake_row_is_possible(o->schema, (unsigned)record.row)) {
+            if (last.row >= 0 && last.row != record.row) {
+                check_last_record(o, &last, state->applied_index);
+            }
+            last = record;
+            oracle_row_dropped(o, (unsigned)record.row, state->applied_index, record.reason);
+        } else {
+            table_events_excuse(events, bytes_from_text(record.key));
+        }
+    }
+    if (last.row >= 0) {
+        check_last_record(o, &last, state->applied_index);
+    }
+}
