@@ -138,12 +138,14 @@ enum {
     LEVEL_EVENT_ORDER = 8,
     /* A delete on which no other row depends does not wait for the locked rows of its slot. */
     LEVEL_UNTIED_DELETES = 8,
-    /* A rewind into the merged oldest record repeats no delete that the database has. */
-    LEVEL_STORED_DELETES = 8,
+    /* A rewind into the merged oldest record repeats no mapped row that the database has. */
+    LEVEL_STORED_ROWS = 8,
     /* An SADD that is given up gets a record, also if the further fields of its member were not loaded. */
     LEVEL_MEMBER_RECORDS = 8,
     /* After a rewind into the merged oldest record, one that goes further back counts its rows again. */
     LEVEL_RECOUNTED_LOSSES = 8,
+    /* A rewind counts a blind SET that may have replaced an expired row. */
+    LEVEL_BLIND_EXPIRIES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

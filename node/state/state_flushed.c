@@ -451,13 +451,8 @@ static void additions_rewind(struct state *s)
 /* The oldest record may have merged batches that are long past with batches after @batch. Its trimmed rows
  * get a record of their own if the database still has all of them. If it may have some, both records count
  * them: a later rewind can go further back. */
-static void records_spare_old_rows(struct state *s, uint64_t batch)
+static void records_spare_old_rows(struct state *s, struct retained_batch *merged, uint64_t batch)
 {
-    struct retained_batch *merged =
-        list_empty(&s->retained.batches) ? NULL : record_of(s->retained.batches.next);
-    if (merged == NULL || merged->id <= batch) {
-        return;
-    }
     const bool has_all = merged->trimmed_until != 0 && merged->trimmed_until <= batch;
     const bool may_have_some = s->level >= LEVEL_RECOUNTED_LOSSES && merged->trimmed > 0 && !merged->undone &&
                                merged->first_dirty < batch;
@@ -471,6 +466,22 @@ static void records_spare_old_rows(struct state *s, uint64_t batch)
     if (has_all) {
         merged->trimmed = merged->trimmed_until = 0;
         merged->trimmed_causes = 0;
+    }
+}
+
+/* Likewise for the mapped rows of @merged that the database has. SQL may have changed or deleted them since
+ * their flush, so they must not be written again. */
+static void records_spare_stored_rows(struct state *s, struct retained_batch *merged, uint64_t batch)
+{
+    list_for_each (link, tmp, &merged->places) {
+        struct state_entry *e = state_retained_entry(link);
+        const uint64_t flushed_in = state_entry_row(e) != NULL ? e->pin->row->past.flushed_in : 0;
+        if (flushed_in != 0 && timeline_surely_has(&s->timeline, batch, flushed_in)) {
+            struct retained_batch *first = record_of(s->retained.batches.next);
+            e->pin->flushed = first != merged ? first : records_add_first(s, batch);
+            list_remove(link);
+            list_push_back(&e->pin->flushed->places, link);
+        }
     }
 }
 
@@ -541,7 +552,11 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
         rows_rewind(s, state_newest_flushed(s));
     }
     bool aborted = s->level >= LEVEL_LOSS_CAUSES && batch_was_aborted(s, last_batch);
-    records_spare_old_rows(s, last_batch);
+    if (!list_empty(&s->retained.batches) && record_of(s->retained.batches.next)->id > last_batch) {
+        struct retained_batch *merged = record_of(s->retained.batches.next);
+        records_spare_old_rows(s, merged, last_batch);
+        records_spare_stored_rows(s, merged, last_batch);
+    }
     rows_rewind(s, last_batch);
     additions_rewind(s);
     if (aborted) {

@@ -397,11 +397,12 @@ static void add_statements(struct table_calls *calls, const struct evaluation *e
         struct logged_statement s = {
             .sql = *sql, .index = e->call->index, .call = e->call->number, .sent_us = e->call->sent_us};
         s.owner = fake_row_table(sql->row) == 0 ? e->owner : 0;
-        if (sql->finds_no_row && writes_record_row(e, writes, sql->row)) {
+        s.has_own_record = writes_record_row(e, writes, sql->row);
+        if (sql->finds_no_row && s.has_own_record) {
             s.dropped_index = s.index;
         } else if (((o->rows[sql->row].foreign_parts & PART_LIFE) != 0 ||
                        o->rows[sql->row].copy != COPY_CERTAIN) &&
-                   writes_record_row(e, writes, sql->row)) {
+                   s.has_own_record) {
             oracle_doubt(o, sql->row, PART_ALL); /* the cache takes a missing row for a soft-deleted one */
         }
         oracle_add(o, s);

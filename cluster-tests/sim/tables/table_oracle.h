@@ -23,6 +23,7 @@ struct logged_statement {
     uint64_t sent_us;       /* by its client */
     uint64_t dropped_index; /* at which the cache has recorded it; 0: never */
     uint32_t call;          /* 0: it is of no client */
+    bool has_own_record;    /* its call has written one for wb.dropped */
     uint32_t owner;         /* see fake_sequence.owners */
 };
 

@@ -60,7 +60,7 @@ static void check_last_record(struct table_oracle *o, const struct fake_record *
             last = s->sql.verb != SQL_UNKNOWN || s->sql.increments != 0 ? s : last; /* not an oracle_doubt */
         }
     }
-    if (last == NULL || last->call == 0 || last->dropped_index != index || last->sql.finds_no_row ||
+    if (last == NULL || last->call == 0 || last->dropped_index != index || last->has_own_record ||
         last->index <= o->sim->db.content.notes.through[row] || o->rows[row].unmodelled ||
         o->rows[row].rewound) {
         return;

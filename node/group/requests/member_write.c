@@ -65,6 +65,13 @@ static const struct value *find_replaced_row(const struct member_write *w, struc
                : NULL;
 }
 
+/* The collection lacks the member of the row @key. Is a copy then that of a row that others have deleted? */
+static bool copy_has_lost_its_row(struct transaction *t, const struct map *map, struct bytes key)
+{
+    return !map_value_is_nullable(map) && write_set_find(&t->writes, key) == NULL &&
+           transaction_unflushed_marks(t, key) == 0;
+}
+
 /* Get the copy of the row @key, for the fields that its collection does not have. Returns whether these are
  * known. @existed: the collection has had the member. */
 static bool find_member_fields(
@@ -84,9 +91,8 @@ static bool find_member_fields(
     if (known && !disagrees) {
         return *copy != NULL || !existed;
     }
-    if (!existed && !map_value_is_nullable(w->map) && write_set_find(&t->writes, key) == NULL &&
-        transaction_unflushed_marks(t, key) == 0) {
-        *copy = NULL; /* it is of a row that others have deleted */
+    if (!existed && copy_has_lost_its_row(t, w->map, key)) {
+        *copy = NULL;
     }
     /* A row that is no member has no fields to keep, unless only its value is NULL, or it is hidden. */
     return !known && !existed && *copy == NULL && w->map->kind->columns != MAP_COLUMNS_VALUE &&
@@ -427,7 +433,9 @@ struct value *transaction_member_row(
     if (map->kind->key_type != VALUE_HASH) {
         text = member_text_of_score(map, set_find(value, name), room);
     } else if (!value_hash_find(value, name, &text)) {
-        return copy != NULL ? member_make_row(map, key, copy, bytes_of(NULL, 0)) : NULL;
+        return copy != NULL && !copy_has_lost_its_row(t, map, key)
+                   ? member_make_row(map, key, copy, bytes_of(NULL, 0))
+                   : NULL;
     }
     return text.data != NULL ? member_make_row(map, key, copy, text) : NULL;
 }

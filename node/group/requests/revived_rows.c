@@ -26,10 +26,8 @@ static bool hidden_rows_are_full(const struct write_set *rows)
 bool revived_row_complete(struct transaction *t, struct transaction_write *own, const struct key_lookup *k)
 {
     const struct map *map = transaction_map(t, own->key);
-    /* A draft goes by what it has read: the key's absence may have been evicted since. */
-    const struct transaction_write *read = t->reads != NULL ? write_set_find(t->reads, own->key) : NULL;
-    const bool was_absent = read != NULL && read->value == NULL && k->state != KEY_ABSENT;
-    if (own->value == NULL || own->blind || !(was_absent || lookup_may_hide_row(map, k))) {
+    const bool is_evicted = k->state != KEY_ABSENT && transaction_found_absent(t, own->key);
+    if (own->value == NULL || own->blind || !(is_evicted || lookup_may_hide_row(map, k))) {
         return true;
     }
     struct request_progress *progress = &t->request->progress;

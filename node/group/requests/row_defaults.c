@@ -19,7 +19,8 @@ bool transaction_adds_row(struct transaction *t, const struct map *map, const st
     const struct key_lookup *k = transaction_lookup(t, own->key);
     const bool adds_member = map->collections != NULL && (own->changed_columns & CHANGED_MADE) != 0 &&
                              !lookup_shows_hidden_row(t, map, k);
-    return k->state == KEY_ABSENT && (adds_member || (own->changed_columns & CHANGED_BARE) != 0);
+    return transaction_found_absent(t, own->key) &&
+           (adds_member || (own->changed_columns & CHANGED_BARE) != 0);
 }
 
 /* The @columns that @copy lacks, sorted by what they may be. */

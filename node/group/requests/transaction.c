@@ -160,7 +160,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     if (own != NULL) {
         row->old = own->blind ? NULL : own->value;
     }
-    if (own == NULL && k.state != KEY_NOT_LOADED) {
+    if (own == NULL && (k.state != KEY_NOT_LOADED || transaction_known_read(t, row->key) != NULL)) {
         row->absent = row->old == NULL && t->context->state.level >= LEVEL_EXCLUSIVE_INSERTS;
         row->null_row = k.now.null_row;
     }
@@ -183,7 +183,8 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         transaction_refuse(t, "%s", row->refusal);
         return false;
     }
-    if (own == NULL && (row->changed_columns & CHANGED_MADE) != 0 && row_may_have_expired(t, row->map, &k)) {
+    if (own == NULL && (row->changed_columns & CHANGED_MADE) != 0 && row_may_have_expired(t, row->map, &k) &&
+        transaction_known_read(t, row->key) == NULL) {
         row->changed_columns |= CHANGED_EXPIRED; /* see state_remake.h */
     }
     return true;
@@ -414,6 +415,9 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
 {
     struct key_lookup k = *transaction_lookup(t, row->key);
     struct transaction_value now;
+    if (transaction_known_read(t, row->key) != NULL) {
+        transaction_read_in_draft(t, row->key, &k.now);
+    }
     bool known = transaction_find_copy(t, row->key, &now), own = now.own;
     if (!own && (known || t->reads != NULL)) {
         known = true;
@@ -426,7 +430,7 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     row->replaced = own && now.value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old = now.value;
     row->is_unborn = known && row_awaits_insert(t, row);
-    row->is_new = own && k.state == KEY_ABSENT;
+    row->is_new = own && transaction_found_absent(t, row->key);
     row->type = now.value != NULL ? now.type : row->map->kind->row_type;
     row->null_row = now.null_row;
     row->hidden = now.value == NULL && row_is_hidden(t, row, &k);

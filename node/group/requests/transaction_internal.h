@@ -111,6 +111,11 @@ uint64_t lookup_marks(const struct transaction *t, const struct key_lookup *k);
 /* Is the key of @k absent because its row of @map is marked as deleted, other than by its expiry? A delete
  * without marks says only that others have removed the row in some way, until it is reloaded. */
 bool lookup_shows_hidden_row(const struct transaction *t, const struct map *map, const struct key_lookup *k);
+/* What the draft @t has read of @key, if the row was loaded; else NULL. A draft must go by that, and not by a
+ * lookup, because the key may have been evicted since. */
+const struct transaction_write *transaction_known_read(const struct transaction *t, struct bytes key);
+/* Was @key known not to exist before the writes of @t? */
+bool transaction_found_absent(struct transaction *t, struct bytes key);
 /* Does @own, a write of @t, create its row as an addition or as a new member? Those lack `made`. */
 bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own);
 

@@ -126,6 +126,18 @@ void transaction_read_in_draft(struct transaction *t, struct bytes key, struct t
     *out = value_of_write(read);
 }
 
+const struct transaction_write *transaction_known_read(const struct transaction *t, struct bytes key)
+{
+    const struct transaction_write *read = t->reads != NULL ? write_set_find(t->reads, key) : NULL;
+    return read != NULL && read->row_state != ROW_UNKNOWN ? read : NULL;
+}
+
+bool transaction_found_absent(struct transaction *t, struct bytes key)
+{
+    const struct transaction_write *read = transaction_known_read(t, key);
+    return read != NULL ? read->value == NULL : transaction_lookup(t, key)->state == KEY_ABSENT;
+}
+
 void transaction_get(struct transaction *t, struct bytes key, struct transaction_value *out)
 {
     /* To walk over a hash takes several times longer than to copy a string. */
@@ -166,6 +178,11 @@ bool transaction_find_copy(struct transaction *t, struct bytes key, struct trans
 
 bool transaction_find_logged_copy(struct transaction *t, struct bytes key, struct transaction_value *out)
 {
+    const struct transaction_write *read = transaction_known_read(t, key);
+    if (read != NULL) {
+        *out = value_of_write(read);
+        return true;
+    }
     const struct key_lookup *k = transaction_lookup(t, key);
     *out = k->now;
     if (k->state != KEY_NOT_LOADED) {

@@ -433,6 +433,25 @@ TABLES_TEST(a_member_that_sql_has_deleted_gets_no_old_fields,
     assert_row(f, "z{1}:b", "id=1 name=b v=2");
 }
 
+TABLES_TEST(nor_does_an_addition_take_it_for_a_member_without_a_value,
+    {.prefix = "h{", .fields = "name2 v3 +n4", .initial = "0", .not_null = true, .collection = VALUE_HASH})
+{
+    struct command c;
+    struct call add;
+    command_begin(f, &c, "h{1}", "b=3");
+    answer_page(f, NULL, 0, 0);
+    command_end(f, &c, STATUS_OK, NULL);
+    uint64_t batch = assert_sends(f, "h{1}:b made v=3;");
+    settle_batches(f);
+    group_invalidate_key(f->group, bytes_from_text("h{1}"));
+    group_invalidate_key(f->group, bytes_from_text("h{1}:b"));
+    command_begin(f, &c, "h{1}", "c=1");
+    answer_page(f, NULL, 0, batch);
+    command_end(f, &c, STATUS_OK, NULL);
+    call_begin(f, &add, "add h{1}:b n 2; get h{1}");
+    call_end(f, &add, STATUS_OK, "c=1 b=0");
+}
+
 TABLES_TEST(a_member_that_only_an_old_copy_has_is_inserted,
     {.prefix = "h{", .fields = "name2 v3 note4", .collection = VALUE_HASH})
 {

@@ -623,6 +623,23 @@ TABLES_TEST(a_value_that_cannot_wait_for_the_insert_still_loses_to_the_default, 
     assert_sends(f, "score:1 made name=Ann best>=10;");
 }
 
+TABLES_TEST(so_does_that_of_a_draft_whose_absent_key_is_evicted, {SCORES})
+{
+    struct state *s = &f->group->context.state;
+    const struct bytes key = bytes_from_text("score:1"),
+                       pair[] = {bytes_from_text("best"), bytes_from_text("3")};
+    struct call c;
+    load_row(f, "score:1", NULL);
+    call_begin_draft(f, &c, "get score:1; add score:1 name Ann");
+    state_forget(s, state_find(s, key));
+    assert_true(transaction_add(c.draft, key, pair, 1));
+    group_resume(&c.r);
+    fixture_turn(f);
+    loader_answer_row(f, NULL, 0);
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Ann best>=10;");
+}
+
 TABLES_TEST(a_whole_value_is_not_compared_with_a_row_that_may_have_expired,
     {.prefix = "best:", .fields = "^n2", .is_string = true, .expires = true})
 {

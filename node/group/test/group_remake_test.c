@@ -221,6 +221,7 @@ static uint64_t set_blindly(struct fixture *f)
 
 TABLES_TEST(a_blind_set_deletes_a_row_that_had_expired_by_then_and_a_rewind_does_not, {SESSIONS})
 {
+    f->group->context.state.level = LEVEL_BLIND_EXPIRIES;
     uint64_t stamp_ms = set_blindly(f);
     assert_sends(f, "s:1 made expiry expired v=new rounds 0/1;");
     const struct state_entry *e = state_find(group_state(f->group), bytes_from_text("s:1"));
@@ -230,6 +231,7 @@ TABLES_TEST(a_blind_set_deletes_a_row_that_had_expired_by_then_and_a_rewind_does
     settle_batches(f);
     rewind_group(f, 0);
     assert_sends(f, "s:1 made expiry v=new;");
+    assert_int_equal(group_state(f->group)->lost.rows, 1);
 }
 
 TABLES_TEST(a_delete_after_a_blind_set_has_no_condition, {SESSIONS})

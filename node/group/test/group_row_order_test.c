@@ -487,16 +487,18 @@ SOFT_TEST(a_last_copy_ends_with_the_retention_of_its_delete)
     assert_null(state_entry_row(state_find(s, key))->last_copy);
 }
 
-TABLES_TEST(a_rewind_into_merged_records_repeats_no_stored_delete, {USERS})
+TABLES_TEST(a_rewind_into_merged_records_repeats_no_stored_row, {USERS})
 {
-    write_and_delete(f, LEVEL_STORED_DELETES);
-    const uint64_t stored = assert_sends(f, "user:1 deleted;");
+    write_and_delete(f, LEVEL_STORED_ROWS);
+    update_now(f, "add user:3 name Cy", STATUS_OK, NULL);
+    const uint64_t stored = assert_sends(f, "user:1 deleted;user:3 made bare name=Cy;");
     settle_batches(f);
     for (int i = 0; i < STATE_FLUSHED_MAX; i++) {
         update_now(f, "add user:2 visits 1", STATUS_OK, NULL);
         assert_sends(f, "user:2 made bare visits+=1;");
         settle_batches(f);
     }
+    pass_through_snapshot(f);
     rewind_group(f, stored);
     assert_sends(f, "user:2 made visits+=4096;");
 }

@@ -70,12 +70,6 @@ bool row_lives_ended_after(const struct row_lives *lives, const struct timeline 
     return false;
 }
 
-bool row_lives_end_is_stored(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch)
-{
-    return lives->n > 1 && lives->steps[lives->n - 1] % LIFE_KINDS == LIFE_NONE &&
-           timeline_surely_has(t, last_batch, lives->steps[lives->n - 1] / LIFE_KINDS);
-}
-
 void row_lives_adopt(struct row_lives *lives, const struct timeline *t, uint64_t batch)
 {
     if (row_lives_at(lives, t, batch) == LIFE_NONE) {

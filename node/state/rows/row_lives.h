@@ -47,8 +47,6 @@ struct row_lives {
 enum row_life row_lives_at(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch);
 /* Has a life begun and ended that such a database has not seen? */
 bool row_lives_ended_after(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch);
-/* Is the newest step a delete that such a database has? */
-bool row_lives_end_is_stored(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch);
 /* Record that the newest batch, @batch, has left @life in the database. @batch 0 stands for the time before
  * all batches. */
 void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t batch, enum row_life life);

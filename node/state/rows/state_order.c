@@ -158,6 +158,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
         return;
     }
     past_record_batch(s, row);
+    past->flushed_in = s->level >= LEVEL_STORED_ROWS ? pin->batch->id : 0;
     if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
         past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;
         if ((past->flags & PAST_AWAITED) != 0) {
@@ -242,12 +243,6 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     }
     if (past->lives.n > 0) {
         past_choose_write(s, row, batch);
-    }
-    /* A merged record also undoes batches that the database has. SQL may have inserted the row again. */
-    if (undone && s->level >= LEVEL_STORED_DELETES && !row->entry->has_value && map_deletes_rows(row->map) &&
-        (past->flags & PAST_WRITTEN) == 0 && (row->changed & CHANGED_DELETED) != 0 &&
-        row_lives_end_is_stored(&past->lives, &s->timeline, batch)) {
-        row->changed = 0;
     }
     /* A row that an earlier rewind has undone, and that was not flushed since, still counts as undone. */
     if ((past->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0) {

@@ -15,7 +15,7 @@
  *
  * While the database is away, a SET cannot load its row to see whether it has expired. The SET then has
  * CHANGED_EXPIRED, and is a remake whose delete applies only if the row had expired at the time of the SET.
- * Whether it applied is not known, so a rewind does not repeat that delete.
+ * Whether it applied is not known, so a rewind does not repeat that delete, but counts the row as lost.
  *
  * A rewind can undo a delete that was flushed, and so make a remake, too: state_order.h orders those. */
 #ifndef WB_NODE_STATE_REMAKE_H

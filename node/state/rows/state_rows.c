@@ -420,6 +420,10 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     if (state_entry_sends_nothing(s, row->entry)) {
         state_dropped_flushed(s, row->entry);
     }
+    if (row->past.remake.batched != 0 && row->past.remake.expired_by_ms != 0 &&
+        s->level >= LEVEL_BLIND_EXPIRIES) {
+        state_flushed_count_trimmed(s, state_entry_batch(row->entry)->id); /* see state_remake.h */
+    }
     row->missing = false;
     state_order_flushed(s, row);
     state_additions_store(s, row);

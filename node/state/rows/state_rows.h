@@ -36,6 +36,7 @@ struct row_remake {
  * database's clock. In each field, 0 stands for none. */
 struct row_past {
     struct row_lives lives;
+    uint64_t flushed_in; /* the batch of its last flush, which a merged record does not tell; 0: unknown */
     uint64_t deleted_us; /* the time of its last delete */
     /* The next three fields are kept only for tables that cascading deletes can reach. They ignore a flush
      * that only repeats an undone one. */

@@ -166,6 +166,7 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
         .flushed_us = m->flushed_us,
         .since_us = m->since_us,
         .flags = m->flags,
+        .flushed_in = m->flushed_in,
         .made_ms = m->made_ms,
         .nulls = m->nulls,
         .remake = {.deleted = m->deleted,

@@ -72,6 +72,7 @@ static void describe_test_table(struct table_message *m, const struct test_table
         Wbmap__Field *field = m->list[def->n_fields] = &m->fields[def->n_fields];
         wbmap__field__init(field);
         describe_test_field(field, word, def->n_fields > 0 ? table->initial : NULL);
+        field->has_not_null = field->not_null = table->not_null;
     }
     m->fields[0].role = WBMAP__FIELD__ROLE__KEY;
     if (table->collection != 0) {
