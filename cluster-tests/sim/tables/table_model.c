@@ -150,7 +150,9 @@ static void view_delete(struct table_view *v, const struct fake_schema *schema, 
     struct fake_tuple *tuple = &v->rows.all[s->row];
     struct fake_tuple after = statement_result(fake_table_of(schema, s->row), s, *tuple);
     bool may_expire_later = s->was_live && fake_tuple_is_live(&after); /* SQL has extended its time */
-    if (may_expire_later || v->violates[s->row] || (v->unknown[s->row] & PART_EXPIRY) != 0) {
+    /* Had the expiry been flushed before SQL hid the row, an addition would bring the row back. */
+    bool may_lapse = s->verb == SQL_DELETE_IF_EXPIRED && tuple->hidden && v->missed[s->row];
+    if (may_expire_later || may_lapse || v->violates[s->row] || (v->unknown[s->row] & PART_EXPIRY) != 0) {
         view_doubt_row(v, schema, s->row);
     }
     if (after.exists || !tuple->exists) {
