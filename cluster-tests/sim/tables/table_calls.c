@@ -225,6 +225,7 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
 {
     const struct sim_node *n = s->node;
     const struct group_context *g = &s->group->context;
+    const struct fake_content *primary = n->sim->db.standby ? &n->sim->primary.content : &n->sim->db.content;
     struct evaluation *e = &newest.evaluation;
     newest.calls = calls;
     newest.request = r;
@@ -235,7 +236,7 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
         .term = g->term,
         .stamp_ms = r->stamp_ms,
         .known_us = table_watch_known_us(n),
-        .owner = n->sim->db.content.sequence.owners[fake_row_id(call_first_row(call))],
+        .owner = primary->sequence.owners[fake_row_id(call_first_row(call))],
         .is_modelled = maps_generation(g->state.maps) == call->generation && g->state.level == level_max()};
     for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
         const struct map *map = maps_find(g->state.maps, fake_row_owner_key(c->row));
@@ -456,7 +457,10 @@ static bool judge_logged_call(
     model.stamp_ms = e->stamp_ms;
     model_run_call(&model);
     table_reply_tidy(o->schema, call->commands, call->n, call->is_transaction, buf_bytes(&e->reply), &got);
-    bool fits = !model.reply_is_unknown && bytes_equal(buf_bytes(&got), buf_bytes(&model.reply));
+    /* The model's only error is a refusal, which logs nothing. Others leave a script's earlier writes. */
+    const bool is_refused = strcmp((const char *)model.reply.data, "ERR") == 0;
+    bool fits =
+        !model.reply_is_unknown && !is_refused && bytes_equal(buf_bytes(&got), buf_bytes(&model.reply));
     if (fits) {
         add_statements(calls, e, &model, writes);
     } else if (is_known && !model.reply_is_unknown) {

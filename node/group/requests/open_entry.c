@@ -70,7 +70,7 @@ static Wblog__Outcome **encode_outcomes(struct proposal *p)
 }
 
 /* The log has refused the open entry with @status. Fail the requests that wrote to it. Requests that have
- * read from it are evaluated again. */
+ * read from it are evaluated again, unless they could now write: their connection may have read on. */
 static void drop_refused_entry(struct open_entry *e, enum status status)
 {
     struct proposal *p = overlay_refused(&e->context->overlay);
@@ -82,6 +82,10 @@ static void drop_refused_entry(struct open_entry *e, enum status status)
     }
     while ((link = list_pop_front(&p->readers)) != NULL) {
         struct group_request *r = list_entry(link, struct group_request, link);
+        if (r->progress.answered && !request_is_read_only(r)) {
+            request_finish(r, status, NULL);
+            continue;
+        }
         r->progress.answered = false;
         request_order_postpone(e->order, r, REQUEST_READY, &e->order->queue->ready.requests);
     }

@@ -23,10 +23,11 @@ static bool hidden_rows_are_full(const struct write_set *rows)
     return rows->value_bytes > LIMIT_TRANSACTION_WORK_BYTES;
 }
 
-bool revived_row_complete(struct transaction *t, struct transaction_write *own, const struct key_lookup *k)
+bool revived_row_complete(
+    struct transaction *t, struct transaction_write *own, const struct key_lookup *k, bool was_absent)
 {
     const struct map *map = transaction_map(t, own->key);
-    const bool is_evicted = k->state != KEY_ABSENT && transaction_found_absent(t, own->key);
+    const bool is_evicted = k->state != KEY_ABSENT && was_absent;
     if (own->value == NULL || own->blind || !(is_evicted || lookup_may_hide_row(map, k))) {
         return true;
     }

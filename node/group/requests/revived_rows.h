@@ -13,8 +13,9 @@ void revived_row_keep_texts(
     const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts);
 
 /* @t reads its write @own. If that brings back the row of @k, add the kept columns. False: the row must be
- * loaded first. */
-bool revived_row_complete(struct transaction *t, struct transaction_write *own, const struct key_lookup *k);
+ * loaded first. @was_absent: @t has found no row, even if the key was evicted since. */
+bool revived_row_complete(
+    struct transaction *t, struct transaction_write *own, const struct key_lookup *k, bool was_absent);
 /* @load has found a soft-deleted row. Give its value to the waiting requests that have asked for one. */
 void revived_rows_on_load(const struct load *load);
 

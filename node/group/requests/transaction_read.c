@@ -144,7 +144,7 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     enum { COPIES_PER_WALK = 4 };
     struct transaction_write *own = write_set_find(&t->writes, key);
     if (own != NULL && map_revives_columns(transaction_map(t, key)) &&
-        !revived_row_complete(t, own, transaction_lookup(t, key))) {
+        !revived_row_complete(t, own, transaction_lookup(t, key), transaction_found_absent(t, key))) {
         transaction_need_stored_row(t, key);
     }
     if (own == NULL && t->collections.n > 0) {

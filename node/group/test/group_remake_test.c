@@ -2,6 +2,7 @@
 #include "node/group/group_host.h"
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
+#include "node/state/rows/state_remake.h"
 
 #define USERS .prefix = "user:", .fields = "name2 +visits3"
 #define POSTS .prefix = "post:", .fields = "user2", .has_parent = true
@@ -352,6 +353,24 @@ TABLES_TEST(a_read_after_the_delete_does_not_make_a_child_a_later_one, {USERS},
     fixture_commit(f, UINT32_MAX);
     assert_non_null(strstr(f->sent_rows, "post:1 made"));
     assert_null(strstr(f->sent_rows, "waits"));
+}
+
+CASCADE_TEST(a_reloaded_delete_keeps_its_place_before_a_child)
+{
+    f->group->context.state.level = LEVEL_COMMAND_VERSIONS;
+    load_row(f, "post:1", NULL);
+    delete_user(f);
+    pause_flush(f, true);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    tables_define(
+        f, (struct test_table[]){{.prefix = "user:", .fields = "name2 +visits3 age4"}, {POSTS}, {0}});
+    tables_adopt(f);
+    loader_answer_row(f, "name Ann", 0);
+    fixture_commit(f, UINT32_MAX);
+    const struct state_entry *user = state_find(group_state(f->group), bytes_from_text("user:1"));
+    const struct state_entry *post = state_find(group_state(f->group), bytes_from_text("post:1"));
+    assert_true(user->version > post->version);
+    assert_true(state_remake_holds_child(user, post->version, true, true));
 }
 
 TABLES_TEST(a_reloaded_child_keeps_its_place_before_a_delete_also_in_a_snapshot, {USERS},

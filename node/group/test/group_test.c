@@ -339,6 +339,31 @@ GROUP_TEST(a_del_that_saw_a_rejected_write_is_evaluated_again)
     assert_int_equal(second.r.index, 0);
 }
 
+GROUP_TEST(a_write_that_lost_to_a_rejected_write_does_not_run_behind_its_pipeline)
+{
+    struct ask first, second, get;
+    struct operation_result results[2] = {0};
+    const struct operation both[2] = {
+        {.kind = OPERATION_DEL, .key = bytes_from_text("k"), .condition = CONDITION_PRESENT},
+        {.kind = OPERATION_DEL, .key = bytes_from_text("l")}};
+    set_now(f, "k", "v");
+    set_now(f, "l", "v");
+    f->propose_status = STATUS_NO_SPACE;
+    ask_del(f, &first, "k", 1);
+    ask_del(f, &second, "k", 2);
+    second.r.n = 2;
+    second.r.update.operations = both;
+    second.r.results = results;
+    ask_get(f, &get, "l", 2);
+    fixture_turn(f);
+    assert_done(&get, STATUS_OK);
+    assert_true(get.result.found);
+    f->propose_status = STATUS_OK;
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&second, STATUS_NO_SPACE);
+}
+
 GROUP_TEST(a_del_that_exceeds_an_entry_is_rejected)
 {
     enum { KEYS = 1100 };

@@ -152,9 +152,10 @@ static bool child_precedes_delete(
 {
     INVARIANT(child->has_value && !parent->has_value);
     const uint64_t version = state_row_version(state_entry_row(child));
-    return version < parent->version ||
-           (state_index_of_version(s, version) == state_entry_written(s, parent) && parent->tied_batched &&
-               (state_entry_row(parent)->batched & (CHANGED_MADE | CHANGED_BARE)) != 0);
+    const uint64_t deleted = state_row_version(state_entry_row(parent));
+    return version < deleted || (state_index_of_version(s, version) == state_index_of_version(s, deleted) &&
+                                    parent->tied_batched &&
+                                    (state_entry_row(parent)->batched & (CHANGED_MADE | CHANGED_BARE)) != 0);
 }
 
 static bool orphan_is_outlived(

@@ -26,7 +26,8 @@ bool state_remake_holds_child(const struct state_entry *e, uint64_t version, boo
     if (state_entry_awaits_cascade(e)) {
         const struct row_remake *r =
             &state_entry_row(e)->past.remake; /* empty if a rewind repeats the delete */
-        return inserts && (r->deleted | r->batched) != 0 && (!same_group || e->version < version);
+        return inserts && (r->deleted | r->batched) != 0 &&
+               (!same_group || state_row_version(state_entry_row(e)) < version);
     }
     const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
     if (row == NULL || !state_row_follows_delete(row) || (row->changed & CHANGED_NEW) != 0) {
@@ -110,11 +111,11 @@ static uint32_t list_steps(const struct state *s, const struct state_batch *b, s
         const struct state_entry *e = state_batch_entry(link);
         struct state_row *row = state_entry_row(e);
         if (row != NULL && row->last_copy != NULL) {
-            steps[n] = (struct step){.version = e->version, .row = row, .place = n};
+            steps[n] = (struct step){.version = state_row_version(row), .row = row, .place = n};
             n++;
         }
         if (row != NULL && (row->past.flags & PAST_DELETING) != 0) {
-            uint64_t version = e->has_value ? row->past.remake.batched : e->version;
+            uint64_t version = e->has_value ? row->past.remake.batched : state_row_version(row);
             if (e->has_value && row->map->def->sql_deleted != NULL && s->level >= LEVEL_LAST_COPIES) {
                 version = 0; /* no child hinders a soft delete, and all may need the insert */
             }
