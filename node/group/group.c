@@ -13,6 +13,8 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
+enum { CLOCK_WAIT_MS = 3000 }; /* enough for three greetings to each peer */
+
 struct group *group_create(const struct group_config *config, const struct group_env *env)
 {
     struct group *group = xcalloc(1, sizeof *group);
@@ -122,6 +124,18 @@ static bool request_awaits_watch(const struct group_context *g, const struct gro
     return g->siblings->watch_rests;
 }
 
+/* A node that has just started may lead before it knows a peer's clock. Its stamps are then as old as its
+ * log, and a TTL would end when they jump. The wait is limited: the peers that count may all be down. */
+static bool request_awaits_clock(struct group *group, const struct group_request *r)
+{
+    struct group_context *g = &group->context;
+    if (g->wall_ms != 0 || g->now_ms >= group->clock_wait_end_ms || r->op == GROUP_ADMIN) {
+        return false;
+    }
+    group_wake_at(g, group->clock_wait_end_ms);
+    return true;
+}
+
 static enum evaluated evaluate_request(void *data, struct group_request *r)
 {
     struct group *group = data;
@@ -143,7 +157,7 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
         evaluator_refuse_foreign(&group->evaluator, r);
         return EVALUATED;
     }
-    if (request_awaits_watch(g, r)) {
+    if (request_awaits_watch(g, r) || request_awaits_clock(group, r)) {
         return NO_ROOM;
     }
     switch (r->op) {
@@ -277,6 +291,7 @@ void group_on_leader_ready(struct group *group, uint64_t term, uint64_t now_ms)
     g->term = term;
     g->now_ms = now_ms;
     group->limits_proposed = false;
+    group->clock_wait_end_ms = g->config.flush_only ? 0 : now_ms + CLOCK_WAIT_MS;
     large_sweep_need(&group->sweep, g->state.applied_index);
     flush_driver_on_leader_ready(&group->flush);
 }

@@ -54,6 +54,7 @@ struct group {
     uint64_t memory_counted;  /* its part of host->memory */
     struct arena apply_arena; /* the decoded entry that applies */
     bool limits_proposed;     /* in this term */
+    uint64_t clock_wait_end_ms;
     uint64_t writes_applied, evicted;
 };
 

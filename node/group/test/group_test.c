@@ -457,6 +457,28 @@ TEST(a_follower_applies_what_the_leader_applies)
     fixture_deinit(&leader);
 }
 
+GROUP_TEST(a_new_leader_waits_for_the_time_of_day_before_it_writes)
+{
+    struct ask set;
+    const uint64_t wall_ms = f->now_ms + 3600000;
+    ask_set(f, &set, "k", "v", 1);
+    group_turn(f->group, f->now_ms, 0);
+    group_turn(f->group, f->now_ms + 10, wall_ms);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&set, STATUS_OK);
+    assert_int_equal(set.r.stamp_ms, wall_ms);
+}
+
+GROUP_TEST(a_leader_without_the_time_of_day_does_not_wait_for_good)
+{
+    struct ask set;
+    ask_set(f, &set, "k", "v", 1);
+    assert_true(group_turn(f->group, f->now_ms, 0) <= f->now_ms + 3000);
+    group_turn(f->group, f->now_ms += 3000, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&set, STATUS_OK);
+}
+
 GROUP_TEST(stamps_that_are_ahead_of_the_clocks_are_reported)
 {
     struct group_info info;
