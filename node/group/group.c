@@ -129,7 +129,8 @@ static bool request_awaits_watch(const struct group_context *g, const struct gro
 static bool request_awaits_clock(struct group *group, const struct group_request *r)
 {
     struct group_context *g = &group->context;
-    if (g->wall_ms != 0 || g->now_ms >= group->clock_wait_end_ms || r->op == GROUP_ADMIN) {
+    if (g->wall_ms != 0 || g->stamps.was_set || g->now_ms >= group->clock_wait_end_ms ||
+        r->op == GROUP_ADMIN) {
         return false;
     }
     group_wake_at(g, group->clock_wait_end_ms);

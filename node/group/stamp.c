@@ -44,6 +44,7 @@ void stamp_advance(struct stamp_clock *c, uint64_t now_ms, uint64_t wall_ms)
 {
     uint64_t stamp = stamp_peek(c, now_ms, wall_ms);
     stamp_rebase(c, wall_ms > stamp ? wall_ms : stamp, now_ms);
+    c->was_set = c->was_set || wall_ms != 0;
 }
 
 uint64_t stamp_now(struct stamp_clock *c, uint64_t now_ms, uint64_t wall_ms)

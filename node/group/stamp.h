@@ -19,6 +19,7 @@ struct stamp_clock {
     uint64_t seen_ms;   /* monotonic time at that moment */
     uint64_t newest_ms; /* the newest stamp applied: no later stamp is lower */
     bool live;          /* seen_ms is valid: this process has measured it */
+    bool was_set;       /* this process has advanced it to a known wall clock */
 };
 
 /* Note that a log entry with @stamp_ms was applied at @now_ms. The clock moves only forward, as the stamp is

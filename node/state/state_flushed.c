@@ -271,6 +271,18 @@ static bool records_after(struct state *s, uint64_t batch, struct dirty_place *o
     return any;
 }
 
+/* A database of another fork can also lack batches before its last one, @batch. Count their trimmed rows. */
+static void records_count_other_fork(struct state *s, uint64_t batch)
+{
+    list_for_each (link, tmp, &s->retained.batches) {
+        const struct retained_batch *f = record_of(link);
+        if (f->id <= batch && timeline_has(&s->timeline, s->flush.last_batch, f->id) &&
+            !timeline_has(&s->timeline, batch, f->id)) {
+            state_count_lost(s, f->trimmed, f->trimmed_causes);
+        }
+    }
+}
+
 /* The point to which the database went back. */
 struct rewind {
     uint64_t batch;
@@ -373,6 +385,9 @@ static void rows_rewind(struct state *s, uint64_t last_batch)
     if (any && !list_empty(&s->flush.queue) &&
         state_queue_entry(s->flush.queue.next)->pin->queued.first_dirty < to.oldest.first_dirty) {
         to.oldest = state_queue_entry(s->flush.queue.next)->pin->queued; /* the queue must stay sorted */
+    }
+    if (s->level >= LEVEL_RECOUNTED_LOSSES) {
+        records_count_other_fork(s, last_batch);
     }
     records_rewind(s, &to);
     if (any) {

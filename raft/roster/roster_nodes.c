@@ -158,6 +158,7 @@ static void choose_peer_clocks(struct roster *r)
 
 void roster_take_peers_from_list(struct roster *r)
 {
+    const bool knew_clock = r->clock.n_peers > 0;
     forget_unlisted(r);
     struct roster_peer peers[LIMIT_NODES];
     unsigned n = 0;
@@ -178,6 +179,9 @@ void roster_take_peers_from_list(struct roster *r)
     memcpy(r->peers, peers, n * sizeof peers[0]);
     r->n_peers = n;
     choose_peer_clocks(r);
+    for (unsigned i = 0; knew_clock && r->clock.n_peers == 0 && i < n; i++) {
+        r->peers[i].greet_ms = 0; /* a new leader waits for a peer's clock */
+    }
     roster_note_groups(r, r->copy.members.placement.n_replica_sets);
     r->poll_due = true;
     roster_set_replica_targets(r);

@@ -426,6 +426,15 @@ static void check_cascade(struct table_oracle *o, const struct fake_flush *f, un
     }
 }
 
+/* A lost delete counts as one loss, that of the @parent, however many children it would have removed. */
+static void blame_lost_delete(struct table_oracle *o, unsigned child, int parent)
+{
+    if (parent >= 0 && o->rows[parent].rewound && o->rows[child].rewound) {
+        oracle_fail(o, (unsigned)parent, "its delete does not reach %s", oracle_key(o, child));
+        o->rows[child].damaged = true;
+    }
+}
+
 void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commit)
 {
     const struct fake_flush *f = commit->tables;
@@ -470,6 +479,9 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
             free_parts = PART_ALL; /* PostgreSQL has not accepted the write that moves it away */
         }
         if ((fake_tuples_differ(&wanted.rows.all[row], &got.rows.all[row]) & ~free_parts) != 0) {
+            if (wanted.cascaded[row] && !f->cascaded[row] && !got.cascaded[row]) {
+                blame_lost_delete(o, row, fake_row_parent(o->schema, row, &f->before->all[row]));
+            }
             oracle_fail(o, row, "batch %" PRIu64 " makes %s of %s, but single statements make %s",
                 commit->batch, fake_tuple_describe(&got.rows.all[row]).chars,
                 fake_tuple_describe(&f->before->all[row]).chars,

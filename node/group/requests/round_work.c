@@ -162,6 +162,25 @@ static bool cascade_can_reach_dirty_rows(const struct state *s)
     return false;
 }
 
+/* Does a write that may move a child to another parent wait for a lock? A move that may be tied to a held
+ * delete does not count, or two groups could wait for each other. */
+static bool move_is_locked(const struct state *s, const struct round_work *w)
+{
+    bool has_tied_move = false, has_held_tie = false;
+    for (const struct list *it = s->aside.all.next; it != &s->aside.all; it = it->next) {
+        const struct state_aside *a = list_entry(it, const struct state_aside, link);
+        const struct state_row *row = a->pin->row;
+        const bool moves = a->first_dirty <= w->index && state_entry_fears_cascade(a->pin->entry) &&
+                           ((row->changed | row->batched) & row->map->cascaded_bits) != 0;
+        if (moves && !a->tied) {
+            return true;
+        }
+        has_tied_move = has_tied_move || moves;
+        has_held_tie = has_held_tie || (a->tied && a->for_order);
+    }
+    return has_tied_move && !has_held_tie;
+}
+
 bool round_work_has_hopeful_rows(struct group_context *g, uint64_t index)
 {
     return count_hopeful_rows(g, &(struct round_work){.index = index, .stamp_ms = group_stamp(g)}, false) > 0;
@@ -197,6 +216,9 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
     }
     if (!is_flushed) {
         note_cut_short(g, w);
+    }
+    if (move_is_locked(&g->state, w)) {
+        return ROUND_STOPPED;
     }
     return count_hopeful_rows(g, w, false) > 0 ? ROUND_REFUSED : ROUND_DONE;
 }

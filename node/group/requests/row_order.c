@@ -346,7 +346,7 @@ static const char *find_flush_obstacle(const struct flush_rounds *f, const struc
         return "the table cannot be written now: see `wbclient status`";
     }
     if (g->cascades_wait && f->ended_with_stop) {
-        return "the flush of another group has stopped: see `wbclient status`";
+        return "the flush of another group has stopped, or waits for a lock: see `wbclient status`";
     }
     return NULL;
 }

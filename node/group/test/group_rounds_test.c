@@ -1,5 +1,6 @@
 /* How a delete that can cascade is ordered with the writes of other groups and other clients. */
 #include "node/group/test/row_order_test_help.h"
+#include "node/state/state_aside.h"
 
 /* ---- Other groups ---- */
 
@@ -83,6 +84,21 @@ CASCADE_TEST(a_delete_waits_for_the_writes_of_another_group)
     call_update(f, &del, "del user:1");
     run_pair();
     pair_end_delete(&del);
+}
+
+CASCADE_TEST(a_move_that_stays_locked_holds_the_cascades_of_other_groups)
+{
+    struct group_context *g = &f->group->context;
+    struct bytes key = bytes_from_text("post:1");
+    load_row(f, "post:1", "user 1");
+    update_now(f, "set post:1 user 2", STATUS_OK, NULL);
+    const uint64_t batch = assert_sends(f, "post:1 user=2;");
+    state_apply_set_aside(&g->state, batch, &key, 1);
+    state_apply_flush_abort(&g->state, batch);
+    struct round_work work = round_work_begin(g);
+    assert_int_equal(round_work_flush(g, &work), ROUND_GOES_ON);
+    g->now_ms = f->now_ms += 1001;
+    assert_int_equal(round_work_flush(g, &work), ROUND_STOPPED);
 }
 
 CASCADE_TEST(a_lost_question_is_asked_again)

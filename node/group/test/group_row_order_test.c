@@ -453,6 +453,31 @@ SOFT_TEST(a_new_row_is_inserted_before_its_soft_delete)
     assert_sends(f, "user:1 deleted after made name=Bo;");
 }
 
+static void delete_while_remake_is_in_flight(struct fixture *f)
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", "name Ann visits 5");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made deleted name=Bo visits=NULL rounds 0/1;");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+}
+
+SOFT_TEST(a_soft_delete_does_not_repeat_the_remake_that_was_in_flight)
+{
+    delete_while_remake_is_in_flight(f);
+    settle_batches(f);
+    assert_sends(f, "user:1 deleted;");
+}
+
+SOFT_TEST(unless_that_batch_fails)
+{
+    delete_while_remake_is_in_flight(f);
+    pass_through_snapshot(f);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, "user:1 deleted after made name=Bo visits=NULL;");
+}
+
 SOFT_TEST(an_increment_finds_out_whether_sql_has_hidden_or_removed_a_dirty_row)
 {
     struct call incr;

@@ -356,8 +356,7 @@ GROUP_TEST(a_write_that_lost_to_a_rejected_write_does_not_run_behind_its_pipelin
     second.r.results = results;
     ask_get(f, &get, "l", 2);
     fixture_turn(f);
-    assert_done(&get, STATUS_OK);
-    assert_true(get.result.found);
+    assert_got(&get, "v");
     f->propose_status = STATUS_OK;
     fixture_turn(f);
     fixture_commit(f, UINT32_MAX);

@@ -127,7 +127,10 @@ void state_apply_last_copy(struct state *s, struct bytes key)
     /* If the key was written again after an earlier delete, that write has set all columns. */
     const uint64_t columns = state_row_columns_of_new_life(e) & ~row->map->sum_bits;
     state_before_change(s, e);
-    if (((row->changed | row->batched) & CHANGED_DELETES) != 0) {
+    if ((row->batched & CHANGED_DELETES) != 0 &&
+        (row->changed & (CHANGED_DELETES | CHANGED_MADE | CHANGED_BARE)) == 0) {
+        row->batched |= columns & ~row->changed; /* they are due again only if that batch fails */
+    } else if (((row->changed | row->batched) & CHANGED_DELETES) != 0) {
         row->changed = (row->changed & ~CHANGED_EXPIRY) | columns;
     }
     row->kept |= (row->kept & CHANGED_DELETES) != 0 ? columns : 0;

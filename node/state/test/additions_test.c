@@ -46,6 +46,13 @@ static void assert_refused(const struct bench *b, unsigned key, const char *word
     assert_true(q != NULL && strcmp(q->sqlstate, "WB005") == 0 && strstr(q->message, words) != NULL);
 }
 
+static void set_level(struct bench *b, uint32_t level)
+{
+    for (int i = 0; i < BENCH_REPLICAS; i++) {
+        b->replicas[i].level = level;
+    }
+}
+
 /* ---- Rewinds ---- */
 
 BENCH_TEST(rewinds_into_merged_records_are_exact)
@@ -116,6 +123,27 @@ BENCH_TEST(an_addition_that_an_abandoned_database_may_have_is_dropped_and_counte
     assert_int_equal(stored(b, A), 111);
     assert_int_equal(b->s->lost.rows, 1);
     assert_int_equal(b->s->lost.causes, LOSS_RETURNED);
+}
+
+BENCH_TEST(a_trimmed_addition_that_a_later_database_of_another_fork_lacks_is_counted)
+{
+    set_level(b, LEVEL_RECOUNTED_LOSSES);
+    size_t standby = add_and_flush(b, 1);
+    unsigned event = bench_append(b);
+    size_t primary = bench_flush(b);
+    bench_restore_database(b, standby);
+    bench_begin(b, UINT32_MAX);
+    bench_set_aside(b, event);
+    bench_commit(b);
+    bench_confirm(b);
+    size_t promoted = b->present;
+    bench_restore_database(b, primary);
+    bench_retain(b, UINT64_MAX, 0, UINT32_MAX);
+    assert_int_equal(b->s->lost.rows, 0);
+    bench_restore_database(b, promoted);
+    bench_flush(b);
+    assert_int_equal(bench_database(b)->inserts[0], 0);
+    assert_int_equal(b->s->lost.rows, 1);
 }
 
 BENCH_TEST(a_database_with_some_of_the_undone_batches_gets_only_the_others)
@@ -445,6 +473,21 @@ BENCH_TEST(an_event_that_is_unmapped_and_mapped_again_is_inserted_once)
     bench_restore_database(b, primary);
     bench_flush(b);
     assert_memory_equal(bench_database(b)->inserts, "\1\1", 2);
+}
+
+BENCH_TEST(nor_twice_if_its_database_returns_while_it_is_unmapped)
+{
+    set_level(b, LEVEL_EVENT_ORDER);
+    b->replicas[0].stamp_ms = b->replicas[1].stamp_ms = UINT64_C(1) << 42; /* later than the event */
+    size_t standby = add_and_flush(b, 1);
+    bench_append(b);
+    size_t primary = bench_flush(b);
+    bench_restore_database(b, standby);
+    bench_map(b, (struct test_table[]){{0}});
+    bench_restore_database(b, primary);
+    bench_map_fields(b, BENCH_FIELDS);
+    bench_flush(b);
+    assert_int_equal(bench_database(b)->inserts[0], 1);
 }
 
 BENCH_TEST(an_event_that_was_dropped_as_lost_does_not_return_by_a_new_mapping)
