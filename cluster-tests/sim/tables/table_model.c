@@ -267,6 +267,17 @@ static void step_read(struct model_step *step)
     buf_printf(out, "]");
 }
 
+/* A transaction writes each row once. So a condition also holds for its earlier command that creates the row. */
+static void step_make_insert_exclusive(struct model_step *step)
+{
+    for (struct row_statement *s = step->call->statements;
+        s < step->call->statements + step->call->n_statements; s++) {
+        if (s->row == step->command->row && s->verb == SQL_UPSERT && !s->was_live && !s->finds_no_row) {
+            s->verb = SQL_INSERT;
+        }
+    }
+}
+
 static void step_set(struct model_step *step)
 {
     const struct table_command *c = step->command;
@@ -275,6 +286,9 @@ static void step_set(struct model_step *step)
     if (is_there && (c->verb == VERB_SET_IF_ABSENT || c->form == KIND_SET)) {
         step_reply(step, 0);
         return;
+    }
+    if (c->verb == VERB_SET_IF_ABSENT && c->form == KIND_HASH) {
+        step_make_insert_exclusive(step);
     }
     if (c->form == KIND_STRING && c->verb == VERB_SET) {
         s.verb = step->table->creates ? SQL_UPSERT : SQL_UPDATE;

@@ -317,14 +317,16 @@ static void check_additions(
                                    map_find_field(w->map, bytes_from_text(fake_field_name(
                                                               fake_table_of(commit->tables->schema, row), c)))
                                        ->bit) != 0);
+        bool is_hidden = commit->tables->before->all[row].hidden; /* so increments miss the row */
         for_each_pending (s, o) {
             if (s->sql.row != row || s->index >= commit->batch) {
                 continue;
             }
+            is_hidden = is_hidden && !s->sql.undeletes;
             int64_t added = statement_added(o, &s->sql, c);
             pending += added;
             own += s->owner == 0 || s->owner == content->sequence.owners[fake_row_id(row)] ? added : 0;
-            due += s->index > o->returned_batch[commit->group] ? added : 0;
+            due += !is_hidden && s->index > o->returned_batch[commit->group] ? added : 0;
             resets = resets || s->sql.verb >= SQL_DELETE || s->dropped_index != 0 ||
                      ((s->sql.parts & ~s->sql.increments) >> c & 1) != 0;
         }
