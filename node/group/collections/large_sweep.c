@@ -72,6 +72,16 @@ static bool find_named_buckets(
     return read_named_buckets(now.type, now.value, id, out);
 }
 
+/* Can no unflushed write need a bucket that the stored head does not name? The cache names the buckets
+ * @named. A value that has lost its head since the first walk may have unflushed buckets. */
+static bool listed_buckets_are_settled(const struct large_sweep *s, struct named_buckets named)
+{
+    if (!named.has_head) {
+        return (s->dead >> s->at & 1) != 0;
+    }
+    return s->stored.has_head && named.first == s->stored.first && named.end == s->stored.end;
+}
+
 static void delete_listed_buckets(struct large_sweep *s, struct transaction *t, struct large_id id)
 {
     for (uint32_t i = 0; i < s->n_buckets; i++) {
@@ -116,12 +126,8 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
         s->owner = bytes_of(memcpy(s->room, anchor.owner.data, anchor.owner.len), anchor.owner.len);
         s->owner_state = OWNER_KNOWN;
         s->step = STEP_HAS_MORE;
-    } else if (named.has_head == s->stored.has_head && named.first == s->stored.first &&
-               named.end == s->stored.end) {
-        /* A value that has lost its head since the first walk may have unflushed buckets. */
-        if (named.has_head || (s->dead >> s->at & 1) != 0) {
-            delete_listed_buckets(s, t, id);
-        }
+    } else if (listed_buckets_are_settled(s, named)) {
+        delete_listed_buckets(s, t, id);
     }
     return STATUS_OK;
 }
