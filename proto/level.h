@@ -146,6 +146,8 @@ enum {
     LEVEL_RECOUNTED_LOSSES = 8,
     /* A rewind counts a blind SET that may have replaced an expired row. */
     LEVEL_BLIND_EXPIRIES = 8,
+    /* A rewind repeats an unconditional write as such, also if an earlier life of its key was conditional. */
+    LEVEL_UNCONDITIONAL_LIVES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

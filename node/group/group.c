@@ -290,6 +290,7 @@ void group_on_leader_ready(struct group *group, uint64_t term, uint64_t now_ms)
     request_queue_cancel_loads(&group->queue);
     g->leader_ready = true;
     g->term = term;
+    g->ready_index = g->state.applied_index;
     g->now_ms = now_ms;
     group->limits_proposed = false;
     group->clock_wait_end_ms = g->config.flush_only ? 0 : now_ms + CLOCK_WAIT_MS;

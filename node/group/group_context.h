@@ -40,7 +40,8 @@ struct group_context {
 
     bool held; /* see group_set_held */
     bool leader_ready;
-    uint64_t term; /* of the leader that is ready */
+    uint64_t term;        /* of the leader that is ready */
+    uint64_t ready_index; /* the applied index when it became ready */
 
     uint64_t now_ms, wall_ms; /* boot time and time of day of the present turn */
     uint64_t wake_ms;         /* when the next turn is due; lowered by group_wake_at during a turn */

@@ -226,6 +226,8 @@ void state_row_give_up(struct state *s, const struct state_entry *e, const char 
 void state_cascade_to_orphans(struct state *s, const struct state_batch *b);
 /* Why the value of @e cannot be a row of its table, or NULL. */
 const char *state_row_misfit(const struct state_entry *e);
+/* Is the mapped @e an event from before the last rewind? Always false below level 8. */
+bool state_event_precedes_rewind(const struct state *s, const struct state_entry *e);
 /* Move the masks of changed columns from `changed` to `batched` for the rows of @b (may be NULL), which has
  * just begun. Rows that cannot be sent go to the quarantine, so the batch may become empty. */
 void state_rows_begin_flush(struct state *s, struct state_batch *b);

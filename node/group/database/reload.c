@@ -334,7 +334,8 @@ void reload_rows(struct open_entry *entry, struct load_batch *batch, uint64_t la
         struct state_entry *e = state_find(&g->state, load->key);
         struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
         const struct pending_write *w = overlay_find(&g->overlay, load->key);
-        if (load->unusable || (row == NULL && (w == NULL || !w->blind))) {
+        const bool completes_write = w != NULL && (w->blind || !load->dead);
+        if (load->unusable || (row == NULL && !completes_write)) {
             continue;
         }
         if (w != NULL || state_entry_dirty(e)) {

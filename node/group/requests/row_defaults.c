@@ -47,6 +47,22 @@ static struct lacking find_lacking(
     return lacking;
 }
 
+/* May the unflushed writes of @key build on a copy that was never reloaded? The row's request for a reload is
+ * in no snapshot, and ends with its retention, even while a write is on its way through the log. */
+static bool writes_may_lack_reload(struct transaction *t, struct bytes key)
+{
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const struct state_entry *e = k->entry;
+    if (!state_entry_present(e)) {
+        return k->pending != NULL;
+    }
+    if (!state_entry_dirty(e) || transaction_row_has_defaults(t, key)) {
+        return false;
+    }
+    const struct dirty_place *oldest = state_entry_batch(e) != NULL ? &e->pin->batched : &e->pin->queued;
+    return e->pin->had_no_row || (oldest->first_dirty != 0 && oldest->first_dirty <= t->context->ready_index);
+}
+
 /* Returns those of the @columns that the row will have although its copy lacks them. */
 static uint64_t await_defaults(
     struct transaction *t, const struct map *map, struct bytes key, uint64_t columns, bool needs_values)
@@ -69,7 +85,7 @@ static uint64_t await_defaults(
 
     const struct state_entry *e = transaction_lookup(t, key)->entry;
     const bool unloaded =
-        transaction_row_is_unborn(t, key) ||
+        transaction_row_is_unborn(t, key) || writes_may_lack_reload(t, key) ||
         ((logged & CHANGED_BARE) != 0 && e != NULL && !transaction_row_has_defaults(t, key)) ||
         (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
     /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. But the

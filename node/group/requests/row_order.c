@@ -313,6 +313,17 @@ static bool write_reorders_values(
     return write_changes_fields(t, map, w, bits, map->def->updates_cascade);
 }
 
+/* May @w, which is no delete, bring back a row that is marked as deleted? */
+static bool write_may_revive(struct transaction *t, const struct map *map, const struct transaction_write *w)
+{
+    if (map->def->sql_deleted == NULL) {
+        return false;
+    }
+    const struct key_lookup *k = transaction_lookup(t, w->key); /* `revives` leaves out an expired row */
+    return w->revives || (k->state == KEY_ABSENT &&
+                             (k->pending != NULL || !k->entry->absent || k->entry->type == ABSENCE_LAPSED));
+}
+
 /* Is the answer to @w held back? The copy of a row that comes back lacks the columns that stay. */
 static bool write_needs_its_flush(
     struct transaction *t, const struct map *map, const struct transaction_write *w)
@@ -323,12 +334,7 @@ static bool write_needs_its_flush(
     if (map->collections != NULL && map->once_bits != 0 && marks_have_delete(w->changed_columns)) {
         return true; /* the transaction has removed and added a member */
     }
-    if (map->def->sql_deleted == NULL || (!map->keeps_columns && map->computed_bits == 0)) {
-        return false;
-    }
-    const struct key_lookup *k = transaction_lookup(t, w->key); /* `revives` leaves out an expired row */
-    return w->revives || (k->state == KEY_ABSENT &&
-                             (k->pending != NULL || !k->entry->absent || k->entry->type == ABSENCE_LAPSED));
+    return (map->keeps_columns || map->computed_bits != 0) && write_may_revive(t, map, w);
 }
 
 /* Why the delete @e will not be flushed soon; or NULL. */
@@ -409,6 +415,13 @@ static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const
     return false;
 }
 
+/* A row that comes back moves, too: its mapped foreign keys are set anew. */
+static bool write_moves_row(struct transaction *t, const struct map *map, const struct transaction_write *w)
+{
+    return map->cascaded_bits != 0 &&
+           (write_may_revive(t, map, w) || write_changes_fields(t, map, w, map->cascaded_bits, true));
+}
+
 static void note_cascades_and_moves(struct transaction *t)
 {
     struct request_progress *p = &t->request->progress;
@@ -418,7 +431,7 @@ static void note_cascades_and_moves(struct transaction *t)
             p->cascades = p->cascades || map_starts_cascades(map);
         } else if (map != NULL) {
             p->cascades = p->cascades || (map->def->updates_cascade && write_reorders_values(t, map, w));
-            p->moves = p->moves || write_changes_fields(t, map, w, map->cascaded_bits, true);
+            p->moves = p->moves || write_moves_row(t, map, w);
         }
     }
 }

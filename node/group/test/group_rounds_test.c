@@ -331,6 +331,20 @@ CASCADE_TEST(only_a_move_waits_for_the_delete_of_another_client)
     assert_true(del.done && move.done);
 }
 
+TABLES_TEST(an_undelete_is_a_move_because_it_resets_the_foreign_key, {USERS},
+    {.prefix = "post:", .fields = "user2 title3", .has_parent = true, .deletes_softly = true})
+{
+    struct call get, del, move, undelete;
+    call_begin(f, &get, "get post:3");
+    loader_answer_null(f, true);
+    call_end(f, &get, STATUS_OK, NULL);
+    move_during_delete(f, &del, &move);
+    submit_as(f, &undelete, 4, "set post:3 title x");
+    assert_false(undelete.done);
+    assert_flushes_at_once(f, "user:1 deleted;");
+    assert_true(del.done && move.done && undelete.done);
+}
+
 CASCADE_TEST(a_waiting_move_comes_before_the_next_delete)
 {
     struct call del, move, next;

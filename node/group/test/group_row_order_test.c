@@ -334,6 +334,81 @@ COMPUTED_TEST(it_loads_a_busy_row_until_no_flush_comes_between)
     call_end(f, &incr, STATUS_OK, "41");
 }
 
+/* The insert of user:1 is flushed, and its retention ends at once. The write @set of that row is still in the
+ * log, behind the Flushed. */
+static void trim_new_row_beneath(struct fixture *f, struct call *set)
+{
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    retain(f, 0, 0);
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    db_committed(f, assert_sends(f, "user:1 made name=Bo;"));
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    fixture_pass(f, 1);
+    call_init_update(set, "set user:1 name Cy");
+    call_submit(f, set);
+    fixture_commit(f, 1);
+    assert_null(state_find(group_state(f->group), bytes_from_text("user:1")));
+}
+
+static void assert_increment_awaits_default(struct fixture *f)
+{
+    struct call incr;
+    call_init_update(&incr, "incr user:1 rank 1");
+    incr.r.conn_id = 2;
+    incr.r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, &incr);
+    assert_flushes_at_once(f, "user:1 name=Cy;");
+    answer_load(f, "name Cy rank 40");
+    call_end(f, &incr, STATUS_OK, "41");
+}
+
+COMPUTED_TEST(an_increment_awaits_the_default_if_the_row_was_trimmed_beneath_a_write)
+{
+    struct call set;
+    trim_new_row_beneath(f, &set);
+    call_end(f, &set, STATUS_OK, NULL);
+    assert_increment_awaits_default(f);
+}
+
+COMPUTED_TEST(also_while_that_write_is_pending)
+{
+    struct call set;
+    trim_new_row_beneath(f, &set);
+    assert_increment_awaits_default(f);
+}
+
+COMPUTED_TEST(a_load_in_that_moment_completes_the_pending_write)
+{
+    struct call set;
+    trim_new_row_beneath(f, &set);
+    loads_start(&f->group->context.loads, bytes_from_text("user:1"));
+    fixture_pass(f, 5);
+    answer_load(f, "name Bo rank 40");
+    update_now(f, "incr user:1 rank 1", STATUS_OK, "41");
+}
+
+COMPUTED_TEST(an_increment_awaits_the_default_under_a_leader_whose_snapshot_lacks_the_reload)
+{
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made name=Bo;");
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    pass_through_snapshot(f);
+    change_leader(f);
+    assert_increment_awaits_default(f);
+}
+
+COMPUTED_TEST(an_increment_of_a_loaded_null_does_not_wait)
+{
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    load_row(f, "user:1", "name Ann");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "incr user:1 rank 1", STATUS_OK, "1");
+}
+
 COMPUTED_TEST(a_retained_row_that_sql_has_changed_is_loaded_at_once_and_before_an_addition)
 {
     struct call add;
@@ -572,4 +647,20 @@ SOFT_TEST(a_mapping_with_other_fields_sends_only_the_delete)
     tables_adopt(f);
     pass_through_snapshot(f);
     assert_sends(f, "user:1 deleted;");
+}
+
+SOFT_TEST(it_records_increments_of_a_column_that_has_left_adds)
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", "name Ann visits 5");
+    update_now(f, "incr user:1 visits 2", STATUS_OK, NULL);
+    tables_define(f,
+        (struct test_table[]){{.prefix = "user:", .fields = "name2 #visits3", .deletes_softly = true}, {0}});
+    tables_adopt(f);
+    run(f);
+    answer_load(f, "name Ann visits 5");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(group_state(f->group)->records_made, 1);
 }

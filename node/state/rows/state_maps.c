@@ -316,7 +316,7 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
         uint64_t stamp_ms;
         /* While the event had no mapping, a database may have come back that has it. */
         if (!map_split_event_key(row->map, state_entry_key(e), &stream, &stamp_ms) ||
-            (s->level >= LEVEL_EVENT_ORDER && stamp_ms <= s->rewinds.stamp_ms)) {
+            state_event_precedes_rewind(s, e)) {
             refused = true;
         }
         /* Under an earlier mapping, any batch may have carried the event. */

@@ -74,6 +74,18 @@ void state_order_forget(struct state_row *row)
     list_remove(&row->undone);
 }
 
+/* An unconditional write after a flushed delete goes to whatever row has the key. So that row counts as the
+ * current life, also if the key's earlier life has begun with CHANGED_NEW. */
+static void past_adopt_for_unconditional_write(const struct state *s, struct state_row *row, uint64_t batch)
+{
+    const bool is_unconditional =
+        (row->changed & (CHANGED_MADE | CHANGED_BARE)) != 0 && (row->changed & CHANGED_NEW) == 0;
+    if (s->level >= LEVEL_UNCONDITIONAL_LIVES && is_unconditional &&
+        (row->past.flags & PAST_EXCLUSIVE) != 0 && (row->batched & CHANGED_NEW) == 0) {
+        row_lives_adopt(&row->past.lives, &s->timeline, batch);
+    }
+}
+
 void state_order_written(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
     INVARIANT(state_entry_dirty(row->entry));
@@ -84,6 +96,7 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
     if ((changed_columns & CHANGED_NEW) != 0) {
         row->past.flags |= PAST_EXCLUSIVE;
     }
+    past_adopt_for_unconditional_write(s, row, s->flush.last_batch);
     row->past.flags &= ~(uint64_t)PAST_EXPIRED;
     if (s->level >= LEVEL_SOFT_EXPIRIES && map_expires_softly(row->map) && !row->entry->has_value &&
         (changed_columns & CHANGED_DELETES) == CHANGED_EXPIRED) {
@@ -158,6 +171,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
         return;
     }
     past_record_batch(s, row);
+    past_adopt_for_unconditional_write(s, row, pin->batch->id);
     past->flushed_in = s->level >= LEVEL_STORED_ROWS ? pin->batch->id : 0;
     if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
         past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;

@@ -345,9 +345,18 @@ static bool row_adds_to_no_counter(const struct state_row *row)
     return false;
 }
 
+bool state_event_precedes_rewind(const struct state *s, const struct state_entry *e)
+{
+    struct bytes stream;
+    uint64_t stamp_ms;
+    return s->level >= LEVEL_EVENT_ORDER && state_entry_is_event(e) &&
+           map_split_event_key(e->pin->row->map, state_entry_key(e), &stream, &stamp_ms) &&
+           stamp_ms <= s->rewinds.stamp_ms;
+}
+
 /* Why @e must not be sent with the mask @changed_columns, or NULL. Only a write from before the current
  * mapping can be refused here: the leader has checked all others. */
-static const char *row_refusal(const struct state_entry *e, uint64_t changed_columns)
+static const char *row_refusal(const struct state *s, const struct state_entry *e, uint64_t changed_columns)
 {
     const Wbmap__Map *def = e->pin->row->map->def;
     if (!def->writes || ((changed_columns & CHANGED_DELETES) != 0 && !def->deletes) ||
@@ -355,9 +364,12 @@ static const char *row_refusal(const struct state_entry *e, uint64_t changed_col
         return "writes, creates or deletes is false";
     }
     if (e->has_value && (e->pin->row->batched & CHANGED_REFUSED) != 0) {
-        return "it meant another row, or has a field of reads; drop it from the quarantine";
+        return state_event_precedes_rewind(s, e)
+                   ? "after a restore or failover, the table may already have this event; drop it from the "
+                     "quarantine, and insert it from wb.dropped if the table lacks it"
+                   : "it meant another row, or has a field of reads; drop it from the quarantine";
     }
-    if (e->has_value && row_adds_to_no_counter(e->pin->row)) {
+    if (state_entry_sent_value(e) != NULL && row_adds_to_no_counter(e->pin->row)) {
         return "it adds to a column that is no longer in adds; put the column back, or set the field";
     }
     if ((e->pin->row->batched & CHANGED_UNCHECKED) != 0) {
@@ -384,7 +396,7 @@ static void row_begin_flush(struct state *s, struct state_entry *e)
     if (changed_columns == 0) {
         return;
     }
-    const char *refusal = row_refusal(e, changed_columns);
+    const char *refusal = row_refusal(s, e, changed_columns);
     if (def->broken != NULL) {
         state_apply_quarantine(s, e->pin->batch->id, state_entry_key(e),
             def->broken_sqlstate != NULL ? def->broken_sqlstate : SQLSTATE_MISFIT, def->broken);

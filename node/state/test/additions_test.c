@@ -480,7 +480,7 @@ BENCH_TEST(nor_twice_if_its_database_returns_while_it_is_unmapped)
     set_level(b, LEVEL_EVENT_ORDER);
     b->replicas[0].stamp_ms = b->replicas[1].stamp_ms = UINT64_C(1) << 42; /* later than the event */
     size_t standby = add_and_flush(b, 1);
-    bench_append(b);
+    unsigned event = bench_append(b);
     size_t primary = bench_flush(b);
     bench_restore_database(b, standby);
     bench_map(b, (struct test_table[]){{0}});
@@ -488,6 +488,7 @@ BENCH_TEST(nor_twice_if_its_database_returns_while_it_is_unmapped)
     bench_map_fields(b, BENCH_FIELDS);
     bench_flush(b);
     assert_int_equal(bench_database(b)->inserts[0], 1);
+    assert_refused(b, event, "the table may already have this event");
 }
 
 BENCH_TEST(an_event_that_was_dropped_as_lost_does_not_return_by_a_new_mapping)

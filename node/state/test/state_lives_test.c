@@ -110,6 +110,42 @@ TEST(only_the_row_of_an_earlier_life_is_deleted)
     }
 }
 
+/* SQL may have inserted a row after the delete, which the upsert has then updated. */
+TEST(an_upsert_after_the_delete_of_a_conditional_insert_stays_an_upsert)
+{
+    enum { UNFLUSHED, BESIDE_THE_DELETE, FLUSHED, DELETED_AGAIN };
+    for (int upsert = UNFLUSHED; upsert <= DELETED_AGAIN; upsert++) {
+        struct state s;
+        init(&s);
+        s.level = LEVEL_UNCONDITIONAL_LIVES;
+        write_and_flush(&s, INSERT);
+        write_key(&s, CHANGED_DELETED);
+        const uint64_t deleted = begin(&s, s.applied_index + 1)->id;
+        if (upsert == BESIDE_THE_DELETE) {
+            write_key(&s, UPDATE);
+        }
+        at(&s, s.applied_index + 1);
+        assert_true(state_apply_flushed(&s, deleted, s.flush.last_batch, bytes_from_text("\1")));
+        if (upsert == UNFLUSHED) { /* another key's batch is lost */
+            put(&s, s.applied_index + 1, "other", "1");
+            const uint64_t lost = begin(&s, s.applied_index + 1)->id;
+            assert_true(flushed(&s, s.applied_index + 1, lost, deleted));
+        }
+        if (upsert != BESIDE_THE_DELETE) {
+            write_key(&s, UPDATE);
+        }
+        if (upsert != UNFLUSHED) {
+            flush_as(&s, UPDATE);
+        }
+        if (upsert == DELETED_AGAIN) {
+            write_and_flush(&s, CHANGED_DELETED);
+        }
+        go_back(&s, deleted);
+        flush_as(&s, upsert == DELETED_AGAIN ? CHANGED_DELETED : UPDATE);
+        state_deinit(&s);
+    }
+}
+
 TEST(a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further)
 {
     struct state s;
