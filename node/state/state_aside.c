@@ -1,6 +1,7 @@
 /* Takes rows out of a batch to wait, and queues them again: see state_aside.h. When a row leaves its batch,
  * the rows of its transaction leave with it, and so do two kinds of rows of the same slot: later deletes that
- * could cascade to it, and, if it is an event, later events. */
+ * could cascade to it, and, if it is an event, later events. A row that moves to another parent holds the
+ * later deletes of all slots. */
 #include "node/state/state_aside.h"
 
 #include <stdlib.h>
@@ -140,6 +141,7 @@ struct candidate {
  * structs, by the rows' places, is a union-find forest; the flags are valid in its roots. */
 struct bundle {
     uint32_t parent;
+    uint64_t oldest_move; /* the log index of its oldest write to a row that may move; UINT64_MAX: none */
     bool spans_slots, leaves, behind, waited;
 };
 
@@ -191,16 +193,27 @@ static void bundle_overlapping_rows(const struct state *s, const struct candidat
     }
 }
 
+static uint64_t oldest_write(const struct state_entry *e)
+{
+    return e->pin->aside != NULL ? e->pin->aside->first_dirty : e->pin->batched.first_dirty;
+}
+
 /* Sorts @rows, which are in the order of the batch, by slot. The caller frees the result. */
 static struct bundle *bundle_tied_rows(const struct state *s, struct candidate *rows, uint32_t n)
 {
     struct bundle *bundles = xmalloc(n * sizeof *bundles);
     for (uint32_t i = 0; i < n; i++) {
-        bundles[i] = (struct bundle){.parent = i};
+        bundles[i] = (struct bundle){.parent = i, .oldest_move = UINT64_MAX};
     }
     bundle_overlapping_rows(s, rows, n, true, bundles);
     qsort(rows, n, sizeof *rows, compare_candidates);
     bundle_overlapping_rows(s, rows, n, false, bundles);
+    for (const struct candidate *row = rows; row < rows + n; row++) {
+        struct bundle *b = bundle_of(bundles, row->place);
+        if (state_entry_may_move(row->entry) && oldest_write(row->entry) < b->oldest_move) {
+            b->oldest_move = oldest_write(row->entry);
+        }
+    }
     return bundles;
 }
 
@@ -237,11 +250,6 @@ static void gather_bundles(const struct state *s, struct candidate *rows, uint32
     qsort(rows, n, sizeof *rows, compare_candidates);
 }
 
-static uint64_t oldest_write(const struct state_entry *e)
-{
-    return e->pin->aside != NULL ? e->pin->aside->first_dirty : e->pin->batched.first_dirty;
-}
-
 /* A delete must not overtake an older write that is set aside, if it could cascade to that write's row. Mark
  * such deletes among @rows (of one slot) as leaving, and return whether any was marked. @oldest is the log
  * index of the oldest such write that earlier batches have set aside. */
@@ -258,6 +266,39 @@ static bool add_later_deletes(const struct state *s, struct candidate *rows, uin
         const struct state_entry *e = rows[i].entry;
         if (!rows[i].leaves && state_entry_starts_cascade(e) && oldest <= state_entry_written(s, e)) {
             rows[i].leaves = more = true;
+        }
+    }
+    return more;
+}
+
+/* The log index of the oldest move that is set aside outside of @b; UINT64_MAX: there is none. */
+static uint64_t oldest_move_outside(const struct state *s, const struct state_batch *b)
+{
+    list_for_each (link, tmp, &s->aside.all) {
+        const struct state_aside *a = list_entry(link, struct state_aside, link);
+        if (a->pin->batch != b && state_entry_may_move(a->pin->entry)) {
+            return a->first_dirty;
+        }
+    }
+    return UINT64_MAX;
+}
+
+/* Like add_later_deletes, for all slots and the writes that may move a row. A delete that is tied to an even
+ * older move does not wait, or two transactions could wait for each other. */
+static bool add_deletes_behind_moves(
+    const struct state *s, struct candidate *rows, uint32_t n, struct bundle *bundles, uint64_t oldest)
+{
+    for (const struct candidate *row = rows; row < rows + n; row++) {
+        if (row->leaves && state_entry_may_move(row->entry) && oldest_write(row->entry) < oldest) {
+            oldest = oldest_write(row->entry);
+        }
+    }
+    bool more = false;
+    for (struct candidate *row = rows; row < rows + n; row++) {
+        if (!row->leaves && state_entry_starts_cascade(row->entry) &&
+            oldest <= state_entry_written(s, row->entry) &&
+            oldest < bundle_of(bundles, row->place)->oldest_move) {
+            row->leaves = more = true;
         }
     }
     return more;
@@ -375,9 +416,11 @@ static void add_dependent_rows(
     uint64_t *oldest = oldest_writes_by_slot(s, b);
     uint8_t *events = waiting_events_by_slot(s, b);
     struct bundle *bundles = bundle_tied_rows(s, rows, n);
+    const bool orders_moves = oldest != NULL && s->level >= LEVEL_LOCKED_MOVES;
+    const uint64_t oldest_move = orders_moves ? oldest_move_outside(s, b) : UINT64_MAX;
     for (bool more = true; more;) {
         add_tied_rows(rows, n, bundles);
-        more = false;
+        more = orders_moves && add_deletes_behind_moves(s, rows, n, bundles, oldest_move);
         for (uint32_t first = 0, end = 0; first < n; first = end) {
             uint16_t slot = rows[first].slot;
             while (end < n && rows[end].slot == slot) {

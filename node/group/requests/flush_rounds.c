@@ -131,6 +131,7 @@ static void answer_round_question(
     if (q->work.pass.number != m.pass) {
         round_work_begin_pass(g, &q->work, m.pass);
     }
+    q->work.askers_held_move = m.held_move;
     const uint64_t left = q->work.left;
     m.answerer = g->config.group;
     m.answer = advance_question(f, q, watch);
@@ -449,7 +450,8 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
                 .token = round_token(f, kind),
                 .pass = round->own.pass.number,
                 .is_owed = f->owed_round != 0 ? 1 : 0,
-                .guard = round->guard});
+                .guard = round->guard,
+                .held_move = round_work_held_move(g)});
     }
 }
 

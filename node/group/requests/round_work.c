@@ -3,6 +3,7 @@
 #include "node/group/database/change_watch.h"
 #include "node/state/rows/state_order.h"
 #include "node/state/state_aside.h"
+#include "proto/base/check.h"
 
 enum {
     OUTAGE_MS = 1000,     /* a shorter one is only a new connection */
@@ -162,23 +163,32 @@ static bool cascade_can_reach_dirty_rows(const struct state *s)
     return false;
 }
 
-/* Does a write that may move a child to another parent wait for a lock? A move that may be tied to a held
- * delete does not count, or two groups could wait for each other. */
-static bool move_is_locked(const struct state *s, const struct round_work *w)
+uint64_t round_work_held_move(const struct group_context *g)
 {
-    bool has_tied_move = false, has_held_tie = false;
-    for (const struct list *it = s->aside.all.next; it != &s->aside.all; it = it->next) {
+    uint64_t stamp_ms = UINT64_MAX;
+    bool holds_tied_delete = false;
+    list_for_each (it, next, &g->state.aside.all) {
         const struct state_aside *a = list_entry(it, const struct state_aside, link);
-        const struct state_row *row = a->pin->row;
-        const bool moves = a->first_dirty <= w->index && state_entry_fears_cascade(a->pin->entry) &&
-                           ((row->changed | row->batched) & row->map->cascaded_bits) != 0;
-        if (moves && !a->tied) {
+        if (a->tied && a->dirty_stamp_ms < stamp_ms && state_entry_may_move(a->pin->entry)) {
+            stamp_ms = a->dirty_stamp_ms;
+        }
+        holds_tied_delete = holds_tied_delete || (a->tied && a->for_order);
+    }
+    return holds_tied_delete && stamp_ms != UINT64_MAX ? stamp_ms * LIMIT_GROUPS + g->config.group : 0;
+}
+
+/* Is a write set aside that may move a child to another parent? If two groups each hold back a transaction
+ * with a move and a delete, they would wait for each other. So the later one does not count. */
+static bool move_is_set_aside(const struct group_context *g, const struct round_work *w)
+{
+    const bool yields = w->askers_held_move != 0 && w->askers_held_move < round_work_held_move(g);
+    list_for_each (it, next, &g->state.aside.all) {
+        const struct state_aside *a = list_entry(it, const struct state_aside, link);
+        if (a->first_dirty <= w->index && !(a->tied && yields) && state_entry_may_move(a->pin->entry)) {
             return true;
         }
-        has_tied_move = has_tied_move || moves;
-        has_held_tie = has_held_tie || (a->tied && a->for_order);
     }
-    return has_tied_move && !has_held_tie;
+    return false;
 }
 
 bool round_work_has_hopeful_rows(struct group_context *g, uint64_t index)
@@ -215,9 +225,10 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
         return ROUND_GOES_ON;
     }
     if (!is_flushed) {
+        INVARIANT(passed >= w->index && g->state.aside.n > 0 && "only rows that are set aside remain");
         note_cut_short(g, w);
     }
-    if (move_is_locked(&g->state, w)) {
+    if (move_is_set_aside(g, w)) {
         return ROUND_STOPPED;
     }
     return count_hopeful_rows(g, w, false) > 0 ? ROUND_REFUSED : ROUND_DONE;

@@ -1,5 +1,6 @@
 /* How a delete that can cascade is ordered with the writes of other groups and other clients. */
 #include "node/group/test/row_order_test_help.h"
+#include "node/state/rows/state_order.h"
 #include "node/state/state_aside.h"
 
 /* ---- Other groups ---- */
@@ -99,6 +100,29 @@ CASCADE_TEST(a_move_that_stays_locked_holds_the_cascades_of_other_groups)
     assert_int_equal(round_work_flush(g, &work), ROUND_GOES_ON);
     g->now_ms = f->now_ms += 1001;
     assert_int_equal(round_work_flush(g, &work), ROUND_STOPPED);
+}
+
+CASCADE_TEST(also_those_of_its_own_group_in_another_slot)
+{
+    struct state *s = &f->group->context.state;
+    struct bytes keys[] = {bytes_from_text("post:1"), bytes_from_text("user:1")};
+    s->level = LEVEL_LOCKED_MOVES;
+    load_row(f, "post:1", "user 1");
+    load_row(f, "user:1", "name Ann");
+    s->control.paused = true; /* so that the commands wait for no round */
+    update_now(f, "set post:1 user 2", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    s->control.paused = false;
+    const uint64_t batch = assert_sends(f, "post:1 user=2;user:1 deleted;");
+    state_apply_set_aside(s, batch, keys, 1);
+    assert_true(state_entry_waiting(state_find(s, keys[1])));
+    state_apply_flush_abort(s, batch);
+
+    state_apply_begin(s, s->applied_index + 1, 0);
+    state_apply_resume(s, keys[1]);
+    state_apply_order(
+        s, state_apply_flush_begin(s, 10, 10000), &(struct state_order){UINT64_MAX, UINT64_MAX});
+    assert_true(state_entry_waiting(state_find(s, keys[1])));
 }
 
 CASCADE_TEST(a_lost_question_is_asked_again)
@@ -260,6 +284,41 @@ CASCADE_TEST(a_delete_from_a_pause_is_flushed_after_the_earlier_writes_of_anothe
     assert_flushes_at_once(&pair.other, "post:1 user=2;");
     pair_await_rows(f);
     assert_string_equal(f->sent_rows, "user:1 deleted;");
+    pair_deinit();
+}
+
+CASCADE_TEST(of_two_held_transactions_with_a_move_and_a_delete_the_older_goes_first)
+{
+    struct call older, later;
+    pair_init(f, 0);
+    load_row(f, "post:2", "user 3");
+    load_row(&pair.other, "user:4", "name Al");
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
+    call_begin(&pair.other, &older, "add post:1 user 5; del user:4");
+    call_end(&pair.other, &older, STATUS_OK, NULL);
+    fixture_pass(f, 50);
+    call_begin(f, &later, "add post:2 user 5; del user:1");
+    call_end(f, &later, STATUS_OK, NULL);
+    pair.messages_to_lose = UINT_MAX; /* until both groups have set their transactions aside */
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = false;
+    for (int i = 0; i < 5; i++) {
+        settle_batches(&pair.other);
+        fixture_pass(&pair.other, 100);
+        pair_pass(100);
+    }
+    assert_int_equal(group_state(f->group)->aside.n + group_state(pair.other.group)->aside.n, 4);
+    pair.messages_to_lose = 0;
+    for (int i = 0; i < 10; i++) { /* the other group answers, but has no time to retry its rows */
+        fixture_pass(f, 100);
+        run_pair();
+        assert_true(f->sent_n == 0 || strcmp(f->sent_rows, "") == 0);
+        settle_batches(f);
+    }
+    pair_await_rows(&pair.other);
+    assert_string_equal(pair.other.sent_rows, "post:1 made bare user=5;user:4 deleted;");
+    settle_batches(&pair.other);
+    pair_await_rows(f);
+    assert_string_equal(f->sent_rows, "post:2 made bare user=5;user:1 deleted;");
     pair_deinit();
 }
 

@@ -42,6 +42,17 @@ bool state_entry_fears_cascade(const struct state_entry *e)
     return e->has_value && state_entry_row(e) != NULL && e->pin->row->map->def->cascades;
 }
 
+bool state_entry_may_move(const struct state_entry *e)
+{
+    if (!state_entry_fears_cascade(e) || e->pin->row->map->cascaded_bits == 0) {
+        return false;
+    }
+    const struct state_row *row = e->pin->row;
+    /* A row that is replaced or undeleted gets all of its columns anew. */
+    const uint64_t resets = CHANGED_DELETES | (row->map->def->sql_deleted != NULL ? CHANGED_MADE : 0);
+    return ((row->changed | row->batched) & (row->map->cascaded_bits | resets)) != 0;
+}
+
 bool state_entry_starts_cascade(const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);

@@ -34,6 +34,8 @@ void state_apply_order(struct state *s, struct state_batch *b, const struct stat
 
 /* Is the dirty entry @e a write to a row that a cascading delete could change? */
 bool state_entry_fears_cascade(const struct state_entry *e);
+/* May the unflushed writes of @e move its row to another parent, away from such a delete? */
+bool state_entry_may_move(const struct state_entry *e);
 /* Is @e, which is in a batch, a delete that can cascade? A delete that a remake only repeats does not
  * count. */
 bool state_entry_starts_cascade(const struct state_entry *e);
