@@ -69,6 +69,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_DELETE_FORGOTTEN] = "delete-forgotten",
         [SIM_CASCADE_UNAWAITED] = "cascade-unawaited",
         [SIM_DELETE_OVERTAKES] = "delete-overtakes",
+        [SIM_MOVES_UNNOTICED] = "moves-unnoticed",
         [SIM_LAST_COPY_FORGOTTEN] = "last-copy-forgotten",
         [SIM_ABOVE_LAST_ID] = "above-last-id",
         [SIM_GAP_IGNORED] = "gap-ignored",
@@ -410,6 +411,12 @@ bool __wrap_flush_rounds_wait_for_guards(struct flush_rounds *f, struct group_re
 {
     return active != SIM_CASCADE_UNAWAITED && active != SIM_DELETE_OVERTAKES &&
            __real_flush_rounds_wait_for_guards(f, r);
+}
+
+__typeof__(state_entry_may_move) __real_state_entry_may_move, __wrap_state_entry_may_move;
+bool __wrap_state_entry_may_move(const struct state_entry *e)
+{
+    return active != SIM_MOVES_UNNOTICED && __real_state_entry_may_move(e);
 }
 
 __typeof__(state_apply_last_copy) __real_state_apply_last_copy, __wrap_state_apply_last_copy;

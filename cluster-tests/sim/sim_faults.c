@@ -14,6 +14,7 @@ enum {
     OUTAGE_MAX_US = 20 * 1000 * 1000,
     BLACKOUT_BEHIND_MS = 5000,
     STRIKE_MAX_US = 3000,
+    MOVE_LOCKED_PERMILLE = 300,
     EVERY_MIN_US = 5 * 1000,
     EVERY_MAX_US = 300 * 1000,
     OUTAGE_EVERY_MAX_US = 3000 * 1000,
@@ -272,13 +273,29 @@ static struct bytes draw_key_to_lock(struct sim *sim)
     return bytes_from_text(sim->history.keys[sim_random(&sim->clock, sim->n_keys)].name);
 }
 
+static void lock_key(struct sim *sim, struct bytes key)
+{
+    sim_trace(sim, "database: another client locks %s", key.data);
+    fake_db_lock_key(&sim->db, key);
+}
+
 void sim_faults_lock_rows(struct sim *sim)
 {
     for (uint64_t n = sim_between(&sim->clock, 1, FAKE_LOCKED_ROWS_MAX); n > 0; n--) {
-        struct bytes key = draw_key_to_lock(sim);
-        sim_trace(sim, "database: another client locks %s", key.data);
-        fake_db_lock_key(&sim->db, key);
+        lock_key(sim, draw_key_to_lock(sim));
     }
+}
+
+void sim_faults_lock_moved_row(struct sim *sim, struct bytes key)
+{
+    if (sim_scheduled(&sim->fault) && !sim_scheduled(&sim->adversary) &&
+        sim->fault_weights[FAULT_LOCK] != 0 && sim_chance(&sim->clock, MOVE_LOCKED_PERMILLE) &&
+        sim_act_begins(sim, ACT_STRIKE)) {
+        lock_key(sim, key);
+        sim->result->moves_locked++;
+        sim_schedule(&sim->clock, &sim->adversary, NULL, ADVERSARY_MAX_US, on_foreign_lock_released);
+    }
+    sim->clock.event_state = 0;
 }
 
 static void lock_database(struct sim *sim)

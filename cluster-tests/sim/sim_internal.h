@@ -506,6 +506,9 @@ void sim_faults_crash(struct sim *sim, struct sim_node *n);
 void sim_faults_wipe(struct sim *sim, struct sim_node *n);
 /* Lock some rows from outside the cluster. */
 void sim_faults_lock_rows(struct sim *sim);
+/* A command has moved the row of @key to another parent. Perhaps lock the row, for longer than a delete of
+ * the old parent waits. */
+void sim_faults_lock_moved_row(struct sim *sim, struct bytes key);
 /* Start @n, which is down, after @delay_us. */
 void sim_faults_start_later(struct sim_node *n, uint64_t delay_us);
 /* Draw the next fault after a period without any. */

@@ -406,7 +406,12 @@ static void add_statements(struct table_calls *calls, const struct evaluation *e
                    s.has_own_record) {
             oracle_doubt(o, sql->row, PART_ALL); /* the cache takes a missing row for a soft-deleted one */
         }
+        const int parent = fake_row_parent(o->schema, sql->row, &o->view.rows.all[sql->row]);
         oracle_add(o, s);
+        const struct fake_tuple *after = &o->view.rows.all[sql->row];
+        if (parent >= 0 && after->exists && fake_row_parent(o->schema, sql->row, after) != parent) {
+            sim_faults_lock_moved_row(o->sim, fake_row_key(o->schema, sql->row));
+        }
     }
 }
 

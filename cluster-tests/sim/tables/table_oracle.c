@@ -408,8 +408,7 @@ static void check_cascade(struct table_oracle *o, const struct fake_flush *f, un
 {
     int parent = fake_row_parent(o->schema, row, &f->before->all[row]);
     uint64_t moved_us = UINT64_MAX;
-    if (o->sim->has_skipped_waits || o->rows[row].refused_index != 0 || o->view.unknown[row] != 0 ||
-        o->view.cascaded[row]) {
+    if (o->rows[row].refused_index != 0 || o->view.unknown[row] != 0 || o->view.cascaded[row]) {
         return;
     }
     for_each_pending (s, o) {
