@@ -2,6 +2,7 @@
 
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/state_large.h"
+#include "proto/base/check.h"
 #include "proto/pb.h"
 
 enum { RETRY_MS = 100, REWIND_HEADS_MAX = 4096 };
@@ -86,6 +87,7 @@ static void repair_done(struct group_request *r)
 
 static void submit_repair(struct large_repair *p, const struct state_entry *head)
 {
+    INVARIANT(state_entry_withheld(head) && p->state != REPAIR_WRITING);
     p->key = bytes_of(memcpy(p->room, head->key, head->key_len), head->key_len);
     if (!repair_is_for(p, head)) {
         large_salvage_destroy(p->salvage);

@@ -4,6 +4,7 @@
 
 #include "node/state/rows/state_order.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 #include "proto/pb.h"
 
 /* The pause after an attempt that met a lock or made no progress: at least 200 ms, and four times as long as
@@ -310,6 +311,7 @@ struct resumed_keys {
 
 static void take_key_if_due(struct resumed_keys *r, const struct state_entry *e, bool events)
 {
+    INVARIANT(state_entry_waiting(e) && state_entry_batch(e) == NULL);
     if (r->due[state_entry_table(e)] > 0 && state_entry_is_event(e) == events) {
         r->due[state_entry_table(e)]--;
         size_t *total = events ? &r->events : &r->rows;

@@ -7,6 +7,7 @@
 
 #include "node/group/database/retry_plan.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 #include "proto/pb.h"
 
 enum {
@@ -315,6 +316,7 @@ struct retry_batch {
 /* False: the batch is full. */
 static bool retry_batch_add(struct retry_batch *b, struct retry *r)
 {
+    INVARIANT(!r->chosen && state_entry_quarantine(r->q->entry) == r->q);
     b->bytes += (uint64_t)r->q->entry->key_len + state_entry_value_len(r->q->entry);
     if (b->n == b->rows_max || (b->n > 0 && b->bytes > b->bytes_max)) {
         return false;
@@ -413,6 +415,7 @@ void quarantine_retries_discard(struct quarantine_retries *rs)
             retry_schedule(rs, r);
             continue;
         }
+        INVARIANT(state_entry_batch(r->q->entry) == NULL && "a row that may yet be stored is not given up");
         retry_move(r, NULL); /* if the Discard fails, a sweep brings the row back */
         Wblog__ForgetKey *listed = list[discard.n_keys] = &keys[discard.n_keys];
         wblog__forget_key__init(listed);

@@ -5,6 +5,7 @@
 #include "node/group/database/invalidation.h"
 #include "node/group/database/reload.h"
 #include "node/group/requests/revived_rows.h"
+#include "proto/base/check.h"
 
 enum {
     LOAD_KEYS_MAX = 1000, /* in one SELECT */
@@ -200,6 +201,7 @@ static void apply_loaded_row(struct group_context *g, struct load *load, const s
         return; /* a dirty or retained copy of a mapped row: see reload.h */
     }
     if (e != NULL && (e->mapped || state_entry_outdated(&g->state, e))) {
+        INVARIANT(!state_entry_dirty(e) && state_entry_flushed(e) == NULL && "a load replaces only a copy");
         state_forget(&g->state, e);
         e = NULL;
     }
@@ -247,6 +249,8 @@ static void store_loaded_rows(
     struct read_through *t, struct load_batch *batch, const struct load_result *result)
 {
     struct group_context *g = t->context;
+    INVARIANT(
+        result->last_batch >= batch->last_batch && "the rows have all that was flushed before the load");
     for (uint32_t i = 0; i < result->n; i++) {
         const struct load_row *row = &result->rows[i];
         struct load *load = loads_find(&g->loads, row->key);

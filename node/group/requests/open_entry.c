@@ -1,5 +1,6 @@
 #include "node/group/requests/open_entry.h"
 
+#include "proto/base/check.h"
 #include "proto/pb.h"
 #include "proto/base/prefetch.h"
 
@@ -174,6 +175,7 @@ bool open_entry_make_room(struct open_entry *e, struct entry_need need)
 struct pending_write *open_entry_add_write(struct open_entry *e, struct bytes key, uint8_t type,
     struct value *value, uint64_t expires_at_ms, uint64_t conn_id)
 {
+    INVARIANT(e->context->leader_ready && state_owns_key(&e->context->state, key));
     loads_key_written(&e->context->loads, key);
     return overlay_add(&e->context->overlay, key, type, value, expires_at_ms, conn_id);
 }

@@ -4,6 +4,7 @@
 
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 /* The rows of all collections whose keys have one hash. Never empty. */
 struct sibling_rows {
@@ -27,6 +28,7 @@ static bool row_collection(const struct state_row *row, struct bytes *key)
 
 void state_collection_add_row(struct state *s, struct state_row *row)
 {
+    INVARIANT(row->siblings_of == NULL && list_empty(&row->siblings));
     struct bytes key;
     if (!row_collection(row, &key)) {
         return;
@@ -51,6 +53,7 @@ void state_collection_remove_row(struct state *s, struct state_row *row)
     list_remove(&row->siblings);
     row->siblings_of = NULL;
     if (siblings != NULL && --siblings->n == 0) {
+        INVARIANT(list_empty(&siblings->rows));
         hash_table_remove(&s->collections, &siblings->in_table);
         list_remove(&siblings->link);
         free(siblings);
