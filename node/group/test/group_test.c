@@ -478,6 +478,18 @@ GROUP_TEST(a_leader_without_the_time_of_day_does_not_wait_for_good)
     assert_done(&set, STATUS_OK);
 }
 
+GROUP_TEST(nor_does_a_leader_wait_that_has_known_the_time_of_day)
+{
+    struct ask set;
+    const uint64_t wall_ms = f->now_ms + 3600000;
+    group_advance_clock(f->group, f->now_ms, wall_ms);
+    ask_set(f, &set, "k", "v", 1);
+    group_turn(f->group, f->now_ms, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&set, STATUS_OK);
+    assert_int_equal(set.r.stamp_ms, wall_ms);
+}
+
 GROUP_TEST(stamps_that_are_ahead_of_the_clocks_are_reported)
 {
     struct group_info info;
