@@ -195,6 +195,10 @@ static void trace_entry(const struct sim_replica *s, uint64_t index, const Wblog
         what = "REWIND";
         batch = entry->rewind->last_batch;
         break;
+    case WBLOG__ENTRY__COMMAND_FLUSH_CONTROL:
+        sim_trace(sim, "group %u: at %llu an operator leaves its flush %s", s->index,
+            (unsigned long long)index, state->control.paused ? "paused" : "running");
+        break;
     default:
         break;
     }
