@@ -430,3 +430,8 @@ uint32_t state_flushed_max(void)
 {
     return STATE_FLUSHED_MAX;
 }
+
+uint32_t state_unstored_max(void)
+{
+    return STATE_UNSTORED_MAX;
+}

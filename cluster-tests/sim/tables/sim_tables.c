@@ -516,6 +516,14 @@ uint32_t __wrap_state_flushed_max(void)
     return records_max;
 }
 
+/* Likewise, a real row joins its additions only after hundreds of failed flushes. */
+static uint32_t unstored_max = STATE_UNSTORED_MAX;
+__typeof__(state_unstored_max) __wrap_state_unstored_max;
+uint32_t __wrap_state_unstored_max(void)
+{
+    return unstored_max;
+}
+
 static void configure_for_tables(struct sim *sim)
 {
     struct sim_clock *clock = &sim->clock;
@@ -571,6 +579,9 @@ void sim_tables_start(struct sim *sim)
     if (!sim_retains_all(sim) && sim_chance(clock, 300)) {
         records_max = (uint32_t)sim_between(clock, 8, 64);
     }
+    if (sim_chance(clock, 300)) {
+        unstored_max = (uint32_t)sim_between(clock, 2, 4);
+    }
     sim_schedule(clock, &t->tick, NULL, TICK_MAX_US, on_tables_tick);
 }
 
@@ -586,5 +597,6 @@ void sim_tables_deinit(struct sim *sim)
         free(t);
         sim->tables = NULL;
         records_max = STATE_FLUSHED_MAX;
+        unstored_max = STATE_UNSTORED_MAX;
     }
 }

@@ -222,7 +222,7 @@ void state_additions_close(struct state *s, struct state_row *row)
     for (struct list *link = last_stored->next; link != &row->additions; link = link->next) {
         due++;
     }
-    for (; due > STATE_UNSTORED_MAX; due--) {
+    for (; due > state_unstored_max(); due--) {
         struct state_addition *second = addition_at(row, last_stored->next->next);
         CHECK(second->first_sent != 0 && second->stored_in == 0);
         addition_at(row, last_stored->next)->undone_in = 0;

@@ -28,6 +28,8 @@ enum { STATE_ADDITION_BYTES = 80 };
 /* Beyond this many additions of a row that are not stored, the oldest two are joined. A busy row in
  * quarantine would otherwise grow with each attempt. */
 enum { STATE_UNSTORED_MAX = 256 };
+/* That number. The simulator replaces this function at link time. */
+uint32_t state_unstored_max(void);
 
 /* An addition whose sums have at most this many bytes is in a pool. */
 enum { STATE_SMALL_SUMS_BYTES = 8 };
