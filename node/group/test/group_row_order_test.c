@@ -1,5 +1,6 @@
 /* Commands that do not commute with other writes: what they wait for, and what their batches contain. */
 #include "node/group/test/row_order_test_help.h"
+#include "node/state/test/state_check.h"
 
 #define HANDLES .prefix = "user:", .fields = "name2 !handle3"
 
@@ -587,7 +588,8 @@ SOFT_TEST(a_last_copy_ends_with_the_retention_of_its_delete)
     assert_null(state_entry_row(state_find(s, key))->last_copy);
 }
 
-TABLES_TEST(a_rewind_into_merged_records_repeats_no_stored_row, {USERS})
+/* Returns the batch with user:1 and user:3, whose record is then merged with later ones. */
+static uint64_t merge_record_of_delete(struct fixture *f)
 {
     write_and_delete(f, LEVEL_STORED_ROWS);
     update_now(f, "add user:3 name Cy", STATUS_OK, NULL);
@@ -598,9 +600,24 @@ TABLES_TEST(a_rewind_into_merged_records_repeats_no_stored_row, {USERS})
         assert_sends(f, "user:2 made bare visits+=1;");
         settle_batches(f);
     }
+    return stored;
+}
+
+TABLES_TEST(a_rewind_into_merged_records_repeats_no_stored_row, {USERS})
+{
+    const uint64_t stored = merge_record_of_delete(f);
     pass_through_snapshot(f);
     rewind_group(f, stored);
     assert_sends(f, "user:2 made visits+=4096;");
+}
+
+TABLES_TEST(a_new_mapping_leaves_such_a_row_in_its_own_batch, {USERS})
+{
+    const uint64_t stored = merge_record_of_delete(f);
+    tables_define(f, (struct test_table[]){{.prefix = "user:", .fields = "name2 +visits3 +likes4"}, {0}});
+    tables_adopt(f);
+    rewind_group(f, stored);
+    state_check_invariants(group_state(f->group));
 }
 
 TABLES_TEST(a_delete_without_dependents_is_tied_to_no_other_row, {USERS})

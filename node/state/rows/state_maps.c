@@ -123,7 +123,10 @@ static void row_convert_counters(struct state *s, struct state_row *row, const s
         row->kept |= sum_bits;
     }
     if ((row->kept & sum_bits) != 0) {
-        state_additions_note_set(s, row, row->kept & sum_bits, row->entry->pin->flushed->id);
+        /* The id of a merged record is later than the row's flush. */
+        const uint64_t batch =
+            row->past.flushed_in != 0 ? row->past.flushed_in : row->entry->pin->flushed->id;
+        state_additions_note_set(s, row, row->kept & sum_bits, batch);
         row->kept &= ~sum_bits;
     }
 }
