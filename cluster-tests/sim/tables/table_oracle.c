@@ -194,7 +194,9 @@ void oracle_row_dropped(struct table_oracle *o, unsigned row, uint64_t index, co
 
 /* ---- Other writers, and time travel ---- */
 
-static void note_foreign_change(struct table_oracle *o, unsigned row, unsigned parts)
+/* @rows are those of the database after the change. */
+static void note_foreign_change(
+    struct table_oracle *o, const struct fake_rows *rows, unsigned row, unsigned parts)
 {
     struct oracle_row *r = &o->rows[row];
     r->changed_us = o->sim->clock.now_us;
@@ -217,7 +219,7 @@ static void note_foreign_change(struct table_oracle *o, unsigned row, unsigned p
         inserts = inserts || (s->sql.row == row && !s->sql.was_live && s->sql.verb != SQL_UPDATE &&
                                  s->sql.verb <= SQL_INSERT);
     }
-    if (inserts && !fake_tuple_is_live(&o->sim->db.content.tuples.all[row])) {
+    if (inserts && !fake_tuple_is_live(&rows->all[row])) {
         oracle_doubt(o, row, PART_ALL);
     }
     /* map-restore.md: the cache may overwrite the row, or insert it from memory. An expiry that is under way
@@ -233,7 +235,7 @@ void oracle_others_wrote(struct table_oracle *o, const struct fake_rows *before)
     for (unsigned row = 0; row < FAKE_ROWS; row++) {
         unsigned parts = fake_tuples_differ(&before->all[row], &rows->all[row]);
         if (parts != 0 && fake_row_is_possible(o->schema, row)) {
-            note_foreign_change(o, row, parts);
+            note_foreign_change(o, rows, row, parts);
         }
     }
     update_view(o, rows);
@@ -271,7 +273,7 @@ void oracle_database_replaced(struct table_oracle *o, const struct fake_content 
         }
         r->rewound = true;
         if (r->foreign_parts != 0) {
-            note_foreign_change(o, row, 0);
+            note_foreign_change(o, &now->tuples, row, 0);
         }
         if (has_drop[row] || now->notes.foreign_lives[row] != r->foreign_life) {
             oracle_doubt(o, row, PART_ALL);
@@ -500,7 +502,7 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
         if (f->cascaded[row]) {
             sim_trace(o->sim, "%s: a cascade changes it", oracle_key(o, row));
             o->sim->result->rows_cascaded++;
-            note_foreign_change(o, row, PART_LIFE);
+            note_foreign_change(o, &f->after, row, PART_LIFE);
         }
     }
     got.rows = f->after;
