@@ -171,11 +171,12 @@ void flush_rounds_on_message(struct flush_rounds *f, uint64_t node_id, const str
     struct flush_round *round = &f->of[m->kind];
     if (m->answer != ROUND_NO_ANSWER && m->token == round_token(f, m->kind) &&
         m->pass == round->own.pass.number) {
+        /* A group repeats its answer as long as the question is repeated. That is no progress. */
+        round->heard = round->heard || round->answers[m->answerer] == ROUND_NO_ANSWER;
         if (m->answer != ROUND_GOES_ON && round->answers[m->answerer] == ROUND_NO_ANSWER) {
             round->answers[m->answerer] = (uint8_t)m->answer;
             round->refused += m->refused;
         }
-        round->heard = true;
     } else if (m->answer == ROUND_NO_ANSWER && (m->kind == ROUND_REFLECT || m->asker != g->config.group)) {
         take_question(f, node_id, m);
     }

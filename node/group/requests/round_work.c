@@ -88,7 +88,10 @@ static uint64_t count_hopeful_rows(struct group_context *g, const struct round_w
             break;
         }
         const bool awaits_round = g->cascades_wait && state_entry_starts_cascade(q->entry);
-        const bool is_tried = awaits_round || (q->refused_stamp_ms > w->pass.from_stamp_ms && !q->postponed);
+        /* Each attempt that meets a lock postpones the row. */
+        const bool stays_locked = q->refused_stamp_ms > w->pass.from_stamp_ms + LOCKED_MAX_MS;
+        const bool is_tried =
+            awaits_round || (q->refused_stamp_ms > w->pass.from_stamp_ms && (!q->postponed || stays_locked));
         if (!refusal_is_hopeful(g, q, w) || !refusal_concerns_work(q, w) || (retries && is_tried)) {
             continue;
         }

@@ -296,6 +296,21 @@ WATCH_TEST(a_whole_table_refreshes_a_pending_write_whose_copy_was_evicted)
     assert_lag_lasts_until_refresh(w);
 }
 
+WATCH_TEST(a_row_is_refreshed_although_others_load_it_without_a_pause)
+{
+    struct world *w = *state;
+    struct loads *loads = &w->f.group->context.loads;
+    make_dirty_row(w);
+    loads_start(loads, bytes_from_text("t:1"));
+    tell(w, 11, 5, (struct change[]){change(10, "t:1")}, 1);
+    for (int i = 0; i < 4; i++) {
+        loader_answer_row(&w->f, "a 1 b 1", 0);
+        loads_start(loads, bytes_from_text("t:1"));
+        pass(w, 5);
+    }
+    assert_true(list_empty(&w->f.group->context.refreshes.all));
+}
+
 WATCH_TEST(a_merge_that_the_log_refuses_is_repeated)
 {
     struct world *w = *state;

@@ -198,6 +198,44 @@ CASCADE_TEST(it_stops_waiting_when_a_pass_has_stored_nothing)
     pair_deinit();
 }
 
+CASCADE_TEST(a_pass_gives_up_a_refused_row_that_stays_locked)
+{
+    struct group_context *g = &f->group->context;
+    load_row(f, "post:1", NULL);
+    update_now(f, "set post:1 user 9", STATUS_OK, NULL);
+    assert_sends(f, "post:1 made user=9;");
+    refuse_orphan(f, "post:1");
+    struct round_work work = round_work_begin(g);
+    round_work_begin_pass(g, &work, 1);
+    struct bytes key = bytes_from_text("post:1");
+    for (int ms = 0; ms <= 1200; ms += 600) {
+        state_apply_begin(&g->state, g->state.applied_index + 1, g->state.stamp_ms + 600);
+        const uint64_t retry = state_apply_flush_retry(&g->state, &key, 1)->id;
+        state_apply_set_aside(&g->state, retry, &key, 1);
+        state_apply_flush_abort(&g->state, retry);
+        assert_int_equal(round_work_flush(g, &work), ms < 1200 ? ROUND_GOES_ON : ROUND_REFUSED);
+    }
+}
+
+CASCADE_TEST(a_repeated_answer_does_not_keep_a_delete_waiting_for_a_flush_that_hangs)
+{
+    struct call del;
+    pair_init(f, 0);
+    update_now(f, "add user:2 name Bo", STATUS_OK, NULL);
+    call_init_update(&del, "del user:1");
+    del.r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, &del);
+    run_pair();
+    assert_flushes_at_once(&pair.other, "post:1 user=2;");
+    for (int ms = 0; ms < ROUND_LATE_MS + 500; ms += 100) {
+        fixture_pass(f, 100);
+        run_pair();
+    }
+    assert_int_equal(del.r.progress.state, REQUEST_WAIT_FLUSH);
+    fixture_depose(f);
+    pair_deinit();
+}
+
 CASCADE_TEST(only_one_round_retries_an_old_orphan)
 {
     struct call del;
