@@ -92,7 +92,13 @@ static uint64_t count_hopeful_rows(struct group_context *g, const struct round_w
         const bool stays_locked = q->refused_stamp_ms > w->pass.from_stamp_ms + LOCKED_MAX_MS;
         const bool is_tried =
             awaits_round || (q->refused_stamp_ms > w->pass.from_stamp_ms && (!q->postponed || stays_locked));
-        if (!refusal_is_hopeful(g, q, w) || !refusal_concerns_work(q, w) || (retries && is_tried)) {
+        if (!refusal_is_hopeful(g, q, w) || !refusal_concerns_work(q, w)) {
+            continue;
+        }
+        if (retries && is_tried) {
+            if (q->postponed && stays_locked) {
+                g->skipped_waits++;
+            }
             continue;
         }
         n++;

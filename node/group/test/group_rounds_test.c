@@ -215,6 +215,7 @@ CASCADE_TEST(a_pass_gives_up_a_refused_row_that_stays_locked)
         state_apply_flush_abort(&g->state, retry);
         assert_int_equal(round_work_flush(g, &work), ms < 1200 ? ROUND_GOES_ON : ROUND_REFUSED);
     }
+    assert_int_equal(g->skipped_waits, 1);
 }
 
 CASCADE_TEST(a_repeated_answer_does_not_keep_a_delete_waiting_for_a_flush_that_hangs)
