@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/rows/state_additions.h"
 #include "node/state/state_split.h"
 #include "proto/base/alloc.h"
 
@@ -334,14 +335,16 @@ static void check_additions(
         }
     }
     o->sim->db.content.notes.added[row] += sent;
+    /* Joined additions count as lost together if the database that has returned may have the first. */
+    const bool may_be_joined = o->has_returned && state_unstored_max() < STATE_UNSTORED_MAX;
     const char *wrong = NULL;
     if (sent > pending) {
         wrong = "an increment arrives twice";
     } else if (sent > own && content->tuples.all[row].exists &&
                content->sequence.owners[fake_row_id(row)] != 0) {
         wrong = "the row gets an increment of a stranger";
-    } else if (sent < due && !resets && sim_retains_all(o->sim) && o->rows[row].foreign_parts == 0 &&
-               !o->rows[row].troubled && !o->rows[row].forgotten &&
+    } else if (sent < due && !resets && !may_be_joined && sim_retains_all(o->sim) &&
+               o->rows[row].foreign_parts == 0 && !o->rows[row].troubled && !o->rows[row].forgotten &&
                fake_tuple_is_live(&commit->tables->after.all[row])) {
         wrong = "it lacks an increment that was certainly due";
     }
