@@ -148,8 +148,8 @@ enum {
     LEVEL_BLIND_EXPIRIES = 8,
     /* A rewind repeats an unconditional write as such, also if an earlier life of its key was conditional. */
     LEVEL_UNCONDITIONAL_LIVES = 8,
-    /* A cascading delete waits for an earlier move that is set aside, whatever their slots. */
-    LEVEL_LOCKED_MOVES = 8,
+    /* A cascading delete follows each earlier move of its group, also after a lock, an abort or a refusal. */
+    LEVEL_CASCADES_AFTER_MOVES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

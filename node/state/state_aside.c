@@ -416,7 +416,7 @@ static void add_dependent_rows(
     uint64_t *oldest = oldest_writes_by_slot(s, b);
     uint8_t *events = waiting_events_by_slot(s, b);
     struct bundle *bundles = bundle_tied_rows(s, rows, n);
-    const bool orders_moves = oldest != NULL && s->level >= LEVEL_LOCKED_MOVES;
+    const bool orders_moves = oldest != NULL && s->level >= LEVEL_CASCADES_AFTER_MOVES;
     const uint64_t oldest_move = orders_moves ? oldest_move_outside(s, b) : UINT64_MAX;
     for (bool more = true; more;) {
         add_tied_rows(rows, n, bundles);
@@ -526,6 +526,34 @@ void state_aside_select(struct state *s, struct state_batch *b,
     add_dependent_rows(s, b, rows, n);
     set_rows_aside(s, rows, n);
     free(rows);
+}
+
+/* Could the delete @e cascade before an earlier move: one in the queue, or the *@oldest_move that is set
+ * aside? Only retries pass the queue, and tied rows whose batch was cut. */
+static bool delete_overtakes(struct state *s, struct state_entry *e, const void *oldest_move)
+{
+    if (!(e->tied_batched || state_entry_quarantine(e) != NULL) || !state_entry_starts_cascade(e)) {
+        return false;
+    }
+    const uint64_t written = state_entry_written(s, e);
+    return *(const uint64_t *)oldest_move <= written ||
+           (!list_empty(&s->flush.queue) &&
+               state_queue_entry(s->flush.queue.next)->pin->queued.first_dirty <= written);
+}
+
+void state_aside_hold_early_deletes(struct state *s, struct state_batch *b)
+{
+    if (s->level < LEVEL_CASCADES_AFTER_MOVES || s->maps == NULL || !s->maps->any_movable) {
+        return;
+    }
+    /* In other batches, add_deletes_behind_moves decides. */
+    const uint64_t oldest_move = b->retry ? oldest_move_outside(s, b) : UINT64_MAX;
+    list_for_each (link, tmp, &b->places) {
+        if (delete_overtakes(s, state_batch_entry(link), &oldest_move)) {
+            state_aside_select(s, b, delete_overtakes, &oldest_move, false);
+            return;
+        }
+    }
 }
 
 struct key_list {

@@ -152,6 +152,8 @@ void state_aside_resume_all(struct state *s);
 void state_aside_select(struct state *s, struct state_batch *b,
     bool (*waits)(struct state *s, struct state_entry *e, const void *data), const void *data,
     bool for_order);
+/* Take the cascading deletes that could overtake an earlier move out of @b, which has just begun. */
+void state_aside_hold_early_deletes(struct state *s, struct state_batch *b);
 
 /* ---- state_remake.c: keeps row_past.remake up to date, and row->changed with it ---- */
 /* Add the mask of the write that has just applied to row->changed. */

@@ -390,6 +390,15 @@ bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor, 
     return true;
 }
 
+/* Was @e deleted while it was in its batch? In its older place, that delete must be tied, as in
+ * state_apply_changed_columns. */
+static bool delete_would_overtake(const struct state *s, const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    return s->level >= LEVEL_CASCADES_AFTER_MOVES && row != NULL && (row->changed & CHANGED_DELETES) != 0 &&
+           map_has_dependents(row->map);
+}
+
 /* Return the places of @b to the head of the queue, the last one first to keep their order. Quarantined keys
  * just leave the batch. */
 static void abort_batch(struct state *s, struct state_batch *b)
@@ -398,7 +407,7 @@ static void abort_batch(struct state *s, struct state_batch *b)
     while (!list_empty(&b->places)) {
         struct state_entry *e = state_batch_entry(b->places.prev);
         struct dirty_place place = e->pin->batched;
-        bool tied = e->tied || e->tied_batched;
+        bool tied = e->tied || e->tied_batched || delete_would_overtake(s, e);
         if (state_entry_queued(e)) {
             state_unqueue(s, e); /* it was written again: keep only the older place */
         }

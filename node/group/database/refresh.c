@@ -149,7 +149,7 @@ void refreshes_on_merged(struct group_context *g, struct bytes key)
         row->index = 0;
         row->was_in_batch = key_is_in_batch(g, key);
     } else if (row != NULL && row->state == REFRESH_DUE && !row->was_in_batch) {
-        /* The next load is new enough, whoever starts it. Requests may leave no gap for one of our own. */
+        /* Any later load is new enough. Requests that keep loading leave no gap for one of our own. */
         row->state = REFRESH_LOADING;
         row->later_heard_ms = 0;
     }

@@ -106,7 +106,7 @@ CASCADE_TEST(also_those_of_its_own_group_in_another_slot)
 {
     struct state *s = &f->group->context.state;
     struct bytes keys[] = {bytes_from_text("post:1"), bytes_from_text("user:1")};
-    s->level = LEVEL_LOCKED_MOVES;
+    s->level = LEVEL_CASCADES_AFTER_MOVES;
     load_row(f, "post:1", "user 1");
     load_row(f, "user:1", "name Ann");
     s->control.paused = true; /* so that the commands wait for no round */
@@ -235,6 +235,56 @@ CASCADE_TEST(a_repeated_answer_does_not_keep_a_delete_waiting_for_a_flush_that_h
     assert_int_equal(del.r.progress.state, REQUEST_WAIT_FLUSH);
     fixture_depose(f);
     pair_deinit();
+}
+
+static void move_and_delete_in_pause(struct fixture *f)
+{
+    struct state *s = &f->group->context.state;
+    s->control.paused = true;
+    update_now(f, "set post:1 user 2", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    state_apply_begin(s, s->applied_index + 1, 0);
+}
+
+static uint64_t send_parent(struct fixture *f)
+{
+    f->group->context.state.level = LEVEL_CASCADES_AFTER_MOVES;
+    load_row(f, "post:1", "user 1");
+    load_row(f, "user:1", "name Ann");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    return assert_sends(f, "user:1 name=Bo;");
+}
+
+CASCADE_TEST(a_delete_does_not_overtake_a_move_in_the_place_of_an_aborted_write)
+{
+    struct state *s = &f->group->context.state;
+    const uint64_t batch = send_parent(f);
+    move_and_delete_in_pause(f);
+    state_apply_flush_abort(s, batch);
+    assert_int_equal(state_apply_flush_begin(s, 1, 10000)->rows, 2);
+}
+
+CASCADE_TEST(nor_if_the_batch_is_cut_between_the_two)
+{
+    struct state *s = &f->group->context.state;
+    state_apply_flush_abort(s, send_parent(f));
+    move_and_delete_in_pause(f);
+    struct state_batch *cut = state_apply_flush_begin_cut(s, 1, 10000);
+    assert_int_equal(cut->rows, 1);
+    state_apply_order(s, cut, &(struct state_order){UINT64_MAX, UINT64_MAX});
+    assert_true(state_entry_waiting(state_find(s, bytes_from_text("user:1"))));
+}
+
+CASCADE_TEST(nor_as_the_retry_of_a_refused_write)
+{
+    struct state *s = &f->group->context.state;
+    const struct bytes key = bytes_from_text("user:1");
+    send_parent(f);
+    refuse_orphan(f, "user:1");
+    move_and_delete_in_pause(f);
+    struct state_batch *retry = state_apply_flush_retry(s, &key, 1);
+    state_apply_order(s, retry, &(struct state_order){UINT64_MAX, UINT64_MAX});
+    assert_int_equal(retry->rows, 0);
 }
 
 CASCADE_TEST(only_one_round_retries_an_old_orphan)

@@ -377,6 +377,7 @@ static bool row_waits(struct state *s, struct state_entry *e, const void *data)
 
 void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order)
 {
+    state_aside_hold_early_deletes(s, b);
     bool pending = order->rewrites_us != UINT64_MAX || order->remakes_us != UINT64_MAX;
     if ((pending || s->aside.n > 0) &&
         (state_order_matters(s) || (s->maps != NULL && s->maps->any_appends))) {
