@@ -267,7 +267,7 @@ static void step_read(struct model_step *step)
     buf_printf(out, "]");
 }
 
-/* A transaction writes each row once. So a condition also holds for its earlier command that creates the row. */
+/* A transaction writes each row once. So a condition also covers an earlier command that creates it. */
 static void step_make_insert_exclusive(struct model_step *step)
 {
     for (struct row_statement *s = step->call->statements;
