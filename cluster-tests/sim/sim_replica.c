@@ -255,13 +255,18 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
         sim_history_fail(&sim->history, "node %u group %u: a change at %llu lacks its base", s->node->index,
             s->index, (unsigned long long)index);
     }
-    if (index > sim->history.groups[s->index].newest) {
+    struct sim_group_history *log = &sim->history.groups[s->index];
+    const bool is_first = index > log->newest;
+    if (is_first) {
         on_first_apply(s, index, entry);
     }
     roster_note_groups(&s->node->roster, group_groups_known(s->group));
     roster_reach_level(&s->node->roster, group_state(s->group)->level);
     sim_level_check_replica(s);
     sim_history_applied(&sim->history, s->index, index, entry, group_state(s->group));
+    if (is_first && index < log->n) {
+        log->points[index].applied_us = sim->clock.now_us;
+    }
     if (index % CHECK_EVERY == 0 && !sim->history.failed) {
         state_check_invariants(group_state(s->group));
         sessions_check(&group_state(s->group)->sessions);

@@ -13,6 +13,15 @@ enum {
     REST_MS = 5000,             /* a group that shares its connection sends fewer heartbeats */
 };
 
+/* The time since the first entry after @index has applied. Unlike the group's own time, this does not jump
+ * when the leader hears of a clock that was set. UINT64_MAX: not known. */
+static uint64_t age_after_index_ms(const struct sim *sim, uint32_t group, uint64_t index)
+{
+    const struct sim_group_history *log = &sim->history.groups[group];
+    const uint64_t applied_us = index + 1 < log->n ? log->points[index + 1].applied_us : 0;
+    return applied_us != 0 ? (sim->clock.now_us - applied_us) / 1000 : UINT64_MAX;
+}
+
 static void check_group_is_fresh(struct sim *sim, uint32_t group)
 {
     struct sim_replica *leader = sim_ready_leader(sim, group);
@@ -31,7 +40,8 @@ static void check_group_is_fresh(struct sim *sim, uint32_t group)
     group_info(leader->group, sim_node_now_ms(leader->node), &info);
     const struct flush_settings *flush = &sim->group_config.flush;
     uint64_t flush_age_ms = flush->age_max_ms > flush->age_ms ? flush->age_max_ms : flush->age_ms;
-    if (info.oldest_dirty_ms > flush_age_ms + AGE_SLACK_MS) {
+    if (info.oldest_dirty_ms > flush_age_ms + AGE_SLACK_MS &&
+        age_after_index_ms(sim, group, info.flushed_index) > flush_age_ms + AGE_SLACK_MS) {
         sim_history_fail(&sim->history,
             "group %u: after a time without faults the oldest write that the database does not have is of "
             "%llu ms "

@@ -83,6 +83,7 @@ struct sim_point {
     uint64_t entry_hash; /* 0: not applied yet */
     uint64_t state_hash;
     uint64_t flushed_index;
+    uint64_t applied_us; /* by the first replica; 0: not known */
 };
 
 struct sim_group_history {
