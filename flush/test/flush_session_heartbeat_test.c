@@ -204,6 +204,27 @@ TEST(a_database_replaced_while_the_group_rested_gets_a_new_copy)
     session_fixture_deinit(&f);
 }
 
+TEST(so_does_another_server_that_has_all_batches)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    f.view.lease_valid = f.wanted = true;
+    f.s.incarnation = 7; /* the next acquisition finds another */
+    begin_and_send(&f, 8, 5);
+    on_committed(&f, 8);
+    flush_session_pop(&f.s);
+    apply_settled(&f, 8);
+    on_heartbeat(&f);
+    session_turn(&f);
+    assert_int_equal(f.s.state, FLUSH_RESTING);
+    f.calls[0] = '\0';
+    session_pass(&f, 10000);
+    assert_calls(&f, "acquire 6");
+    on_fence_acquired(&f, 8);
+    assert_calls(&f, "heartbeat at 8 with copy");
+    session_fixture_deinit(&f);
+}
+
 TEST(an_idle_group_publishes_its_freshness_before_it_rests)
 {
     struct session_fixture f;
