@@ -61,6 +61,7 @@ struct group_context {
     uint64_t incremented_fields[MAPS_MAX];
     /* Deletes that can cascade are set aside (flush_rounds.h); the group that they await, or LIMIT_GROUPS. */
     bool cascades_wait;
+    bool cascades_wait_alone; /* without their transactions, for whose moves another group waits */
     uint32_t cascades_awaited_group;
     uint64_t settled_index, settled_stamp_ms; /* see round_work_settle */
     uint64_t skipped_waits;                   /* of requests/row_order.h; also those that were cut short */

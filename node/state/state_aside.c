@@ -141,7 +141,7 @@ struct candidate {
  * structs, by the rows' places, is a union-find forest; the flags are valid in its roots. */
 struct bundle {
     uint32_t parent;
-    uint64_t oldest_move; /* the log index of its oldest write to a row that may move; UINT64_MAX: none */
+    uint64_t oldest_child; /* log index of its oldest write that a cascade could reach; UINT64_MAX: none */
     bool spans_slots, leaves, behind, waited;
 };
 
@@ -203,15 +203,15 @@ static struct bundle *bundle_tied_rows(const struct state *s, struct candidate *
 {
     struct bundle *bundles = xmalloc(n * sizeof *bundles);
     for (uint32_t i = 0; i < n; i++) {
-        bundles[i] = (struct bundle){.parent = i, .oldest_move = UINT64_MAX};
+        bundles[i] = (struct bundle){.parent = i, .oldest_child = UINT64_MAX};
     }
     bundle_overlapping_rows(s, rows, n, true, bundles);
     qsort(rows, n, sizeof *rows, compare_candidates);
     bundle_overlapping_rows(s, rows, n, false, bundles);
     for (const struct candidate *row = rows; row < rows + n; row++) {
         struct bundle *b = bundle_of(bundles, row->place);
-        if (state_entry_may_move(row->entry) && oldest_write(row->entry) < b->oldest_move) {
-            b->oldest_move = oldest_write(row->entry);
+        if (state_entry_fears_cascade(row->entry) && oldest_write(row->entry) < b->oldest_child) {
+            b->oldest_child = oldest_write(row->entry);
         }
     }
     return bundles;
@@ -252,8 +252,12 @@ static void gather_bundles(const struct state *s, struct candidate *rows, uint32
 
 /* A delete must not overtake an older write that is set aside, if it could cascade to that write's row. Mark
  * such deletes among @rows (of one slot) as leaving, and return whether any was marked. @oldest is the log
- * index of the oldest such write that earlier batches have set aside. */
-static bool add_later_deletes(const struct state *s, struct candidate *rows, uint32_t n, uint64_t oldest)
+ * index of the oldest such write in other slots or outside of the batch.
+ *
+ * @bundles is NULL unless another transaction with a delete is set aside. That one may wait for this delete's
+ * bundle, if the bundle has an even older write. So the delete then leaves its bundle, and waits alone. */
+static bool add_later_deletes(
+    const struct state *s, struct candidate *rows, uint32_t n, uint64_t oldest, struct bundle *bundles)
 {
     bool more = false;
     for (uint32_t i = 0; i < n; i++) {
@@ -266,6 +270,9 @@ static bool add_later_deletes(const struct state *s, struct candidate *rows, uin
         const struct state_entry *e = rows[i].entry;
         if (!rows[i].leaves && state_entry_starts_cascade(e) && oldest <= state_entry_written(s, e)) {
             rows[i].leaves = more = true;
+            if (bundles != NULL && bundle_of(bundles, rows[i].place)->oldest_child <= oldest) {
+                rows[i].tied = false;
+            }
         }
     }
     return more;
@@ -283,25 +290,29 @@ static uint64_t oldest_move_outside(const struct state *s, const struct state_ba
     return UINT64_MAX;
 }
 
-/* Like add_later_deletes, for all slots and the writes that may move a row. A delete that is tied to an even
- * older move does not wait, or two transactions could wait for each other. */
-static bool add_deletes_behind_moves(
-    const struct state *s, struct candidate *rows, uint32_t n, struct bundle *bundles, uint64_t oldest)
+/* Lower @oldest to the log index of the oldest move that leaves. */
+static uint64_t oldest_leaving_move(const struct candidate *rows, uint32_t n, uint64_t oldest)
 {
     for (const struct candidate *row = rows; row < rows + n; row++) {
         if (row->leaves && state_entry_may_move(row->entry) && oldest_write(row->entry) < oldest) {
             oldest = oldest_write(row->entry);
         }
     }
-    bool more = false;
-    for (struct candidate *row = rows; row < rows + n; row++) {
-        if (!row->leaves && state_entry_starts_cascade(row->entry) &&
-            oldest <= state_entry_written(s, row->entry) &&
-            oldest < bundle_of(bundles, row->place)->oldest_move) {
-            row->leaves = more = true;
+    return oldest;
+}
+
+bool state_aside_has_tied(const struct state *s, const struct state_batch *outside_of,
+    bool (*is_sought)(const struct state_entry *e))
+{
+    list_for_each (link, tmp, &s->aside.all) {
+        const struct state_aside *a = list_entry(link, struct state_aside, link);
+        const struct state_entry *e = a->pin->entry;
+        if ((a->tied || e->tied || e->tied_batched) && (outside_of == NULL || a->pin->batch != outside_of) &&
+            is_sought(e)) {
+            return true;
         }
     }
-    return more;
+    return false;
 }
 
 /* Find the set-aside writes outside of @b to which a delete could cascade. Returns an array with the log
@@ -417,17 +428,20 @@ static void add_dependent_rows(
     uint8_t *events = waiting_events_by_slot(s, b);
     struct bundle *bundles = bundle_tied_rows(s, rows, n);
     const bool orders_moves = oldest != NULL && s->level >= LEVEL_CASCADES_AFTER_MOVES;
-    const uint64_t oldest_move = orders_moves ? oldest_move_outside(s, b) : UINT64_MAX;
+    const bool may_untie = orders_moves && state_aside_has_tied(s, b, state_entry_starts_cascade);
+    uint64_t oldest_move = orders_moves ? oldest_move_outside(s, b) : UINT64_MAX;
     for (bool more = true; more;) {
         add_tied_rows(rows, n, bundles);
-        more = orders_moves && add_deletes_behind_moves(s, rows, n, bundles, oldest_move);
+        more = false;
+        oldest_move = orders_moves ? oldest_leaving_move(rows, n, oldest_move) : UINT64_MAX;
         for (uint32_t first = 0, end = 0; first < n; first = end) {
             uint16_t slot = rows[first].slot;
             while (end < n && rows[end].slot == slot) {
                 end++;
             }
             uint64_t before = oldest != NULL && oldest[slot] != 0 ? oldest[slot] : UINT64_MAX;
-            if (add_later_deletes(s, &rows[first], end - first, before) ||
+            before = oldest_move < before ? oldest_move : before;
+            if (add_later_deletes(s, &rows[first], end - first, before, may_untie ? bundles : NULL) ||
                 (events != NULL && add_later_events(s, &rows[first], end - first, events[slot]))) {
                 more = true;
             }
@@ -546,7 +560,7 @@ void state_aside_hold_early_deletes(struct state *s, struct state_batch *b)
     if (s->level < LEVEL_CASCADES_AFTER_MOVES || s->maps == NULL || !s->maps->any_movable) {
         return;
     }
-    /* In other batches, add_deletes_behind_moves decides. */
+    /* In other batches, add_later_deletes decides. */
     const uint64_t oldest_move = b->retry ? oldest_move_outside(s, b) : UINT64_MAX;
     list_for_each (link, tmp, &b->places) {
         if (delete_overtakes(s, state_batch_entry(link), &oldest_move)) {

@@ -46,4 +46,8 @@ void state_apply_set_aside(struct state *s, uint64_t batch, struct bytes *keys, 
 /* If @key is waiting, queue it together with the keys that are tied to it. */
 void state_apply_resume(struct state *s, struct bytes key);
 
+/* Has a key of a transaction been set aside for which @is_sought holds? @outside_of may be NULL. */
+bool state_aside_has_tied(const struct state *s, const struct state_batch *outside_of,
+    bool (*is_sought)(const struct state_entry *e));
+
 #endif

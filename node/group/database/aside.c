@@ -219,7 +219,7 @@ static struct state_order find_rewrite_order(const struct aside *a)
         add_order_of(a, i, &order);
     }
     if (g->cascades_wait && order.rewrites_us == UINT64_MAX) {
-        order.rewrites_us = UINT64_MAX - 1; /* no remake is later, so only deletes wait */
+        order.rewrites_us = g->cascades_wait_alone ? ORDER_DELETES_WAIT_ALONE : ORDER_DELETES_WAIT;
     }
     return order;
 }

@@ -131,7 +131,6 @@ static void answer_round_question(
     if (q->work.pass.number != m.pass) {
         round_work_begin_pass(g, &q->work, m.pass);
     }
-    q->work.askers_held_move = m.held_move;
     const uint64_t left = q->work.left;
     m.answerer = g->config.group;
     m.answer = advance_question(f, q, watch);
@@ -367,7 +366,10 @@ static void note_flush_round_ended(struct flush_rounds *f)
         cascade_guards_grant_permit(&f->guards, permit, !list_empty(&round->waiting));
     }
     const bool lacked_guard = f->ended_with_stop && round->guard == 0;
-    g->cascades_awaited_group = round_find_answer(g, round, ROUND_STOPPED);
+    const uint32_t stopped = round_find_answer(g, round, ROUND_STOPPED);
+    const uint32_t held = round_find_answer(g, round, ROUND_HELD);
+    g->cascades_awaited_group = stopped != LIMIT_GROUPS ? stopped : held;
+    g->cascades_wait_alone = held < g->config.group && round_work_holds_move(g);
     f->ended_with_stop = g->cascades_awaited_group != LIMIT_GROUPS;
     if (f->ended_with_stop || lacked_guard) {
         f->owed_round = round->ended + 1;
@@ -451,8 +453,7 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
                 .token = round_token(f, kind),
                 .pass = round->own.pass.number,
                 .is_owed = f->owed_round != 0 ? 1 : 0,
-                .guard = round->guard,
-                .held_move = round_work_held_move(g)});
+                .guard = round->guard});
     }
 }
 

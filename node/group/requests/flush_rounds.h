@@ -15,7 +15,10 @@
  * waits for a round in which no group has made progress for ROUND_LATE_MS. A delete that was
  * accepted in that way could cascade to a row with an earlier write in another group. So the flush then sets
  * such deletes aside, until a later ROUND_FLUSH has ended in which no group was stopped with such writes. A
- * new leader does so, too. That round has a guard (cascade_guards.h), like the round of a new delete. */
+ * new leader does so, too. That round has a guard (cascade_guards.h), like the round of a new delete.
+ *
+ * If two groups each hold back a transaction with a move and such a delete, they wait for each other. The
+ * group with the higher number then flushes its transactions without their deletes. */
 #ifndef WB_NODE_FLUSH_ROUNDS_H
 #define WB_NODE_FLUSH_ROUNDS_H
 

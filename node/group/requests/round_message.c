@@ -12,15 +12,13 @@ struct bytes round_message_encode(const struct round_message *m, uint8_t room[RO
     store_be32(room + 22, m->refused);
     store_be32(room + 26, (uint32_t)(m->guard >> 32));
     store_be32(room + 30, (uint32_t)m->guard);
-    store_be32(room + 34, (uint32_t)(m->held_move >> 32));
-    store_be32(room + 38, (uint32_t)m->held_move);
     return bytes_of(room, ROUND_MESSAGE_BYTES);
 }
 
 bool round_message_decode(struct bytes encoded, struct round_message *out)
 {
     if (encoded.len != ROUND_MESSAGE_BYTES || encoded.data[0] >= ROUND_KINDS ||
-        encoded.data[1] > ROUND_STOPPED) {
+        encoded.data[1] > ROUND_HELD) {
         return false;
     }
     *out = (struct round_message){.kind = encoded.data[0],
@@ -30,7 +28,6 @@ bool round_message_decode(struct bytes encoded, struct round_message *out)
         .token = load_be64(encoded.data + 10),
         .pass = load_be32(encoded.data + 18),
         .refused = load_be32(encoded.data + 22),
-        .guard = load_be64(encoded.data + 26),
-        .held_move = load_be64(encoded.data + 34)};
+        .guard = load_be64(encoded.data + 26)};
     return out->asker < LIMIT_GROUPS && out->answerer < LIMIT_GROUPS;
 }

@@ -5,7 +5,7 @@
 #include "node/group/requests/round_work.h"
 
 enum round_kind { ROUND_FLUSH, ROUND_REFLECT, ROUND_CASCADES, ROUND_KINDS };
-enum { ROUND_MESSAGE_BYTES = 42 };
+enum { ROUND_MESSAGE_BYTES = 34 };
 
 /* A question to all groups, or the answer of one. */
 struct round_message {
@@ -19,8 +19,7 @@ struct round_message {
         uint32_t refused;
         uint32_t is_owed; /* in a question; 0: all groups did their part in the asker's last ROUND_FLUSH */
     };
-    uint64_t guard;     /* as in flush_round */
-    uint64_t held_move; /* the asker's round_work_held_move */
+    uint64_t guard; /* as in flush_round */
 };
 
 struct bytes round_message_encode(const struct round_message *m, uint8_t room[ROUND_MESSAGE_BYTES]);

@@ -172,28 +172,18 @@ static bool cascade_can_reach_dirty_rows(const struct state *s)
     return false;
 }
 
-uint64_t round_work_held_move(const struct group_context *g)
+bool round_work_holds_move(const struct group_context *g)
 {
-    uint64_t stamp_ms = UINT64_MAX;
-    bool holds_tied_delete = false;
-    list_for_each (it, next, &g->state.aside.all) {
-        const struct state_aside *a = list_entry(it, const struct state_aside, link);
-        if (a->tied && a->dirty_stamp_ms < stamp_ms && state_entry_may_move(a->pin->entry)) {
-            stamp_ms = a->dirty_stamp_ms;
-        }
-        holds_tied_delete = holds_tied_delete || (a->tied && a->for_order);
-    }
-    return holds_tied_delete && stamp_ms != UINT64_MAX ? stamp_ms * LIMIT_GROUPS + g->config.group : 0;
+    return g->cascades_wait && state_aside_has_tied(&g->state, NULL, state_entry_may_move) &&
+           state_aside_has_tied(&g->state, NULL, state_entry_starts_cascade);
 }
 
-/* Is a write set aside that may move a child to another parent? If two groups each hold back a transaction
- * with a move and a delete, they would wait for each other. So the later one does not count. */
+/* Is a write set aside that may move a child to another parent? */
 static bool move_is_set_aside(const struct group_context *g, const struct round_work *w)
 {
-    const bool yields = w->askers_held_move != 0 && w->askers_held_move < round_work_held_move(g);
     list_for_each (it, next, &g->state.aside.all) {
         const struct state_aside *a = list_entry(it, const struct state_aside, link);
-        if (a->first_dirty <= w->index && !(a->tied && yields) && state_entry_may_move(a->pin->entry)) {
+        if (a->first_dirty <= w->index && state_entry_may_move(a->pin->entry)) {
             return true;
         }
     }
@@ -238,7 +228,7 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
         note_cut_short(g, w);
     }
     if (move_is_set_aside(g, w)) {
-        return ROUND_STOPPED;
+        return round_work_holds_move(g) ? ROUND_HELD : ROUND_STOPPED;
     }
     return count_hopeful_rows(g, w, false) > 0 ? ROUND_REFUSED : ROUND_DONE;
 }

@@ -18,6 +18,7 @@ enum round_answer {
     ROUND_GOES_ON, /* only reports progress */
     ROUND_REFUSED, /* the pass is done, but has left rows that another pass may store */
     ROUND_STOPPED, /* counts as done, but a cascade could reach the group's unflushed rows */
+    ROUND_HELD,    /* the same, and round_work_holds_move holds */
 };
 
 struct round_work {
@@ -26,7 +27,6 @@ struct round_work {
     uint64_t index;              /* the flushed index that it needs; 0: that proposal has not applied yet */
     uint64_t left;               /* a measure of what remains, which changes with each progress */
     uint64_t progress_ms;
-    uint64_t askers_held_move; /* the round_work_held_move of the group that has asked */
     bool is_cut_short;
     bool awaits_deletes; /* also those that are set aside for their order, which may be a ROUND_FLUSH */
     struct round_pass {
@@ -48,9 +48,8 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
 /* The ROUND_FLUSH of @w has ended in all groups. The rows that it has left in quarantine have overtaken no
  * other, so later rounds do not try them again. */
 void round_work_settle(struct group_context *g, const struct round_work *w);
-/* If @g holds back a delete that may be tied to a move: a number that orders its oldest such move among those
- * of all groups. Else 0. */
-uint64_t round_work_held_move(const struct group_context *g);
+/* May a move of @g wait for a round, because its transaction has a delete that can cascade? */
+bool round_work_holds_move(const struct group_context *g);
 /* Are writes up to @index in quarantine that may only have overtaken another row? */
 bool round_work_has_hopeful_rows(struct group_context *g, uint64_t index);
 /* The rows of @w that are in quarantine because of other rows. */

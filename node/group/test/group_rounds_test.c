@@ -376,39 +376,93 @@ CASCADE_TEST(a_delete_from_a_pause_is_flushed_after_the_earlier_writes_of_anothe
     pair_deinit();
 }
 
-CASCADE_TEST(of_two_held_transactions_with_a_move_and_a_delete_the_older_goes_first)
+static void transaction_now(struct fixture *f, const char *text)
 {
-    struct call older, later;
-    pair_init(f, 0);
-    load_row(f, "post:2", "user 3");
-    load_row(&pair.other, "user:4", "name Al");
-    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
-    call_begin(&pair.other, &older, "add post:1 user 5; del user:4");
-    call_end(&pair.other, &older, STATUS_OK, NULL);
-    fixture_pass(f, 50);
-    call_begin(f, &later, "add post:2 user 5; del user:1");
-    call_end(f, &later, STATUS_OK, NULL);
-    pair.messages_to_lose = UINT_MAX; /* until both groups have set their transactions aside */
-    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = false;
-    for (int i = 0; i < 5; i++) {
-        settle_batches(&pair.other);
-        fixture_pass(&pair.other, 100);
-        pair_pass(100);
-    }
-    assert_int_equal(group_state(f->group)->aside.n + group_state(pair.other.group)->aside.n, 4);
-    pair.messages_to_lose = 0;
-    for (int i = 0; i < 10; i++) { /* the other group answers, but has no time to retry its rows */
+    struct call call;
+    call_begin(f, &call, text);
+    call_end(f, &call, STATUS_OK, NULL);
+}
+
+/* Let time pass, in which both groups flush what they can. Returns the rows that they have sent. */
+static const char *pair_flush_all(void)
+{
+    static char rows[512];
+    size_t n = 0;
+    for (int i = 0; i < 60; i++) {
+        struct fixture *f = i % 2 == 0 ? pair.own : &pair.other;
         fixture_pass(f, 100);
         run_pair();
-        assert_true(f->sent_n == 0 || strcmp(f->sent_rows, "") == 0);
+        n += (size_t)snprintf(rows + n, sizeof rows - n, "%s", f->sent_n > 0 ? f->sent_rows : "");
         settle_batches(f);
     }
-    pair_await_rows(&pair.other);
-    assert_string_equal(pair.other.sent_rows, "post:1 made bare user=5;user:4 deleted;");
-    settle_batches(&pair.other);
-    pair_await_rows(f);
-    assert_string_equal(f->sent_rows, "post:2 made bare user=5;user:1 deleted;");
+    return rows;
+}
+
+/* Each group deletes a parent from which the other has moved a child before. */
+CASCADE_TEST(if_held_transactions_of_two_groups_wait_for_each_other_one_sends_its_move_ahead)
+{
+    pair_init(f, 0);
+    load_row(f, "post:2", "user 4");
+    load_row(f, "user:3", "name Cy");
+    load_row(&pair.other, "user:4", "name Al");
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = true;
+    transaction_now(f, "add post:2 user 5; del user:3");
+    fixture_pass(&pair.other, 50);
+    transaction_now(&pair.other, "add post:1 user 5; del user:4");
+    transaction_now(f, "add post:2 user 6; del user:1");
+    pair.messages_to_lose = UINT_MAX; /* until both groups have set their transactions aside */
+    f->group->context.state.control.paused = pair.other.group->context.state.control.paused = false;
+    assert_string_equal(pair_flush_all(), "");
+    pair.messages_to_lose = 0;
+    assert_string_equal(pair_flush_all(),
+        "post:1 made bare user=5;post:2 made bare user=6;user:3 deleted;user:1 deleted;user:4 deleted;");
     pair_deinit();
+}
+
+/* Resume @key, and return the batch that follows. */
+static struct state_batch *resume_alone(struct state *s, const char *key)
+{
+    state_apply_begin(s, s->applied_index + 1, 0);
+    state_apply_resume(s, bytes_from_text(key));
+    state_apply_begin(s, s->applied_index + 1, 0);
+    struct state_batch *b = state_apply_flush_begin(s, 10, 10000);
+    state_apply_order(s, b, &(struct state_order){UINT64_MAX, UINT64_MAX});
+    return b;
+}
+
+/* The moves of post:1 enclose a move of post:2, which is locked. The last one comes with a delete. */
+static struct state *enclose_locked_move(struct fixture *f, const char *locked_transaction)
+{
+    struct state *s = &f->group->context.state;
+    struct bytes key = bytes_from_text("post:{b}2");
+    s->level = LEVEL_CASCADES_AFTER_MOVES;
+    load_row(f, "post:{a}1", "user 3");
+    load_row(f, "post:{b}2", "user 1");
+    load_row(f, "user:{a}1", "name Ann");
+    load_row(f, "user:{b}3", "name Cy");
+    s->control.paused = true;
+    update_now(f, "set post:{a}1 user 4", STATUS_OK, NULL);
+    transaction_now(f, locked_transaction);
+    transaction_now(f, "add post:{a}1 user 5; del user:{a}1");
+    state_apply_begin(s, s->applied_index + 1, 0);
+    const uint64_t batch = state_apply_flush_begin(s, 10, 10000)->id;
+    state_apply_set_aside(s, batch, &key, 1);
+    assert_int_equal(s->flush.batched, 0);
+    state_apply_flush_abort(s, batch);
+    return s;
+}
+
+CASCADE_TEST(a_transaction_with_an_older_move_waits_for_a_locked_move_as_a_whole)
+{
+    struct state *s = enclose_locked_move(f, "add post:{b}2 user 5");
+    assert_int_equal(resume_alone(s, "user:{a}1")->rows, 0);
+}
+
+CASCADE_TEST(but_sends_its_move_ahead_if_the_locked_transaction_waits_for_that_move)
+{
+    struct state *s = enclose_locked_move(f, "add post:{b}2 user 5; del user:{b}3");
+    assert_int_equal(resume_alone(s, "user:{a}1")->rows, 1);
+    assert_true(state_entry_waiting(state_find(s, bytes_from_text("user:{a}1"))));
 }
 
 CASCADE_TEST(a_new_leader_retries_a_delete_in_quarantine)

@@ -375,8 +375,22 @@ static bool row_waits(struct state *s, struct state_entry *e, const void *data)
     return state_entry_fears_cascade(e) && write_waits(s, row, order->remakes_us);
 }
 
+static void untie_cascading_deletes(struct state *s, const struct state_batch *b)
+{
+    list_for_each (link, tmp, &b->places) {
+        struct state_entry *e = state_batch_entry(link);
+        if (state_entry_starts_cascade(e)) {
+            state_before_change(s, e);
+            e->tied_batched = false;
+        }
+    }
+}
+
 void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order)
 {
+    if (order->rewrites_us == ORDER_DELETES_WAIT_ALONE) {
+        untie_cascading_deletes(s, b);
+    }
     state_aside_hold_early_deletes(s, b);
     bool pending = order->rewrites_us != UINT64_MAX || order->remakes_us != UINT64_MAX;
     if ((pending || s->aside.n > 0) &&

@@ -23,6 +23,11 @@ struct state_order {
     uint64_t remakes_us;
 };
 
+/* Values of rewrites_us that are later than any remake, so that only deletes wait: with their transactions,
+ * or without them. */
+#define ORDER_DELETES_WAIT       (UINT64_MAX - 1)
+#define ORDER_DELETES_WAIT_ALONE (UINT64_MAX - 2)
+
 /* Can a delete of one mapped row change another? If not, the order does not matter. */
 bool state_order_matters(const struct state *s);
 /* Lower the times in *@order to those of the earliest rewrite and remake in @s. Unless @exact, the search
