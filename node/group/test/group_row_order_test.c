@@ -488,6 +488,23 @@ SOFT_TEST(also_those_of_an_earlier_batch_but_no_increment_twice)
     assert_sends(f, "user:1 deleted after made bare visits+=2;");
 }
 
+SOFT_TEST(a_database_that_comes_back_keeps_the_counters_of_the_deleted_row)
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "incr user:1 visits 2", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    const uint64_t abandoned = assert_sends(f, "user:1 deleted after made name=Bo visits+=2;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "user:1 deleted after made name=Bo visits+=2;");
+    settle_batches(f);
+    rewind_group(f, abandoned);
+    assert_sends(f, "user:1 deleted after made bare name=Bo;"); /* only `bare` spares the counter */
+    assert_int_equal(group_state(f->group)->lost.rows, 0);
+}
+
 SOFT_TEST(during_an_upgrade_it_sends_only_the_delete)
 {
     write_and_delete(f, LEVEL_LAST_COPIES - 1);

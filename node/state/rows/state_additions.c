@@ -294,9 +294,19 @@ static bool addition_return(struct state *s, struct state_addition *a, uint64_t 
     return true;
 }
 
+/* The database has an addition of @row again, and so the write that has made the row. It may also have the
+ * soft delete. Making the row once more would then reset the counters that the flush does not set. */
+static void row_keep_returned_counters(struct state_row *row)
+{
+    if (row->last_copy != NULL && (row->changed & CHANGED_MADE) != 0 &&
+        (row->map->sum_bits & ~row->changed) != 0) {
+        row->changed = (row->changed & ~(CHANGED_MADE | CHANGED_NEW)) | CHANGED_BARE;
+    }
+}
+
 void state_additions_rewind(struct state *s, struct state_row *row, uint64_t batch, bool is_ancestor)
 {
-    bool follows_forks = s->level >= LEVEL_ADDITIONS_FOLLOW_FORKS;
+    bool follows_forks = s->level >= LEVEL_ADDITIONS_FOLLOW_FORKS, has_returned = false;
     list_for_each (link, tmp, &row->additions) {
         struct state_addition *a = addition_at(row, link);
         if (a->stored_in != 0 && a->stored_in <= batch &&
@@ -311,11 +321,17 @@ void state_additions_rewind(struct state *s, struct state_row *row, uint64_t bat
         addition_set_stored(s, a, 0);
         if (a->len == 0 && !row->map->kind->appended) {
             addition_free(s, a);
-        } else if (a->first_sent != 0 && a->first_sent <= batch && !is_ancestor &&
-                   !addition_return(s, a, batch) && !addition_may_repeat(a)) {
+        } else if (a->first_sent == 0 || a->first_sent > batch || is_ancestor) {
+            continue;
+        } else if (addition_return(s, a, batch)) {
+            has_returned = true;
+        } else if (!addition_may_repeat(a)) {
             addition_free(s, a);
             state_count_lost(s, 1, LOSS_RETURNED);
         }
+    }
+    if (has_returned) {
+        row_keep_returned_counters(row);
     }
 }
 
