@@ -245,6 +245,7 @@ struct sim_servers {
     /* What a group has abandoned may be restored, or be put back with the same id or by an operator. */
     bool abandoned_return;
     bool overruled;                             /* an operator has chosen a server */
+    bool reached[SIM_SERVERS_MAX];              /* some node has connected, so its groups may have rewound */
     bool used[SIM_SERVERS_MAX];                 /* some group has written to it */
     unsigned written[SIM_GROUPS_MAX];           /* the server of each group's last batch */
     bool left[SIM_GROUPS_MAX][SIM_SERVERS_MAX]; /* the group has written to another server since */

@@ -88,7 +88,7 @@ static void exchange_servers(struct sim *sim)
 static bool parked_server_was_skipped(const struct sim *sim)
 {
     const struct sim_servers *s = &sim->servers;
-    bool skipped = s->parked < s->answering && !s->used[s->parked] && s->used[s->answering];
+    bool skipped = s->parked < s->answering && !s->used[s->parked] && s->reached[s->answering];
     for (unsigned i = 0; skipped && i < sim->n_nodes; i++) {
         skipped = servers_judge(&sim->nodes[i].host.siblings.servers, s->ids[s->parked]) == SERVER_NEW;
     }
@@ -140,6 +140,7 @@ static bool on_dial(void *data, const struct servers *list)
     if (!usable) {
         choose_server(sim, s->answering); /* the cluster waits for a server that is gone */
     }
+    s->reached[s->answering] = s->reached[s->answering] || usable;
     return usable;
 }
 
