@@ -155,6 +155,16 @@ void refreshes_on_merged(struct group_context *g, struct bytes key)
     }
 }
 
+void refreshes_note_changed_member(struct group_context *g, struct bytes key)
+{
+    const struct refresh *row = refreshes_find(g, key);
+    if (row != NULL) {
+        changed_members_add_reported(&g->changed_members, g->state.maps, key, row->heard_ms);
+    } else {
+        changed_members_add(&g->changed_members, g->state.maps, key);
+    }
+}
+
 void refreshes_on_refused(struct refreshes *r)
 {
     list_for_each (it, next, &r->all) {

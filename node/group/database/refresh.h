@@ -29,6 +29,8 @@ void refreshes_deinit(struct refreshes *r);
 void refreshes_add(struct group_context *g, struct bytes key, uint64_t heard_ms);
 /* A load of @key has been merged into its dirty copy, or has equalled it. */
 void refreshes_on_merged(struct group_context *g, struct bytes key);
+/* That merge has changed the copy. The collection of @key, if any, must follow before the lag may fall. */
+void refreshes_note_changed_member(struct group_context *g, struct bytes key);
 /* The log has refused an entry, which may have had merges. */
 void refreshes_on_refused(struct refreshes *r);
 /* Start loads, and end refreshes. @on_clean must invalidate a key that has no unflushed writes any more. */

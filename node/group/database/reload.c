@@ -162,6 +162,9 @@ static void merge_row(
     if (merged.len <= LIMIT_VALUE_BYTES) {
         if (row != NULL && (now->value == NULL || (u->changed_columns & CHANGED_EXPIRY) == 0)) {
             now->expires_at_ms = row->expires_at_ms;
+        } else if (row == NULL && !load->null_row &&
+                   (u->changed_columns & (CHANGED_MADE | CHANGED_EXPIRY)) == 0) {
+            now->expires_at_ms = 0; /* it was that of the deleted row: WB.ADD inserts only what it names */
         }
         value_unref(now->value);
         now->value = value_create(buf_bytes(&merged));
@@ -218,7 +221,7 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         if (load->row == NULL && now.value != NULL && g->state.level >= LEVEL_INSERTED_NULLS) {
             merged->changed_columns |= CHANGED_CLEARS;
         }
-        changed_members_add(&g->changed_members, g->state.maps, load->key);
+        refreshes_note_changed_member(g, load->key);
     } else {
         value_unref(now.value);
         return;

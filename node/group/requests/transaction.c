@@ -406,7 +406,7 @@ static bool transaction_reads_key(const struct transaction *t, struct bytes key)
             return true;
         }
     }
-    return false;
+    return request_has_open_keys(t->request); /* a script need not declare the key */
 }
 
 /* Set the copy that an addition to the key of @row builds on. Returns whether the row is known, and sets

@@ -363,6 +363,26 @@ TABLES_TEST(a_write_between_a_report_and_its_correction_is_refreshed, HASHES)
     assert_int_equal(refreshes_heard_ms(&g->refreshes), 7);
 }
 
+TABLES_TEST(a_refreshed_member_stays_in_the_lag_until_its_collection_has_it,
+    {.prefix = "h{", .fields = "name2 +v3", .collection = VALUE_HASH})
+{
+    struct group_context *g = &f->group->context;
+    struct call add;
+    load_hash(f, "1", "a=1");
+    load_row(f, "h{1}:a", "v 1");
+    call_update(f, &add, "add h{1}:a v 5");
+    fixture_pass(f, 2);
+    call_end(f, &add, STATUS_OK, NULL);
+    refreshes_add(g, bytes_from_text("h{1}:a"), 7);
+    fixture_pass(f, 10);
+    g->table_away_until_ms[0] = UINT64_MAX; /* the correction must wait */
+    loader_answer_row(f, "v 9", 0);
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 10);
+    assert_true(refreshes_heard_ms(&g->refreshes) == UINT64_MAX);
+    assert_int_equal(invalidation_heard_ms(&f->group->invalidation), 7);
+}
+
 TABLES_TEST(a_dirty_member_that_is_flushed_before_its_sweep_stays_in_the_lag, HASHES)
 {
     struct group_context *g = &f->group->context;

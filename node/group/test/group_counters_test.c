@@ -500,6 +500,21 @@ TABLES_TEST(an_addition_loads_a_row_that_can_expire, {PAGES, .expires = true})
     assert_row(f, "page:7", "id=7 views=101");
 }
 
+TABLES_TEST(an_addition_does_not_expire_with_a_row_that_sql_has_deleted, {PAGES, .expires = true})
+{
+    struct state *s = &f->group->context.state;
+    const struct bytes key = bytes_from_text("page:7");
+    load_row(f, "page:7", "views 100 ttl 60000");
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_true(state_entry_expires_at_ms(state_find(s, key)) != 0);
+    state_row_request_reload(s, state_entry_row(state_find(s, key)), true);
+    fixture_pass(f, 10);
+    loader_answer_row(f, NULL, last_batch(f));
+    fixture_commit(f, UINT32_MAX);
+    assert_row(f, "page:7", "id=7 views=1");
+    assert_int_equal(state_entry_expires_at_ms(state_find(s, key)), 0);
+}
+
 /* ---- Strings ---- */
 
 TABLES_TEST(a_new_string_counts_from_its_default, {HITS, .initial = "10"})
@@ -558,6 +573,19 @@ TABLES_TEST(a_draft_remembers_a_hidden_row_that_is_evicted, {PAGES, .deletes_sof
     fixture_turn(f);
     loader_answer_null(f, true);
     call_end(f, &c, STATUS_OK, NULL);
+}
+
+TABLES_TEST(a_script_that_may_still_read_a_hidden_row_does_not_add_to_it, {PAGES, .deletes_softly = true})
+{
+    struct call c;
+    call_begin(f, &c, "get page:1");
+    loader_answer_null(f, true);
+    call_end(f, &c, STATUS_OK, "-");
+    call_init_transaction(&c, "add page:1 views 3");
+    c.r.transaction.open_keys = true;
+    call_submit(f, &c);
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_false(state_find(&f->group->context.state, bytes_from_text("page:1"))->has_value);
 }
 
 TABLES_TEST(a_draft_that_undeletes_an_evicted_row_asks_for_the_kept_columns,

@@ -264,7 +264,12 @@ void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batc
         read_step(&fields, &step);
         assert_true(map_split_key(map, row.key, texts));
         for (size_t i = 0; i < step.n; i += 2) {
-            texts[map_find_field(map, step.words[i]) - map->fields] = step.words[i + 1];
+            if (bytes_equal(step.words[i], bytes_from_text("ttl"))) {
+                row.expires_at_ms = group_stamp(&f->group->context) +
+                                    strtoull((const char *)step.words[i + 1].data, NULL, 10);
+            } else {
+                texts[map_find_field(map, step.words[i]) - map->fields] = step.words[i + 1];
+            }
         }
         map_join_value(map, texts, &value);
         row.type = map->kind->row_type;
