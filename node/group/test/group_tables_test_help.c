@@ -5,6 +5,7 @@
 #include "node/group/group_private.h"
 #include "node/state/snapshots/state_snapshot.h"
 #include "node/state/test/state_check.h"
+#include "proto/base/integer.h"
 #include "proto/fields.h"
 
 /* ---- Mappings ---- */
@@ -265,8 +266,8 @@ void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batc
         assert_true(map_split_key(map, row.key, texts));
         for (size_t i = 0; i < step.n; i += 2) {
             if (bytes_equal(step.words[i], bytes_from_text("ttl"))) {
-                row.expires_at_ms = group_stamp(&f->group->context) +
-                                    strtoull((const char *)step.words[i + 1].data, NULL, 10);
+                assert_true(integer_parse_digits(step.words[i + 1], UINT32_MAX, &row.expires_at_ms));
+                row.expires_at_ms += group_stamp(&f->group->context);
             } else {
                 texts[map_find_field(map, step.words[i]) - map->fields] = step.words[i + 1];
             }
