@@ -481,6 +481,10 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
             const struct fake_table *t = fake_table_of(o->schema, row);
             free_parts |= fake_table_computed(t) | fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
         }
+        if (o->rows[row].rewound && (o->rows[row].foreign_parts & PART_LIFE) != 0 &&
+            !wanted.rows.all[row].exists && got.rows.all[row].hidden) {
+            free_parts = PART_ALL; /* map-restore.md: a missing row is inserted before its soft delete */
+        }
         if (f->cascaded[row] && o->rows[row].refused_index > o->sim->db.content.notes.through[row]) {
             free_parts = PART_ALL; /* PostgreSQL has not accepted the write that moves it away */
         }
