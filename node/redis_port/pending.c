@@ -316,6 +316,9 @@ static void handle_rejected(struct redis_pending *p)
         return;
     }
     if (relayed && redis_envelope_of(&p->d)->deferred) {
+        /* Before a wait for the leader, a later command on its keys may have been evaluated. That one is not
+         * deferred, so the front must check the order, as after any command that has not run. */
+        redis_envelope_of(&p->d)->deferred = p->leader_deadline_ms == 0;
         p->r.status = STATUS_NOT_LEADER;
         finish_cluster_down(p);
         return;

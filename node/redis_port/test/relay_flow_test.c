@@ -184,6 +184,32 @@ FLOW_TEST(large_replies_at_the_leader_wait_for_their_reader)
     assert_replies_follow_the_reader(c, 0);
 }
 
+FLOW_TEST(after_a_wait_for_the_leader_the_front_checks_the_order_of_commands_beyond_the_round)
+{
+    struct redis_bench *front = &c->nodes[1], *back = &c->nodes[0];
+    struct redis_call_of_test *const *reads = send_unread_reads(c, 1);
+    fixture_depose(&back->f);
+    back->leader_known = false;
+    relay_cluster_exchange(c);
+    relay_cluster_elect(c, 0, 0);
+    c->outdated[0] = false;
+    redis_bench_turn(back);
+    redis_bench_turn(back);
+    unsigned returned = 0;
+    list_for_each (it, next, &back->frames) {
+        const struct bench_frame *frame = list_entry(it, struct bench_frame, link);
+        struct relay_message m;
+        assert_true(relay_message_decode(bytes_of(frame->data, frame->len), &m));
+        returned += m.kind == RELAY_NOT_RUN && m.deferred == 0;
+    }
+    assert_int_equal(returned, READS - ROUND_READS);
+    pass_in_steps(c, 200);
+    assert_false(reads[ROUND_READS]->done);
+    front->unread_conn = NULL;
+    relay_cluster_settle(c);
+    assert_no_error(front);
+}
+
 FLOW_TEST(parked_commands_end_in_time_without_a_leader)
 {
     struct redis_bench *b = &c->nodes[1];
