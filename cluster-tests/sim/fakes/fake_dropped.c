@@ -9,6 +9,9 @@
 
 static void parse_columns(json_t *object, int64_t cells[FAKE_COLUMNS])
 {
+    if (json_is_string(object)) { /* of a key that was first written before its mapping */
+        cells[FAKE_VALUE_COLUMN] = strtoll(json_string_value(object), NULL, 10);
+    }
     for (void *it = json_object_iter(object); it != NULL; it = json_object_iter_next(object, it)) {
         unsigned column = (unsigned)(json_object_iter_key(it)[0] - 'a');
         if (column < FAKE_COLUMNS && json_is_string(json_object_iter_value(it))) {
