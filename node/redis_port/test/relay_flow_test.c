@@ -210,6 +210,35 @@ FLOW_TEST(after_a_wait_for_the_leader_the_front_checks_the_order_of_commands_bey
     assert_no_error(front);
 }
 
+/* During a hand-over, the log refuses entries. That rejects a script without a result, if it waits for a
+ * Reload. The INCR is rejected after its evaluation, which ends the round. Then the hand-over fails. */
+FLOW_TEST(a_script_does_not_run_behind_a_later_write_after_a_failed_hand_over)
+{
+    struct redis_bench *front = &c->nodes[1], *back = &c->nodes[0];
+    back->answer_loads = false;
+    front->port->context.config.round_bytes = 1;
+    back->f.propose_status = STATUS_NOT_LEADER;
+    const struct redis_call_of_test *script =
+        redis_bench_send(front, front->conn, "EVAL return(redis.call('set','n',10)) 2 n uncached");
+    const struct redis_call_of_test *incr = redis_bench_send(front, front->conn, "INCR n");
+    redis_bench_turn(front);
+    while (relay_cluster_deliver(c, 1, 0, RELAY_FRONT)) {
+    }
+    redis_bench_turn(back);
+    struct load *load = loads_find(&back->f.group->context.loads, bytes_from_text("uncached"));
+    assert_non_null(load);
+    back->answer_loads = true;
+    struct group_request *waiting = list_entry(load->waits.next, struct load_wait, of_load)->request;
+    request_finish(waiting, STATUS_NOT_LEADER, NULL);
+    loader_answer(&back->f, NULL, NULL, 0);
+    fixture_turn(&back->f);
+    back->f.propose_status = STATUS_OK;
+    relay_cluster_settle(c);
+    assert_reply(incr, ":1\r\n");
+    assert_true(script->done && bytes_begin_with(buf_bytes(&script->reply), bytes_from_text("-TRYAGAIN ")));
+    relay_cluster_assert(c, 1, "GET n", "$1\r\n1\r\n");
+}
+
 FLOW_TEST(parked_commands_end_in_time_without_a_leader)
 {
     struct redis_bench *b = &c->nodes[1];
