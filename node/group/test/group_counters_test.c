@@ -515,6 +515,19 @@ TABLES_TEST(an_addition_does_not_expire_with_a_row_that_sql_has_deleted, {PAGES,
     assert_int_equal(state_entry_expires_at_ms(state_find(s, key)), 0);
 }
 
+TABLES_TEST(a_change_of_a_blind_row_stays_in_the_lag_while_a_batch_sets_its_columns, {PAGES})
+{
+    struct group_context *g = &f->group->context;
+    update_now(f, "add page:7 title a", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare title=a;");
+    refreshes_add(g, bytes_from_text("page:7"), 7);
+    fixture_pass(f, 10);
+    assert_int_equal(refreshes_heard_ms(&g->refreshes), 7);
+    settle_batches(f);
+    fixture_pass(f, 10);
+    assert_true(refreshes_heard_ms(&g->refreshes) == UINT64_MAX);
+}
+
 /* ---- Strings ---- */
 
 TABLES_TEST(a_new_string_counts_from_its_default, {HITS, .initial = "10"})
