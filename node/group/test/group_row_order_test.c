@@ -672,6 +672,22 @@ TABLES_TEST(
     assert_sends(f, "user:1 made deleted name=Cy visits=NULL rounds 0/1;post:1 made user=1 rounds 0/1;");
 }
 
+TABLES_TEST(in_an_outage_a_child_that_comes_back_moves_before_the_cascade, {USERS},
+    {.prefix = "post:", .fields = "user2 title3", .has_parent = true, .deletes_softly = true})
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "post:1", "user 1");
+    db_failed(f, FLUSH_ERROR_OUTAGE, "connection refused");
+    fixture_pass(f, 1100);
+    update_now(f, "del post:1", STATUS_OK, NULL);
+    update_now(f, "set post:1 user 2", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set post:1 title a", STATUS_OK, NULL);
+    db_taken(f, 0);
+    assert_sends(f, "post:1 made deleted user=2 title=a rounds 0/1;user:1 deleted rounds 1/0;");
+}
+
 SOFT_TEST(a_mapping_with_other_fields_sends_only_the_delete)
 {
     write_and_delete(f, LEVEL_LAST_COPIES);

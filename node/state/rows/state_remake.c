@@ -103,6 +103,12 @@ static int compare_steps(const void *a, const void *b)
     return x->place < y->place ? -1 : 1;
 }
 
+/* Is the delete of @row in its batch a soft one, which a write follows? */
+static bool row_is_soft_remake(const struct state *s, const struct state_row *row)
+{
+    return row->entry->has_value && row->map->def->sql_deleted != NULL && s->level >= LEVEL_LAST_COPIES;
+}
+
 /* Fill @steps with those of @b, in the order of the log. Returns their number. */
 static uint32_t list_steps(const struct state *s, const struct state_batch *b, struct step *steps)
 {
@@ -116,7 +122,7 @@ static uint32_t list_steps(const struct state *s, const struct state_batch *b, s
         }
         if (row != NULL && (row->past.flags & PAST_DELETING) != 0) {
             uint64_t version = e->has_value ? row->past.remake.batched : state_row_version(row);
-            if (e->has_value && row->map->def->sql_deleted != NULL && s->level >= LEVEL_LAST_COPIES) {
+            if (row_is_soft_remake(s, row)) {
                 version = 0; /* no child hinders a soft delete, and all may need the insert */
             }
             steps[n] = (struct step){.version = version, .row = row, .place = n, .deletes = true};
@@ -174,7 +180,11 @@ void state_remake_assign_rounds(const struct state *s, struct state_batch *b)
     for (uint32_t i = 0; i < n; i++) {
         struct state_row *row = steps[i].row;
         struct row_remake *r = &row->past.remake;
-        if (steps[i].deletes) {
+        if (steps[i].deletes && row_is_soft_remake(s, row)) {
+            r->write_round = 1;
+            /* The row may have moved away from a parent before its newest write. */
+            raise_round(&children_round, row->map->def->n_references > 0 ? 1 : 0);
+        } else if (steps[i].deletes) {
             r->delete_round = children_round;
             r->write_round = row->entry->has_value ? children_round + 1 : r->write_round;
         } else if (row->map->def->n_references > 0) {
