@@ -150,6 +150,8 @@ enum {
     LEVEL_UNCONDITIONAL_LIVES = 8,
     /* A cascading delete follows each earlier move of its group, also after a lock, an abort or a refusal. */
     LEVEL_CASCADES_AFTER_MOVES = 8,
+    /* An insert takes no columns from a row that others have inserted and deleted (state_own_copy.h). */
+    LEVEL_OWN_COPIES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

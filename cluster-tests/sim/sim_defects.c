@@ -71,6 +71,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_DELETE_OVERTAKES] = "delete-overtakes",
         [SIM_MOVES_UNNOTICED] = "moves-unnoticed",
         [SIM_LAST_COPY_FORGOTTEN] = "last-copy-forgotten",
+        [SIM_OWN_COPY_FORGOTTEN] = "own-copy-forgotten",
         [SIM_ABOVE_LAST_ID] = "above-last-id",
         [SIM_GAP_IGNORED] = "gap-ignored",
         [SIM_EPOCH_IGNORED] = "epoch-ignored",
@@ -355,7 +356,7 @@ void __wrap_state_row_flushed(struct state *s, struct state_row *row, bool exact
 }
 
 __typeof__(state_row_rewound) __real_state_row_rewound, __wrap_state_row_rewound;
-void __wrap_state_row_rewound(const struct state *s, struct state_entry *e, bool undone)
+void __wrap_state_row_rewound(struct state *s, struct state_entry *e, bool undone)
 {
     if (active == SIM_KEPT_NOT_REWOUND && state_entry_row(e) != NULL) {
         state_entry_row(e)->kept = 0;
@@ -424,6 +425,14 @@ void __wrap_state_apply_last_copy(struct state *s, struct bytes key)
 {
     if (active != SIM_LAST_COPY_FORGOTTEN) {
         __real_state_apply_last_copy(s, key);
+    }
+}
+
+__typeof__(state_apply_own_copy) __real_state_apply_own_copy, __wrap_state_apply_own_copy;
+void __wrap_state_apply_own_copy(struct state *s, struct bytes key)
+{
+    if (active != SIM_OWN_COPY_FORGOTTEN) {
+        __real_state_apply_own_copy(s, key);
     }
 }
 

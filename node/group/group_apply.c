@@ -75,12 +75,16 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
             CHECK(value != NULL && "a committed change fits the value that its key has");
         }
         struct bytes key = pb_bytes(w->key);
+        const bool is_reload = (w->changed_columns & ~CHANGED_CLEARS) == 0 && !w->has_sums && !w->blind &&
+                               maps_find(g->state.maps, key) != NULL;
         if (value == NULL && !w->has_changed_columns && g->state.maps != NULL) {
             /* For a mapped key, a delete without changed columns comes from a reload: another program has
              * deleted the row. */
             state_apply_row_gone(&g->state, key);
         } else if (value == NULL && g->state.maps != NULL) {
             state_apply_last_copy(&g->state, key);
+        } else if (is_reload) {
+            state_apply_own_copy(&g->state, key);
         }
         collections_on_row_applied(&g->collections, g->state.maps, key, value, (uint8_t)w->type, p != NULL);
         if (value != NULL && value_type_is_large(w->type)) {
@@ -101,7 +105,7 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
         }
         if (w->has_sums || w->blind) {
             state_apply_sums(&g->state, key, pb_bytes(w->sums), w->blind);
-        } else if (!w->has_changed_columns && maps_find(g->state.maps, key) != NULL) {
+        } else if (is_reload && !w->has_changed_columns) {
             state_apply_merged_row(&g->state, key);
         }
         loads_key_written(&g->loads, key);

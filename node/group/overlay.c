@@ -60,11 +60,16 @@ uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_w
     return changed_columns;
 }
 
+bool pending_write_is_reload(const struct pending_write *w)
+{
+    return (w->changed_columns & ~CHANGED_CLEARS) == 0 && w->sums.len == 0;
+}
+
 bool overlay_only_updates_row(const struct overlay *o, const struct pending_write *w)
 {
     for (; w != NULL; w = overlay_older(o, w)) {
-        bool is_reload = (w->changed_columns & ~CHANGED_CLEARS) == 0 && w->sums.len == 0;
-        if (is_reload || (w->changed_columns & (CHANGED_MADE | CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        if (pending_write_is_reload(w) ||
+            (w->changed_columns & (CHANGED_MADE | CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
             return false;
         }
     }

@@ -93,6 +93,8 @@ struct pending_write *overlay_find(const struct overlay *o, struct bytes key);
 const struct pending_write *overlay_older(const struct overlay *o, const struct pending_write *w);
 /* The columns that @w (may be NULL) and the older pending writes of its key have changed. */
 uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_write *w);
+/* Does @w, whose key is mapped, only bring a loaded row into the copy? */
+bool pending_write_is_reload(const struct pending_write *w);
 /* Are @w (may be NULL) and the older pending writes of its mapped key all commands that keep the row? */
 bool overlay_only_updates_row(const struct overlay *o, const struct pending_write *w);
 /* Add to @sums what @w (may be NULL) and the older pending writes of its key add, back to the last delete.

@@ -3,7 +3,7 @@ wb_core(state_core
   state_large.c state_progress.c
   state_dropped.c state_quarantine.c state_queue.c state_recovery.c state_split.c state_table.c
   rows/row_lives.c rows/state_additions.c rows/state_collections.c rows/state_last_copy.c rows/state_maps.c
-  rows/state_order.c
+  rows/state_order.c rows/state_own_copy.c
   rows/state_discard.c rows/state_doubt.c rows/state_remake.c rows/state_rows.c
   snapshots/snapshot_draft.c snapshots/snapshot_writer.c snapshots/state_restore.c snapshots/state_snapshot.c
   values/large_value.c values/tree.c values/value.c values/value_change.c values/value_convert.c

@@ -311,10 +311,8 @@ static void entry_destroy(void *unused, struct state_entry *e)
             list_for_each (link, tmp, &e->pin->row->additions) {
                 state_addition_free_memory(list_entry(link, struct state_addition, link));
             }
-            if (e->pin->row->last_copy != NULL) {
-                value_unref(e->pin->row->last_copy->value);
-                free(e->pin->row->last_copy);
-            }
+            row_copy_destroy(e->pin->row->last_copy);
+            row_copy_destroy(e->pin->row->own_copy);
             pool_free(e->pin->row);
         }
         pool_free(e->pin);
@@ -427,7 +425,9 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     if (state_entry_row(e) != NULL) {
         e->pin->row->needs_reload = e->pin->row->incomplete = e->pin->row->blind = e->pin->row->missing =
             false;
-        if (value != NULL && e->pin->row->last_copy != NULL) {
+        if (value == NULL) {
+            state_own_copy_end(s, e->pin->row);
+        } else if (e->pin->row->last_copy != NULL) {
             state_last_copy_end(s, e->pin->row);
             e->pin->row->past.nulls = 0;
         }

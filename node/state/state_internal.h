@@ -237,7 +237,7 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b);
  * stored the row just as it was sent. */
 void state_row_flushed(struct state *s, struct state_row *row, bool exact);
 /* The database went back in time. @undone: it lacks the batch that last wrote @e. */
-void state_row_rewound(const struct state *s, struct state_entry *e, bool undone);
+void state_row_rewound(struct state *s, struct state_entry *e, bool undone);
 
 /* ---- state_additions.c ---- */
 /* Memory of @a, as state.memory.bytes counts it. */

@@ -272,4 +272,11 @@ static inline bool map_expires_softly(const struct map *map)
     return map->def->sql_expires != NULL && map->def->sql_deleted != NULL;
 }
 
+/* Does an insert need a value for @field, and @text is none? Such an insert has not happened yet, so a later
+ * command can still set a column of `once`. */
+static inline bool map_insert_lacks_text(const struct map_field *field, struct bytes text)
+{
+    return text.data == NULL && field->def->not_null && field->def->sql_default == NULL;
+}
+
 #endif

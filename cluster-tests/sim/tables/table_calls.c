@@ -21,7 +21,6 @@ struct evaluation {
     uint32_t writes_begin, writes_end; /* in its entry */
     uint64_t stamp_ms, known_us;
     uint32_t owner;
-    uint32_t lives; /* table_oracle.lives */
     bool is_modelled;
     bool is_away; /* a table cannot be read */
     struct fake_tuple found[FAKE_FAMILY];
@@ -237,7 +236,6 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
         .term = g->term,
         .stamp_ms = r->stamp_ms,
         .known_us = table_watch_known_us(n),
-        .lives = calls->oracle->lives,
         .owner = primary->sequence.owners[fake_row_id(call_first_row(call))],
         .is_modelled = maps_generation(g->state.maps) == call->generation && g->state.level == level_max()};
     for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
@@ -254,7 +252,8 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
                                  changed_members_are_pending(&g->changed_members);
         bool may_lag = awaits_correction ||
                        (columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0 &&
-                           (e->is_away || (skips_waits && calls->oracle->view.rows.all[row].hidden)));
+                           (e->is_away || (skips_waits && calls->oracle->view.rows.all[row].hidden) ||
+                               (g->skipped_waits > 0 && calls->oracle->view.undeleted[row])));
         call->is_uncertain = call->is_uncertain || may_lag;
         e->was_certain[row % FAKE_FAMILY] = known->copy == COPY_CERTAIN && !may_lag;
         e->found_other[row % FAKE_FAMILY] =
@@ -412,11 +411,6 @@ static void add_statements(struct table_calls *calls, const struct evaluation *e
         }
         const int parent = fake_row_parent(o->schema, sql->row, &o->view.rows.all[sql->row]);
         oracle_add(o, s);
-        if (!sql->was_live && sql->verb != SQL_UPDATE && sql->verb <= SQL_INSERT &&
-            o->rows[sql->row].foreign_life > e->lives &&
-            !fake_tuple_is_live(&o->sim->db.content.tuples.all[sql->row])) {
-            oracle_doubt(o, sql->row, PART_ALL); /* as in note_foreign_change, but before the commit */
-        }
         const struct fake_tuple *after = &o->view.rows.all[sql->row];
         if (parent >= 0 && after->exists && fake_row_parent(o->schema, sql->row, after) != parent) {
             sim_faults_lock_moved_row(o->sim, fake_row_key(o->schema, sql->row));

@@ -130,7 +130,11 @@ static void view_write(struct table_view *v, const struct fake_schema *schema, c
         v->missed[s->row] = v->missed[s->row] || !s->finds_no_row;
         return;
     }
-    if (s->was_live && !tuple->exists) { /* the cache has not yet heard of the delete */
+    if (v->outlived[s->row] && !s->was_live) { /* map-times.md: the new life overwrites the row */
+        v->unknown[s->row] |= PART_COLUMNS | PART_EXPIRY;
+    }
+    /* other-writers.md: the command has met the copy of a row that SQL has deleted since. */
+    if ((s->was_live || s->finds_no_row) && !tuple->exists) {
         v->unknown[s->row] |= (uint8_t)fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
     }
     v->overwritten[s->row] |= (uint8_t)(s->was_live ? s->parts & ~s->increments : PART_ALL);
@@ -155,6 +159,7 @@ static void view_delete(struct table_view *v, const struct fake_schema *schema, 
     if (may_expire_later || may_lapse || v->violates[s->row] || (v->unknown[s->row] & PART_EXPIRY) != 0) {
         view_doubt_row(v, schema, s->row);
     }
+    v->outlived[s->row] = fake_tuple_is_live(&after);
     if (after.exists || !tuple->exists) {
         *tuple = after;
     } else if (fake_rows_remove(&v->rows, schema, s->row, v->cascaded).sqlstate != NULL) {
@@ -283,7 +288,11 @@ static void step_set(struct model_step *step)
     const struct table_command *c = step->command;
     struct row_statement s = step_statement(step);
     bool is_there = c->form == KIND_HASH ? step->present != 0 : step->found;
-    if (is_there && (c->verb == VERB_SET_IF_ABSENT || c->form == KIND_SET)) {
+    /* A member that has the value already is not written, so the command is over at once. */
+    const bool has_value = c->form > KIND_SET &&
+                           step->table->columns[FAKE_VALUE_COLUMN].role < ROLE_HIGHEST &&
+                           c->values[FAKE_VALUE_COLUMN] == step->tuple->cells[FAKE_VALUE_COLUMN];
+    if (is_there && (c->verb == VERB_SET_IF_ABSENT || c->form == KIND_SET || has_value)) {
         step_reply(step, 0);
         return;
     }

@@ -113,6 +113,16 @@ uint64_t oracle_pending_since_us(const struct table_oracle *o, unsigned row)
     return UINT64_MAX;
 }
 
+int oracle_find_pending_insert(const struct table_oracle *o)
+{
+    for_each_pending (s, o) {
+        if (s->sql.verb == SQL_UPSERT && !s->sql.was_live && s->dropped_index == 0) {
+            return (int)s->sql.row;
+        }
+    }
+    return -1;
+}
+
 void oracle_fail(struct table_oracle *o, unsigned row, const char *format, ...)
 {
     struct oracle_row *r = &o->rows[row];
@@ -195,9 +205,7 @@ void oracle_row_dropped(struct table_oracle *o, unsigned row, uint64_t index, co
 
 /* ---- Other writers, and time travel ---- */
 
-/* @rows are those of the database after the change. */
-static void note_foreign_change(
-    struct table_oracle *o, const struct fake_rows *rows, unsigned row, unsigned parts)
+static void note_foreign_change(struct table_oracle *o, unsigned row, unsigned parts)
 {
     struct oracle_row *r = &o->rows[row];
     r->changed_us = o->sim->clock.now_us;
@@ -212,16 +220,9 @@ static void note_foreign_change(
     if (r->newest_index > o->sim->db.content.notes.through[row]) {
         await_clean_copy(r);
     }
-    /* An insert that meets the row of others takes its columns into the copy, and keeps them if that row
-     * goes. */
-    bool inserts = false, expires = false;
+    bool expires = false;
     for_each_pending (s, o) {
         expires = expires || (s->sql.row == row && s->sql.verb == SQL_DELETE_IF_EXPIRED);
-        inserts = inserts || (s->sql.row == row && !s->sql.was_live && s->sql.verb != SQL_UPDATE &&
-                                 s->sql.verb <= SQL_INSERT);
-    }
-    if (inserts && !fake_tuple_is_live(&rows->all[row])) {
-        oracle_doubt(o, row, PART_ALL);
     }
     /* map-restore.md: the cache may overwrite the row, or insert it from memory. An expiry that is under way
      * goes by the time of its flush. */
@@ -236,7 +237,7 @@ void oracle_others_wrote(struct table_oracle *o, const struct fake_rows *before)
     for (unsigned row = 0; row < FAKE_ROWS; row++) {
         unsigned parts = fake_tuples_differ(&before->all[row], &rows->all[row]);
         if (parts != 0 && fake_row_is_possible(o->schema, row)) {
-            note_foreign_change(o, rows, row, parts);
+            note_foreign_change(o, row, parts);
         }
     }
     update_view(o, rows);
@@ -274,7 +275,7 @@ void oracle_database_replaced(struct table_oracle *o, const struct fake_content 
         }
         r->rewound = true;
         if (r->foreign_parts != 0) {
-            note_foreign_change(o, &now->tuples, row, 0);
+            note_foreign_change(o, row, 0);
         }
         if (has_drop[row] || now->notes.foreign_lives[row] != r->foreign_life) {
             oracle_doubt(o, row, PART_ALL);
@@ -509,7 +510,7 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
         if (f->cascaded[row]) {
             sim_trace(o->sim, "%s: a cascade changes it", oracle_key(o, row));
             o->sim->result->rows_cascaded++;
-            note_foreign_change(o, &f->after, row, PART_LIFE);
+            note_foreign_change(o, row, PART_LIFE);
         }
     }
     got.rows = f->after;

@@ -91,5 +91,7 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
 void oracle_check_state(struct table_oracle *o, uint32_t group, const struct state *state);
 /* The time of the oldest pending statement of @row; else UINT64_MAX. */
 uint64_t oracle_pending_since_us(const struct table_oracle *o, unsigned row);
+/* The row of the oldest pending upsert that has found no row; else -1. */
+int oracle_find_pending_insert(const struct table_oracle *o);
 
 #endif

@@ -118,6 +118,21 @@ static unsigned draw_row(struct table_writers *w)
     return row;
 }
 
+/* Insert or remove a row that a command is about to insert. */
+static void race_with_insert(struct table_writers *w, unsigned i)
+{
+    struct sim *sim = w->oracle->sim;
+    const int row = oracle_find_pending_insert(w->oracle);
+    if (row < 0 || fake_row_id((unsigned)row) >= sim->db.content.sequence.next) {
+        return;
+    }
+    enum writer_act act = WRITER_INSERT;
+    if (sim->db.content.tuples.all[row].exists) {
+        act = sim_chance(&sim->clock, 700) ? WRITER_DELETE : WRITER_HIDE_OR_SHOW;
+    }
+    run_statement(w, i, (unsigned)row, act, false);
+}
+
 /* ---- Transactions ---- */
 
 static void end_transaction(struct table_writers *w, unsigned i)
@@ -141,6 +156,9 @@ static void end_transaction(struct table_writers *w, unsigned i)
         sim_trace(sim, "p:{%u}: the sequence gives its id out", sequence->next);
         sequence->owners[sequence->next] = ++w->owners;
         run_statement(w, i, fake_row_of(sequence->next++, 0, 0), WRITER_INSERT, false);
+    }
+    if (w->races && sim_chance(&sim->clock, 500)) {
+        race_with_insert(w, i);
     }
     fake_changes_end(c, i);
 }
@@ -193,5 +211,6 @@ void table_writers_start(
     w->step_max_us = sim_chance(clock, 400) ? 40 * 1000 : 300 * 1000;
     w->trim_permille = sim_chance(clock, 500) ? 10 : 200;
     w->bulk_permille = sim_chance(clock, 500) ? 10 : 150;
+    w->races = sim_chance(clock, 150);
     sim_schedule(clock, &w->step, NULL, w->step_max_us, on_writers_step);
 }

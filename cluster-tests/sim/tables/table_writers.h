@@ -28,6 +28,7 @@ struct table_writers {
     unsigned ids;               /* how many of them it writes */
     uint64_t step_max_us;
     unsigned trim_permille, bulk_permille;
+    bool races; /* with the inserts of commands */
 };
 
 /* Give the tables their first rows. */

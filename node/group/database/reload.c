@@ -82,6 +82,31 @@ static void find_unflushed(const struct group_context *g, const struct state_row
     }
 }
 
+/* The own copy (state_own_copy.h) that the key will have once its pending writes have applied. It is
+ * borrowed, and has no value if there is none. @row and @w are as above. */
+static struct row_copy find_own_copy(
+    const struct overlay *o, const struct state_row *row, const struct pending_write *w)
+{
+    struct row_copy own = {0};
+    bool precedes_reload = false;
+    for (; w != NULL; w = overlay_older(o, w)) {
+        if (w->value == NULL) {
+            return own;
+        }
+        if (precedes_reload) {
+            own = (struct row_copy){w->expires_at_ms, w->value};
+        }
+        precedes_reload = pending_write_is_reload(w);
+    }
+    if (row != NULL && row->own_copy != NULL) {
+        return *row->own_copy;
+    }
+    if (row != NULL && precedes_reload && own_copy_is_needed(row->map, row->changed | row->batched)) {
+        return (struct row_copy){state_entry_expires_at_ms(row->entry), state_entry_value(row->entry)};
+    }
+    return own;
+}
+
 /* Set @texts to the row that the flush will write to, if the load has found none: the row that it inserts, or
  * the one whose value is NULL. False: there will be no row. */
 static bool find_unloaded_row(const struct map *map, const struct load *load, const struct unflushed *u,
@@ -191,6 +216,14 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
     struct unflushed unflushed;
     find_unflushed(g, row, w, last_batch, &unflushed);
     const struct map *map = maps_find(g->state.maps, load->key);
+    const struct row_copy own = find_own_copy(&g->overlay, row, w);
+    if (load->row == NULL && own.value != NULL && own_copy_is_needed(map, unflushed.changed_columns)) {
+        const struct row_copy inserted = own_copy_update(
+            map, load->key, own, (struct row_copy){old.expires_at_ms, old.value}, unflushed.changed_columns);
+        value_unref(now.value);
+        now.value = inserted.value;
+        now.expires_at_ms = inserted.expires_at_ms;
+    }
     merge_row(map, load, &unflushed, &now);
     bool blind = w != NULL ? w->blind : row->blind;
     if (blind && now.value == NULL && load->written) {

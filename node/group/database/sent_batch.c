@@ -69,6 +69,11 @@ static struct flush_table_row describe_row(
             /* Under a unique index of only the live rows, a later row may have taken its value already. */
             const struct state_quarantine *q = state_entry_quarantine(e);
             out.hides_at_once = q != NULL && strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0;
+        } else if (state_entry_row(e)->own_copy != NULL) {
+            const struct row_copy own = state_row_copy_to_send(state_entry_row(e));
+            out.row.value = copy_bytes(arena, value_bytes(own.value));
+            out.row.expires_at_ms = own.expires_at_ms;
+            value_unref(own.value);
         }
         if ((e->has_value || out.last_writes != 0) && out.map->sum_bits != 0) {
             struct sums sums;

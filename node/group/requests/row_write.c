@@ -219,12 +219,6 @@ static bool row_check_texts(struct row_write *w, const struct bytes *texts)
 
 /* ---- Merges: see proto/maps/README.md ---- */
 
-/* An insert that lacks a required value has not happened yet. */
-static bool insert_lacks_text(const struct map_field *field, struct bytes text)
-{
-    return text.data == NULL && field->def->not_null && field->def->sql_default == NULL;
-}
-
 /* HDEL gives a NOT NULL column its DEFAULT. */
 static bool row_reset_text(struct row_write *w, const struct map_field *field, struct bytes *text)
 {
@@ -268,7 +262,7 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
         *w->relies_on_type = *w->relies_on_type || text->data == (const uint8_t *)room;
     }
     if (merge->only_inserted) {
-        *text = w->copy != NULL && !insert_lacks_text(field, old) ? old : *text;
+        *text = w->copy != NULL && !map_insert_lacks_text(field, old) ? old : *text;
         return true;
     }
     if (text->data == NULL && row_write_is_partial(w) && field->def->not_null && !merge->follows) {
@@ -354,7 +348,7 @@ static void row_keep_first_texts(const struct row_write *w, struct bytes *texts)
     map_split_value(w->map, w->key, value_bytes(w->replaced), first);
     for (uint32_t i = w->map->n_keys; i < w->map->n_fields; i++) {
         const struct map_field *field = &w->map->fields[i];
-        if (field->bit == 0 || (field->merge->only_inserted && !insert_lacks_text(field, first[i]))) {
+        if (field->bit == 0 || (field->merge->only_inserted && !map_insert_lacks_text(field, first[i]))) {
             texts[i] = first[i];
         }
     }

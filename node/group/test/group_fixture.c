@@ -77,7 +77,7 @@ static void take(void *data, const struct flush_identity *id, uint64_t term)
     f->db_term = term;
 }
 
-static void print_table_row(FILE *out, const struct flush_table_row *r)
+static void print_table_row(FILE *out, const struct flush_table_row *r, bool with_copy)
 {
     struct bytes texts[MAP_FIELDS_MAX];
     struct sums sums = {0};
@@ -102,8 +102,11 @@ static void print_table_row(FILE *out, const struct flush_table_row *r)
                 : sum_adds(sum) ? "+="
                                 : ">=");
             fwrite(text.data, 1, text.len, out);
+        } else if (with_copy && i >= r->map->n_keys && texts[i].data != NULL) {
+            fprintf(out, " (%s=%.*s)", r->map->fields[i].def->name, (int)text.len, (const char *)text.data);
         }
     }
+    fputs(with_copy && r->row.expires_at_ms != 0 ? " (expires)" : "", out);
     if (r->delete_round + r->write_round > 0) {
         fprintf(out, " rounds %u/%u", r->delete_round, r->write_round);
     }
@@ -118,7 +121,7 @@ static void send_batch(void *data, struct flush_batch *batch)
     FILE *out = fmemopen(f->sent_rows, sizeof f->sent_rows, "w");
     assert_non_null(out);
     for (uint32_t i = 0; i < batch->n_table_rows; i++) {
-        print_table_row(out, &batch->table_rows[i]);
+        print_table_row(out, &batch->table_rows[i], f->prints_copies);
     }
     fclose(out);
     f->sent[f->sent_n++] = *batch;

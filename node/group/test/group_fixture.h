@@ -46,6 +46,7 @@ struct fixture {
     unsigned sent_n;
     struct maps *db_maps; /* borrowed */
     char sent_rows[256];  /* the table rows of the newest batch, like "user:1 made city=Oslo n+=1;" */
+    bool prints_copies;   /* sent_rows also has what only an insert takes, like "(name=Ann) (expires)" */
     unsigned finishes, notes, releases; /* numbers of calls */
     bool noting;                        /* a heartbeat waits for its event */
     struct flush_heartbeat said;        /* of the newest finish or heartbeat */

@@ -1,7 +1,5 @@
 #include "node/state/rows/state_last_copy.h"
 
-#include <stdlib.h>
-
 #include "node/state/state_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -9,48 +7,40 @@
 /* Writes that may only have overtaken another row are given up after both of these. */
 enum { REFUSALS_MAX = 3, REFUSED_AGE_MS = 5000 };
 
-uint64_t state_last_copy_bytes(const struct state_row *row)
-{
-    return row->last_copy == NULL ? 0
-                                  : state_alloc_bytes(sizeof *row->last_copy) +
-                                        state_alloc_bytes(value_alloc_bytes(row->last_copy->value->len));
-}
-
 const struct value *state_entry_sent_value(const struct state_entry *e)
 {
-    const struct last_copy *last = state_entry_row(e)->last_copy;
+    const struct row_copy *last = state_entry_row(e)->last_copy;
     return last != NULL ? last->value : state_entry_value(e);
 }
 
 /* Set the last copy of @row to @last, which may be NULL, and count its bytes. */
-static void row_set_last_copy(struct state *s, struct state_row *row, struct last_copy *last)
+static void row_set_last_copy(struct state *s, struct state_row *row, struct row_copy *last)
 {
     const uint64_t old_weight = state_entry_weight(row->entry);
-    s->memory.bytes -= state_last_copy_bytes(row);
+    s->memory.bytes -= row_copy_bytes(row->last_copy);
     row->last_copy = last;
-    s->memory.bytes += state_last_copy_bytes(row);
+    s->memory.bytes += row_copy_bytes(row->last_copy);
     const uint64_t heavier = state_entry_weight(row->entry) - old_weight; /* may wrap */
     s->flush.dirty_bytes += state_entry_dirty(row->entry) ? heavier : 0;
     s->retained.bytes += state_entry_flushed(row->entry) != NULL ? heavier : 0;
 }
 
-void state_last_copy_keep(struct state *s, struct state_row *row, struct bytes value, uint64_t expires_at_ms)
+void state_last_copy_keep(struct state *s, struct state_row *row, struct row_copy copy)
 {
     INVARIANT(row->last_copy == NULL);
-    struct last_copy *last = xmalloc(sizeof *last);
-    *last = (struct last_copy){expires_at_ms, value_create(value)};
+    struct row_copy *last = xmalloc(sizeof *last);
+    *last = copy;
     row_set_last_copy(s, row, last);
 }
 
 void state_last_copy_end(struct state *s, struct state_row *row)
 {
-    struct last_copy *last = row->last_copy;
+    struct row_copy *last = row->last_copy;
     if (last == NULL) {
         return;
     }
     row_set_last_copy(s, row, NULL);
-    value_unref(last->value);
-    free(last);
+    row_copy_destroy(last);
     /* Like any delete, this one now sets the counters if the key is written again. */
     row->changed |= (row->changed & CHANGED_DELETES) != 0 ? row->map->sum_bits : 0;
     row->batched |= (row->batched & CHANGED_DELETES) != 0 ? row->map->sum_bits : 0;
@@ -64,7 +54,7 @@ void state_last_copy_give_up(
     struct state *s, struct state_row *row, enum drop_reason reason, const char *detail)
 {
     INVARIANT(row->last_copy == NULL || !row->entry->has_value);
-    const struct last_copy *last = row->last_copy;
+    const struct row_copy *last = row->last_copy;
     if (last == NULL) {
         return;
     }
@@ -134,5 +124,5 @@ void state_apply_last_copy(struct state *s, struct bytes key)
         row->changed = (row->changed & ~CHANGED_EXPIRY) | columns;
     }
     row->kept |= (row->kept & CHANGED_DELETES) != 0 ? columns : 0;
-    state_last_copy_keep(s, row, value_bytes(state_entry_value(e)), state_entry_expires_at_ms(e));
+    state_last_copy_keep(s, row, state_row_copy_to_send(row));
 }

@@ -8,17 +8,13 @@
 #ifndef WB_NODE_STATE_LAST_COPY_H
 #define WB_NODE_STATE_LAST_COPY_H
 
+#include "node/state/rows/state_own_copy.h"
 #include "node/state/state_dropped.h"
-
-struct last_copy {
-    uint64_t expires_at_ms;
-    struct value *value; /* a reference */
-};
 
 /* Call this before a command or an expiry deletes @key. */
 void state_apply_last_copy(struct state *s, struct bytes key);
-/* Give @row, which has none, a last copy with the bytes of @value. */
-void state_last_copy_keep(struct state *s, struct state_row *row, struct bytes value, uint64_t expires_at_ms);
+/* Give @row, which has none, the last @copy. The reference to its value passes to the row. */
+void state_last_copy_keep(struct state *s, struct state_row *row, struct row_copy copy);
 /* End the last copy of @row, if there is one. Its writes are stored, or need not be. */
 void state_last_copy_end(struct state *s, struct state_row *row);
 /* The same, but record the writes as given up. */
@@ -30,8 +26,6 @@ void state_last_copy_refused(struct state *s, struct state_entry *e);
 /* Has @row (may be NULL) retained writes before a soft delete, but has given up its last copy? */
 bool state_row_lacks_last_copy(const struct state *s, const struct state_row *row);
 
-/* The memory of the last copy of @row; or 0. */
-uint64_t state_last_copy_bytes(const struct state_row *row);
 /* What the batch of the mapped @e writes from: its value, or its last copy. NULL: it has neither. */
 const struct value *state_entry_sent_value(const struct state_entry *e);
 

@@ -179,9 +179,30 @@ static uint64_t row_give_up_unmapped_fields(
     return unfit;
 }
 
+static void row_convert_own_copy(struct state *s, struct state_row *row, const struct map *to)
+{
+    struct bytes before[MAP_FIELDS_MAX], texts[MAP_FIELDS_MAX];
+    const struct row_copy old = state_row_copy_to_send(row);
+    map_split_value(row->map, state_entry_key(row->entry), value_bytes(old.value), before);
+    CHECK(map_split_key(to, state_entry_key(row->entry), texts));
+    for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
+        const struct map_field *field = field_before(row->map, to, i);
+        texts[i] = field != NULL ? before[field - row->map->fields] : bytes_of(NULL, 0);
+    }
+    struct buf value = {0};
+    map_join_value(to, texts, &value);
+    const uint64_t expires_at_ms = to->def->sql_expires != NULL ? old.expires_at_ms : 0;
+    state_own_copy_keep(s, row, (struct row_copy){expires_at_ms, value_create(buf_bytes(&value))});
+    buf_deinit(&value);
+    value_unref(old.value);
+}
+
 /* Convert the value and the masks of @e to the mapping @to, under which its key means the same row. */
 static void row_convert(struct state *s, struct state_entry *e, const struct map *to)
 {
+    if (e->pin->row->own_copy != NULL) {
+        row_convert_own_copy(s, e->pin->row, to);
+    }
     uint64_t deletes = state_row_follows_delete(e->pin->row) ? e->pin->row->changed & CHANGED_DELETES : 0;
     row_spell_out_delete(e, &e->pin->row->changed);
     e->pin->row->changed |= deletes; /* a remake takes nothing from the old row, not even the new columns */

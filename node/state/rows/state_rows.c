@@ -28,6 +28,7 @@ void state_row_detach(struct state *s, struct state_entry *e)
 {
     if (e->pin->row != NULL) {
         state_last_copy_end(s, e->pin->row);
+        state_own_copy_end(s, e->pin->row);
         state_additions_give_up(s, e->pin->row);
         list_remove(&e->pin->row->reload);
         list_remove(&e->pin->row->undone);
@@ -443,8 +444,12 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
         row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW |
                                         CHANGED_BARE | row->map->sum_bits);
     }
+    const bool has_sent_copy = row->own_copy == NULL;
+    if (own_copy_is_needed(row->map, row->batched) || !own_copy_is_needed(row->map, row->changed)) {
+        state_own_copy_end(s, row);
+    }
     row->batched = row->past.remake.batched = row->past.remake.expired_by_ms = 0;
-    if (exact) {
+    if (exact && has_sent_copy) {
         row_note_complete(s, row);
     } else if ((!row->blind || keeps_others) && row->map->kind->read_back) {
         /* Block the copy until the reload. A key that was written again is exempt, or a busy key would never
@@ -456,12 +461,13 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     }
 }
 
-void state_row_rewound(const struct state *s, struct state_entry *e, bool undone)
+void state_row_rewound(struct state *s, struct state_entry *e, bool undone)
 {
     struct state_row *row = state_entry_row(e);
     if (row == NULL) {
         return;
     }
+    state_own_copy_end(s, row);
     if (state_entry_flushed(e) == NULL && (row->changed & CHANGED_BARE) == 0) {
         row_note_complete(s, row); /* it was loaded, and then only updated */
     }
@@ -505,5 +511,6 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
     e->loaded = true;
     row_note_complete(s, e->pin->row);
     list_remove(&e->pin->row->reload);
+    INVARIANT(e->pin->row->own_copy == NULL);
     INVARIANT((e->pin->row->changed | e->pin->row->batched) == 0 && "a reload replaces no unflushed write");
 }

@@ -61,15 +61,16 @@ struct state_row {
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
     /* Masks of changed columns: */
-    uint64_t changed;            /* of the writes that are in no batch yet */
-    uint64_t batched;            /* of the writes in its batch in flight */
-    uint64_t kept;               /* of the flushed writes that a rewind would have to repeat */
-    uint64_t commanded;          /* the version of its newest write that was no mere reload; 0: unknown */
-    uint64_t overwritten_at;     /* local: the index of a rewind that found a flushed field set anew */
-    uint64_t deleted_stamp_ms;   /* local: the log's time at its newest delete; 0: unknown */
-    struct last_copy *last_copy; /* owned, or NULL: see state_last_copy.h */
-    struct list additions;       /* of state_addition.link */
-    struct list reload;          /* local: in state.reloads, or empty */
+    uint64_t changed;           /* of the writes that are in no batch yet */
+    uint64_t batched;           /* of the writes in its batch in flight */
+    uint64_t kept;              /* of the flushed writes that a rewind would have to repeat */
+    uint64_t commanded;         /* the version of its newest write that was no mere reload; 0: unknown */
+    uint64_t overwritten_at;    /* local: the index of a rewind that found a flushed field set anew */
+    uint64_t deleted_stamp_ms;  /* local: the log's time at its newest delete; 0: unknown */
+    struct row_copy *last_copy; /* owned, or NULL: see state_last_copy.h */
+    struct row_copy *own_copy;  /* owned, or NULL: see state_own_copy.h */
+    struct list additions;      /* of state_addition.link */
+    struct list reload;         /* local: in state.reloads, or empty */
     /* with PAST_AWAITED: in state.rewinds.remakes if PAST_DELETE_AGAIN, else in state.rewinds.rewrites */
     struct list undone;
     /* local, and only in a member of a collection: see state_collections.h */

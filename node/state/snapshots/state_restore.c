@@ -213,7 +213,17 @@ static bool read_last_copy(struct state *s, struct state_row *row, const Wbsnap_
         ((row->changed | row->batched | row->kept) & CHANGED_DELETES) == 0) {
         return false;
     }
-    state_last_copy_keep(s, row, pb_bytes(m->last_copy), m->last_expires_at_ms);
+    state_last_copy_keep(
+        s, row, (struct row_copy){m->last_expires_at_ms, value_create(pb_bytes(m->last_copy))});
+    return true;
+}
+
+static bool read_own_copy(struct state *s, struct state_row *row, const Wbsnap__Entry *m)
+{
+    if (!m->has_value || m->own_copy.len > LIMIT_LARGE_VALUE_BYTES) {
+        return false;
+    }
+    state_own_copy_keep(s, row, (struct row_copy){m->own_expires_at_ms, value_create(pb_bytes(m->own_copy))});
     return true;
 }
 
@@ -252,7 +262,8 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
         } else if (m->needs_reload != 0) {
             state_row_request_reload(s, state_entry_row(e), m->needs_reload == 2);
         }
-        if (!read_additions(s, e->pin->row, m) || (m->has_last_copy && !read_last_copy(s, e->pin->row, m))) {
+        if (!read_additions(s, e->pin->row, m) || (m->has_last_copy && !read_last_copy(s, e->pin->row, m)) ||
+            (m->has_own_copy && !read_own_copy(s, e->pin->row, m))) {
             return NULL;
         }
     }

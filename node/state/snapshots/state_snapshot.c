@@ -111,6 +111,11 @@ static uint8_t *put_addition(uint8_t *at, const struct state_addition *a)
     return a->undone_in != 0 ? put_field_varint(at, 5, a->undone_in) : at;
 }
 
+static size_t size_row_copy(const struct row_copy *copy)
+{
+    return copy != NULL ? 1 + size_field_message(copy->value->len) + 10 : 0;
+}
+
 static size_t size_row(const struct state_row *row)
 {
     if (row == NULL) {
@@ -123,7 +128,7 @@ static size_t size_row(const struct state_row *row)
     list_for_each (link, tmp, &row->additions) {
         size += size_field_message(size_addition(list_entry(link, struct state_addition, link)));
     }
-    return size + (row->last_copy != NULL ? 1 + size_field_message(row->last_copy->value->len) + 10 : 0);
+    return size + size_row_copy(row->last_copy) + size_row_copy(row->own_copy);
 }
 
 static uint8_t *put_row(uint8_t *at, const struct state_row *row)
@@ -146,6 +151,10 @@ static uint8_t *put_row(uint8_t *at, const struct state_row *row)
     if (row->last_copy != NULL) {
         at = put_field_bytes(at, 17, value_bytes(row->last_copy->value));
         at = put_field_fixed64(at, 18, row->last_copy->expires_at_ms);
+    }
+    if (row->own_copy != NULL) {
+        at = put_field_bytes(at, 19, value_bytes(row->own_copy->value));
+        at = put_field_fixed64(at, 20, row->own_copy->expires_at_ms);
     }
     return at;
 }

@@ -196,7 +196,8 @@ static void sum_row(struct totals *totals, const struct state_entry *e)
         CHECK((row->last_copy == NULL ||
                   (!e->has_value && ((row->changed | row->batched | row->kept) & CHANGED_DELETES) != 0)) &&
               "a last copy belongs to a delete");
-        totals->bytes += STATE_ROW_BYTES + state_last_copy_bytes(row);
+        CHECK((row->own_copy == NULL || e->has_value) && "an own copy belongs to a value");
+        totals->bytes += STATE_ROW_BYTES + row_copy_bytes(row->last_copy) + row_copy_bytes(row->own_copy);
         sum_additions(totals, row);
         if (state_entry_quarantine(e) != NULL) {
             totals->quarantined_rows[row->map->index]++;

@@ -1,0 +1,92 @@
+#include "node/state/rows/state_own_copy.h"
+
+#include <stdlib.h>
+
+#include "node/state/state_internal.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+uint64_t row_copy_bytes(const struct row_copy *copy)
+{
+    return copy == NULL
+               ? 0
+               : state_alloc_bytes(sizeof *copy) + state_alloc_bytes(value_alloc_bytes(copy->value->len));
+}
+
+void row_copy_destroy(struct row_copy *copy)
+{
+    if (copy != NULL) {
+        value_unref(copy->value);
+        free(copy);
+    }
+}
+
+void state_own_copy_end(struct state *s, struct state_row *row)
+{
+    if (row->own_copy != NULL) {
+        s->memory.bytes -= row_copy_bytes(row->own_copy);
+        row_copy_destroy(row->own_copy);
+        row->own_copy = NULL;
+    }
+}
+
+void state_own_copy_keep(struct state *s, struct state_row *row, struct row_copy copy)
+{
+    INVARIANT(row->entry->has_value && row->last_copy == NULL);
+    state_own_copy_end(s, row);
+    row->own_copy = xmalloc(sizeof copy);
+    *row->own_copy = copy;
+    s->memory.bytes += row_copy_bytes(row->own_copy);
+}
+
+bool own_copy_is_needed(const struct map *map, uint64_t changed_columns)
+{
+    return (changed_columns & CHANGED_MADE) != 0 ||
+           ((changed_columns & CHANGED_BARE) != 0 && map->once_bits != 0);
+}
+
+void state_apply_own_copy(struct state *s, struct bytes key)
+{
+    const struct state_entry *e = s->level >= LEVEL_OWN_COPIES ? state_find(s, key) : NULL;
+    struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
+    if (row != NULL && row->own_copy == NULL && own_copy_is_needed(row->map, row->changed | row->batched) &&
+        ((row->changed | row->batched) & (CHANGED_DELETES | CHANGED_UNCHECKED | CHANGED_NEW)) == 0) {
+        state_own_copy_keep(s, row, state_row_copy_to_send(row));
+    }
+}
+
+struct row_copy own_copy_update(const struct map *map, struct bytes key, struct row_copy own,
+    struct row_copy now, uint64_t changed_columns)
+{
+    struct bytes texts[MAP_FIELDS_MAX], newer[MAP_FIELDS_MAX];
+    if ((changed_columns & CHANGED_DELETES) != 0) { /* a transaction has replaced the row */
+        changed_columns |= map->field_bits | CHANGED_EXPIRY;
+    }
+    map_split_value(map, key, value_bytes(own.value), texts);
+    map_split_value(map, key, value_bytes(now.value), newer);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        const bool is_final = field->merge->only_inserted && !map_insert_lacks_text(field, texts[i]);
+        if (field->merge->adds || ((field->bit & changed_columns) != 0 && !is_final)) {
+            texts[i] = newer[i];
+        }
+    }
+    struct buf joined = {0};
+    map_join_value(map, texts, &joined);
+    const struct row_copy updated = {
+        .expires_at_ms = (changed_columns & CHANGED_EXPIRY) != 0 ? now.expires_at_ms : own.expires_at_ms,
+        .value = value_create(joined.len <= LIMIT_VALUE_BYTES ? buf_bytes(&joined) : value_bytes(now.value))};
+    buf_deinit(&joined);
+    return updated;
+}
+
+struct row_copy state_row_copy_to_send(const struct state_row *row)
+{
+    const struct state_entry *e = row->entry;
+    struct row_copy now = {state_entry_expires_at_ms(e), state_entry_value(e)};
+    if (row->own_copy == NULL) {
+        now.value = value_create(value_bytes(now.value));
+        return now;
+    }
+    return own_copy_update(row->map, state_entry_key(e), *row->own_copy, now, row->changed | row->batched);
+}
