@@ -295,6 +295,9 @@ static unsigned parts_without_promise(const struct table_oracle *o, const struct
     if (r->rewound && v->missed[row] && (r->foreign_parts & PART_LIFE) != 0) {
         return PART_ALL; /* the cache takes a row that others have deleted for a lost one, and inserts it */
     }
+    if (r->rewound && v->outlived[row] && v->unknown[row] != 0) {
+        return PART_ALL; /* an expiry before a new life is repeated as a plain delete */
+    }
     if (o->has_returned) {
         counters = 0; /* a set that was repeated for one database is repeated for the one that returns */
     }
