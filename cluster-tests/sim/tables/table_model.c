@@ -115,6 +115,19 @@ static bool write_has_no_promise(
     return may_insert_child || may_have_lapsed || has_null_value || joins_missed || v->cascaded[s->row];
 }
 
+/* other-writers.md: @s inserts its row, but its command has met a row that SQL has deleted since. */
+static unsigned columns_of_outdated_copy(const struct fake_table *t, const struct row_statement *s)
+{
+    unsigned columns = fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
+    const unsigned unnamed_bounds = fake_table_columns(t, ROLE_HIGHEST, ROLE_LOWEST) & ~s->parts;
+    for (unsigned c = 0; c < FAKE_COLUMNS; c++) {
+        if ((unnamed_bounds >> c & 1) != 0 && t->columns[c].initial != FAKE_NULL) {
+            columns |= 1U << c | fake_table_columns(t, ROLE_FOLLOWS, ROLE_FOLLOWS);
+        }
+    }
+    return columns;
+}
+
 static void view_write(struct table_view *v, const struct fake_schema *schema, const struct row_statement *s)
 {
     const struct fake_table *t = fake_table_of(schema, s->row);
@@ -133,9 +146,8 @@ static void view_write(struct table_view *v, const struct fake_schema *schema, c
     if (v->outlived[s->row] && !s->was_live) { /* map-times.md: the new life overwrites the row */
         v->unknown[s->row] |= PART_COLUMNS | PART_EXPIRY;
     }
-    /* other-writers.md: the command has met the copy of a row that SQL has deleted since. */
     if ((s->was_live || s->finds_no_row) && !tuple->exists) {
-        v->unknown[s->row] |= (uint8_t)fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
+        v->unknown[s->row] |= (uint8_t)columns_of_outdated_copy(t, s);
     }
     v->overwritten[s->row] |= (uint8_t)(s->was_live ? s->parts & ~s->increments : PART_ALL);
     v->undeleted[s->row] = v->undeleted[s->row] || tuple->hidden;
