@@ -218,7 +218,7 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
     const struct map *map = maps_find(g->state.maps, load->key);
     const struct row_copy own = find_own_copy(&g->overlay, row, w);
     if (load->row == NULL && own.value != NULL && own_copy_is_needed(map, unflushed.changed_columns)) {
-        const struct row_copy inserted = own_copy_update(
+        const struct row_copy inserted = own_copy_restore(
             map, load->key, own, (struct row_copy){old.expires_at_ms, old.value}, unflushed.changed_columns);
         value_unref(now.value);
         now.value = inserted.value;

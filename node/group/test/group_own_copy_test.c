@@ -47,11 +47,12 @@ TABLES_TEST(an_insert_has_only_what_commands_have_written, {VISITORS})
     state_check_invariants(group_state(f->group));
 }
 
+/* A bare insert ignores the unchanged columns. */
 TABLES_TEST(so_has_the_insert_of_an_addition, {VISITORS})
 {
     meet_row_of_sql(f, "add user:1 name Bo");
     update_now(f, "set user:1 source ad", STATUS_OK, NULL);
-    assert_sends(f, "user:1 made bare name=Bo source=NULL;");
+    assert_sends(f, "user:1 made bare name=Bo (city=Oslo) source=NULL (expires);");
 }
 
 TABLES_TEST(so_has_the_insert_before_a_soft_delete,

@@ -182,7 +182,9 @@ static uint64_t row_give_up_unmapped_fields(
 static void row_convert_own_copy(struct state *s, struct state_row *row, const struct map *to)
 {
     struct bytes before[MAP_FIELDS_MAX], texts[MAP_FIELDS_MAX];
-    const struct row_copy old = state_row_copy_to_send(row);
+    const struct row_copy now = {state_entry_expires_at_ms(row->entry), state_entry_value(row->entry)};
+    const struct row_copy old = own_copy_restore(
+        row->map, state_entry_key(row->entry), *row->own_copy, now, row->changed | CHANGED_MADE);
     map_split_value(row->map, state_entry_key(row->entry), value_bytes(old.value), before);
     CHECK(map_split_key(to, state_entry_key(row->entry), texts));
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {

@@ -55,7 +55,16 @@ void state_apply_own_copy(struct state *s, struct bytes key)
     }
 }
 
-struct row_copy own_copy_update(const struct map *map, struct bytes key, struct row_copy own,
+/* Without CHANGED_MADE, the own copy may be a blind one of an old row, and its other fields mere defaults. */
+static bool insert_takes_own_text(const struct map_field *field, struct bytes own, uint64_t changed_columns)
+{
+    if ((changed_columns & field->bit) != 0) {
+        return field->merge->only_inserted && !map_insert_lacks_text(field, own);
+    }
+    return (changed_columns & CHANGED_MADE) != 0 && !field->merge->adds;
+}
+
+struct row_copy own_copy_restore(const struct map *map, struct bytes key, struct row_copy own,
     struct row_copy now, uint64_t changed_columns)
 {
     struct bytes texts[MAP_FIELDS_MAX], newer[MAP_FIELDS_MAX];
@@ -65,16 +74,15 @@ struct row_copy own_copy_update(const struct map *map, struct bytes key, struct 
     map_split_value(map, key, value_bytes(own.value), texts);
     map_split_value(map, key, value_bytes(now.value), newer);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        const struct map_field *field = &map->fields[i];
-        const bool is_final = field->merge->only_inserted && !map_insert_lacks_text(field, texts[i]);
-        if (field->merge->adds || ((field->bit & changed_columns) != 0 && !is_final)) {
+        if (!insert_takes_own_text(&map->fields[i], texts[i], changed_columns)) {
             texts[i] = newer[i];
         }
     }
     struct buf joined = {0};
     map_join_value(map, texts, &joined);
+    const bool takes_own_expiry = (changed_columns & (CHANGED_MADE | CHANGED_EXPIRY)) == CHANGED_MADE;
     const struct row_copy updated = {
-        .expires_at_ms = (changed_columns & CHANGED_EXPIRY) != 0 ? now.expires_at_ms : own.expires_at_ms,
+        .expires_at_ms = takes_own_expiry ? own.expires_at_ms : now.expires_at_ms,
         .value = value_create(joined.len <= LIMIT_VALUE_BYTES ? buf_bytes(&joined) : value_bytes(now.value))};
     buf_deinit(&joined);
     return updated;
@@ -88,5 +96,5 @@ struct row_copy state_row_copy_to_send(const struct state_row *row)
         now.value = value_create(value_bytes(now.value));
         return now;
     }
-    return own_copy_update(row->map, state_entry_key(e), *row->own_copy, now, row->changed | row->batched);
+    return own_copy_restore(row->map, state_entry_key(e), *row->own_copy, now, row->changed | row->batched);
 }
