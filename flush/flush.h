@@ -40,8 +40,8 @@ struct flush_table_row {
      *   - A delete: CHANGED_DELETED deletes the row in any case; CHANGED_EXPIRED alone deletes it only if its
      *     expiry in the database is expired_by_ms or earlier. */
     uint64_t changed_columns;
-    /* Not 0: the delete is a soft one, and follows a write with this mask. The value, the expiry and the sums
-     * are those of that write. */
+    /* Not 0: the delete is a soft one or an expiry, and follows a write with this mask. The value, the expiry
+     * and the sums are those of that write. */
     uint64_t last_writes;
     uint64_t nulls; /* the absent fields that an insert leaves NULL: see NULLS_ALL */
     uint64_t expired_by_ms;

@@ -421,10 +421,10 @@ bool __wrap_state_entry_may_move(const struct state_entry *e)
 }
 
 __typeof__(state_apply_last_copy) __real_state_apply_last_copy, __wrap_state_apply_last_copy;
-void __wrap_state_apply_last_copy(struct state *s, struct bytes key)
+void __wrap_state_apply_last_copy(struct state *s, struct bytes key, uint64_t delete_marks)
 {
     if (active != SIM_LAST_COPY_FORGOTTEN) {
-        __real_state_apply_last_copy(s, key);
+        __real_state_apply_last_copy(s, key, delete_marks);
     }
 }
 

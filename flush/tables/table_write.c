@@ -505,7 +505,7 @@ static int write_compare_steps(const void *a, const void *b)
     return (x->statement > y->statement) - (x->statement < y->statement);
 }
 
-/* The write that precedes the soft delete @row. */
+/* The write that precedes the delete @row. */
 static const struct flush_table_row *write_of_last_copy(
     struct table_write *w, const struct flush_table_row *row)
 {

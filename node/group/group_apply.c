@@ -82,7 +82,7 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
              * deleted the row. */
             state_apply_row_gone(&g->state, key);
         } else if (value == NULL && g->state.maps != NULL) {
-            state_apply_last_copy(&g->state, key);
+            state_apply_last_copy(&g->state, key, w->changed_columns);
         } else if (is_reload) {
             state_apply_own_copy(&g->state, key);
         }

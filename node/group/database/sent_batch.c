@@ -68,7 +68,8 @@ static struct flush_table_row describe_row(
             out.row.expires_at_ms = state_entry_row(e)->last_copy->expires_at_ms;
             /* Under a unique index of only the live rows, a later row may have taken its value already. */
             const struct state_quarantine *q = state_entry_quarantine(e);
-            out.hides_at_once = q != NULL && strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0;
+            out.hides_at_once = out.map->def->sql_deleted != NULL && q != NULL &&
+                                strcmp(q->sqlstate, SQLSTATE_DUPLICATE) == 0;
         } else if (state_entry_row(e)->own_copy != NULL) {
             const struct row_copy own = state_row_copy_to_send(state_entry_row(e));
             out.row.value = copy_bytes(arena, value_bytes(own.value));

@@ -515,6 +515,24 @@ TABLES_TEST(an_addition_does_not_expire_with_a_row_that_sql_has_deleted, {PAGES,
     assert_int_equal(state_entry_expires_at_ms(state_find(s, key)), 0);
 }
 
+TABLES_TEST(an_expiry_carries_the_unflushed_writes_because_sql_may_extend_it, {PAGES, .expires = true})
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "page:7", "views 100 ttl 60000");
+    update_now(f, "incr page:7 views 17", STATUS_OK, "117");
+    assert_true(open_entry_expire_key(&f->group->entry, bytes_from_text("page:7")));
+    fixture_pass(f, 2);
+    fixture_commit(f, UINT32_MAX);
+    pass_through_snapshot(f);
+    const uint64_t before = last_batch(f);
+    assert_sends(f, "page:7 deleted after views+=17;");
+    assert_int_equal(state_row_to_send(page(f)), CHANGED_EXPIRED);
+    settle_batches(f);
+    assert_null(state_entry_row(page(f))->last_copy);
+    rewind_group(f, before);
+    assert_sends(f, "page:7 expired;");
+}
+
 TABLES_TEST(a_change_of_a_blind_row_stays_in_the_lag_while_a_batch_sets_its_columns, {PAGES})
 {
     struct group_context *g = &f->group->context;

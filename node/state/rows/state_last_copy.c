@@ -50,6 +50,13 @@ void state_last_copy_end(struct state *s, struct state_row *row)
     }
 }
 
+void state_last_copy_end_if_hard(struct state *s, struct state_row *row)
+{
+    if (row->map->def->sql_deleted == NULL) {
+        state_last_copy_end(s, row);
+    }
+}
+
 void state_last_copy_give_up(
     struct state *s, struct state_row *row, enum drop_reason reason, const char *detail)
 {
@@ -106,11 +113,20 @@ bool state_row_lacks_last_copy(const struct state *s, const struct state_row *ro
     return written;
 }
 
-void state_apply_last_copy(struct state *s, struct bytes key)
+/* May the table's row outlive the hard delete of @row, and then lack writes? See state_row_to_send. */
+static bool row_may_outlive_delete(const struct state_row *row, uint64_t delete_marks)
+{
+    return delete_marks == CHANGED_EXPIRED && row->map->def->sql_expires != NULL &&
+           state_entry_dirty(row->entry) && state_entry_quarantine(row->entry) == NULL &&
+           (row->changed & CHANGED_EXPIRY) == 0 &&
+           ((row->changed | row->batched) & (CHANGED_DELETES | CHANGED_NEW)) == 0;
+}
+
+void state_apply_last_copy(struct state *s, struct bytes key, uint64_t delete_marks)
 {
     struct state_entry *e = s->level >= LEVEL_LAST_COPIES ? state_find(s, key) : NULL;
     struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
-    if (row == NULL || row->map->def->sql_deleted == NULL ||
+    if (row == NULL || (row->map->def->sql_deleted == NULL && !row_may_outlive_delete(row, delete_marks)) ||
         ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
         return;
     }
@@ -123,6 +139,8 @@ void state_apply_last_copy(struct state *s, struct bytes key)
     } else if (((row->changed | row->batched) & CHANGED_DELETES) != 0) {
         row->changed = (row->changed & ~CHANGED_EXPIRY) | columns;
     }
-    row->kept |= (row->kept & CHANGED_DELETES) != 0 ? columns : 0;
+    if ((row->kept & CHANGED_DELETES) != 0 && row->map->def->sql_deleted != NULL) {
+        row->kept |= columns;
+    }
     state_last_copy_keep(s, row, state_row_copy_to_send(row));
 }

@@ -4,20 +4,25 @@
  * and additions are those of any row, except that a flushed delete is noted in state_addition.set.
  *
  * The last copy ends with the retention, or when the key is written again, which sets all columns. If
- * PostgreSQL refuses the writes, they are given up, so that the delete can pass. */
+ * PostgreSQL refuses the writes, they are given up, so that the delete can pass.
+ *
+ * A hard delete by an expiry leaves its row, too, if SQL has just extended the expiry. So a dirty key that
+ * expires also has a last copy, but only until the flush of its delete, or a rewind. */
 #ifndef WB_NODE_STATE_LAST_COPY_H
 #define WB_NODE_STATE_LAST_COPY_H
 
 #include "node/state/rows/state_own_copy.h"
 #include "node/state/state_dropped.h"
 
-/* Call this before a command or an expiry deletes @key. */
-void state_apply_last_copy(struct state *s, struct bytes key);
+/* Call this before a command or an expiry deletes @key with the @delete_marks. */
+void state_apply_last_copy(struct state *s, struct bytes key, uint64_t delete_marks);
 /* Give @row, which has none, the last @copy. The reference to its value passes to the row. */
 void state_last_copy_keep(struct state *s, struct state_row *row, struct row_copy copy);
 /* End the last copy of @row, if there is one. Its writes are stored, or need not be. */
 void state_last_copy_end(struct state *s, struct state_row *row);
-/* The same, but record the writes as given up. */
+/* The same, unless the mapping has soft deletes. */
+void state_last_copy_end_if_hard(struct state *s, struct state_row *row);
+/* End it, and record the writes as given up. */
 void state_last_copy_give_up(
     struct state *s, struct state_row *row, enum drop_reason reason, const char *detail);
 /* @e, a mapped row, has just entered the quarantine. */

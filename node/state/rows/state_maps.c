@@ -383,7 +383,8 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
 /* Can a last copy (state_last_copy.h) be sent under @to as it is? */
 static bool maps_share_fields(const struct map *from, const struct map *to)
 {
-    bool same = from->n_fields == to->n_fields && to->def->sql_deleted != NULL &&
+    bool same = from->n_fields == to->n_fields &&
+                (from->def->sql_deleted == NULL) == (to->def->sql_deleted == NULL) &&
                 (from->def->sql_expires == NULL) == (to->def->sql_expires == NULL);
     for (uint32_t i = 0; same && i < to->n_fields; i++) {
         same = bytes_equal(from->fields[i].name, to->fields[i].name) &&

@@ -437,6 +437,9 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
         s->level >= LEVEL_BLIND_EXPIRIES) {
         state_flushed_count_trimmed(s, state_entry_batch(row->entry)->id); /* see state_remake.h */
     }
+    if ((row->batched & CHANGED_DELETES) != 0) {
+        state_last_copy_end_if_hard(s, row);
+    }
     row->missing = false;
     state_order_flushed(s, row);
     state_additions_store(s, row);
@@ -468,6 +471,7 @@ void state_row_rewound(struct state *s, struct state_entry *e, bool undone)
         return;
     }
     state_own_copy_end(s, row);
+    state_last_copy_end_if_hard(s, row);
     if (state_entry_flushed(e) == NULL && (row->changed & CHANGED_BARE) == 0) {
         row_note_complete(s, row); /* it was loaded, and then only updated */
     }

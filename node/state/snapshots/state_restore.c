@@ -208,7 +208,7 @@ static bool read_additions(struct state *s, struct state_row *row, const Wbsnap_
 
 static bool read_last_copy(struct state *s, struct state_row *row, const Wbsnap__Entry *m)
 {
-    if (m->has_value || row->map->def->sql_deleted == NULL ||
+    if (m->has_value || (row->map->def->sql_deleted == NULL && row->map->def->sql_expires == NULL) ||
         m->last_copy.len > row->map->kind->row_bytes_max ||
         ((row->changed | row->batched | row->kept) & CHANGED_DELETES) == 0) {
         return false;
