@@ -436,6 +436,20 @@ static void check_cascade(struct table_oracle *o, const struct fake_flush *f, un
     }
 }
 
+/* The batch cascades to @row, but does not write it. If the delete was sent before the pending statements of
+ * @row were logged, the delete may count as the earlier one. */
+static bool cascade_may_come_first(const struct table_oracle *o, const struct fake_flush *f, unsigned row)
+{
+    const int parent = fake_row_parent(o->schema, row, &f->before->all[row]);
+    const uint64_t since_us = oracle_pending_since_us(o, row);
+    for_each_pending (s, o) {
+        if ((int)s->sql.row == parent && s->sql.verb >= SQL_DELETE) {
+            return s->sent_us < since_us && since_us <= s->logged_us;
+        }
+    }
+    return false;
+}
+
 /* A lost delete counts as one loss, that of the @parent, however many children it would have removed. */
 static void blame_lost_delete(struct table_oracle *o, unsigned child, int parent)
 {
@@ -462,9 +476,11 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
         }
     }
     check_transactions(o, commit, ends);
+    bool follows_cascade[FAKE_ROWS] = {false};
     for (unsigned row = 0; row < FAKE_ROWS; row++) {
         if (f->cascaded[row]) {
             check_cascade(o, f, row);
+            follows_cascade[row] = ends[row] == UINT64_MAX && cascade_may_come_first(o, f, row);
         }
     }
     fold_pending(o, f->before, ends, &wanted);
@@ -488,6 +504,9 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
         if (o->rows[row].rewound && (o->rows[row].foreign_parts & PART_LIFE) != 0 &&
             !wanted.rows.all[row].exists && got.rows.all[row].hidden) {
             free_parts = PART_ALL; /* map-restore.md: a missing row is inserted before its soft delete */
+        }
+        if (follows_cascade[row] && !wanted.rows.all[row].exists) {
+            free_parts = PART_ALL; /* its own batch, which may insert it again, is judged later */
         }
         if (f->cascaded[row] && o->rows[row].refused_index > o->sim->db.content.notes.through[row]) {
             free_parts = PART_ALL; /* PostgreSQL has not accepted the write that moves it away */
