@@ -193,6 +193,16 @@ APP_TEST(a_row_whose_expiry_others_have_extended_stays)
     app_pause_flush(a, false);
     cache_soon(a, "EXPIRETIME user:42", "4102444800");
     sql(a, "SELECT name FROM users", "Ann");
+
+    say("it also gets the writes that were unflushed when its key expired");
+    app_pause_flush(a, true);
+    sql(a, "INSERT INTO users (id, name, until) VALUES (43, 'Al', now() + '3 s')", "");
+    cache(a, "HSET user:43 name Bo", "0");
+    cache_soon(a, "EXISTS user:43", "0");
+    sql(a, "UPDATE users SET until = '2100-01-01'", "");
+    app_pause_flush(a, false);
+    cache_soon(a, "EXPIRETIME user:43", "4102444800");
+    sql(a, "SELECT name FROM users WHERE id = 43", "Bo");
 }
 
 static uint64_t version_of(struct app *a, const char *key)
