@@ -106,6 +106,9 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         to->pinned = from->pinned;
         to->blind = from->blind;
         to->changed_columns = from->changed_columns;
+        if (from->own_value.len > 0) {
+            to->own_value = write_set_copy_key(&t->writes, from->own_value);
+        }
         sums_join(&to->sums, from->sums, &t->writes.arena);
     }
     for (const struct transaction_write *w = draft->collections.all;

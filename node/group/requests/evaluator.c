@@ -3,6 +3,7 @@
 #include "node/group/requests/large_write.h"
 #include "node/group/requests/native.h"
 #include "node/group/requests/outcome.h"
+#include "node/group/requests/revived_rows.h"
 #include "node/group/requests/row_order.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
@@ -770,6 +771,7 @@ static enum evaluated evaluate_transaction(struct evaluator *e, struct transacti
         request_finish(r, status, r->message);
         return EVALUATED;
     }
+    revived_rows_finish(t);
     return commit_or_answer(e, t, status);
 }
 

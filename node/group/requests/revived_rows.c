@@ -23,6 +23,21 @@ static bool hidden_rows_are_full(const struct write_set *rows)
     return rows->value_bytes > LIMIT_TRANSACTION_WORK_BYTES;
 }
 
+static void write_take_kept_columns(struct transaction *t, struct transaction_write *w, struct bytes from)
+{
+    const struct map *map = transaction_map(t, w->key);
+    struct bytes texts[MAP_FIELDS_MAX];
+    struct buf whole = {0};
+    map_split_value(map, w->key, value_bytes(w->value), texts);
+    revived_row_keep_texts(map, w->key, from, texts);
+    map_join_value(map, texts, &whole);
+    /* An equal value must stay, because the command may have read it already. */
+    if (whole.len <= LIMIT_VALUE_BYTES && !bytes_equal(buf_bytes(&whole), value_bytes(w->value))) {
+        write_set_replace(&t->writes, w, value_create(buf_bytes(&whole)), w->type);
+    }
+    buf_deinit(&whole);
+}
+
 bool revived_row_complete(
     struct transaction *t, struct transaction_write *own, const struct key_lookup *k, bool was_absent)
 {
@@ -45,17 +60,21 @@ bool revived_row_complete(
     if (hidden == NULL) {
         return false;
     }
-    struct bytes texts[MAP_FIELDS_MAX];
-    struct buf whole = {0};
-    map_split_value(map, own->key, value_bytes(own->value), texts);
-    revived_row_keep_texts(map, own->key, value_bytes(hidden->value), texts);
-    map_join_value(map, texts, &whole);
-    /* An equal value must stay, because the command may have read it already. */
-    if (whole.len <= LIMIT_VALUE_BYTES && !bytes_equal(buf_bytes(&whole), value_bytes(own->value))) {
-        write_set_replace(&t->writes, own, value_create(buf_bytes(&whole)), own->type);
+    if (own->own_value.len == 0) {
+        own->own_value = write_set_copy_key(&t->writes, value_bytes(own->value));
     }
-    buf_deinit(&whole);
+    write_take_kept_columns(t, own, value_bytes(hidden->value));
     return true;
+}
+
+void revived_rows_finish(struct transaction *t)
+{
+    for (uint32_t i = 0; t->request->progress.hidden_rows != NULL && i < t->writes.n; i++) {
+        struct transaction_write *w = &t->writes.all[i];
+        if (w->value != NULL && w->own_value.len > 0) {
+            write_take_kept_columns(t, w, w->own_value);
+        }
+    }
 }
 
 void revived_rows_on_load(const struct load *load)

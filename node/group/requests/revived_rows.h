@@ -16,6 +16,9 @@ void revived_row_keep_texts(
  * loaded first. @was_absent: @t has found no row, even if the key was evicted since. */
 bool revived_row_complete(
     struct transaction *t, struct transaction_write *own, const struct key_lookup *k, bool was_absent);
+/* Remove those columns again before @t is logged. If SQL removes the soft-deleted row before the flush, the
+ * insert must not have them. */
+void revived_rows_finish(struct transaction *t);
 /* @load has found a soft-deleted row. Give its value to the waiting requests that have asked for one. */
 void revived_rows_on_load(const struct load *load);
 

@@ -22,6 +22,7 @@ struct transaction_write {
     bool is_copy;      /* likewise: the draft has built on the copy, without reading the key */
     uint8_t row_state; /* likewise: see transaction_row_state */
     struct bytes sums; /* what it adds to counters (proto/maps/sums.h); in write_set.arena */
+    struct bytes own_value; /* before revived_row_complete has changed it, or empty; in write_set.arena */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps/maps.h) */
     uint32_t work;            /* only in transaction.views */

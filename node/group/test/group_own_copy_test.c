@@ -99,6 +99,18 @@ TABLES_TEST(a_required_column_of_once_can_still_be_given, {VISITORS, .not_null =
     assert_sends(f, "user:1 made name=Bo source=ad;");
 }
 
+TABLES_TEST(
+    a_transaction_that_reads_an_undeleted_row_sends_its_own_columns, {VISITORS, .deletes_softly = true})
+{
+    struct call c;
+    load_row(f, "user:1", "source sql hidden yes");
+    call_update(f, &c, "set user:1 source ad; set user:1 name Bo");
+    run(f);
+    answer_load(f, "source sql hidden yes");
+    assert_flushes_at_once(f, "user:1 made name=Bo source=ad;");
+    call_end(f, &c, STATUS_OK, NULL);
+}
+
 TABLES_TEST(during_an_upgrade_there_is_no_own_copy, {VISITORS})
 {
     create_visitor(f, "set user:1 name Bo");

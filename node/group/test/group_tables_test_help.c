@@ -268,6 +268,8 @@ void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batc
             if (bytes_equal(step.words[i], bytes_from_text("ttl"))) {
                 assert_true(integer_parse_digits(step.words[i + 1], UINT32_MAX, &row.expires_at_ms));
                 row.expires_at_ms += group_stamp(&f->group->context);
+            } else if (bytes_equal(step.words[i], bytes_from_text("hidden"))) {
+                row.hidden = true;
             } else {
                 texts[map_find_field(map, step.words[i]) - map->fields] = step.words[i + 1];
             }
@@ -276,8 +278,11 @@ void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batc
         row.type = map->kind->row_type;
         row.value = buf_bytes(&value);
     }
-    deliver_rows(
-        f, &(struct load_result){.rows = &row, .n = fields != NULL ? 1 : 0, .last_batch = last_batch});
+    deliver_rows(f, &(struct load_result){.rows = &row,
+                        .n = fields != NULL && !row.hidden ? 1 : 0,
+                        .null_rows = &row,
+                        .null_rows_n = row.hidden ? 1 : 0,
+                        .last_batch = last_batch});
     buf_deinit(&value);
 }
 

@@ -67,7 +67,7 @@ void update_now(struct fixture *f, const char *text, enum status status, const c
 void assert_row(struct fixture *f, const char *key, const char *expected);
 
 /* Answer the newest load, of one key, with the @fields ("views 5 title x") of its row; NULL: there is
- * none. The field "ttl" is its time to live in milliseconds. */
+ * none. The field "ttl" is its time to live in milliseconds, and "hidden yes" marks it as deleted. */
 void loader_answer_row(struct fixture *f, const char *fields, uint64_t last_batch);
 /* Answer it with a row whose value is NULL, or that a soft delete has @hidden. */
 void loader_answer_null(struct fixture *f, bool hidden);
