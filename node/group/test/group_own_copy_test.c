@@ -111,6 +111,21 @@ TABLES_TEST(
     call_end(f, &c, STATUS_OK, NULL);
 }
 
+TABLES_TEST(a_value_from_before_its_mapping_stays_as_it_is, {.prefix = "other:", .fields = "name2"})
+{
+    struct call c;
+    f->group->context.state.level = LEVEL_OWN_COPIES;
+    call_update(f, &c, "set user:1 name Bo unmapped 1");
+    answer_load(f, NULL);
+    call_end(f, &c, STATUS_OK, NULL);
+    tables_define(f, (struct test_table[]){{VISITORS}, {0}});
+    tables_adopt(f);
+    reload_visitor(f, NULL);
+    reload_visitor(f, NULL);
+    run(f);
+    assert_row(f, "user:1", "name=Bo unmapped=1");
+}
+
 TABLES_TEST(during_an_upgrade_there_is_no_own_copy, {VISITORS})
 {
     create_visitor(f, "set user:1 name Bo");

@@ -41,6 +41,9 @@ void state_own_copy_keep(struct state *s, struct state_row *row, struct row_copy
 
 bool own_copy_is_needed(const struct map *map, uint64_t changed_columns)
 {
+    if ((changed_columns & CHANGED_UNCHECKED) != 0) {
+        return false; /* no row is merged into such a value, which may not even be a row */
+    }
     return (changed_columns & CHANGED_MADE) != 0 ||
            ((changed_columns & CHANGED_BARE) != 0 && map->once_bits != 0);
 }
@@ -50,7 +53,7 @@ void state_apply_own_copy(struct state *s, struct bytes key)
     const struct state_entry *e = s->level >= LEVEL_OWN_COPIES ? state_find(s, key) : NULL;
     struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
     if (row != NULL && row->own_copy == NULL && own_copy_is_needed(row->map, row->changed | row->batched) &&
-        ((row->changed | row->batched) & (CHANGED_DELETES | CHANGED_UNCHECKED | CHANGED_NEW)) == 0) {
+        ((row->changed | row->batched) & (CHANGED_DELETES | CHANGED_NEW)) == 0) {
         state_own_copy_keep(s, row, state_row_copy_to_send(row));
     }
 }
@@ -92,6 +95,7 @@ struct row_copy state_row_copy_to_send(const struct state_row *row)
 {
     const struct state_entry *e = row->entry;
     struct row_copy now = {state_entry_expires_at_ms(e), state_entry_value(e)};
+    CHECK(now.value != NULL);
     if (row->own_copy == NULL) {
         now.value = value_create(value_bytes(now.value));
         return now;

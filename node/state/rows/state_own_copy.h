@@ -30,8 +30,8 @@ void state_own_copy_end(struct state *s, struct state_row *row);
 
 /* Would an insert with the @changed_columns take a column from the copy that a reload can replace? */
 bool own_copy_is_needed(const struct map *map, uint64_t changed_columns);
-/* The copy @now of @key, with those columns of @own that an insert with the @changed_columns takes from there.
- * The caller owns the value of the result. */
+/* The copy @now of @key, with the columns that an insert with the @changed_columns takes from @own. The
+ * caller owns the value of the result. */
 struct row_copy own_copy_restore(const struct map *map, struct bytes key, struct row_copy own,
     struct row_copy now, uint64_t changed_columns);
 /* The copy that the flush of @row, whose key has a value, is to send. The caller owns its value. */
