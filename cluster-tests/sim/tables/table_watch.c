@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "cluster-tests/sim/workloads/sim_members.h"
 #include "node/group/group_private.h"
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"
@@ -94,11 +95,13 @@ void table_watch_end_turn(struct sim_node *n)
     }
 }
 
+/* Nobody tells a removed node of a new database server. */
 void table_watch_check_lags(struct sim *sim)
 {
     for (unsigned i = 0; sim->watch != NULL && i < sim->n_nodes; i++) {
         const struct sim_node *n = &sim->nodes[i];
-        if (sim_node_runs(n) && change_watch_lag_ms(&n->host.watch, sim_node_now_ms(n)) > WATCH_PROMISE_MS &&
+        if (sim_node_runs(n) && sim_node_is_member(n) &&
+            change_watch_lag_ms(&n->host.watch, sim_node_now_ms(n)) > WATCH_PROMISE_MS &&
             sim->watch->nodes[i].on_time_us + LATE_MAX_US < sim->clock.now_us) {
             sim_history_fail(&sim->history, "node %u: its watch stays late in a time without faults", i);
         }
