@@ -123,6 +123,18 @@ void changed_members_add_reported(
     INVARIANT(changed_members_heard_ms(rows) <= heard_ms && "the lag includes this member");
 }
 
+void changed_members_report_all(struct changed_members *rows, uint64_t heard_ms)
+{
+    list_splice_back(&rows->due, &rows->waiting);
+    list_splice_back(&rows->due, &rows->later);
+    list_for_each (it, next, &rows->due) {
+        struct changed_member *row = list_entry(it, struct changed_member, link);
+        row->heard_ms = heard_ms;
+        list_remove(&row->report);
+        list_push_front(&rows->reported, &row->report);
+    }
+}
+
 uint64_t changed_members_heard_ms(const struct changed_members *rows)
 {
     return list_empty(&rows->reported)

@@ -33,6 +33,8 @@ void changed_members_add(struct changed_members *rows, const struct maps *maps, 
  * instead. */
 void changed_members_add_reported(
     struct changed_members *rows, const struct maps *maps, struct bytes key, uint64_t heard_ms);
+/* Make all @rows due, as if they had been reported at @heard_ms. */
+void changed_members_report_all(struct changed_members *rows, uint64_t heard_ms);
 /* The earliest heard_ms of a reported row that its collection lacks; else UINT64_MAX. */
 uint64_t changed_members_heard_ms(const struct changed_members *rows);
 /* Make @key due, if it is among @rows. */

@@ -242,6 +242,8 @@ void invalidation_doubt_all(struct invalidation *inv)
 {
     inv->context->state.doubt_epoch++;
     inv->context->doubts_copies = true;
+    /* A follower lays the writes of its log over a preloaded collection, even if SQL's change is newer. */
+    changed_members_report_all(&inv->context->changed_members, HEARD_UNKNOWN_MS);
     if (inv->context->siblings != NULL) {
         inv->context->siblings->lag_grew = true; /* by the changed members of preloaded collections */
     }

@@ -614,6 +614,24 @@ TABLES_TEST(a_preloaded_copy_keeps_what_others_wrote_after_a_flush, HASHES)
     assert_hash(f, "a=9");
 }
 
+TABLES_TEST(a_member_that_a_new_leader_must_correct_is_in_the_lag, HASHES)
+{
+    struct group_context *g = &f->group->context;
+    fixture_depose(f);
+    follow_preload(f, THIS_NODE, "h{1}");
+    const uint64_t batch = f->last_index + 2;
+    answer_member(f, "9", batch);
+    follow_write(f, "h{1}:a", "1");
+    follow_flush(f, 1);
+    group_doubt_copies(f->group);
+    fixture_elect(f, 2, batch);
+    assert_int_equal(changed_members_heard_ms(&g->changed_members), 1);
+    loader_answer_row(f, "v 9", batch);
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 10);
+    assert_true(changed_members_heard_ms(&g->changed_members) == UINT64_MAX);
+}
+
 TABLES_TEST(dirty_rows_are_gathered_over_several_turns, SORTED_SETS)
 {
     enum { DIRTY = 9000, FLUSHED = 4500, ADDED = 100 }; /* one turn gathers 4,096 */
