@@ -27,10 +27,14 @@ def forget_trees(site):
 
 
 def forget_buckets(site):
+    """After a restore the sweep deletes stray buckets, and those stay until their delete is flushed."""
+    def all_are_forgotten(keys):
+        return site.wbclient("forget", *keys, check=False).count(" forgotten\n") == len(keys)
+
     pass_the_retention(site)
     keys = [key for key, in sql(site, "SELECT convert_from(key, 'UTF8') FROM wb.entry WHERE " + INNER)]
     for at in range(0, len(keys), 8000):
-        site.wbclient("forget", *keys[at:at + 8000])
+        until("no bucket stays", lambda: all_are_forgotten(keys[at:at + 8000]))
 
 
 def acknowledge_loss(site, client, *keys):
