@@ -411,6 +411,20 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
     }
 }
 
+/* The leader has refused the UNSENT @p, because other sessions have displaced its own. That can repeat for
+ * ever, as the time of each try is renewed while the leader serves others. */
+static void limit_lost_sessions(struct redis_lane *lane, struct redis_part *p)
+{
+    const struct redis_context *context = lane->all->context;
+    if (p->session_lost_ms == 0) {
+        p->session_lost_ms = context->now_ms;
+    } else if (p->session_lost_ms + context->config.request_timeout_ms <= context->now_ms) {
+        part_fail(&lane->queue, p,
+            "-TRYAGAIN the leader keeps too few sessions: raise limits.sessions and limits.session_bytes; "
+            "nothing was done\r\n");
+    }
+}
+
 static void on_part_answer(
     struct redis_lane *lane, struct redis_part *p, uint64_t node_id, const struct relay_message *answer)
 {
@@ -470,6 +484,9 @@ static void on_part_answer(
     }
     if (answer->kind == RELAY_NOT_RUN) {
         part_return(&lane->queue, p);
+    }
+    if (answer->kind == RELAY_NOT_RUN && answer->status == STATUS_SESSION_EXPIRED) {
+        limit_lost_sessions(lane, p);
     }
 }
 

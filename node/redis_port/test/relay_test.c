@@ -347,6 +347,25 @@ RELAY_TEST(a_write_that_meets_an_expired_session_gets_a_new_one)
     relay_cluster_assert(c, 1, "INCR n", ":1\r\n");
 }
 
+RELAY_TEST(a_write_ends_although_each_of_its_sessions_is_displaced)
+{
+    struct state *state = &c->nodes[0].f.group->context.state;
+    c->nodes[0].answer_loads = false;
+    const struct redis_call_of_test *slow = send_at_1(c, "INCR cold");
+    for (unsigned tries = 0; tries < 10 && !slow->done; tries++) {
+        relay_cluster_settle(c);
+        relay_cluster_pass(c, TIMEOUT_MS / 4);
+        c->nodes[0].f.group->queue.first_served = 0; /* as on a busy leader, which renews the write's time */
+        displace_session(c);
+        loader_answer(&c->nodes[0].f, NULL, NULL, 0);
+        relay_cluster_exchange(c);
+        state_forget(state, state_find(state, bytes_from_text("cold")));
+    }
+    assert_error(slow, "-TRYAGAIN the leader keeps too few sessions");
+    c->nodes[0].answer_loads = true;
+    relay_cluster_assert(c, 1, "INCR cold", ":1\r\n");
+}
+
 RELAY_TEST(a_read_runs_again_behind_a_write_that_was_refused)
 {
     displace_session(c);
