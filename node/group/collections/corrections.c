@@ -1,6 +1,7 @@
 #include "node/group/collections/corrections.h"
 
 #include "node/group/key_lookup.h"
+#include "proto/base/check.h"
 
 enum {
     ROWS_IN_TURN = 512,
@@ -34,6 +35,7 @@ static bool correct_member(struct group_context *g, struct bytes key)
     bool may_be_undone = k.pending != NULL && !list_empty(&c->changed);
     if (may_be_undone || !member_is_current(c->map, c->value, member)) {
         collection_put(&g->collections, c, &member, 1);
+        INVARIANT(member_is_current(c->map, c->value, member));
         if (!collections_fit(&g->collections, c->value)) {
             collection_drop(&g->collections, c);
         }

@@ -7,6 +7,7 @@
 #include "node/group/requests/row_order.h"
 #include "node/state/state_split.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 enum {
     EXPIRE_EVERY_MS = 10,
@@ -71,6 +72,9 @@ static bool expire_entry(struct open_entry *entry, const struct state_entry *e, 
         }
         return true;
     }
+    INVARIANT(k.state != KEY_PRESENT);
+    /* map-times.md: a row is read again before it expires, unless the flush will overwrite its expiry. */
+    INVARIANT(!e->mapped || state_entry_dirty(e));
     if (!state_entry_dirty(e) && group_over_budget(g, key.len, 1)) {
         return false; /* the delete can wait: reads do not see the key anyway */
     }

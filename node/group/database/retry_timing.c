@@ -18,6 +18,7 @@
 #include <string.h>
 
 #include "node/group/database/retry_plan.h"
+#include "proto/base/check.h"
 
 enum {
     SOON_MS = 250,
@@ -57,6 +58,7 @@ static uint64_t retry_discard_wait_ms(const struct quarantine_retries *rs)
 
 static uint64_t retry_growing_pause_ms(const struct quarantine_retries *rs, uint32_t attempts)
 {
+    INVARIANT(attempts > 0);
     return retry_limit_pause_ms(rs, retry_pause_min_ms(rs) << (attempts < 32 ? attempts - 1 : 31));
 }
 

@@ -1,6 +1,7 @@
 #include "node/group/requests/flush_waiters.h"
 
 #include "node/state/state_recovery.h"
+#include "proto/base/check.h"
 
 void flush_waiters_init(struct flush_waiters *w, const struct state *state)
 {
@@ -129,6 +130,7 @@ static void answer_flush_waiter(
     }
     if (r->op == GROUP_WAIT) {
         r->index = state_flushed_index(s);
+        INVARIANT(r->index >= p->flush_index);
     }
     if (refused != NULL) {
         request_finish(r, STATUS_QUARANTINED, refused->message);

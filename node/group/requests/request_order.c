@@ -2,6 +2,7 @@
 
 #include "proto/maps/key_spelling.h"
 #include "node/state/rows/state_remake.h"
+#include "proto/base/check.h"
 
 /* The most keys that may be loading at once. A load goes on after its requests have timed out, so a slow
  * database would otherwise let loads pile up. */
@@ -91,6 +92,7 @@ static struct group_request *find_last_blocker(const struct group_request *r, st
 /* Let @r wait for the same event as @blocker. Then both are evaluated again, @blocker first. */
 static void wait_behind(struct request_order *o, struct group_request *r, struct group_request *blocker)
 {
+    INVARIANT(request_precedes(blocker, r) && "else the two could wait for each other");
     add_blocker(o, r);
     switch (blocker->progress.state) {
     case REQUEST_WAIT_LOAD:

@@ -3,6 +3,7 @@
 #include "node/group/requests/deleted_parents.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/rows/state_remake.h"
+#include "proto/base/check.h"
 
 enum {
     EXPIRY_ROUND_MS = 500, /* a round flushes all keys, so expiries share few of them */
@@ -368,6 +369,7 @@ static void wait_for_own_delete(struct flush_rounds *f, struct transaction *t, s
         request_order_postpone(o, r, REQUEST_WAIT_OVERLAY, &k->pending->proposal->readers);
         return;
     }
+    INVARIANT(state_entry_dirty(e) && !e->has_value && "else nothing would end the wait");
     const char *obstacle = find_flush_obstacle(f, e);
     if (obstacle != NULL) {
         group_explain_refusal(r,
@@ -468,6 +470,9 @@ void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
             f->revival_reflection = f->of[ROUND_REFLECT].begun + 1;
         }
     }
+    INVARIANT(
+        !r->progress.cascades || f->guards.permit.round != 0 || flush_rounds_are_skipped(f, ROUND_FLUSH));
+    INVARIANT(!r->progress.moves || r->progress.cascades || !cascade_guards_hold(&f->guards, 0));
     f->guards.permit.is_used = f->guards.permit.is_used || r->progress.cascades;
     if (r->progress.holds_answer) {
         r->progress.deleted_table = only_deleted != NULL ? only_deleted->def->id : UINT64_MAX;

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "node/group/requests/column_text.h"
+#include "proto/base/check.h"
 #include "proto/maps/key_spelling.h"
 #include "proto/base/decimal.h"
 #include "proto/fields.h"
@@ -445,6 +446,17 @@ static bool row_must_spare_hidden_row(const struct row_write *w)
            !map_allows(w->map, MAP_USE_MEMBERS);
 }
 
+/* What the state and the flush assume of a write that leaves a value. */
+static void row_assert_marks(const struct row_write *w)
+{
+    const uint64_t marks = w->changed_columns;
+    INVARIANT((marks & ~(w->map->field_bits | CHANGED_FLAGS)) == 0);
+    INVARIANT((w->sums->counters & ~w->map->sum_bits) == 0);
+    INVARIANT((marks & w->sums->counters) == 0 && "the flush ignores the sum of a column that is set");
+    INVARIANT(w->map->def->creates || (marks & (CHANGED_MADE | CHANGED_BARE)) == 0);
+    INVARIANT((marks & CHANGED_NEW) == 0 || (w->absent && (marks & CHANGED_MADE) != 0));
+}
+
 bool row_write_check(struct row_write *w)
 {
     bool is_partial = row_write_is_partial(w);
@@ -470,7 +482,11 @@ bool row_write_check(struct row_write *w)
         write = MAP_WRITE_CHANGE;
     }
     w->changed_columns |= map_marks(w->map, write);
-    return row_keeps_form(w) ? row_check_size(w) : row_complete_value(w);
+    accepted = row_keeps_form(w) ? row_check_size(w) : row_complete_value(w);
+    if (accepted) {
+        row_assert_marks(w);
+    }
+    return accepted;
 }
 
 /* ---- Writes that are made from a list of fields ---- */
@@ -537,6 +553,7 @@ bool row_write_add(struct row_write *w, const struct bytes *pairs, size_t n)
             map_value_field(map)->def->name);
     }
     w->changed_columns |= map_marks(map, MAP_WRITE_ADD);
+    row_assert_marks(w);
     return row_make_value(w, texts);
 }
 

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/check.h"
+
 void write_set_init(struct write_set *s, uint64_t hash_seed)
 {
     /* Set each member instead of zeroing the struct: `few` is large, and mostly unused. */
@@ -44,6 +46,8 @@ void write_set_remove_if(
     for (uint32_t i = 0; i < s->n; i++) {
         if (!unwanted(data, &s->all[i])) {
             s->all[kept++] = s->all[i];
+        } else {
+            INVARIANT(s->all[i].value == NULL && s->all[i].sums.len == 0);
         }
     }
     s->n = kept;

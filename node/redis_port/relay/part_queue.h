@@ -62,8 +62,8 @@ struct redis_part {
     struct held_answer *held; /* owned; NULL: none */
     uint64_t added_ms;
     uint64_t session_lost_ms; /* when the leader first refused it for an expired session; 0: never */
-    size_t window_bytes; /* its share of part_totals.window_bytes */
-    uint64_t id;         /* of the newest RELAY_RUN, and of the questions about it; 0: none */
+    size_t window_bytes;      /* its share of part_totals.window_bytes */
+    uint64_t id;              /* of the newest RELAY_RUN, and of the questions about it; 0: none */
     uint64_t session, sequence;
     struct hash_link in_table;
     struct list link;     /* in part_queue.parts, unless PARKED */
