@@ -360,7 +360,9 @@ void sim_run(const struct sim_config *given, struct sim_result *result)
     config->scale = config->scale || config->recover;
     config->lean = config->lean || config->recover;
     memset(result, 0, sizeof *result);
-    checks_invariants = true;
+    /* These defects are to prove the oracle, but an invariant of row_order.c would end the run first. */
+    checks_invariants =
+        config->node_defect != SIM_DELETE_OVERTAKES && config->node_defect != SIM_CASCADE_UNAWAITED;
     struct sim *sim = sim_create(config, result);
     sim_members_start(sim);
     sim_scale_start(sim);
