@@ -28,13 +28,14 @@ def forget_trees(site):
 
 def forget_buckets(site):
     """After a restore the sweep deletes stray buckets, and those stay until their delete is flushed."""
-    def all_are_forgotten(keys):
-        return site.wbclient("forget", *keys, check=False).count(" forgotten\n") == len(keys)
+    def forget_some():
+        lines = site.wbclient("forget", *keys[:8000], check=False).splitlines()
+        keys[:len(lines)] = [key for key, line in zip(keys, lines) if not line.endswith(" forgotten")]
+        return not keys
 
     pass_the_retention(site)
     keys = [key for key, in sql(site, "SELECT convert_from(key, 'UTF8') FROM wb.entry WHERE " + INNER)]
-    for at in range(0, len(keys), 8000):
-        until("no bucket stays", lambda: all_are_forgotten(keys[at:at + 8000]))
+    until("no bucket stays", forget_some)
 
 
 def acknowledge_loss(site, client, *keys):
