@@ -226,7 +226,7 @@ static void note_refusals(struct sim_tables *t, const Wblog__Quarantine *quarant
         if (fake_row_of_key(pb_bytes((*f)->key)) >= 0) {
             sim_trace(t->sim, "%.*s: batch %" PRIu64 " refuses it: %s", (int)(*f)->key.len, (*f)->key.data,
                 quarantine->batch, (*f)->sqlstate);
-            t->oracle.rows[fake_row_of_key(pb_bytes((*f)->key))].refused_index = quarantine->batch;
+            oracle_row_refused(&t->oracle, (unsigned)fake_row_of_key(pb_bytes((*f)->key)), quarantine->batch);
             t->sim->result->rows_refused++;
         }
     }

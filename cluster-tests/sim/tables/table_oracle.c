@@ -178,6 +178,12 @@ void oracle_doubt(struct table_oracle *o, unsigned row, unsigned parts)
                       .index = index > through ? index : through + 1});
 }
 
+void oracle_row_refused(struct table_oracle *o, unsigned row, uint64_t batch)
+{
+    o->rows[row].refused_index = batch;
+    note_view(o, 1U << fake_row_id(row));
+}
+
 void oracle_row_dropped(struct table_oracle *o, unsigned row, uint64_t index, const char *reason)
 {
     struct oracle_row *r = &o->rows[row];

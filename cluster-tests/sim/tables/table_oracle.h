@@ -77,6 +77,8 @@ void oracle_fail(struct table_oracle *o, unsigned row, const char *format, ...)
 void oracle_add(struct table_oracle *o, struct logged_statement s);
 /* No promise covers the @parts of @row until it is flushed. */
 void oracle_doubt(struct table_oracle *o, unsigned row, unsigned parts);
+/* PostgreSQL has refused @row in the @batch. */
+void oracle_row_refused(struct table_oracle *o, unsigned row, uint64_t batch);
 /* The entry @index has made a record for the unflushed writes of @row. */
 void oracle_row_dropped(struct table_oracle *o, unsigned row, uint64_t index, const char *reason);
 /* SQL has changed the database, which had the rows @before. */
