@@ -392,6 +392,19 @@ static bool writes_record_row(const struct evaluation *e, const Wblog__Writes *w
     return false;
 }
 
+/* See model_call.logged_rows. A write of @e may have replaced that of an earlier call. */
+static unsigned find_logged_rows(const struct evaluation *e, const Wblog__Writes *writes)
+{
+    unsigned rows = 0;
+    for (size_t i = 0; i < e->writes_end; i++) {
+        const int row = fake_row_of_key(pb_bytes(writes->writes[i]->key));
+        if (row >= 0 && fake_row_id((unsigned)row) == fake_row_id(call_first_row(e->call))) {
+            rows |= 1U << (unsigned)row % FAKE_FAMILY;
+        }
+    }
+    return rows;
+}
+
 static void add_statements(struct table_calls *calls, const struct evaluation *e,
     const struct model_call *model, const Wblog__Writes *writes)
 {
@@ -463,6 +476,7 @@ static bool judge_logged_call(
     bool is_known = take_found_rows(calls, e, &model);
     struct buf got = {0};
     model.stamp_ms = e->stamp_ms;
+    model.logged_rows = find_logged_rows(e, writes);
     model_run_call(&model);
     table_reply_tidy(o->schema, call->commands, call->n, call->is_transaction, buf_bytes(&e->reply), &got);
     /* The model's only error is a refusal, which logs nothing. Others leave a script's earlier writes. */

@@ -304,7 +304,10 @@ static void step_set(struct model_step *step)
     const bool has_value = c->form > KIND_SET &&
                            step->table->columns[FAKE_VALUE_COLUMN].role < ROLE_HIGHEST &&
                            c->values[FAKE_VALUE_COLUMN] == step->tuple->cells[FAKE_VALUE_COLUMN];
-    if (is_there && (c->verb == VERB_SET_IF_ABSENT || c->form == KIND_SET || has_value)) {
+    /* After a delete of its parent, such a member is written all the same: a cascade may have removed it. */
+    const bool is_sent =
+        step->table->link != LINK_NONE && (step->call->logged_rows >> c->row % FAKE_FAMILY & 1) != 0;
+    if (is_there && (c->verb == VERB_SET_IF_ABSENT || ((c->form == KIND_SET || has_value) && !is_sent))) {
         step_reply(step, 0);
         return;
     }

@@ -75,6 +75,7 @@ struct model_call {
     unsigned n;
     uint64_t stamp_ms;
     struct fake_tuple family[FAKE_FAMILY]; /* as the call finds the rows; it changes them */
+    unsigned logged_rows;                  /* the places in the family that its log entry writes, as bits */
     /* The result. */
     struct buf reply; /* in the form of table_reply_tidy; the caller frees it */
     bool reply_is_unknown;
