@@ -152,6 +152,8 @@ enum {
     LEVEL_CASCADES_AFTER_MOVES = 8,
     /* An insert takes no columns from a row that others have inserted and deleted (state_own_copy.h). */
     LEVEL_OWN_COPIES = 8,
+    /* A row that WB.ADD begins during the flush of its key's delete still gets its computed DEFAULTs. */
+    LEVEL_DEFAULTS_AFTER_DELETES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

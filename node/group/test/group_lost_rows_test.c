@@ -18,12 +18,6 @@ static void update_loading(struct fixture *f, const char *text, const char *fiel
     call_end(f, &c, STATUS_OK, NULL);
 }
 
-static void mark_exact(struct fixture *f, uint64_t batch)
-{
-    group_flusher_events()->stored(
-        group_flusher_events_data(f->group), batch, (struct flush_outcome){.exact = bytes_from_text("\xff")});
-}
-
 /* Flush the @rows, which are stored exactly, and do not retain them. Their copies stay in memory. */
 static void flush_unretained(struct fixture *f, const char *rows)
 {

@@ -600,6 +600,18 @@ TABLES_TEST(a_busy_new_row_may_lack_its_defaults_until_it_is_reloaded, {USERS})
     assert_true(read_has_defaults(f));
 }
 
+TABLES_TEST(a_row_that_an_addition_begins_during_the_flush_of_a_delete_may_lack_its_defaults, {USERS})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    const uint64_t batch = assert_sends(f, "user:1 deleted;");
+    update_now(f, "add user:1 visits 1", STATUS_OK, NULL);
+    mark_exact(f, batch);
+    settle_batch(f);
+    assert_false(read_has_defaults(f));
+}
+
 /* SQL has deleted the row, so the flush of an addition inserts a new one. */
 TABLES_TEST(a_row_that_an_addition_has_inserted_may_lack_its_defaults_until_the_merge_applies, {USERS})
 {

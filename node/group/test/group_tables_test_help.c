@@ -304,6 +304,12 @@ void load_row(struct fixture *f, const char *key, const char *fields)
     call_end(f, &c, STATUS_OK, NULL);
 }
 
+void mark_exact(struct fixture *f, uint64_t batch)
+{
+    group_flusher_events()->stored(
+        group_flusher_events_data(f->group), batch, (struct flush_outcome){.exact = bytes_from_text("\xff")});
+}
+
 void pass_through_snapshot(struct fixture *f)
 {
     struct buf snapshot = {0};

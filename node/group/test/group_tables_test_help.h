@@ -75,6 +75,8 @@ void loader_answer_null(struct fixture *f, bool hidden);
 void load_row(struct fixture *f, const char *key, const char *fields);
 /* The batch in flight fails with @class, and the flush connects again. */
 void fail_batch(struct fixture *f, enum flush_error_class class);
+/* The database has stored the first eight rows of @batch just as they were sent. */
+void mark_exact(struct fixture *f, uint64_t batch);
 void pass_through_snapshot(struct fixture *f);
 /* Let the next batch be sent, which must have the @rows (see fixture.sent_rows). Returns its id. */
 uint64_t assert_sends(struct fixture *f, const char *rows);

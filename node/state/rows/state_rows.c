@@ -441,6 +441,9 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
         state_last_copy_end_if_hard(s, row);
     }
     row->missing = false;
+    /* If the key was written again after a flushed delete, its copy still lacks the computed DEFAULTs. */
+    const bool leaves_no_row =
+        (row->past.flags & PAST_ENDING) != 0 && s->level >= LEVEL_DEFAULTS_AFTER_DELETES;
     state_order_flushed(s, row);
     state_additions_store(s, row);
     if (sent) {
@@ -453,7 +456,9 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     }
     row->batched = row->past.remake.batched = row->past.remake.expired_by_ms = 0;
     if (exact && has_sent_copy) {
-        row_note_complete(s, row);
+        if (!leaves_no_row) {
+            row_note_complete(s, row);
+        }
     } else if ((!row->blind || keeps_others) && row->map->kind->read_back) {
         /* Block the copy until the reload. A key that was written again is exempt, or a busy key would never
          * be usable; the leader merges the loaded row into its copy. */
