@@ -118,6 +118,8 @@ static enum status evaluate_sweep_step(struct group_request *r, struct transacti
         s->step = STEP_DONE;
         if (!named.has_head) {
             s->dead |= UINT64_C(1) << s->at;
+            /* A staged value may have buckets on their way through the log. awaited_index must cover them. */
+            t->seen = overlay_newest_upto(&g->overlay, UINT64_MAX);
         }
         if (!named.has_head || s->tidied_stamp_ms != s->rewound_stamp_ms) {
             s->due |= UINT64_C(1) << s->at;
