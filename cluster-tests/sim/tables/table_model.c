@@ -289,7 +289,8 @@ static void step_make_insert_exclusive(struct model_step *step)
 {
     for (struct row_statement *s = step->call->statements;
         s < step->call->statements + step->call->n_statements; s++) {
-        if (s->row == step->command->row && s->verb == SQL_UPSERT && !s->was_live && !s->finds_no_row) {
+        if (s->row == step->command->row && s->verb == SQL_UPSERT && !s->was_live && !s->finds_no_row &&
+            !s->is_addition) {
             s->verb = SQL_INSERT;
         }
     }
@@ -348,6 +349,7 @@ static void step_add(struct model_step *step)
     s.verb = step->table->creates ? SQL_UPSERT : SQL_UPDATE;
     s.increments = s.parts & fake_table_columns(step->table, ROLE_ADDS, ROLE_NONNEGATIVE);
     s.undeletes = false;
+    s.is_addition = true;
     step_run(step, s);
     buf_printf(&step->call->reply, "OK");
 }

@@ -52,6 +52,7 @@ struct row_statement {
     int64_t values[FAKE_COLUMNS];
     uint64_t time_ms; /* the new expiry; the present for SQL_DELETE_IF_EXPIRED */
     bool undeletes;
+    bool is_addition;            /* WB.ADD never asks whether its row is new */
     bool was_live, finds_no_row; /* as far as the cache knew */
 };
 
