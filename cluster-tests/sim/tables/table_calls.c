@@ -27,6 +27,7 @@ struct evaluation {
     unsigned found_parts[FAKE_FAMILY]; /* see table_copy_read */
     bool was_certain[FAKE_FAMILY];
     bool found_other[FAKE_FAMILY]; /* a command on the own key of a member has not seen `found` */
+    bool found_null[FAKE_FAMILY];  /* the key is absent, but its row exists, with a NULL value */
     struct buf reply;
 };
 
@@ -260,6 +261,9 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
             call_names_row_key(call, row) && table_copies_disagree(g, calls->oracle->schema, row);
         e->found_parts[row % FAKE_FAMILY] =
             table_copy_read(g, calls->oracle->schema, row, &e->found[row % FAKE_FAMILY]);
+        struct key_lookup k;
+        key_lookup(g, fake_row_key(calls->oracle->schema, row), VIEW_NEWEST, 0, &k);
+        e->found_null[row % FAKE_FAMILY] = k.now.null_row;
     }
     if (e->is_away) { /* an old copy is better than an error; and some commands are refused */
         e->known_us = 0;
@@ -413,6 +417,9 @@ static void add_statements(struct table_calls *calls, const struct evaluation *e
         sql++) {
         struct logged_statement s = {
             .sql = *sql, .index = e->call->index, .call = e->call->number, .sent_us = e->call->sent_us};
+        if (sql->verb == SQL_INSERT && e->found_null[sql->row % FAKE_FAMILY]) {
+            s.sql.verb = SQL_UPSERT; /* a condition guards only the insert of a row, not a column */
+        }
         s.owner = fake_row_table(sql->row) == 0 ? e->owner : 0;
         s.has_own_record = writes_record_row(e, writes, sql->row);
         if (sql->finds_no_row && s.has_own_record) {
