@@ -131,11 +131,11 @@ static void answer_round_question(
     if (q->work.pass.number != m.pass) {
         round_work_begin_pass(g, &q->work, m.pass);
     }
-    const uint64_t left = q->work.left;
+    const uint64_t left = q->work.left, progress_ms = q->work.progress_ms;
     m.answerer = g->config.group;
     m.answer = advance_question(f, q, watch);
     if (m.answer == ROUND_GOES_ON) {
-        if (left != 0 && q->work.left != left) {
+        if (left != 0 && (q->work.left != left || q->work.progress_ms != progress_ms)) {
             send_message(f, q->node_id, &m);
         }
     } else if (m.asker != g->config.group && !g->env.lease_valid(g->env.data)) {

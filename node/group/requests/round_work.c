@@ -25,6 +25,14 @@ bool round_work_is_stopped(const struct group_context *g)
                (class == FLUSH_ERROR_OUTAGE || class == FLUSH_ERROR_HALT || class == FLUSH_ERROR_FENCED));
 }
 
+/* After a refused row, the flush connects again and checks all mappings, which can take seconds. That is no
+ * outage, and ends with an error of another class if it becomes one. */
+static bool flush_reconnects_after_refusal(const struct group_context *g)
+{
+    return group_flush_error(g) != NULL && g->flush.last_error.class == FLUSH_ERROR_ROW &&
+           g->flush.state == FLUSH_ACQUIRING;
+}
+
 struct round_work round_work_begin(struct group_context *g)
 {
     return (struct round_work){.begun_ms = g->now_ms,
@@ -216,7 +224,8 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
     if (left == 0 && w->pass.number > 0) {
         left = retry_hopeful_rows(g, w);
     }
-    if (left != w->left) {
+    if (left != w->left ||
+        (flush_reconnects_after_refusal(g) && g->now_ms >= w->progress_ms + LOOK_AGAIN_MS)) {
         w->left = left;
         w->progress_ms = g->now_ms;
     }

@@ -87,6 +87,27 @@ CASCADE_TEST(a_delete_waits_for_the_writes_of_another_group)
     pair_end_delete(&del);
 }
 
+CASCADE_TEST(also_while_that_group_connects_again_after_a_refused_row)
+{
+    struct call del;
+    pair_init(f, 0);
+    call_init_update(&del, "del user:1");
+    del.r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, &del);
+    run_pair();
+    assert_string_equal(pair.other.sent_rows, "post:1 user=2;");
+    flush_batch_deinit(&pair.other.sent[--pair.other.sent_n]);
+    db_failed(&pair.other, FLUSH_ERROR_ROW, "refused");
+    for (int ms = 0; ms < ROUND_LATE_MS + 500; ms += 100) {
+        fixture_pass(f, 100);
+        fixture_pass(&pair.other, 100);
+        run_pair();
+    }
+    assert_int_equal(del.r.progress.state, REQUEST_WAIT_DATABASE);
+    fixture_depose(f);
+    pair_deinit();
+}
+
 CASCADE_TEST(a_move_that_stays_locked_holds_the_cascades_of_other_groups)
 {
     struct group_context *g = &f->group->context;
