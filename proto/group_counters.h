@@ -62,7 +62,11 @@
     DETAIL(discarded_duplicates, "group_discarded_duplicates_total", "Rows given up: they were not unique.") \
     DETAIL(                                                                                                  \
         quarantined_to_discard, "group_quarantined_to_discard_keys", "Refused keys that discards covers.")   \
-    DETAIL(writes_per_100_rows, "group_writes_per_100_rows", "Of the last 5 s; 0: no rows, or a follower.")
+    DETAIL(writes_per_100_rows, "group_writes_per_100_rows", "Of the last 5 s; 0: no rows, or a follower.")  \
+    DETAIL(write_ids, "group_write_ids", "Ids of WB.ONCE that are remembered.")                              \
+    DETAIL(write_id_bytes, "group_write_id_bytes", "Their memory.")                                          \
+    DETAIL(write_id_ms, "group_write_id_window_seconds", "limits.write_id_s, as it is in force.")            \
+    DETAIL(write_id_covers_ms, "group_write_id_covers_seconds", "How much of it fits into its bytes now.")
 
 /* Pass this to GROUP_COUNTERS for a kind of row that is not wanted. */
 #define SKIP_COUNTER(field, metric, help)

@@ -154,6 +154,10 @@ enum {
     LEVEL_OWN_COPIES = 8,
     /* A row that WB.ADD begins during the flush of its key's delete still gets its computed DEFAULTs. */
     LEVEL_DEFAULTS_AFTER_DELETES = 8,
+    /* A write can carry an id of the client's choice, whose reply is kept (write_ids.h). */
+    LEVEL_WRITE_IDS = 8,
+    /* Nodes tell each other the addresses of their plain ports. They only must be able to run this level. */
+    LEVEL_PLAIN_ADDRESSES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

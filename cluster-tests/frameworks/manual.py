@@ -25,6 +25,14 @@ def file_name(code):
     return comment and comment[1]
 
 
+def with_nodes(code, addresses):
+    """Put three addresses in the places of cache-1 to cache-3 and their ports."""
+    def replace(match):
+        host, port = addresses[int(match[1]) - 1].split(":")
+        return host + match[2] + port
+    return re.sub(r"cache-([123])(\D{1,9})6379", replace, code)
+
+
 def write_files(folder, address):
     """Append each block to the file that it names, with `address` in place of the manual's address."""
     host, port = address.split(":")

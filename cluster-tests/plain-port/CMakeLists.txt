@@ -10,6 +10,7 @@ wb_plain_port_test(three_groups three_groups --rounds 1)
 wb_plain_port_test(limits limits --rounds 1)
 wb_plain_port_test(large_writes large_writes --only large*)
 wb_plain_port_test(guarded guarded)
+wb_plain_port_test(retries retries)
 wb_plain_port_test(large large --rounds 1)
 wb_plain_port_test(large_whole large_whole)
 

@@ -66,11 +66,13 @@ def rights_and_prefixes_hold_at_every_node(site):
     site.user = "root"
     site.follower().call("MSET", "app:a", 1, "other", "hidden")
     for node, stranger in zip(site.members, strangers):
-        for command in ("GET app:a", "KEYS *", "DBSIZE", "SELECT 1", ["SCRIPT", "LOAD", "return 1"]):
+        for command in ("GET app:a", "KEYS *", "DBSIZE", "SELECT 1", ["SCRIPT", "LOAD", "return 1"],
+                        "SENTINEL MASTERS", "SUBSCRIBE +sdown", "WB.ONCE id INCR app:a"):
             refused(stranger.ask(command), "NOAUTH")
         app, reader = site.client(node, "app"), site.client(node, "reader")
         for command in ("GET other", "MSET app:a 2 other 2", "RENAME app:a other", "WATCH other", "FLUSHDB",
-                        "RANDOMKEY", "SCRIPT FLUSH", "WB.FORGET other", ["EVAL", "return 1", 1, "other"]):
+                        "RANDOMKEY", "SCRIPT FLUSH", "WB.FORGET other", ["EVAL", "return 1", 1, "other"],
+                        "WB.ONCE app:id INCR other"):
             refused(app.ask(command), "NOPERM")
         refused(app.pipeline("MULTI", "SET app:a 2", "GET other", "EXEC")[-1], "EXECABORT")
         refused(app.ask(["EVAL", "return redis.call('get', 'other')", 1, "app:a"]), "ERR", "can't access")
@@ -78,6 +80,8 @@ def rights_and_prefixes_hold_at_every_node(site):
         same(app.pipeline("KEYS *", ["EVAL", "return redis.call('get', 'app:a')", 0]), [[b"app:a"], b"1"])
         same(app.ask("SCAN 0 COUNT 1000")[1][:1], [b"app:a"])
         refused(reader.ask("SET app:a 2"), "NOPERM")
+        refused(reader.ask("WB.ONCE id SET app:a 2"), "NOPERM")
+        same(len(reader.ask("SENTINEL GET-MASTER-ADDR-BY-NAME wbcache")), 2)
         refused(reader.ask(["EVAL", "return redis.call('del', 'other')", 0]), "ERR", "can't run")
         same(reader.ask("MGET app:a other"), [b"1", b"hidden"])
         same(app.pipeline("SELECT 1", "SET cache:a 1", "KEYS *"), ["OK", "OK", [b"cache:a"]])
@@ -89,6 +93,7 @@ def rights_and_prefixes_hold_at_every_node(site):
                                   ["AUTH", "root", PASSWORD], script)
         same([replies[0], replies[4]], [b"hidden"] * 2)
         refused(replies[2], "ERR", "can't access")
+    same([site.follower(user).ask("WB.ONCE id INCR app:n") for user in ("app", "root", "app")], [1, 2, 1])
     app = site.follower("app")
     same(app.pipeline("MULTI", "SET app:a 2"), ["OK", "QUEUED"])
     site.reload(users(site, app="rights = {read}") + "peers { %s }" % SECRET)

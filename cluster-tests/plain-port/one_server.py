@@ -213,3 +213,11 @@ def the_largest_requests_pass_the_relay(site):
     same(client.pipeline("MULTI", *[["INCR", key]] * 5000, "EXEC")[-1], list(range(1, 5001)))
     assert is_error(client.ask(["SET", key, value * 17]))
     same(client.call("GET", key), b"5000")
+
+
+def a_large_cache_can_be_cleared_as_spring_does(site):
+    client, keys = site.follower(), [b"books::%d" % n for n in range(200001)]
+    for first in range(0, len(keys), 10000):
+        client.call("MSET", *pairs(keys[first:first + 10000], "x"))
+    same(set(client.call("KEYS", "books::*")) ^ set(keys), set())
+    same(client.pipeline(["DEL", *keys], "KEYS books::*"), [len(keys), []])

@@ -7,7 +7,7 @@ import resource
 import signal
 import subprocess
 import time
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from cluster import TIMED, Cluster
@@ -47,6 +47,19 @@ def fresh(name):
 
 def pairs(keys, value):
     return [word for key in keys for word in (key, value)]
+
+
+@contextmanager
+def frozen(pids):
+    def send(number):
+        for pid in pids:
+            with suppress(ProcessLookupError):
+                os.kill(pid, number)
+    send(signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        send(signal.SIGCONT)
 
 
 def memory_mib(site, node, field):

@@ -20,6 +20,8 @@ import limits  # noqa: E402
 import one_server  # noqa: E402
 import order  # noqa: E402
 import relay  # noqa: E402
+import retries  # noqa: E402
+import sentinel  # noqa: E402
 import upgrade  # noqa: E402
 from cluster import TIMED  # noqa: E402
 from plain import Site  # noqa: E402
@@ -53,6 +55,16 @@ SUITES = {
         failover.a_stopping_node_answers_what_it_has_accepted,
         failover.a_stopping_node_answers_requests_that_wait,
         failover.a_new_node_serves_and_leadership_is_handed_over]),
+    "retries": (1, ["limits.write_id_s=3600", "limits.write_id_bytes=512KiB"], [
+        sentinel.each_node_names_the_leader_and_the_other_sentinels,
+        sentinel.only_the_channels_of_sentinel_can_be_subscribed,
+        sentinel.a_node_that_is_cut_off_names_no_master,
+        sentinel.a_stopping_leader_announces_its_successor,
+        sentinel.a_follower_lists_a_dead_node_as_failed,
+        retries.a_command_is_not_begun_after_its_client_has_given_up,
+        retries.a_command_that_waits_for_its_row_is_withdrawn,
+        retries.the_status_tells_when_load_shortens_the_window,
+        retries.ids_outlive_a_split_and_a_restart_of_all_nodes]),
     "three_groups": (3, [BALANCED], [
         one_server.every_node_says_that_it_is_one_server,
         groups.commands_on_many_keys_are_split,
@@ -65,7 +77,8 @@ SUITES = {
         one_server.a_pipeline_keeps_its_order_around_listings,
         one_server.clients_may_leave_before_their_replies,
         groups.split_commands_happen_once_at_a_failover,
-        failover.counters_are_exact_while_leaders_fail]),
+        failover.counters_are_exact_while_leaders_fail,
+        one_server.a_large_cache_can_be_cleared_as_spring_does]),
     "three_groups_long": (3, [BALANCED], [
         order.pipelines_keep_their_order_for_each_key,
         failover.counters_are_exact_while_leaders_fail,

@@ -18,6 +18,7 @@ add_library(sim_cluster STATIC
             checks/sim_check_transaction.c checks/sim_check_whole.c checks/sim_fault_free.c
             checks/sim_history.c checks/sim_recover_check.c
             tables/sim_tables.c tables/table_calls.c tables/table_clients.c tables/table_commands.c
+            tables/table_resends.c
             tables/table_copies.c tables/table_events.c tables/table_model.c tables/table_native.c
             tables/table_oracle.c tables/table_records.c tables/table_schema.c tables/table_watch.c
             tables/table_writers.c

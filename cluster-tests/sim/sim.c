@@ -130,6 +130,8 @@ static void draw_configuration(struct sim *sim)
         .change_bytes_min = sim->config->seed % 2 == 0 ? 1 : 0, /* values are small here */
         .sessions_max = SESSIONS_DEFAULT,
         .session_bytes_max = SESSION_BYTES_DEFAULT,
+        .write_id_ms = sim->config->ids ? UINT32_MAX : 0, /* longer than any jump of a clock */
+        .write_id_bytes = WRITE_IDS_BYTES_DEFAULT,
         .expiry_sweep_ms = (unsigned)sim_between(c, 20, 1000),
         .retention_ms = sim_chance(c, 300) ? sim_between(c, 1, 500) : sim_between(c, 2000, 60000),
         .retention_bytes = sim_chance(c, 200) ? sim_between(c, 1, 4000) : RETENTION_BYTES_DEFAULT,

@@ -34,7 +34,8 @@ enum { SIM_TRACE_BYTES = 512, SIM_ACTS_MAX = 1 << 16 };
     X(forks, "forks", 250, "database servers that tell their ids, and old primaries that come back")         \
     X(double_failovers, "double-failovers", 50, "a new primary is replaced before any node has used it")     \
     X(slow_connects, "slow-connects", 50, "connections to the database that open slowly")                    \
-    X(lean, "lean", 80, "few requests, and faults of nodes and network only")
+    X(lean, "lean", 80, "few requests, and faults of nodes and network only")                                \
+    X(ids, "ids", 400, "with --tables: commands with ids, which their clients send again")
 
 /* What may go wrong: see sim_faults.c. */
 enum sim_fault {
@@ -261,6 +262,11 @@ struct sim_config {
     X(rerouted, "requests that ran in another group than their client expected")                             \
     X(fences_copied, "fence rows copied from their parents")
 
+/* The same for commands with ids. */
+#define SIM_ID_COUNTS(X)                                                                                     \
+    X(calls_resent, "calls that were sent again with their id")                                              \
+    X(calls_repeated, "answers to such calls that are in the log")
+
 /* The same for recoveries. */
 #define SIM_RECOVER_COUNTS(X)                                                                                \
     X(recoveries, "recoveries")                                                                              \
@@ -324,6 +330,7 @@ struct sim_config {
     SIM_MEMBER_COUNTS(X)                                                                                     \
     SIM_SCALE_COUNTS(X)                                                                                      \
     SIM_RECOVER_COUNTS(X)                                                                                    \
+    SIM_ID_COUNTS(X)                                                                                         \
     SIM_SCRIPT_COUNTS(X)                                                                                     \
     SIM_RELAY_COUNTS(X)                                                                                      \
     SIM_FILTER_COUNTS(X)                                                                                     \

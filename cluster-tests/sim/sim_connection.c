@@ -6,10 +6,11 @@
 
 #include "cluster-tests/sim/workloads/sim_members.h"
 #include "cluster-tests/sim/workloads/sim_relay.h"
+#include "node/redis_port/commands/client.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
-enum { WORDS_MAX = 16 };
+enum { WORDS_MAX = 16 + REDIS_ID_ARGS };
 
 /* ---- Commands ---- */
 
@@ -111,6 +112,9 @@ void sim_connection_close(struct sim_connection *c)
     }
     c->n_requests = 0;
     c->node = NULL;
+    if (c->sim->config->ids && sim_chance(&c->sim->clock, 500) && sim_relay_awake_port(n) != NULL) {
+        redis_port_on_abandoned(c->sim->relay->nodes[n->index].port, c->conn);
+    }
     redis_port_on_close(c->sim->relay->nodes[n->index].port, c->conn);
     sim_node_schedule_turn(n);
 }
@@ -142,7 +146,7 @@ struct sim_reply sim_reply_take(struct bytes *reply)
 enum sim_reply_kind sim_reply_kind(struct bytes reply)
 {
     static const char *const refusals[] = {"-TRYAGAIN ", "-CLUSTERDOWN ", "-TIMEOUT ", "-OOM ", "-NOSPACE ",
-        "-DATABASEDOWN ", "-EXECABORT ", "*-1\r\n", "-ERR a transaction cannot "};
+        "-DATABASEDOWN ", "-EXECABORT ", "*-1\r\n", "-ERR a transaction cannot ", "-ERR write ids need "};
     if (reply.len == 0 || bytes_begin_with(reply, bytes_from_text("-UNKNOWN "))) {
         return SIM_REPLY_UNKNOWN;
     }

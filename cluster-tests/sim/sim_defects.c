@@ -133,6 +133,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_WRITES_PASS_UNSEEN] = "writes-pass-unseen",
         [SIM_READS_PASS_UNSEEN] = "reads-pass-unseen",
         [SIM_DOUBTS_REPEATED] = "doubts-repeated",
+        [SIM_IDS_IGNORED] = "ids-ignored",
     };
     return names[defect];
 }

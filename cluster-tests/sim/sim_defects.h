@@ -119,6 +119,7 @@ enum sim_defect {
     SIM_WRITES_PASS_UNSEEN, /* a command is repeated although a later one has written its key */
     SIM_READS_PASS_UNSEEN,  /* ... or has read it */
     SIM_DOUBTS_REPEATED, /* a write whose outcome the old leader cannot tell is repeated without a question */
+    SIM_IDS_IGNORED,     /* a write id counts only while its first try is in flight */
     SIM_DEFECTS
 };
 

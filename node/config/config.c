@@ -86,6 +86,8 @@ static const struct number_option numbers[] = {
     {IN(limits, dirty_entries), NUMBER_COUNT, DERIVED, 1, UINT64_C(1000) * 1000 * 1000},
     {IN(limits, sessions), NUMBER_COUNT, 10000, 1, 1000 * 1000},
     {IN(limits, session_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
+    {IN(limits, write_id_s), NUMBER_COUNT, 60, 1, DAY_MS / 1000},
+    {IN(limits, write_id_bytes), NUMBER_SIZE, DERIVED, 256 * KIB, 1024 * MIB},
     {IN(limits, connections), NUMBER_COUNT, 10000, 1, 1000 * 1000},
     {IN(limits, requests_per_connection), NUMBER_COUNT, 4096, 1, 1000 * 1000},
     {IN(limits, output_bytes), NUMBER_SIZE, 8 * MIB, 4 * KIB, TIB},
@@ -116,6 +118,7 @@ static const struct text_option texts[] = {
     {"redis_listen", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
     {"redis_plain_listen", "", config_is_port_or_address_or_empty,
         "a port on 127.0.0.1, or " CONFIG_ADDRESS_FORM},
+    {"redis_plain_announce", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
     {"http_listen", "", config_is_port_or_address_or_empty, "a port on 127.0.0.1, or " CONFIG_ADDRESS_FORM},
 };
 enum { TEXTS = sizeof texts / sizeof texts[0] };
@@ -435,6 +438,7 @@ static void read_text_options(cfg_t *cfg, struct config *out)
 {
     out->cluster = xstrdup(cfg_getstr(cfg, "cluster"));
     out->join = cfg_getstr(cfg, "join")[0] != '\0' ? xstrdup(cfg_getstr(cfg, "join")) : NULL;
+    out->redis_plain_announce = xstrdup(cfg_getstr(cfg, "redis_plain_announce"));
     out->data_dir = xstrdup(cfg_getstr(cfg, "data_dir"));
     const char *from_file = cfg_getstr(cfg, "database_file");
     out->database = xstrdup(from_file != NULL ? from_file : cfg_getstr(cfg, "database"));
@@ -595,6 +599,7 @@ void config_deinit(struct config *config)
     }
     free(config->path);
     free(config->cluster);
+    free(config->redis_plain_announce);
     free(config->data_dir);
     free(config->database);
     free(config->schema);

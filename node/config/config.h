@@ -10,6 +10,7 @@
 #include "node/access/user.h"
 #include "proto/base/log.h"
 #include "proto/base/status.h"
+#include "proto/address.h"
 #include "proto/cluster/cluster_nodes.h"
 #include "proto/tls/tls_context.h"
 #include "raft/peer/peer_trust.h"
@@ -73,6 +74,8 @@ struct config_limits {
     uint64_t dirty_entries; /* of each group */
     uint64_t sessions;      /* of each group */
     uint64_t session_bytes; /* of each group */
+    uint64_t write_id_s;
+    uint64_t write_id_bytes; /* of each group */
     unsigned connections;
     unsigned requests_per_connection;
     uint64_t output_bytes;     /* of each connection */
@@ -109,8 +112,9 @@ struct config {
     /* If the default of memory_max was lowered to fit the available memory: that memory. Else 0. */
     uint64_t memory_bytes;
     char *cluster;
-    uint64_t node_id; /* 0: not given; allowed only in a file without node sections */
-    char *join;       /* a member's peer address, or NULL */
+    char *redis_plain_announce; /* "": see config_plain_address */
+    uint64_t node_id;           /* 0: not given; allowed only in a file without node sections */
+    char *join;                 /* a member's peer address, or NULL */
     char *data_dir;
     unsigned groups;
     char *database; /* a connection string for libpq */
@@ -181,6 +185,8 @@ bool config_set_nodes(struct config *config, const struct cluster_nodes *list);
 /* Find the option @name; NULL if the file does not set it. */
 const struct config_key *config_find_key(const struct config *config, const char *name);
 
+/* The address at which clients reach the plain port, in @room. NULL: the port is closed. */
+const char *config_plain_address(const struct config *config, char room[ADDRESS_TEXT_BYTES]);
 /* "peer", "client", "redis", "redis_plain" or "http". */
 const char *config_port_name(enum config_port port);
 /* The address at which others reach @port of @node. Borrowed; NULL: the port is closed. The HTTP port is

@@ -8,6 +8,7 @@
 #include "node/config/config_internal.h"
 #include "node/config/config_values.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
@@ -212,4 +213,25 @@ const char *config_announced(const struct config_node *node, enum config_port po
 const char *config_listen_address(const struct config *config, enum config_port port)
 {
     return config->listen[port] != NULL ? config->listen[port] : config_announced(config_self(config), port);
+}
+
+const char *config_plain_address(const struct config *config, char room[ADDRESS_TEXT_BYTES])
+{
+    const char *listen = config->listen[CONFIG_REDIS_PLAIN];
+    if (listen == NULL) {
+        return NULL;
+    }
+    struct address bound;
+    CHECK(address_parse(bytes_from_text(listen), &bound) == STATUS_OK);
+    const char *address = listen;
+    if (config->redis_plain_announce[0] != '\0') {
+        address = config->redis_plain_announce;
+    } else if (bound.host[0] == '\0' || strcmp(bound.host, "0.0.0.0") == 0 || strcmp(bound.host, "::") == 0) {
+        const struct config_node *self = config_self(config);
+        const char *other = self->redis != NULL ? self->redis : self->client;
+        snprintf(room, ADDRESS_TEXT_BYTES, "%.*s:%s", (int)(strrchr(other, ':') - other), other, bound.port);
+        return room;
+    }
+    snprintf(room, ADDRESS_TEXT_BYTES, "%s", address);
+    return room;
 }

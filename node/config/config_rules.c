@@ -130,6 +130,7 @@ static uint64_t default_memory_max(const struct config *c, uint64_t memory_bytes
  *     dirty_bytes         a half, for what waits for the database
  *     dirty_entries       one per KiB, so that the overhead of each entry fits, too
  *     session_bytes       a sixteenth, for the results that sessions remember
+ *     write_id_bytes      a sixteenth, for the replies to WB.ONCE
  *     snapshot_log_bytes  a sixty-fourth, raised to 8 MiB but not above a sixteenth, for the log in memory
  *     retention_bytes     a thirty-second, raised to 1 MiB but not above a quarter, for flushed keys, which
  *                         are written again when the database goes back in time */
@@ -148,6 +149,9 @@ void config_derive_limits(struct config *c, uint64_t memory_bytes)
     }
     if (c->limits.session_bytes == DERIVED) {
         c->limits.session_bytes = clamp_u64(64 * KIB, each / 16, 16 * MIB);
+    }
+    if (c->limits.write_id_bytes == DERIVED) {
+        c->limits.write_id_bytes = clamp_u64(256 * KIB, each / 16, 1024 * MIB);
     }
     if (c->flush.retention_bytes == DERIVED) {
         c->flush.retention_bytes =

@@ -17,6 +17,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   database/refresh.c database/xact_set.c group.c group_info.c
   group_apply.c group_context.c group_host.c key_lookup.c log_change.c overlay.c requests/added_keys.c
   requests/column_text.c requests/commit_delay.c requests/cursors.c requests/draft.c requests/evaluator.c
+  requests/retries.c
   requests/flush_waiters.c requests/native.c requests/open_entry.c
   requests/operation.c requests/operation_hash.c requests/outcome.c requests/ready_queue.c
   requests/request_order.c requests/request_queue.c requests/row_write.c requests/scan.c

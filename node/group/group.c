@@ -154,8 +154,12 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
         send_held_answer(group, r);
         return EVALUATED;
     }
+    if (r->is_withdrawn) {
+        request_abort(r, STATUS_TIMEOUT, "the client has stopped waiting");
+        return EVALUATED;
+    }
     if (state_has_split(&g->state) && request_is_foreign(&g->state, r)) {
-        evaluator_refuse_foreign(&group->evaluator, r);
+        retries_refuse_foreign(&group->evaluator.retries, r);
         return EVALUATED;
     }
     if (request_awaits_watch(g, r) || request_awaits_clock(group, r)) {
@@ -196,19 +200,23 @@ static uint64_t find_urgent_index(const struct group *group)
     return group->queue.urgent_index > index ? group->queue.urgent_index : index;
 }
 
-/* The limits of sessions and of the retention are replicated, so that all replicas drop the same results and
- * keys. A new leader proposes those of its configuration, unless the log has them already. */
+/* The limits of sessions, write ids and the retention are replicated, so that all replicas drop the same
+ * data. A new leader proposes those of its configuration, unless the log has them already. */
 static void propose_limits(struct group *group)
 {
     struct group_context *g = &group->context;
     const struct group_config *c = &g->config;
     const struct state *s = &g->state;
-    if (group->limits_proposed || c->sessions_max == 0 || !group_serves(g)) {
+    if (group->limits_proposed_at_level == s->level || c->sessions_max == 0 || !group_serves(g)) {
         return;
     }
-    if (s->sessions.limits_set && s->sessions.sessions_max == c->sessions_max &&
-        s->sessions.bytes_max == c->session_bytes_max && s->retained.has_limits &&
-        s->retained.max_ms == c->retention_ms && s->retained.max_bytes == c->retention_bytes) {
+    const bool limits_ids = s->level >= LEVEL_WRITE_IDS && c->write_id_ms != 0;
+    const bool has_id_limits =
+        s->write_ids.window_ms == c->write_id_ms && s->write_ids.bytes_max == c->write_id_bytes;
+    if ((!limits_ids || has_id_limits) && s->sessions.limits_set &&
+        s->sessions.sessions_max == c->sessions_max && s->sessions.bytes_max == c->session_bytes_max &&
+        s->retained.has_limits && s->retained.max_ms == c->retention_ms &&
+        s->retained.max_bytes == c->retention_bytes) {
         return;
     }
     Wblog__Limits limits = WBLOG__LIMITS__INIT;
@@ -217,8 +225,12 @@ static void propose_limits(struct group *group)
     limits.retention_bytes = c->retention_bytes;
     limits.sessions_max = c->sessions_max;
     limits.session_bytes_max = c->session_bytes_max;
-    group->limits_proposed =
-        group_propose(g, LOG_COMMAND(LIMITS, limits, &limits), LOG_ESSENTIAL, NULL) == STATUS_OK;
+    limits.has_write_id_ms = limits.has_write_id_bytes = limits_ids;
+    limits.write_id_ms = c->write_id_ms;
+    limits.write_id_bytes = c->write_id_bytes;
+    if (group_propose(g, LOG_COMMAND(LIMITS, limits, &limits), LOG_ESSENTIAL, NULL) == STATUS_OK) {
+        group->limits_proposed_at_level = s->level;
+    }
 }
 
 /* Free a slice of the state that the last restore has replaced. */
@@ -292,7 +304,7 @@ void group_on_leader_ready(struct group *group, uint64_t term, uint64_t now_ms)
     g->term = term;
     g->ready_index = g->state.applied_index;
     g->now_ms = now_ms;
-    group->limits_proposed = false;
+    group->limits_proposed_at_level = 0;
     group->clock_wait_end_ms = g->config.flush_only ? 0 : now_ms + CLOCK_WAIT_MS;
     large_sweep_need(&group->sweep, g->state.applied_index);
     flush_driver_on_leader_ready(&group->flush);
@@ -539,7 +551,8 @@ void group_set_budgets(struct group *group, const struct group_config *budgets)
     c->retention_bytes = budgets->retention_bytes;
     c->sessions_max = budgets->sessions_max;
     c->session_bytes_max = budgets->session_bytes_max;
-    group->limits_proposed = false;
+    c->write_id_bytes = budgets->write_id_bytes;
+    group->limits_proposed_at_level = 0;
     if (group->context.leader_ready) {
         group_wake(&group->context);
     }
@@ -575,7 +588,7 @@ uint64_t group_memory(const struct group *group)
 {
     enum { LOAD_BYTES = 256 };
     const struct group_context *g = &group->context;
-    return g->state.memory.bytes + g->state.sessions.bytes + g->overlay.bytes +
+    return g->state.memory.bytes + g->state.sessions.bytes + g->state.write_ids.bytes + g->overlay.bytes +
            (uint64_t)g->loads.n * LOAD_BYTES + g->collections.bytes + g->changed_members.bytes;
 }
 

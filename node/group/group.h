@@ -89,6 +89,7 @@ struct group_config {
     /* Limits that a leader sets for all replicas through the log. */
     uint64_t sessions_max; /* see sessions.h; 0: set none of these limits */
     uint64_t session_bytes_max;
+    uint64_t write_id_ms, write_id_bytes; /* see write_ids.h; 0: set neither */
     uint64_t retention_ms; /* how long flushed keys are kept in case the database goes back in time */
     uint64_t retention_bytes;
     /* back-off of the retries of a refused row; 0: 1 s and 5 min */
@@ -117,7 +118,7 @@ void group_destroy(struct group *group);
  * or while the replica is open. */
 void group_set_held(struct group *group, bool held);
 bool group_is_held(const struct group *group);
-/* Replace the budgets of the configuration: dirty_*_max, retention_bytes, sessions_max, session_bytes_max. */
+/* Replace the budgets of the configuration: dirty_*_max, sessions_max, and the bytes of the limits. */
 void group_set_budgets(struct group *group, const struct group_config *budgets);
 /* As leader, work towards @split from the next turn on, until it has applied or leadership ends; NULL: give
  * that up. Call this again whenever the list may have changed, and on a new leader. A split that has already

@@ -26,8 +26,15 @@ static void apply_sessions(struct state *s, uint64_t index, const Wblog__Writes 
     }
     for (size_t i = 0; i < writes->n_outcomes; i++) {
         const Wblog__Outcome *o = writes->outcomes[i];
-        sessions_apply_result(&s->sessions, o->session, o->sequence, o->first_awaited, index, o->status,
-            o->has_results ? pb_bytes(o->results) : bytes_of(NULL, 0));
+        const struct bytes results = o->has_results ? pb_bytes(o->results) : bytes_of(NULL, 0);
+        if (outcome_is_of_write_id(o->session) && s->level >= LEVEL_WRITE_IDS) {
+            const struct write_id_record record = {
+                {o->session, o->sequence}, (uint32_t)o->first_awaited, results};
+            write_ids_apply_record(&s->write_ids, &record, s->stamp_ms);
+        } else {
+            sessions_apply_result(
+                &s->sessions, o->session, o->sequence, o->first_awaited, index, o->status, results);
+        }
     }
 }
 
@@ -344,6 +351,9 @@ static void apply_limits(struct state *s, const Wblog__Limits *limits)
     sessions_apply_limits(&s->sessions, limits->sessions_max, limits->session_bytes_max);
     if (limits->has_retention_ms && limits->has_retention_bytes) {
         state_apply_retention(s, limits->retention_ms, limits->retention_bytes);
+    }
+    if (limits->has_write_id_ms && s->level >= LEVEL_WRITE_IDS) {
+        write_ids_apply_limits(&s->write_ids, limits->write_id_ms, limits->write_id_bytes);
     }
 }
 

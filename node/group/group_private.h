@@ -50,10 +50,10 @@ struct group {
     struct state_restore *restoring; /* reads a snapshot; NULL: none does */
     struct state_restore *restored;  /* holds a replaced state until it is freed; NULL: none does */
 
-    struct group_host *host;  /* NULL: the group has none, as in unit tests */
-    uint64_t memory_counted;  /* its part of host->memory */
-    struct arena apply_arena; /* the decoded entry that applies */
-    bool limits_proposed;     /* in this term */
+    struct group_host *host;           /* NULL: the group has none, as in unit tests */
+    uint64_t memory_counted;           /* its part of host->memory */
+    struct arena apply_arena;          /* the decoded entry that applies */
+    uint32_t limits_proposed_at_level; /* in this term; 0: not yet */
     uint64_t clock_wait_end_ms;
     uint64_t writes_applied, evicted;
 };

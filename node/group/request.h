@@ -28,6 +28,7 @@
 
 #include "node/group/requests/operation.h"
 #include "node/latency/latency.h"
+#include "node/state/write_ids.h"
 #include "proto/base/list.h"
 #include "proto/base/status.h"
 #include "proto/inner_key.h"
@@ -114,9 +115,22 @@ struct group_once {
 };
 enum { GROUP_KEPT_REPLY_BYTES_MAX = 4096 };
 
+/* Exactly once by ids that the client has chosen (write_ids.h). If the group knows one of them, the function
+ * is not called. Otherwise the ids are logged with the reply, also if the function has written nothing. */
+struct group_write_ids {
+    const struct write_id *ids; /* all different; the reply is kept with the first */
+    uint32_t n;
+    uint32_t fingerprint;
+    const struct buf *reply; /* where the function composes the reply */
+    bool stay_free;          /* set by the function: unless it has written, the ids are not logged */
+    /* Compose the reply of a repeat. The request then ends with OK. */
+    void (*repeat)(struct group_request *request, const struct write_id_record *first);
+};
+
 struct group_transaction {
     group_evaluate *evaluate;
-    const struct group_once *once; /* NULL: no session */
+    const struct group_once *once;     /* NULL: no session */
+    struct group_write_ids *write_ids; /* NULL: none */
     /* For each key: true if the key is only written, so it need not be loaded. NULL: all keys are read. */
     const bool *blind;
     bool open_keys; /* the function may add keys, and pause; `keys` must be sorted */
@@ -207,6 +221,7 @@ struct group_request {
      * only the leader can know a key's value. */
     bool stale;
     bool own;                 /* the leader has made it, for a large value */
+    bool is_withdrawn;        /* may be set at any time: unless the request has run, it ends with TIMEOUT */
     uint32_t n;               /* keys or operations: 1 to LIMIT_REQUEST_KEYS; 0 for kinds without keys */
     const struct bytes *keys; /* read, transaction; those of a transaction are all different */
     /* read, update: `n` results, initially zero; the caller releases their values after `done`. Else NULL. */

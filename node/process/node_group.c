@@ -483,6 +483,8 @@ static struct group_config node_group_config(const struct config *config, uint32
         .quarantine_retry_max_ms = config->flush.quarantine_retry_max_ms,
         .sessions_max = config->limits.sessions,
         .session_bytes_max = config->limits.session_bytes,
+        .write_id_ms = config->limits.write_id_s * UINT64_C(1000),
+        .write_id_bytes = config->limits.write_id_bytes,
         .expiry_sweep_ms = config->flush.expiry_sweep_ms,
         .genesis_level = LEVEL_OF_GENESIS,
         .gather_ms = config->raft.gather_ms,
@@ -603,6 +605,7 @@ void node_share_budgets(struct node *n)
     budgets.dirty_bytes_max = share_of_budget(n, most, budgets.dirty_bytes_max, memory / 2);
     budgets.dirty_entries_max = share_of_budget(n, most, budgets.dirty_entries_max, memory / 1024);
     budgets.session_bytes_max = share_of_budget(n, most, budgets.session_bytes_max, memory / 16);
+    budgets.write_id_bytes = share_of_budget(n, most, budgets.write_id_bytes, memory / 16);
     budgets.retention_bytes = share_of_budget(n, most, budgets.retention_bytes, memory / 32);
     n->budgets = budgets;
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {

@@ -67,6 +67,7 @@ struct node_redis {
     unsigned self;                 /* index into nodes */
     unsigned leader[LIMIT_GROUPS]; /* the last known leader of each group, as an index into nodes */
     bool leader_known[LIMIT_GROUPS];
+    char plain_address[ADDRESS_TEXT_BYTES];
     uint64_t led_ms[LIMIT_NODES]; /* [i]: when nodes[i] was last heard as the leader of group i */
     char run_id[40 + 1];
     void (*closed)(void *node);           /* see node_close_redis */

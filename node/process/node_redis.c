@@ -12,6 +12,7 @@
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 #include "proto/cluster/mode.h"
+#include "raft/peer/links.h"
 
 /* The process's memory is read from the kernel at most this often, not for each command. */
 enum { RESIDENT_MS = 100 };
@@ -126,7 +127,7 @@ static void note_reporting_nodes(struct node *n)
 }
 
 /* Update each group's last known leader, and which nodes are reachable. Without a placement, a node that
- * leads no group hears only from its leaders, so it counts all other nodes as reachable. Returns the sum of
+ * leads no group hears only from its leaders, so it judges the other nodes by their links. Returns the sum of
  * the groups' terms. */
 static uint64_t update_known_leaders(struct node *n)
 {
@@ -160,8 +161,9 @@ static uint64_t update_known_leaders(struct node *n)
     }
     for (unsigned i = 0; i < n->redis.n_nodes; i++) {
         r->nodes[i].returning = node_is_returning(n, i);
-        r->nodes[i].heard = i == r->self || r->nodes[i].returning || heard[i] || !leads ||
-                            raft_host_peer_answers(n->raft, r->ids[i]);
+        r->nodes[i].heard = i == r->self || r->nodes[i].returning || heard[i] ||
+                            raft_host_peer_answers(n->raft, r->ids[i]) ||
+                            (!leads && links_failure(raft_host_links(n->raft), r->ids[i]) == NULL);
     }
     return terms;
 }
@@ -339,10 +341,10 @@ static size_t node_relay_unsent_bytes(void *data, uint64_t node_id, enum relay_s
     return relays_unsent_bytes(node_relays(data), node_id, side);
 }
 
-static bool node_takes_large_writes(void *data, uint64_t node_id)
+static bool node_peer_can_run_level(void *data, uint64_t node_id, uint32_t level)
 {
     const struct roster_peer *peer = roster_find_peer(raft_host_roster(((struct node *)data)->raft), node_id);
-    return peer == NULL || peer->level_max >= LEVEL_LARGE_WRITES;
+    return peer == NULL || peer->level_max >= level;
 }
 
 static void node_announce_work(void *data)
@@ -360,7 +362,7 @@ static bool node_client_has_room(void *data, const struct resp_request *request)
 }
 
 static const struct redis_port_ops redis_ops = {.group = node_group_at,
-    .takes_large_writes = node_takes_large_writes,
+    .can_run_level = node_peer_can_run_level,
     .announce_work = node_announce_work,
     .view = node_fill_redis_view,
     .leader = node_redis_leader,
@@ -476,6 +478,7 @@ static enum status start_redis_listener(
         .on_too_big = redis_port_on_too_big,
         .on_error = redis_port_on_error,
         .on_close = redis_port_on_close,
+        .on_abandoned = redis_port_on_abandoned,
         .data = r->port,
     };
     enum status status = resp_server_start(n->loop, &server, &r->servers[listener], errmsg, len);
@@ -497,6 +500,7 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
         .data = n,
         .node_id = config->node_id,
         .group_count = config->groups,
+        .plain_address = config_plain_address(config, r->plain_address),
         .request_timeout_ms = config->redis.request_timeout_ms,
         .leader_wait_ms = config->redis.leader_wait_ms,
         .slowlog_ms = config->redis.slowlog_ms,

@@ -8,7 +8,7 @@ wb_core(relay_core relay/message.c relay/split.c)
 target_link_libraries(relay_core PUBLIC redis_core)
 
 wb_shell(redis_port
-  redis_port.c access.c relay/back.c clear.c reset.c conn.c
+  redis_port.c access.c relay/back.c clear.c reset.c conn.c discovery.c
   dispatcher.c pipeline_order.c relay/front.c job.c keyed.c relay/lane.c relay/part_queue.c
   meter.c multi.c oversize.c own.c pending.c reply.c
   scan.c script.c relay/share.c view.c walk.c)
@@ -20,7 +20,8 @@ foreach(name redis_port_test redis_port_keys_test redis_port_bounds_test redis_p
              redis_port_stats_test redis_port_tables_test redis_port_script_test redis_port_database_test)
   wb_test(${name} SOURCES test/${name}.c test/redis_port_test_help.c LIBS redis_port group_test_help)
 endforeach()
-foreach(name relay_test relay_flow_test relay_random_test redis_port_additions_test redis_port_split_test)
+foreach(name relay_test relay_flow_test relay_random_test redis_port_additions_test redis_port_split_test
+             relay_once_test)
   wb_test(${name} SOURCES test/${name}.c test/relay_cluster.c test/redis_port_test_help.c
     LIBS redis_port group_test_help)
 endforeach()

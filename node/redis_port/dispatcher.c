@@ -5,6 +5,7 @@
 #include "node/redis_port/pipeline_order.h"
 #include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/local/local.h"
+#include "node/redis_port/commands/write_id.h"
 #include "node/redis_port/access.h"
 #include "node/redis_port/clear.h"
 #include "node/redis_port/relay/envelope.h"
@@ -146,6 +147,9 @@ static struct route find_local_route(const struct redis_command *command)
     if (local == redis_local_script_flush || local == redis_local_script_kill ||
         local == redis_local_client_kill) {
         route.rules |= RUN_NOT_IN_MULTI;
+    }
+    if (local == redis_local_subscribe || local == redis_local_unsubscribe) {
+        route.rules |= RUN_NOT_IN_MULTI | RUN_AFTER_REPLIES; /* messages do not wait for replies */
     }
     return route;
 }
@@ -367,7 +371,7 @@ static const struct redis_command *find_recent_command(struct redis_dispatcher *
 
 /* Set d->command to the row of the command or subcommand. If there is no such row, or the number of arguments
  * is wrong, reject the command and return false. */
-static bool find_command(struct redis_dispatcher *dispatcher, struct redis_dispatch *d)
+static inline bool find_command_row(struct redis_dispatcher *dispatcher, struct redis_dispatch *d)
 {
     const struct bytes *args = d->request->args;
     uint32_t n = d->request->n;
@@ -389,6 +393,33 @@ static bool find_command(struct redis_dispatcher *dispatcher, struct redis_dispa
         return false;
     }
     return true;
+}
+
+/* Take WB.ONCE and its id off the arguments, and find the command that follows. */
+static bool unwrap_command(struct redis_dispatcher *dispatcher, struct redis_dispatch *d)
+{
+    struct resp_request *request = d->request;
+    if (request->args[1].len == 0 || request->args[1].len > REDIS_WRITE_ID_BYTES_MAX) {
+        redis_reject_command(d, "ERR the id of WB.ONCE must have 1 to 256 bytes");
+        return false;
+    }
+    request->args += REDIS_ID_ARGS;
+    request->n -= REDIS_ID_ARGS;
+    d->has_id = true;
+    if (!find_command_row(dispatcher, d)) {
+        return false;
+    }
+    if (!redis_command_takes_id(d->command)) {
+        redis_reject_command(d, "ERR WB.ONCE takes a command of Redis with keys, WB.ADD, a script, or EXEC");
+        return false;
+    }
+    return true;
+}
+
+static bool find_command(struct redis_dispatcher *dispatcher, struct redis_dispatch *d)
+{
+    return find_command_row(dispatcher, d) &&
+           ((d->command->flags & REDIS_WRAPS) == 0 || unwrap_command(dispatcher, d));
 }
 
 /* ---- Dispatching ---- */
@@ -598,6 +629,10 @@ static bool dispatch_request(
     c->is_retry = over_budget || must_wait_for_replies(&d, route, order_class);
     if (c->is_retry) {
         client->skip_next = skipped;
+        if (d.has_id) {
+            request->args -= REDIS_ID_ARGS;
+            request->n += REDIS_ID_ARGS;
+        }
         return false;
     }
     if (client->relayed) {
@@ -656,6 +691,13 @@ void redis_dispatcher_on_close(struct redis_dispatcher *dispatcher, struct redis
     redis_cancel_login(c);
     redis_conn_release_multi_bytes(c);
     redis_conn_unref(c);
+}
+
+void redis_dispatcher_on_abandoned(struct redis_dispatcher *dispatcher, struct redis_conn *c)
+{
+    c->is_abandoned = true;
+    redis_pendings_withdraw(c);
+    redis_lanes_on_abandoned(&dispatcher->front->lanes, c);
 }
 
 /* The time of the held commands of the relayed @c does not run while earlier commands are served. */

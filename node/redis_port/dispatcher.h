@@ -37,6 +37,9 @@ void redis_dispatcher_on_request(struct redis_dispatcher *dispatcher, struct res
 void redis_dispatcher_on_refused(struct redis_conn *c);
 /* @c has closed: drop its held commands without running them, and the reference of its socket. */
 void redis_dispatcher_on_close(struct redis_dispatcher *dispatcher, struct redis_conn *c);
+/* The client of @c has stopped waiting, and may send its commands again: begin none of them. Call
+ * redis_dispatcher_on_close next. */
+void redis_dispatcher_on_abandoned(struct redis_dispatcher *dispatcher, struct redis_conn *c);
 /* Try the held commands of the resumed connections again. */
 void redis_dispatcher_turn(struct redis_dispatcher *dispatcher);
 /* Fail all held commands and close their connections, because the node is stopping. A front goes on: it

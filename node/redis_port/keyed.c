@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "node/redis_port/commands/write_id.h"
 #include "proto/limits.h"
 
 const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16_t b)
@@ -181,5 +182,7 @@ void redis_dispatch_keyed(struct redis_pendings *pendings, struct redis_dispatch
     struct redis_pending *p =
         redis_pending_create_transaction(pendings, d, slot, evaluate_keyed_command, read_only);
     redis_pending_set_keys(p, uses, n);
-    redis_pending_start(p);
+    if (!redis_may_have_write_id(d->command, d->has_id) || redis_pending_set_write_ids(p, NULL)) {
+        redis_pending_start(p);
+    }
 }

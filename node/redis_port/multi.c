@@ -92,6 +92,9 @@ static bool queue_has_room(struct redis_dispatch *d)
     for (uint32_t i = 0; i < d->request->n; i++) {
         bytes += d->request->args[i].len;
     }
+    if (d->has_id) {
+        bytes += REDIS_ID_ARGS * sizeof(struct bytes) + d->request->args[-2].len + d->request->args[-1].len;
+    }
     const struct redis_client *client = d->conn->client;
     size_t size = client->multi_arena.bytes + bytes;
     const char *error = "ERR the transaction is too big: at most 33554432 bytes of commands are possible";
@@ -110,7 +113,12 @@ void redis_queue_command(struct redis_dispatch *d)
     if (!check_keys_led_here(d) || !queue_has_room(d)) {
         return;
     }
-    redis_client_queue(d->conn->client, d->command, d->request->args, d->request->n);
+    const uint32_t id_args = d->has_id ? REDIS_ID_ARGS : 0;
+    redis_client_queue(d->conn->client, d->command, d->request->args - id_args, d->request->n + id_args);
+    struct redis_queued *q = d->conn->client->queue_last;
+    q->has_id = d->has_id;
+    q->args += id_args;
+    q->n -= id_args;
     if (d->command->local != NULL && (d->command->flags & REDIS_READONLY) != 0) {
         d->conn->client->multi_lists_keys = true;
     }
@@ -319,7 +327,7 @@ static enum status evaluate_exec(struct group_request *r, struct transaction *t)
  * transaction may be evaluated several times. */
 static void exec_count(struct redis_pending *p, const struct exec *e, enum status status)
 {
-    if (status != STATUS_OK || !e->ran) {
+    if (status != STATUS_OK || !e->ran || p->is_repeat) {
         return;
     }
     const struct buf *reply = &p->d.request->reply;
@@ -418,6 +426,9 @@ static void start_exec(struct redis_pending *p, struct redis_jobs *jobs, struct 
     }
     if (n > 0) {
         redis_pending_set_keys(p, uses, n);
+    }
+    if (!redis_pending_set_write_ids(p, e->queue)) {
+        return;
     }
     if (e->has_script) {
         redis_job_start(jobs, p, exec_all);

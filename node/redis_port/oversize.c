@@ -61,6 +61,11 @@ static bool replace_by_unset(const struct redis_command *command, struct resp_re
 
 bool redis_refuse_oversize(struct redis_meter *meter, struct resp_request *request)
 {
+    if (request->n > REDIS_ID_ARGS && request->args[REDIS_ID_ARGS].data != NULL &&
+        redis_word_is(request->args[0], "wb.once")) {
+        request->args += REDIS_ID_ARGS;
+        request->n -= REDIS_ID_ARGS;
+    }
     const struct redis_command *command = redis_command_find(request->args[0]);
     redis_meter_count_rejected(meter, NULL, buf_bytes(&request->reply));
     redis_meter_log_refused(meter, command, request->args, request->n, buf_bytes(&request->reply));

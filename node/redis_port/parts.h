@@ -3,6 +3,7 @@
 #ifndef WB_NODE_REDIS_PORT_PARTS_H
 #define WB_NODE_REDIS_PORT_PARTS_H
 
+#include "node/redis_port/discovery.h"
 #include "node/redis_port/relay/back.h"
 
 struct redis_port {
@@ -10,6 +11,7 @@ struct redis_port {
     struct redis_conns conns;
     struct redis_meter meter;
     struct redis_view view;
+    struct redis_discovery discovery;
     struct redis_pendings pendings;
     struct redis_jobs jobs;
     struct redis_walks walks;

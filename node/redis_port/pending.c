@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/redis_port/commands/write_id.h"
 #include "node/redis_port/relay/envelope.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -197,11 +198,25 @@ enum status redis_pending_refuse(struct redis_pending *p, struct bytes reply)
     return STATUS_TOO_BIG;
 }
 
+/* After NOSCRIPT, or after an EXEC whose watched keys have changed, a client tries again with the same id. */
+static bool reply_asks_for_another_try(const struct redis_pending *p)
+{
+    const struct bytes reply = buf_bytes(&p->d.request->reply);
+    if (p->d.command->script != REDIS_NO_SCRIPT) {
+        return bytes_begin_with(reply, bytes_from_text("-NOSCRIPT "));
+    }
+    return p->d.command->run == NULL &&
+           bytes_equal(reply, bytes_from_text(p->protocol == 3 ? "_\r\n" : "*-1\r\n"));
+}
+
 enum status redis_pending_count_reply(struct redis_pending *p, enum status status)
 {
     enum { SMALL_BYTES = 1024 }; /* replies up to this size are always allowed */
     struct redis_pendings *all = p->all;
     struct buf *reply = &p->d.request->reply;
+    if (p->r.transaction.write_ids != NULL) {
+        p->r.transaction.write_ids->stay_free = reply_asks_for_another_try(p);
+    }
     all->reply_bytes -= p->reply_bytes; /* first drop this command's share from an earlier evaluation */
     p->reply_bytes = 0;
     p->no_reply_memory = false;
@@ -536,6 +551,40 @@ void redis_pending_set_keys(struct redis_pending *p, const struct redis_key_use 
     p->r.n = n;
 }
 
+static void answer_repeated_command(struct group_request *r, const struct write_id_record *first)
+{
+    struct redis_pending *p = redis_pending_of(r);
+    struct resp_writer w = redis_pending_writer(p);
+    if (p->job != NULL) {
+        p->job_events->rejected(p->job); /* a suspended script may be in the middle of writing the reply */
+    }
+    p->is_repeat = true;
+    buf_clear(w.out);
+    redis_write_repeated_reply(&w, r->transaction.write_ids->fingerprint, first);
+}
+
+bool redis_pending_set_write_ids(struct redis_pending *p, struct redis_queued *queue)
+{
+    struct resp_request *request = p->d.request;
+    const struct user *user = redis_user(p->d.context, p->d.conn->client);
+    const struct redis_queued first = {.command = p->d.command,
+        .args = request->args,
+        .n = request->n,
+        .database = p->database,
+        .has_id = p->d.has_id,
+        .next = queue};
+    CHECK(user != NULL && "the command was admitted");
+    struct group_write_ids *ids = arena_alloc(&request->arena, sizeof *ids);
+    *ids = (struct group_write_ids){.reply = &request->reply, .repeat = answer_repeated_command};
+    const char *error = redis_find_write_ids(&first, user->name, p->protocol, &request->arena, ids);
+    if (error != NULL) {
+        redis_pending_finish(p, STATUS_INVALID, error);
+    } else if (ids->n > 0 && !p->r.transaction.read_only) {
+        p->r.transaction.write_ids = ids;
+    }
+    return error == NULL;
+}
+
 void redis_pending_set_job(
     struct redis_pending *p, struct redis_job *job, const struct redis_job_events *events)
 {
@@ -659,6 +708,13 @@ void redis_pendings_cancel_flush_waits(struct redis_pendings *all, struct redis_
     /* A request cannot be withdrawn from its group, so move its deadline to now: the group then ends it. */
     list_for_each (it, next, &c->flush_waits) {
         list_entry(it, struct redis_pending, conn_link)->r.deadline_ms = all->context->now_ms;
+    }
+}
+
+void redis_pendings_withdraw(struct redis_conn *c)
+{
+    list_for_each (it, next, &c->pending) {
+        list_entry(it, struct redis_pending, conn_link)->r.is_withdrawn = true;
     }
 }
 

@@ -66,6 +66,7 @@ struct redis_pending {
     struct bytes key;               /* room for the key of a command that has only one */
 
     struct redis_job *job; /* NULL: the command runs no script */
+    bool is_repeat;        /* the reply is that of an earlier try with the same id */
 
     /* private */
     struct redis_pendings *all;
@@ -104,6 +105,8 @@ void redis_pendings_on_split(struct redis_pendings *all);
 void redis_pendings_stop(struct redis_pendings *all);
 /* Let the WB.WAITFLUSH commands of @c time out, because the connection has closed. */
 void redis_pendings_cancel_flush_waits(struct redis_pendings *all, struct redis_conn *c);
+/* Let the groups begin no pending command of @c. */
+void redis_pendings_withdraw(struct redis_conn *c);
 
 /* Create a pending command for the group of @slot: a transaction, whose keys are set afterwards; an
  * operator's request; or a wait until everything that is applied now has been flushed. */
@@ -115,6 +118,9 @@ struct redis_pending *redis_pending_create_flush_wait(
     struct redis_pendings *all, const struct redis_dispatch *d, uint16_t slot, uint64_t timeout_ms);
 /* Set the keys of a transaction. @uses are sorted and distinct, and need not outlive the call. */
 void redis_pending_set_keys(struct redis_pending *p, const struct redis_key_use *uses, uint32_t n);
+/* Give a transaction the write ids of its command, and of the @queue (may be NULL) of an EXEC. Returns false
+ * after ending @p with an error. */
+bool redis_pending_set_write_ids(struct redis_pending *p, struct redis_queued *queue);
 /* Attach @job to a transaction, which may then use keys that it has not declared. */
 void redis_pending_set_job(
     struct redis_pending *p, struct redis_job *job, const struct redis_job_events *events);

@@ -47,6 +47,10 @@ static void send_to_front(void *data, uint64_t node_id, const struct relay_messa
 void redis_port_on_relay_opened(void *data, uint64_t node_id)
 {
     struct redis_port *port = data;
+    struct relay_message m;
+    if (redis_discovery_greeting(&port->discovery, node_id, &m)) {
+        send_to_back(port, node_id, &m);
+    }
     redis_share_on_opened(&port->share, node_id);
 }
 
@@ -62,6 +66,8 @@ bool redis_port_on_relay_frame(void *data, uint64_t node_id, enum relay_side sid
         redis_lanes_on_answer(&port->front.lanes, node_id, &m);
     } else if (m.kind == RELAY_SCRIPT || m.kind == RELAY_SCRIPT_FLUSH) {
         redis_share_receive(&port->share, &m);
+    } else if (m.kind == RELAY_PLAIN_ADDRESS) {
+        return redis_discovery_receive(&port->discovery, node_id, &m);
     } else {
         return redis_back_receive(&port->back, node_id, &m);
     }
@@ -76,6 +82,7 @@ void redis_port_on_relay_closed(void *data, uint64_t node_id, enum relay_side si
         redis_lanes_on_broken(&port->front.lanes, node_id);
     } else {
         redis_back_on_closed(&port->back, node_id);
+        redis_discovery_on_closed(&port->discovery, node_id);
     }
 }
 
@@ -93,8 +100,10 @@ struct redis_port *redis_port_create(const struct redis_port_config *config)
     port->view = (struct redis_view){.context = context,
         .conns = &port->conns,
         .stats = &port->meter.stats,
+        .plain_nodes = &port->discovery.nodes,
         .kill_scripts = redis_jobs_kill,
         .kill_data = &port->jobs};
+    redis_discovery_init(&port->discovery, &port->view);
     redis_pendings_init(&port->pendings, context, &port->view);
     redis_jobs_init(&port->jobs, context, &port->walks);
     redis_walks_init(&port->walks, context, &port->view);
@@ -142,6 +151,7 @@ void redis_port_renumber_nodes(struct redis_port *port, unsigned new_index[LIMIT
 {
     redis_view_invalidate(&port->view);
     redis_conns_renumber_nodes(&port->conns, new_index);
+    redis_discovery_forget_down(&port->discovery);
 }
 
 void redis_port_stop(struct redis_port *port)
@@ -156,6 +166,7 @@ void redis_port_stop(struct redis_port *port)
 void redis_port_end_relays(struct redis_port *port, uint64_t end_ms)
 {
     port->front.lanes.end_ms = end_ms;
+    redis_discovery_update(&port->discovery); /* tell the subscribers of the new leader before they go */
 }
 
 /* ---- Events of the server ---- */
@@ -212,6 +223,12 @@ void redis_port_on_error(void *data, struct bytes reply)
     redis_meter_count_rejected(&port->meter, NULL, reply);
 }
 
+void redis_port_on_abandoned(void *data, void *client)
+{
+    struct redis_port *port = data;
+    redis_dispatcher_on_abandoned(&port->dispatcher, client);
+}
+
 void redis_port_on_close(void *data, void *client)
 {
     struct redis_port *port = data;
@@ -236,6 +253,7 @@ void redis_port_turn(struct redis_port *port, uint64_t now_ms)
     port->context.local_work = 0;
     redis_view_invalidate(&port->view);
     redis_meter_drop_reading(&port->meter);
+    redis_discovery_update(&port->discovery);
     redis_lanes_turn(&port->front.lanes);
     redis_dispatcher_turn(&port->dispatcher);
     redis_pendings_turn(&port->pendings);

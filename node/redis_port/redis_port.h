@@ -16,8 +16,8 @@
 /* What the port needs from the node around it. */
 struct redis_port_ops {
     struct group *(*group)(void *data, uint32_t group);
-    /* Fill in *@out, except the functions, `data`, `stats`, `scripts` and `slot_shift`, which the port sets.
-     * Pointers stay valid until the next call. */
+    /* Fill in *@out, except the functions, `data`, `stats`, `scripts`, `plain_nodes` and `slot_shift`, which
+     * the port sets. Pointers stay valid until the next call. */
     void (*view)(void *data, struct redis_node_view *out);
     /* Return the current leader of @group as an index into the view's nodes, or -1 if it is unknown. This
      * must be cheap, because a client with an outdated slot map causes a call for each command. */
@@ -34,8 +34,8 @@ struct redis_port_ops {
     void (*relay_send)(
         void *data, uint64_t node_id, enum relay_side side, struct bytes head, struct bytes body);
     size_t (*relay_unsent_bytes)(void *data, uint64_t node_id, enum relay_side side);
-    /* Can @node_id run LEVEL_LARGE_WRITES? Asked only for commands of many megabytes. */
-    bool (*takes_large_writes)(void *data, uint64_t node_id);
+    /* Asked only for commands of many megabytes, and with `plain_address`. */
+    bool (*can_run_level)(void *data, uint64_t node_id, uint32_t level);
     /* See raft_host_announce_work. May be NULL. */
     void (*announce_work)(void *data);
     /* See resp_request_has_room. */
@@ -55,6 +55,7 @@ struct redis_port_config {
     struct access *access; /* NULL: no users are configured */
     uint64_t node_id;
     uint32_t group_count;        /* at the cluster's birth */
+    const char *plain_address;   /* HOST:PORT at which clients reach the plain port; borrowed; may be NULL */
     unsigned request_timeout_ms; /* a command without a result by then is answered with an error */
     /* how long a command waits while its group has no leader, before the reply CLUSTERDOWN */
     unsigned leader_wait_ms;
@@ -84,6 +85,7 @@ void redis_port_on_request(void *data, struct resp_request *request);
 void redis_port_on_refused(void *data, void *client);
 void redis_port_on_too_big(void *data, struct resp_request *request);
 void redis_port_on_error(void *data, struct bytes reply);
+void redis_port_on_abandoned(void *data, void *client);
 void redis_port_on_close(void *data, void *client);
 /* The callbacks of struct relays_ops; their data is the port. */
 void redis_port_on_relay_opened(void *data, uint64_t node_id);

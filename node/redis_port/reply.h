@@ -18,6 +18,7 @@ struct redis_dispatch {
     bool silent;                         /* CLIENT REPLY has switched this command's reply off */
     bool rejected;                       /* the command is answered without being run */
     bool of_script;                      /* a script has called it: it is not counted, and has no envelope */
+    bool has_id;                         /* see struct redis_queued */
 };
 
 /* Return the present time, without reading the clock. The loop may have slept since its last turn. */

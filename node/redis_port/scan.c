@@ -186,7 +186,7 @@ static const char *search_collect(struct key_search *s)
     if (s->glob_steps == 0) {
         return redis_error_glob;
     }
-    if (w->found.n > REDIS_ALL_KEYS_MAX || w->found.keys.len > REDIS_REPLY_BYTES_MAX) {
+    if (w->found.n > REDIS_LISTED_KEYS_MAX || w->found.keys.len > REDIS_REPLY_BYTES_MAX) {
         return "ERR the reply would be too long: use SCAN";
     }
     if (w->found.keys.failed || others_bytes > w->d.context->config.client_bytes) {

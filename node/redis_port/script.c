@@ -151,5 +151,7 @@ void redis_dispatch_script(struct redis_pendings *pendings, struct redis_jobs *j
         redis_pending_set_keys(p, uses, n);
         p->logged_key = &request->args[3];
     }
-    redis_job_start(jobs, p, run_script_request);
+    if (!d->has_id || redis_pending_set_write_ids(p, NULL)) {
+        redis_job_start(jobs, p, run_script_request);
+    }
 }

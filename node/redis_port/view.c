@@ -323,6 +323,7 @@ const struct redis_node_view *redis_view_get(struct redis_view *view)
         view->fresh = true;
         view->context->config.ops->view(view->context->config.data, node);
         node->stats = view->stats;
+        node->plain_nodes = view->plain_nodes;
         node->scripts = &view->context->scripts;
         node->slot_shift = view->slot_shift;
         node->data = view;

@@ -1,6 +1,6 @@
 wb_core(state_core
   evict.c pool.c sessions.c state.c state_aside.c state_backlog.c state_entry.c state_flushed.c
-  state_large.c state_progress.c
+  state_large.c state_progress.c write_ids.c
   state_dropped.c state_quarantine.c state_queue.c state_recovery.c state_split.c state_table.c
   rows/row_lives.c rows/state_additions.c rows/state_collections.c rows/state_last_copy.c rows/state_maps.c
   rows/state_order.c rows/state_own_copy.c
@@ -25,7 +25,8 @@ foreach(name evict_test sessions_model_test sessions_test state_check_test state
              state_flushed_test state_model_test state_quarantine_test state_scan_test
              state_snapshot_damage_test state_snapshot_test state_table_test state_test
              state_entry_test state_tied_recovery_test state_tied_test state_aside_test state_lives_test
-             additions_test additions_model_test state_event_order_test state_progress_test state_split_test)
+             additions_test additions_model_test state_event_order_test state_progress_test state_split_test
+             write_ids_test)
   wb_test(${name} SOURCES test/${name}.c LIBS state_test_help)
 endforeach()
 wb_test(state_level_test SOURCES test/state_level_test.c LIBS state_core)

@@ -42,6 +42,7 @@ void state_init(struct state *s, uint64_t hash_seed)
     state_init_lists(s);
     sessions_init(&s->sessions);
     s->sessions.hash_seed = hash_seed;
+    write_ids_init(&s->write_ids, hash_seed);
     s->memory.evict = evict_create();
     s->memory.pins = pool_create(sizeof(struct state_pin));
     s->memory.rows = pool_create(sizeof(struct state_row));
@@ -53,6 +54,7 @@ void state_init(struct state *s, uint64_t hash_seed)
 void state_deinit(struct state *s)
 {
     sessions_deinit(&s->sessions);
+    write_ids_deinit(&s->write_ids);
     evict_destroy(s->memory.evict);
     free(s->keys.expiring);
     state_entries_free_all(s);
@@ -82,6 +84,7 @@ void state_move(struct state *to, struct state *from)
         list_splice_back(state_list(to, i), state_list(from, i));
     }
     sessions_move(&to->sessions, &from->sessions);
+    write_ids_move(&to->write_ids, &from->write_ids);
 }
 
 static struct state_entry *fetch_entry(struct state_entry *e)
@@ -143,6 +146,7 @@ void state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms)
     if (stamp_ms > s->stamp_ms) {
         s->stamp_ms = stamp_ms;
     }
+    write_ids_apply_time(&s->write_ids, s->stamp_ms);
     state_entries_compact(s);
 }
 

@@ -22,6 +22,7 @@
 
 #include "node/state/rows/row_lives.h"
 #include "node/state/sessions.h"
+#include "node/state/write_ids.h"
 #include "node/state/state_entry.h"
 #include "proto/base/buf.h"
 #include "proto/base/hash_table.h"
@@ -228,6 +229,7 @@ struct state {
     bool level_held;        /* an operator keeps the level from rising */
     uint64_t log_hash;      /* of all commands since LEVEL_STATE_CHECKS came into force */
     struct sessions sessions;
+    struct write_ids write_ids;
     struct snapshot_writer *writer; /* local: of the snapshot that is being taken; NULL: none */
     /* the group in its cluster */
     bool born;     /* the Genesis entry has applied */

@@ -1,7 +1,8 @@
 /* Splits: the upper half of a group's slots becomes a new group, the child (proto/slot.h has the order). A
  * group splits only while PostgreSQL has all of its writes, except for those in quarantine.
  *
- *   both sides inherit   the log index, the records of batches, sessions, mappings, settings and the level
+ *   both sides inherit   the log index, the records of batches, sessions, write ids, mappings, settings and
+ *                        the level
  *   each side keeps      its own retained and quarantined keys, with their additions
  *   the parent keeps     the list of nodes, level_held, `lost`, and the clean copies
  *

@@ -888,6 +888,31 @@ static void rule_near_limits(const struct survey *s, struct problems *out)
     }
 }
 
+static void rule_write_ids(const struct survey *s, struct problems *out)
+{
+    struct problem *p = NULL;
+    const Wbrpc__GroupStatus *worst = NULL;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        const Wbrpc__GroupStatus *g = s->groups[group].status;
+        if (g->write_id_covers_ms >= g->write_id_ms) {
+            continue;
+        }
+        if (worst == NULL) {
+            p = problem_add(out, PROBLEM_WRITE_IDS_FORGOTTEN, s, 0);
+        }
+        if (worst == NULL || g->write_id_covers_ms < worst->write_id_covers_ms) {
+            worst = g;
+        }
+        p->groups[group] = true;
+    }
+    if (worst != NULL) {
+        buf_printf(&p->title, "the ids of writes are remembered for %" PRIu64 " s, not for %" PRIu64 " s",
+            worst->write_id_covers_ms / 1000, worst->write_id_ms / 1000);
+        buf_printf(&p->text, "Their memory is full. A later repeat of a WB.ONCE runs again.");
+        buf_printf(&p->todo, "Raise `limits.write_id_bytes` on all nodes: see docs/guides/retries.md.");
+    }
+}
+
 void group_rules_apply(const struct survey *s, struct problems *out)
 {
     rule_leaders(s, out);
@@ -905,6 +930,7 @@ void group_rules_apply(const struct survey *s, struct problems *out)
     rule_mappings(s, out);
     rule_incomplete_values(s, out);
     rule_near_limits(s, out);
+    rule_write_ids(s, out);
     for (uint32_t i = 0; i < maps_count(s->in->maps); i++) {
         rule_increments(s, &s->in->maps->all[i], out);
     }

@@ -51,6 +51,7 @@
     X(FLUSH_BEHIND, "flush-behind", WARNING)                                                                 \
     X(QUARANTINE, "quarantine", WARNING)                                                                     \
     X(NEAR_LIMIT, "near-limit", WARNING)                                                                     \
+    X(WRITE_IDS_FORGOTTEN, "write-ids-forgotten", WARNING)                                                   \
     X(WATCH_LOST, "watch-lost", WARNING)                                                                     \
     X(WATCH_LATE, "watch-late", WARNING)                                                                     \
     X(SEQUENCE_BEHIND, "sequence-behind", WARNING)                                                           \

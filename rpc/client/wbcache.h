@@ -603,6 +603,9 @@ struct wbcache_group_details {
     uint64_t discarded_orphans, discarded_duplicates;
     uint64_t quarantined_to_discard; /* those of wbcache_group_status.quarantined that wait for that */
     uint64_t writes_per_100_rows;    /* from the leader, of the last seconds; 0: there were no rows */
+    /* The ids of WB.ONCE that are remembered, their memory, for how long they are to be remembered, and how
+     * much of that time fits into their memory. Older nodes report all as 0. */
+    uint64_t write_ids, write_id_bytes, write_id_ms, write_id_covers_ms;
 };
 /* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
  * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the

@@ -157,6 +157,11 @@ void resp_set(struct resp_writer *w, size_t n)
     resp_put_header(w, w->protocol >= 3 ? '~' : '*', (int64_t)n);
 }
 
+void resp_push(struct resp_writer *w, size_t n)
+{
+    resp_put_header(w, w->protocol >= 3 ? '>' : '*', (int64_t)n);
+}
+
 void resp_bool(struct resp_writer *w, bool value)
 {
     if (w->protocol >= 3) {

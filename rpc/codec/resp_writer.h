@@ -32,6 +32,7 @@ void resp_null_array(struct resp_writer *w); /* version 2: a null array; version
 void resp_array(struct resp_writer *w, size_t n);
 void resp_map(struct resp_writer *w, size_t n);
 void resp_set(struct resp_writer *w, size_t n);
+void resp_push(struct resp_writer *w, size_t n);
 void resp_bool(struct resp_writer *w, bool value);
 /* Text for people to read; version 2: a bulk string. */
 void resp_verbatim(struct resp_writer *w, struct bytes text);

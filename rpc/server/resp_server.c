@@ -80,6 +80,7 @@ static void resp_put_reply(struct resp_conn *conn, struct owned_request *owned)
     struct buf *reply = &owned->r.reply, *out = &conn->base.out;
     size_t len = reply->len;
     if (len == 0 || conn->muted) {
+        conn->base.omits_answers = true;
         return;
     }
     server_output_begin(&conn->base);
@@ -375,6 +376,21 @@ static void resp_conn_closed(struct server_conn *base)
     config->on_close(config->data, conn->client);
 }
 
+static uint64_t resp_conn_waited_ms(const struct server_conn *base)
+{
+    const struct list *order = &((const struct resp_conn *)(const void *)base)->order;
+    CHECK(!list_empty(order));
+    return clock_boot_ms() - list_entry(order->next, const struct owned_request, order)->r.received_ms;
+}
+
+static void resp_conn_given_up(struct server_conn *base)
+{
+    const struct resp_server_config *config = &resp_server_of(base->server)->config;
+    if (config->on_abandoned != NULL) {
+        config->on_abandoned(config->data, resp_conn_of(base)->client);
+    }
+}
+
 /* Report only errors in the client's own input. Like Redis, we write nothing when closing an idle connection
  * or shutting down, because a client would take those bytes for the reply to its next command. */
 static void resp_write_last_words(struct server_conn *base, enum status status, const char *words)
@@ -469,6 +485,8 @@ static const struct server_codec resp_codec = {
     .conn_bytes = sizeof(struct resp_conn),
     .conn_opened = resp_conn_opened,
     .conn_closed = resp_conn_closed,
+    .waited_ms = resp_conn_waited_ms,
+    .conn_given_up = resp_conn_given_up,
     .handle_message = resp_handle_message,
     .message_begun = resp_message_begun,
     .message_complete = resp_message_complete,
@@ -512,6 +530,18 @@ void resp_server_each(const struct resp_server *server,
             resp_conn_info((const struct resp_conn *)(const void *)conn, &info);
             visit(data, &info);
         }
+    }
+}
+
+void resp_conn_push(struct resp_conn *conn, struct bytes frames)
+{
+    struct server_conn *base = &conn->base;
+    if (server_conn_unsent(base) > base->server->limits.output_max) {
+        server_conn_close(base);
+    } else if (base->state == CONN_SERVING) {
+        server_output_begin(base);
+        buf_append(&base->out, frames.data, frames.len);
+        server_output_added(base, frames.len);
     }
 }
 

@@ -71,6 +71,9 @@ struct resp_server_config {
     void (*on_too_big)(void *data, struct resp_request *request);
     /* The server replies with an error of its own. @reply is borrowed until return. May be NULL. */
     void (*on_error)(void *data, struct bytes reply);
+    /* The client has waited for a reply for half a second or more, and has then closed its side. on_close
+     * follows. May be NULL. */
+    void (*on_abandoned)(void *data, void *client);
     /* The connection is closed; resp_request.conn and .client of its requests are NULL already. Pending
      * requests must still be answered. */
     void (*on_close)(void *data, void *client);
@@ -109,6 +112,10 @@ void resp_conn_info(const struct resp_conn *conn, struct resp_conn_info *out);
  * @visit may call resp_conn_close. */
 void resp_server_each(const struct resp_server *server,
     void (*visit)(void *data, const struct resp_conn_info *info), void *data);
+
+/* Send @frames, which answer no command, at once. Closes a connection that does not read. on_close is never
+ * called from here. */
+void resp_conn_push(struct resp_conn *conn, struct bytes frames);
 
 /* Read no further command of @conn, and close it: at once, or @after_replies to its pending commands.
  * on_close is never called from here. */

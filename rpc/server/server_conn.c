@@ -10,7 +10,7 @@
 #include "proto/base/clock.h"
 #include "rpc/server/server_private.h"
 
-enum { WORDS_BYTES = 256 };
+enum { WORDS_BYTES = 256, GIVEN_UP_MS = 500 };
 
 static void server_conn_on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *buf);
 static void server_conn_on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf);
@@ -376,6 +376,37 @@ static void server_conn_process(struct server_conn *conn)
     }
 }
 
+/* Has the client closed its side after it had waited for an answer in vain? It may then send its requests
+ * again, so they must not be begun. A client that writes and closes at once has not waited. The times are the
+ * kernel's, because this process may have been stopped. @is_unread: input has only just been read. */
+static bool server_conn_is_given_up(const struct server_conn *conn, bool is_unread)
+{
+    uv_os_fd_t fd;
+    struct tcp_info info = {0};
+    socklen_t len = sizeof info;
+    if (conn->server->codec->waited_ms == NULL || conn->omits_answers ||
+        (!is_unread && conn->requests_pending == 0) || uv_fileno((const uv_handle_t *)&conn->tcp, &fd) != 0 ||
+        getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &len) != 0) {
+        return false;
+    }
+    const bool has_fin = info.tcpi_state == TCP_CLOSE_WAIT;
+    if (is_unread && !has_fin && info.tcpi_state != TCP_CLOSE) {
+        return false;
+    }
+    uint64_t waited_ms = conn->requests_pending > 0 ? conn->server->codec->waited_ms(conn) : 0;
+    if (is_unread && info.tcpi_last_data_recv > waited_ms) {
+        waited_ms = info.tcpi_last_data_recv;
+    }
+    const uint64_t least_ms = GIVEN_UP_MS + (has_fin ? (uint64_t)info.tcpi_last_ack_recv : 0);
+    return waited_ms >= least_ms && info.tcpi_last_data_sent >= least_ms && server_conn_unsent(conn) == 0;
+}
+
+static void server_conn_give_up(struct server_conn *conn)
+{
+    conn->server->codec->conn_given_up(conn);
+    server_conn_close(conn);
+}
+
 static void server_conn_on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
 {
     (void)buf;
@@ -387,6 +418,11 @@ static void server_conn_on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *
         if (n < 0) {
             server_conn_close(conn);
         }
+        return;
+    }
+    const bool follows_silence = n > 0 && uv_now(conn->server->loop) - conn->received_ms >= GIVEN_UP_MS;
+    if ((follows_silence || (n < 0 && n != UV_ENOBUFS)) && server_conn_is_given_up(conn, follows_silence)) {
+        server_conn_give_up(conn);
         return;
     }
     if (n == UV_EOF && conn->transport != TRANSPORT_HANDSHAKE) {
@@ -401,6 +437,9 @@ static void server_conn_on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *
         server_conn_count_turn_bytes(conn, (size_t)n);
     }
     server_conn_process(conn);
+    if (n > 0 && conn->peer_ended && conn->state != CONN_CLOSING && server_conn_is_given_up(conn, false)) {
+        server_conn_give_up(conn); /* TLS has told of the end */
+    }
 }
 
 /* ---- The client's address and login: see conn_gate.h ---- */

@@ -74,6 +74,10 @@ struct server_codec {
     /* ---- A connection opens or closes. After the close, its requests may still be pending ---- */
     void (*conn_opened)(struct server_conn *conn);
     void (*conn_closed)(struct server_conn *conn);
+    /* Both or neither; see server_conn_is_given_up. For how long the oldest pending request has waited; and
+     * the notice that the connection is about to be closed for that reason. */
+    uint64_t (*waited_ms)(const struct server_conn *conn);
+    void (*conn_given_up)(struct server_conn *conn);
 
     /* ---- Input: server_conn.in ---- */
     /* Handle the next message, if it is complete, and return true. Return false when it is incomplete, or
@@ -206,9 +210,10 @@ struct server_conn {
     uint64_t id;
     enum conn_state state;
     bool reading;
-    bool peer_ended; /* end of file was received */
-    bool writing;    /* `leaving` belongs to a uv_write */
-    bool closed;     /* the handle is closed; only pending requests keep the struct */
+    bool peer_ended;    /* end of file was received */
+    bool omits_answers; /* a request has ended without an answer, so the client may not wait for any */
+    bool writing;       /* `leaving` belongs to a uv_write */
+    bool closed;        /* the handle is closed; only pending requests keep the struct */
     /* ENDING: the message to write after all pending answers; NULL once written. The text must stay valid as
      * long as the connection. */
     const char *last_words;

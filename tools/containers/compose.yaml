@@ -19,6 +19,7 @@ x-node: &node
     WBNODE_SOLE_WRITER: "true"
     WBNODE_WATCH: "true"
     WBNODE_FLUSH_AGE_MAX_MS: "2000"
+    WBNODE_REDIS_REQUEST_TIMEOUT_MS: "4000"
     WBNODE_REDIS_PLAIN_LISTEN: 0.0.0.0:6379
     WBNODE_HTTP_LISTEN: 0.0.0.0:7301
     WBNODE_DATABASE: host=postgres dbname=wbcache user=wbcache

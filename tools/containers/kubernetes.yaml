@@ -86,6 +86,7 @@ spec:
             - {name: WBNODE_SOLE_WRITER, value: "true"}
             - {name: WBNODE_WATCH, value: "true"}
             - {name: WBNODE_FLUSH_AGE_MAX_MS, value: "2000"}
+            - {name: WBNODE_REDIS_REQUEST_TIMEOUT_MS, value: "4000"}
             - {name: WBNODE_REDIS_PLAIN_LISTEN, value: "0.0.0.0:6379"}
             - {name: WBNODE_HTTP_LISTEN, value: "0.0.0.0:7301"}
             - {name: WBNODE_DATABASE_FILE, value: /run/wbcache/database}

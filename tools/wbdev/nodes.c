@@ -42,7 +42,8 @@ static bool write_node_config(const char *path, unsigned id, const struct settin
         "cluster = \"wbdev\"\nnode_id = %u\ndata_dir = \"${WBDEV_FOLDER}/node-%u\"\n"
         "database = \"${WBDEV_DATABASE}\"\nschema = \"%s\"\n"
         "groups = 1\nallow_flushdb = true\nwatch = true\nsole_writer = true\n"
-        "flush { age_max_ms = 2000 }\nlimits { disk_free_min_bytes = \"16MiB\" }\n",
+        "flush { age_max_ms = 2000 }\nredis { request_timeout_ms = 4000 }\n"
+        "limits { disk_free_min_bytes = \"16MiB\" }\n",
         id, id, settings->schema);
     static const char section[] =
         "node \"%u\" { peer = \"127.0.0.1:%u\" client = \"127.0.0.1:%u\" redis = \"127.0.0.1:%u\" }\n";

@@ -427,7 +427,9 @@ static void add_writes(
     check_pairs(h, group, index);
     for (size_t i = 0; i < writes->n_outcomes; i++) {
         const Wblog__Outcome *o = writes->outcomes[i];
-        sim_history_add_outcome(h, group, o->session, o->sequence, index, o->status);
+        if (!outcome_is_of_write_id(o->session)) {
+            sim_history_add_outcome(h, group, o->session, o->sequence, index, o->status);
+        }
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include "cluster-tests/sim/tables/table_commands.h"
 #include "cluster-tests/sim/tables/table_copies.h"
+#include "cluster-tests/sim/tables/table_resends.h"
 #include "cluster-tests/sim/tables/table_watch.h"
 #include "node/group/group_private.h"
 #include "node/redis_port/pending.h"
@@ -19,6 +20,8 @@ struct evaluation {
     uint32_t group;
     uint64_t term, proposal;
     uint32_t writes_begin, writes_end; /* in its entry */
+    uint64_t writes_before;            /* group_context.writes_accepted */
+    bool has_only_id;
     uint64_t stamp_ms, known_us;
     uint32_t owner;
     bool is_modelled;
@@ -164,6 +167,13 @@ void table_calls_add(
     note_possible_reply(calls, call);
 }
 
+void table_call_leave_pipeline(struct table_call *call)
+{
+    call->connection = UINT64_MAX - call->number;
+    call->is_overtaken = false;
+    call->was_resent = call->is_uncertain = true;
+}
+
 void table_calls_answered(struct table_calls *calls, struct table_call *call, struct bytes reply)
 {
     struct sim *sim = calls->oracle->sim;
@@ -171,8 +181,16 @@ void table_calls_answered(struct table_calls *calls, struct table_call *call, st
     sim_trace(sim, "call %u of connection %" PRIu64 ": %s -> %s", call->number, call->connection,
         call->text.data, sim_reply_describe(reply).chars);
     list_remove(&call->link);
+    /* A refusal, or an error that leaves the id free, tells only of one try. */
+    const bool may_be_refused = kind == SIM_REPLY_REFUSED || bytes_begin_with(reply, bytes_from_text("-"));
+    if (call->was_resent && may_be_refused && !bytes_begin_with(reply, bytes_from_text("-ERR the id")) &&
+        !bytes_begin_with(reply, bytes_from_text("-EXECUTED"))) {
+        kind = SIM_REPLY_UNKNOWN;
+    }
+    const bool is_logged = call->index != 0 || call->has_only_id;
     call->was_refused = kind != SIM_REPLY_UNKNOWN && call->index == 0;
-    if (kind != SIM_REPLY_UNKNOWN && call->index != 0 && bytes_hash(reply, 0) != call->reply_hash) {
+    sim->result->calls_repeated += call->was_resent && kind == SIM_REPLY_DONE && is_logged;
+    if (kind != SIM_REPLY_UNKNOWN && is_logged && bytes_hash(reply, 0) != call->reply_hash) {
         sim_history_fail(&sim->history, "call %u is in the log at %" PRIu64 ", but gets another reply",
             call->number, call->index);
     } else if (kind == SIM_REPLY_DONE && call->index == 0) {
@@ -194,6 +212,11 @@ static struct {
 
 struct table_call *table_calls_find(const struct table_calls *calls, const struct redis_pending *p)
 {
+    if (p->d.has_id) {
+        const struct bytes id = p->d.request->args[-1];
+        const size_t digits = (size_t)((const uint8_t *)memchr(id.data, '.', id.len) - id.data);
+        return calls->all[sim_history_number(bytes_of(id.data, digits)) - 1];
+    }
     uint64_t hash = hash_words(p->d.request);
     for (uint32_t i = calls->n; i-- > 0;) {
         if (calls->all[i]->connection == p->d.conn->client->id && calls->all[i]->words_hash == hash) {
@@ -235,6 +258,7 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
     *e = (struct evaluation){.call = call,
         .group = s->index,
         .term = g->term,
+        .writes_before = g->writes_accepted,
         .stamp_ms = r->stamp_ms,
         .known_us = table_watch_known_us(n),
         .owner = primary->sequence.owners[fake_row_id(call_first_row(call))],
@@ -286,6 +310,7 @@ void __wrap_request_move(struct group_request *r, enum request_state next, struc
         *e = newest.evaluation;
         e->proposal = open->seq;
         e->writes_end = open->n_writes;
+        e->has_only_id = e->call->resend != NULL && newest.context->writes_accepted == e->writes_before;
         buf_append(&e->reply, newest.reply->data, newest.reply->len);
         list_push_back(&newest.calls->proposed, &e->link);
     }
@@ -532,14 +557,19 @@ static void log_call(
     struct table_oracle *o = calls->oracle;
     struct table_call *call = e->call;
     sim_trace(o->sim, "call %u: at %" PRIu64 " %s", call->number, index, call->text.data);
-    if (call->index != 0 || call->was_refused || call->is_overtaken) {
+    const bool is_logged = call->index != 0 || call->has_only_id;
+    if (is_logged || call->was_refused || call->is_overtaken) {
         sim_history_fail(&o->sim->history, "call %u is executed %s", call->number,
-            call->index != 0    ? "twice"
+            is_logged           ? "twice"
             : call->was_refused ? "after a reply without a write"
                                 : "out of the order of its pipeline");
     }
-    call->index = index;
     call->reply_hash = bytes_hash(buf_bytes(&e->reply), 0);
+    if (e->has_only_id) {
+        call->has_only_id = true;
+        return;
+    }
+    call->index = index;
     void (*view_changed)(struct table_oracle *, unsigned) = o->view_changed;
     o->view_changed = NULL; /* nobody may see half of a transaction */
     if (!e->is_modelled || !call_is_modelled(calls, call) || !judge_logged_call(calls, e, writes)) {
@@ -580,7 +610,9 @@ void table_calls_logged(struct table_calls *calls, uint32_t group, uint64_t inde
             log_expiries(calls, index, entry, done, e->writes_end);
             e->writes_begin = (uint32_t)done;
             log_call(calls, e, index, entry->writes);
-            add_events(calls, e, entry->writes);
+            if (!e->has_only_id) {
+                add_events(calls, e, entry->writes);
+            }
             done = e->writes_end;
         }
         evaluation_free(e);
@@ -603,6 +635,10 @@ void table_calls_deinit(struct table_calls *calls)
         evaluation_free(list_entry(it, struct evaluation, link));
     }
     for (uint32_t i = 0; i < calls->n; i++) {
+        if (calls->all[i]->resend != NULL) {
+            arena_deinit(&calls->all[i]->resend->arena);
+            free(calls->all[i]->resend);
+        }
         buf_deinit(&calls->all[i]->text);
         free(calls->all[i]);
     }

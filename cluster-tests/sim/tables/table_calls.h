@@ -4,7 +4,7 @@
  * nothing must have a reply that the view gave between its start and its end, in the order of its pipeline.
  *
  * The relay carries no number of a call. So a call is recognised by its connection and its words, and the
- * case of the command's letters tells equal calls apart. */
+ * case of the command's letters tells equal calls apart. An id begins with the number of its call. */
 #ifndef WB_SIM_TABLE_CALLS_H
 #define WB_SIM_TABLE_CALLS_H
 
@@ -19,7 +19,8 @@ struct table_call {
     struct table_command commands[CALL_COMMANDS_MAX];
     unsigned n;
     bool is_transaction;
-    struct buf text; /* for the trace */
+    struct buf text;             /* for the trace */
+    struct table_resend *resend; /* owned; NULL: it has no id */
     /* private */
     uint32_t number;
     uint64_t connection, words_hash;
@@ -29,6 +30,8 @@ struct table_call {
     uint64_t index;      /* in the log; 0: none */
     uint64_t reply_hash; /* of that evaluation */
     bool was_refused;
+    bool was_resent;
+    bool has_only_id; /* the log has its id and its reply, but no write */
     /* While it is not in the log. */
     struct buf possible; /* the replies that the view has given, each ending with a 0 */
     bool is_uncertain;
@@ -57,6 +60,8 @@ void table_calls_add(struct table_calls *calls, struct table_call *call, uint64_
 void table_calls_view_changed(struct table_calls *calls, unsigned ids);
 /* Give the oracle the statements of the @entry of writes, before any replica applies it. */
 void table_calls_logged(struct table_calls *calls, uint32_t group, uint64_t index, const Wblog__Entry *entry);
+/* @call will be sent again, so it has no place in a pipeline any more. */
+void table_call_leave_pipeline(struct table_call *call);
 /* @reply is empty if the connection has closed. */
 void table_calls_answered(struct table_calls *calls, struct table_call *call, struct bytes reply);
 

@@ -5,11 +5,13 @@
 #include <string.h>
 
 #include "cluster-tests/sim/tables/table_native.h"
+#include "cluster-tests/sim/tables/table_resends.h"
 #include "proto/base/alloc.h"
 
 enum {
     DRAWS_MAX = 5,
     HANG_UP_PERMILLE = 3,
+    HANG_UP_WITH_IDS_PERMILLE = 50,
     MOVE_PERMILLE = 20,
     READ_US = 20 * 1000 * 1000,
     SLOW_LOOPS = 20000
@@ -21,7 +23,9 @@ static void on_table_reply(struct sim_resp *request, struct bytes reply)
 {
     struct table_client *client = list_entry(request->connection, struct table_client, connection);
     if (request->data != NULL) {
-        table_calls_answered(client->all->calls, request->data, reply);
+        if (!table_resend_takes(client->all->calls, request->data, reply, &client->resends)) {
+            table_calls_answered(client->all->calls, request->data, reply);
+        }
         client->answered++;
         client->leaves = client->leaves || sim_reply_kind(reply) != SIM_REPLY_DONE;
     }
@@ -41,9 +45,11 @@ static struct sim_resp *request_of_line(struct table_client *client, struct byte
     return request;
 }
 
-/* Send @request, whose reply is that of @call. */
-static void send_call(struct table_client *client, struct table_call *call, struct sim_resp *request)
+/* Send the @n @requests. The reply of the last one is that of @call. */
+static void send_call(
+    struct table_client *client, struct table_call *call, struct sim_resp **requests, unsigned n)
 {
+    struct sim_resp *request = requests[n - 1];
     uint8_t *name = (uint8_t *)(uintptr_t)request->resp.args[0].data;
     for (size_t i = 0, bits = client->sent++; i < request->resp.args[0].len; i++) {
         if (isalpha(name[i])) {
@@ -53,7 +59,10 @@ static void send_call(struct table_client *client, struct table_call *call, stru
     }
     request->data = call;
     table_calls_add(client->all->calls, call, client->connection.id, &request->resp);
-    sim_resp_send(request);
+    table_resend_draw(client->connection.sim, call, requests, n);
+    for (unsigned i = 0; i < n; i++) {
+        sim_resp_send(requests[i]);
+    }
 }
 
 static struct bytes key_of_line(const struct buf *line)
@@ -98,18 +107,20 @@ static void send_lines(
         buf_printf(&call->text, "%s%s", i == 0 ? names[form] : "; ", lines[i].data);
     }
     call->is_transaction = form != FORM_SINGLE && form != FORM_FREE;
+    struct sim_resp *requests[CALL_REQUESTS_MAX];
+    unsigned n = 0;
     if (!call->is_transaction) {
-        send_call(client, call, request_of_line(client, buf_bytes(lines)));
+        requests[n++] = request_of_line(client, buf_bytes(lines));
     } else if (form == FORM_MULTI) {
-        sim_resp_send(request_of_line(client, bytes_from_text("MULTI")));
+        requests[n++] = request_of_line(client, bytes_from_text("MULTI"));
         for (unsigned i = 0; i < call->n; i++) {
-            sim_resp_send(request_of_line(client, buf_bytes(&lines[i])));
+            requests[n++] = request_of_line(client, buf_bytes(&lines[i]));
         }
-        send_call(client, call, request_of_line(client, bytes_from_text("EXEC")));
+        requests[n++] = request_of_line(client, bytes_from_text("EXEC"));
     } else {
-        send_call(
-            client, call, request_of_script(client, lines, call->n, form == FORM_SCRIPT ? 0 : SLOW_LOOPS));
+        requests[n++] = request_of_script(client, lines, call->n, form == FORM_SCRIPT ? 0 : SLOW_LOOPS);
     }
+    send_call(client, call, requests, n);
     for (unsigned i = 0; i < call->n; i++) {
         buf_deinit(&lines[i]);
     }
@@ -238,6 +249,9 @@ static void on_clients_think(struct sim_event *event)
     struct sim *sim = c->calls->oracle->sim;
     struct sim_clock *clock = &sim->clock;
     if (sim->faults_over) {
+        for (unsigned i = 0; i < c->n; i++) {
+            table_resends_give_up(c->calls, &c->all[i].resends);
+        }
         return;
     }
     bool may_end_pipeline = sim_act_begins(sim, ACT_COMMANDS);
@@ -245,9 +259,14 @@ static void on_clients_think(struct sim_event *event)
     struct table_client *client = &c->all[sim_random(clock, c->n)];
     uint64_t left = sim_between(clock, 1, c->pipeline_max);
     unsigned row = draw_row_of_family(c, draw_id(c));
-    bool hangs_up = sim_chance(clock, HANG_UP_PERMILLE);
+    bool hangs_up = sim_chance(clock, sim->config->ids ? HANG_UP_WITH_IDS_PERMILLE : HANG_UP_PERMILLE);
     bool is_ready =
         sim->db.content.schema.generation != 0 && client_is_ready(client, sim_chance(clock, MOVE_PERMILLE));
+    while (
+        is_ready && !list_empty(&client->resends) && client->sent - client->answered < CALLS_PER_CONNECTION) {
+        client->sent++;
+        table_resend_send(&client->resends, &client->connection);
+    }
     for (; left > 0; left--) {
         bool acts = sim_act_begins(sim, ACT_COMMANDS);
         if (sim_chance(clock, 500)) {
@@ -284,6 +303,7 @@ void table_clients_start(
     c->is_careful = sim_chance(&sim->clock, 700) && habits->bad_permille == 0;
     for (unsigned i = 0; i < c->n; i++) {
         c->all[i].all = c;
+        list_init(&c->all[i].resends);
         sim_connection_init(&c->all[i].connection, sim, on_table_reply);
     }
     sim_schedule(&sim->clock, &c->think, NULL, c->think_max_us, on_clients_think);

@@ -1,5 +1,5 @@
 /* The clients of the mapped tables. Each keeps a connection to the plain port of some node, and sends
- * pipelines of commands, MULTIs and scripts. None sends a command again. */
+ * pipelines of commands, MULTIs and scripts. Only a call with an id is sent again (table_resends.h). */
 #ifndef WB_SIM_TABLE_CLIENTS_H
 #define WB_SIM_TABLE_CLIENTS_H
 
@@ -14,7 +14,8 @@ struct table_client {
     struct table_clients *all;
     struct sim_connection connection;
     unsigned sent, answered; /* calls */
-    bool leaves;             /* a call has failed: the next ones go to another connection */
+    struct list resends;
+    bool leaves; /* a call has failed: the next ones go to another connection */
 };
 
 struct table_clients {

@@ -73,6 +73,13 @@ TEST(runs_with_mapped_tables_reach_every_count)
     assert_true(sum.rows_judged > 2 * sum.rows_unjudged && sum.replies_judged > sum.replies_unjudged);
 }
 
+TEST(runs_with_ids_reach_every_count)
+{
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.tables = true, .ids = true}, 1, 4, &sum);
+    SIM_ID_COUNTS(ASSERT_REACHED)
+}
+
 TEST(runs_with_large_values_reach_every_count)
 {
     struct sim_result sum = {0};

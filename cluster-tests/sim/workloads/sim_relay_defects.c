@@ -29,3 +29,10 @@ void __wrap_redis_lanes_on_answer(
     }
     __real_redis_lanes_on_answer(all, node_id, &changed);
 }
+
+__typeof__(write_ids_find) __real_write_ids_find, __wrap_write_ids_find;
+bool __wrap_write_ids_find(
+    const struct write_ids *w, struct write_id id, uint64_t stamp_ms, struct write_id_record *out)
+{
+    return !sim_defect_is_on(SIM_IDS_IGNORED) && __real_write_ids_find(w, id, stamp_ms, out);
+}

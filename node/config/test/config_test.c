@@ -593,7 +593,7 @@ TEST(example_file_loads_and_shows_all_defaults)
     enum status status = load_text(text, &d, errmsg, sizeof errmsg);
     assert_string_equal(errmsg, "");
     assert_int_equal(status, STATUS_OK);
-    assert_int_equal(shown, 56); /* all options with a default, unless the example sets them */
+    assert_int_equal(shown, 58); /* all options with a default, unless the example sets them */
     struct config plain;
     assert_int_equal(load_text(GOOD "groups = 1\n", &plain, errmsg, sizeof errmsg), STATUS_OK);
     assert_string_equal(d.cluster, plain.cluster);
@@ -613,10 +613,30 @@ TEST(example_file_loads_and_shows_all_defaults)
     assert_true(d.flush.age_max_ms == 2000 && plain.flush.age_max_ms == 0);
     d.flush.age_max_ms = 0;
     assert_memory_equal(&d.flush, &plain.flush, sizeof d.flush);
+    assert_true(d.redis.request_timeout_ms == 4000 && plain.redis.request_timeout_ms == 5000);
+    d.redis.request_timeout_ms = 5000;
     assert_memory_equal(&d.redis, &plain.redis, sizeof d.redis);
     assert_memory_equal(&d.limits, &plain.limits, sizeof d.limits);
     config_deinit(&d);
     config_deinit(&plain);
+}
+
+TEST(the_announced_plain_address_is_one_that_clients_can_reach)
+{
+    static const char *const rows[][2] = {
+        {GOOD "redis_plain_listen = 6379\n", "127.0.0.1:6379"},
+        {GOOD "redis_plain_listen = \"10.0.0.9:6379\"\n", "10.0.0.9:6379"},
+        {GOOD "redis_plain_listen = \"0.0.0.0:6379\"\n", "h2:6379"},
+        {GOOD "redis_plain_listen = \"[::]:6379\"\n", "h2:6379"},
+        {GOOD "redis_plain_listen = 6379\nredis_plain_announce = \"cache:16379\"\n", "cache:16379"},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct config c;
+        char errmsg[512], room[ADDRESS_TEXT_BYTES];
+        assert_int_equal(load_text(rows[i][0], &c, errmsg, sizeof errmsg), STATUS_OK);
+        assert_string_equal(config_plain_address(&c, room), rows[i][1]);
+        config_deinit(&c);
+    }
 }
 
 TEST(default_of_memory_max_follows_the_memory)

@@ -2,14 +2,10 @@
 
 #include "node/group/requests/large_write.h"
 #include "node/group/requests/native.h"
-#include "node/group/requests/outcome.h"
 #include "node/group/requests/revived_rows.h"
 #include "node/group/requests/row_order.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
-
-/* The most that a result takes in a log entry, without its value. */
-enum { OUTCOME_RESULT_BYTES = 48 };
 
 void evaluator_init(struct evaluator *e, struct open_entry *entry)
 {
@@ -18,213 +14,12 @@ void evaluator_init(struct evaluator *e, struct open_entry *entry)
     e->type_wait.order = entry->order;
     e->watch_wait.order = entry->order;
     e->young_id_wait.order = entry->order;
-    buf_init(&e->outcome_buf);
+    e->retries = (struct retries){.context = entry->context, .entry = entry};
 }
 
 void evaluator_deinit(struct evaluator *e)
 {
-    buf_deinit(&e->outcome_buf);
-}
-
-/* ---- Exactly once ----
- *
- * The outcome of an update with a session is in the log beside its writes, so any leader can answer a
- * retry. */
-
-static bool request_has_session(const struct group_request *r)
-{
-    return r->op == GROUP_UPDATE && r->update.session != 0;
-}
-
-/* Give @r the @status and the @results of its first try. False: @results are not those of a request with as
- * many operations, and @r was refused. */
-static bool take_first_outcome(
-    struct group_request *r, enum status status, struct bytes results, uint64_t first_version)
-{
-    if (!outcome_decode(results, first_version, r->results, r->n)) {
-        request_finish(r, STATUS_INVALID, "another request had this sequence number before");
-        return false;
-    }
-    r->status = status;
-    return true;
-}
-
-/* Let the retry @r be answered together with its @first try, which is in flight. */
-static void join_first_try(struct evaluator *e, struct group_request *r, struct pending_outcome *first)
-{
-    if (!take_first_outcome(r, first->status, first->results, 0)) {
-        return;
-    }
-    /* The retry may come over a new connection, whose later reads must see the first try's writes. */
-    for (uint32_t i = 0; i < r->n; i++) {
-        struct pending_write *w = overlay_find(&e->context->overlay, request_key(r, i));
-        if (w != NULL) {
-            pending_write_show(w, r->conn_id);
-        }
-    }
-    request_move(r, REQUEST_WAIT_APPLY, &first->proposal->writers);
-}
-
-/* Answer the retry @r with its @known result. A committed outcome never changes, so this needs no lease. */
-static void answer_from_session(
-    struct evaluator *e, struct group_request *r, const struct session_result *known)
-{
-    if (take_first_outcome(r, (enum status)known->status, bytes_of(known->data, known->len),
-            state_version(&e->context->state, known->index, 0)) &&
-        !row_order_hold_repeated_answer(e->entry->rounds, r, known->index)) {
-        flush_waiters_add_or_finish(e->entry->flush_waiters, r, known->index);
-    }
-}
-
-/* Answer @r if its sequence number was executed before, or its session has expired. False: @r is new. */
-static bool answer_retry(struct evaluator *e, struct group_request *r)
-{
-    struct state *s = &e->context->state;
-    const struct group_update *u = &r->update;
-    if (!sessions_claim(&s->sessions, u->session, u->sequence, u->tagged)) {
-        request_answer(r, STATUS_SESSION_EXPIRED, NULL);
-        return true;
-    }
-    struct pending_outcome *first = overlay_find_outcome(&e->context->overlay, u->session, u->sequence);
-    if (first != NULL) {
-        join_first_try(e, r, first);
-        return true;
-    }
-    const struct session_result *known = NULL;
-    switch (sessions_look(&s->sessions, u->session, u->sequence, &known)) {
-    case SESSION_NEW:
-        return false;
-    case SESSION_DONE:
-        answer_from_session(e, r, known);
-        return true;
-    case SESSION_EXPIRED:
-        break;
-    }
-    request_answer(r, STATUS_SESSION_EXPIRED, NULL);
-    return true;
-}
-
-void evaluator_refuse_foreign(struct evaluator *e, struct group_request *r)
-{
-    const struct state *s = &e->context->state;
-    const struct session_result *known = NULL;
-    /* Only the child knows whether its key is flushed, or in quarantine. */
-    if (!request_has_session(r) || r->durability == GROUP_FLUSHED ||
-        sessions_look(&s->sessions, r->update.session, r->update.sequence, &known) != SESSION_DONE ||
-        known->index > s->slots.index) {
-        request_abort(r, STATUS_NOT_LEADER, NULL);
-        return;
-    }
-    request_clear_results(r);
-    answer_from_session(e, r, known);
-}
-
-static size_t outcome_bytes_max(const struct group_request *r)
-{
-    size_t bytes = (size_t)r->n * OUTCOME_RESULT_BYTES;
-    for (uint32_t i = 0; i < r->n; i++) {
-        if (r->results[i].value != NULL) {
-            bytes += r->results[i].value->len;
-        }
-    }
-    return bytes;
-}
-
-static void log_outcome(struct evaluator *e, const struct group_request *r)
-{
-    buf_clear(&e->outcome_buf);
-    outcome_encode(r->results, r->n, &e->outcome_buf);
-    overlay_add_outcome(&e->context->overlay, r->update.session, r->update.sequence, r->update.first_awaited,
-        r->status, buf_bytes(&e->outcome_buf));
-}
-
-/* ---- Exactly once for transactions: see struct group_once ---- */
-
-static const struct group_once *request_once(const struct group_request *r)
-{
-    return r->op == GROUP_TRANSACTION ? r->transaction.once : NULL;
-}
-
-static enum session_verdict look_up_sequence(
-    struct state *s, const struct group_once *once, const struct session_result **known)
-{
-    if (!sessions_claim(&s->sessions, once->session, once->sequence, true)) {
-        return SESSION_EXPIRED;
-    }
-    return sessions_look(&s->sessions, once->session, once->sequence, known);
-}
-
-/* Refuse the try @r if a question has cancelled it, or if its session has expired. */
-static bool refuse_cancelled_try(struct evaluator *e, struct group_request *r)
-{
-    const struct group_once *once = request_once(r);
-    const struct session_result *known;
-    enum session_verdict verdict = look_up_sequence(&e->context->state, once, &known);
-    if (verdict == SESSION_EXPIRED) {
-        request_finish(r, STATUS_SESSION_EXPIRED, NULL);
-    } else if (verdict == SESSION_DONE ||
-               overlay_find_outcome(&e->context->overlay, once->session, once->sequence) != NULL) {
-        request_finish(r, STATUS_CONDITION_FAILED, NULL);
-    } else {
-        return false;
-    }
-    return true;
-}
-
-static void log_once(
-    struct evaluator *e, const struct group_once *once, enum status status, size_t reply_bytes)
-{
-    overlay_add_outcome(&e->context->overlay, once->session, once->sequence, once->first_awaited, status,
-        bytes_of(once->reply->data, reply_bytes));
-}
-
-static enum evaluated answer_question(struct evaluator *e, struct group_request *r)
-{
-    const struct group_once *once = request_once(r);
-    struct overlay *overlay = &e->context->overlay;
-    struct pending_outcome *in_flight = overlay_find_outcome(overlay, once->session, once->sequence);
-    if (in_flight != NULL) {
-        buf_append(once->reply, in_flight->results.data, in_flight->results.len);
-        r->status = in_flight->status;
-        request_move(r, REQUEST_WAIT_APPLY, &in_flight->proposal->writers);
-        return EVALUATED;
-    }
-    const struct session_result *known = NULL;
-    switch (look_up_sequence(&e->context->state, once, &known)) {
-    case SESSION_DONE:
-        buf_append(once->reply, known->data, known->len);
-        r->status = (enum status)known->status;
-        if (!row_order_hold_repeated_answer(e->entry->rounds, r, known->index)) {
-            request_finish(r, r->status, NULL);
-        }
-        break;
-    case SESSION_EXPIRED:
-        request_answer(r, STATUS_SESSION_EXPIRED, NULL);
-        break;
-    case SESSION_NEW:
-        if (!open_entry_make_room(e->entry, (struct entry_need){.items = 1, .bytes = OUTCOME_RESULT_BYTES})) {
-            return NO_ROOM;
-        }
-        r->status = STATUS_CONDITION_FAILED;
-        log_once(e, once, r->status, 0);
-        request_move(r, REQUEST_WAIT_APPLY, &overlay->open->writers);
-        break;
-    }
-    return EVALUATED;
-}
-
-/* Add the outcome of the try @once to @need, and return how many bytes of its reply are kept: all, or none.
- * The reply is left out rather than make the writes too large for a log entry. */
-static size_t add_need_of_once(const struct group_once *once, size_t bytes_max, struct entry_need *need)
-{
-    size_t len = once->reply->len;
-    need->items++;
-    need->bytes += OUTCOME_RESULT_BYTES;
-    if (len > GROUP_KEPT_REPLY_BYTES_MAX || need->bytes + len > bytes_max) {
-        return 0;
-    }
-    need->bytes += len;
-    return len;
+    buf_deinit(&e->retries.outcome_buf);
 }
 
 /* ---- Room in the dirty budget ---- */
@@ -333,17 +128,14 @@ static struct pending_write *find_replaced(struct transaction *t, const struct t
 }
 
 /* What @t adds to the open entry at most. */
-static struct entry_need measure_need(const struct transaction *t)
+static struct entry_need measure_need(const struct transaction *t, struct kept_replies *kept)
 {
     struct entry_need need = {.items = t->writes.n};
     for (uint32_t i = 0; i < t->writes.n; i++) {
         const struct transaction_write *w = &t->writes.all[i];
         need.bytes += overlay_write_bytes(w->key.len, write_value_bytes(w)) + w->sums.len;
     }
-    if (request_has_session(t->request)) {
-        need.items++;
-        need.bytes += outcome_bytes_max(t->request);
-    }
+    *kept = retries_add_need(t->request, transaction_bytes_max(t), &need);
     return need;
 }
 
@@ -504,10 +296,7 @@ const char *transaction_undo_if_too_big(struct transaction *t)
     if (t->refused) {
         return NULL;
     }
-    struct entry_need need = measure_need(t);
-    if (request_once(t->request) != NULL) {
-        add_need_of_once(request_once(t->request), transaction_bytes_max(t), &need);
-    }
+    struct entry_need need = measure_need(t, &(struct kept_replies){0});
     if (t->too_big == NULL && need_is_within_limits(t, need) &&
         !refuse_if_budget_is_too_small(t, need.bytes, t->writes.n)) {
         return NULL;
@@ -518,11 +307,9 @@ const char *transaction_undo_if_too_big(struct transaction *t)
     return why;
 }
 
-/* Must @t go through the log? A retry logs its outcome even if it writes nothing: its delayed first try may
- * still arrive, and must then get the same answer instead of being executed. */
-static bool transaction_needs_log(const struct transaction *t)
+static bool transaction_needs_log(const struct transaction *t, enum status status)
 {
-    return t->writes.n > 0 || (request_has_session(t->request) && t->request->update.retry);
+    return t->writes.n > 0 || retries_need_log(t->request, status);
 }
 
 /* The head and the buckets of a large value count as one write. */
@@ -556,18 +343,17 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
         discard_writes(t, status);
     }
     struct entry_need need = {0};
-    if (transaction_needs_log(t)) {
-        need = measure_need(t);
+    struct kept_replies kept = {0};
+    if (transaction_needs_log(t, status)) {
+        need = measure_need(t, &kept);
     }
-    const struct group_once *once = request_once(r);
-    size_t kept_bytes = once != NULL ? add_need_of_once(once, transaction_bytes_max(t), &need) : 0;
     if (!need_is_within_limits(t, need)) {
         status = STATUS_TOO_BIG;
         r->message = t->too_big;
         discard_writes(t, status);
-        need = measure_need(t);
+        need = measure_need(t, &kept);
     }
-    if (!transaction_needs_log(t)) {
+    if (!transaction_needs_log(t, status)) {
         request_answer(r, status, t->seen);
         return EVALUATED;
     }
@@ -593,11 +379,7 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     count_writes(e->context, t);
     update_copies(e, t);
     r->status = status;
-    if (request_has_session(r)) {
-        log_outcome(e, r);
-    } else if (once != NULL) {
-        log_once(e, once, status, kept_bytes);
-    }
+    retries_log(&e->retries, r, kept);
     request_move(r, REQUEST_WAIT_APPLY, &e->context->overlay.open->writers);
     return EVALUATED;
 }
@@ -784,18 +566,13 @@ enum evaluated evaluator_run(struct evaluator *e, struct group_request *r)
     }
     request_clear_results(r); /* an earlier evaluation may have left results that were dropped */
     r->message = NULL;
-    if (request_has_session(r) && answer_retry(e, r)) {
-        return EVALUATED;
-    }
-    if (request_once(r) != NULL && request_once(r)->is_question) {
-        return answer_question(e, r);
-    }
-    if (request_once(r) != NULL && refuse_cancelled_try(e, r)) {
-        return EVALUATED;
+    enum evaluated evaluated;
+    if (retries_answer(&e->retries, r, &evaluated)) {
+        return evaluated;
     }
     struct transaction t;
     transaction_begin(&t, r);
-    enum evaluated evaluated = evaluate_transaction(e, &t);
+    evaluated = evaluate_transaction(e, &t);
     transaction_end(e, &t);
     return evaluated;
 }

@@ -1,7 +1,7 @@
 /* Evaluates every request that reads or writes keys: native reads and updates, Redis commands, and scripts.
  * Each is a function on transaction.h. Pure.
  *
- *   1. A retry of an update that was executed already gets the answer of its first try.
+ *   1. A retry of a request that was executed already gets the answer of its first try (retries.h).
  *   2. The request waits until all keys that it may read are loaded (request_order.h). Keys that have expired
  *      are deleted.
  *   3. The function runs. It sees the newest proposed values, so many writes of one key can be in flight.
@@ -14,7 +14,7 @@
 #define WB_NODE_EVALUATOR_H
 
 #include "node/group/requests/budget_wait.h"
-#include "node/group/requests/open_entry.h"
+#include "node/group/requests/retries.h"
 #include "node/group/requests/type_wait.h"
 #include "node/group/requests/watch_wait.h"
 #include "node/group/requests/young_id_wait.h"
@@ -27,7 +27,7 @@ struct evaluator {
     struct watch_wait watch_wait;
     struct type_wait type_wait;
     struct young_id_wait young_id_wait;
-    struct buf outcome_buf;
+    struct retries retries;
     uint64_t hits; /* reads that were answered without a load */
 };
 
@@ -35,8 +35,5 @@ void evaluator_init(struct evaluator *e, struct open_entry *entry);
 void evaluator_deinit(struct evaluator *e);
 /* Evaluate @r, a GROUP_READ, GROUP_UPDATE or GROUP_TRANSACTION. Unless @r is stale, the group must serve. */
 enum evaluated evaluator_run(struct evaluator *e, struct group_request *r);
-/* Answer @r, which has a foreign key (foreign.h): with its result if it is a retry that ran before the split,
- * else with NOT_LEADER. */
-void evaluator_refuse_foreign(struct evaluator *e, struct group_request *r);
 
 #endif

@@ -10,7 +10,7 @@ wb_core(redis_core
   local/local_server.c local/local_util.c local/local_script.c local/script_store.c sets/members.c sets/sets.c
   sets/sets_combine.c sets/sets_random.c sets/sets_scan.c strings/strings.c strings/strings_number.c
   strings/strings_range.c strings/strings_set.c sets/zsets.c sets/zsets_combine.c sets/zsets_range.c
-  strings/hyperloglog.c strings/strings_sketch.c)
+  strings/hyperloglog.c strings/strings_sketch.c local/local_sentinel.c write_id.c)
 target_link_libraries(redis_core PUBLIC access_core group_core rpc_core PkgConfig::SSL m)
 
 add_executable(redis_names redis_names.c) # a step in the build of wbclient

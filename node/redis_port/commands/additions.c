@@ -20,10 +20,11 @@ void redis_wb_add(struct redis_call *c)
 
 static const char xadd_invalid_id[] = "ERR Invalid stream ID specified as stream command argument";
 
-/* The options before the id. They are checked as in Redis, but have no effect: no row is deleted, and a
- * mapped stream exists as long as its table, so NOMKSTREAM never drops an event. */
+/* The options before the id. They are checked as in Redis. Only the producer has an effect (write_id.h): no
+ * row is deleted, and a mapped stream exists as long as its table, so NOMKSTREAM never drops an event. */
 struct xadd_options {
-    uint32_t at; /* the next argument */
+    struct redis_producer producer; /* its name is empty if there is none */
+    uint32_t at;                    /* the next argument */
     bool trims, approximate, limited;
     int64_t limit;
 };
@@ -71,6 +72,22 @@ static const char *xadd_take_threshold(const struct redis_call *c, struct xadd_o
     return xadd_is_id(threshold) ? NULL : xadd_invalid_id;
 }
 
+/* Take what follows IDMP or IDMPAUTO. Returns NULL, or the error. */
+static const char *xadd_take_producer(const struct redis_call *c, struct xadd_options *o, bool is_automatic)
+{
+    if (o->producer.name.len > 0) {
+        return "ERR syntax error, IDMP or IDMPAUTO can be given only once";
+    }
+    o->producer = (struct redis_producer){.name = c->args[o->at++], .is_automatic = is_automatic};
+    if (!is_automatic && o->at < c->n) {
+        o->producer.id = c->args[o->at++];
+    }
+    if (o->producer.name.len == 0 || (!is_automatic && o->producer.id.len == 0)) {
+        return "ERR syntax error, the producer ID and the idempotent ID must not be empty";
+    }
+    return c->of_script ? "ERR a script cannot use IDMP: send the script with WB.ONCE" : NULL;
+}
+
 /* Take one option. Returns NULL, or the error. */
 static const char *xadd_take_option(const struct redis_call *c, struct xadd_options *o)
 {
@@ -82,6 +99,9 @@ static const char *xadd_take_option(const struct redis_call *c, struct xadd_opti
     if (more && redis_word_is(word, "limit")) {
         o->limited = true;
         return xadd_parse_count(c->args[o->at++], "ERR The LIMIT argument must be >= 0.", &o->limit);
+    }
+    if (more && (redis_word_is(word, "idmp") || redis_word_is(word, "idmpauto"))) {
+        return xadd_take_producer(c, o, redis_word_is(word, "idmpauto"));
     }
     if (redis_word_is(word, "nomkstream")) {
         return NULL;
@@ -110,6 +130,23 @@ static const char *xadd_take_options(const struct redis_call *c, struct xadd_opt
     return NULL;
 }
 
+static bool xadd_fields_are_pairs(uint32_t first, uint32_t n)
+{
+    return first < n && (n - first) % 2 == 0;
+}
+
+bool redis_xadd_find_producer(const struct bytes *args, uint32_t n, struct redis_producer *out)
+{
+    struct xadd_options options = {.at = 2};
+    if (xadd_is_sign(args[2], '*') ||
+        xadd_take_options(&(struct redis_call){.args = args, .n = n}, &options) != NULL) {
+        return false;
+    }
+    *out = options.producer;
+    out->first_field = options.at + 1;
+    return out->name.len > 0 && xadd_fields_are_pairs(out->first_field, n);
+}
+
 void redis_xadd(struct redis_call *c)
 {
     struct xadd_options options = {.at = 2};
@@ -119,7 +156,7 @@ void redis_xadd(struct redis_call *c)
         return;
     }
     uint32_t first = options.at + 1;
-    if (first >= c->n || (c->n - first) % 2 != 0) {
+    if (!xadd_fields_are_pairs(first, c->n)) {
         redis_error_arity(c->out, c->command);
         return;
     }

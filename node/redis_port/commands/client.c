@@ -27,6 +27,7 @@ void redis_client_free(struct redis_client *client)
     free(client->name);
     free(client->lib_name);
     free(client->lib_version);
+    free(client->subscriptions);
     free(client);
 }
 
@@ -115,6 +116,16 @@ void redis_client_unwatch(struct redis_client *client)
     arena_init(&client->watch_arena);
 }
 
+void redis_client_subscribe(struct redis_client *client, struct bytes name, bool is_pattern)
+{
+    CHECK(client->n_subscriptions < REDIS_SUBSCRIPTIONS_MAX && name.len <= REDIS_SUBSCRIPTION_BYTES_MAX);
+    client->subscriptions =
+        xrealloc(client->subscriptions, (client->n_subscriptions + 1) * sizeof *client->subscriptions);
+    struct redis_subscription *s = &client->subscriptions[client->n_subscriptions++];
+    *s = (struct redis_subscription){.is_pattern = is_pattern, .len = (uint8_t)name.len};
+    memcpy(s->name, name.data, name.len);
+}
+
 void redis_client_reset(struct redis_client *client)
 {
     redis_client_end_multi(client);
@@ -129,4 +140,5 @@ void redis_client_reset(struct redis_client *client)
     client->no_touch = false;
     client->reply_mode = REDIS_REPLY_ON;
     client->skip_next = false;
+    client->n_subscriptions = 0;
 }

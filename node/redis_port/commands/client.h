@@ -21,7 +21,12 @@ enum {
     REDIS_MULTI_BYTES_MAX = 32 * 1024 * 1024, /* of multi_arena */
     REDIS_MULTI_COMMANDS_MAX = 2 * LIMIT_TRANSACTION_KEYS,
     REDIS_WATCHED_MAX = 1024,
+    REDIS_SUBSCRIPTIONS_MAX = 32,
+    REDIS_SUBSCRIPTION_BYTES_MAX = 62,
 };
+
+/* WB.ONCE and its id are taken off the front of a command's arguments. They stay before them in memory. */
+enum { REDIS_ID_ARGS = 2 };
 
 /* A command queued between MULTI and EXEC, in the client's multi_arena. */
 struct redis_queued {
@@ -29,6 +34,7 @@ struct redis_queued {
     struct bytes *args;
     uint32_t n;
     unsigned database; /* the client's database when the command was queued */
+    bool has_id;       /* it came with WB.ONCE, and args[-1] is the id */
     size_t reply_at;   /* the offset of its reply within the reply of EXEC */
     struct redis_queued *next;
 };
@@ -48,6 +54,13 @@ struct redis_watched {
     struct bytes key;
     uint64_t version;
     struct redis_watched *next;
+};
+
+/* A channel of Sentinel, or a pattern that matches one. */
+struct redis_subscription {
+    bool is_pattern;
+    uint8_t len;
+    uint8_t name[REDIS_SUBSCRIPTION_BYTES_MAX];
 };
 
 struct redis_client {
@@ -79,6 +92,9 @@ struct redis_client {
     struct arena watch_arena;
     struct redis_watched *watched;
     uint32_t watched_n;
+    /* SUBSCRIBE */
+    unsigned n_subscriptions;
+    struct redis_subscription *subscriptions; /* owned */
 };
 
 struct redis_client *redis_client_create(uint64_t id, const char *peer, const char *local);
@@ -98,6 +114,8 @@ void redis_client_end_multi(struct redis_client *client);
 /* Watch a copy of @key. If the key is watched already, its first version counts. */
 void redis_client_watch(struct redis_client *client, struct bytes key, uint64_t version);
 void redis_client_unwatch(struct redis_client *client);
+/* Add a subscription, which must be new and within the limits. */
+void redis_client_subscribe(struct redis_client *client, struct bytes name, bool is_pattern);
 /* RESET: restore the settings of a new connection. The library's name and version stay. */
 void redis_client_reset(struct redis_client *client);
 

@@ -34,6 +34,7 @@ struct redis_call {
     uint64_t random;      /* a seed that differs for each request */
     bool plain;           /* from the plain port: the keys in `args` have their database's prefix */
     bool deletes_refused; /* the setting delete_on_refused_set */
+    bool of_script;
     uint64_t reply_bytes; /* out: the size of the reply, if redis_command_run returns false */
 };
 
@@ -73,6 +74,9 @@ enum redis_flag {
     REDIS_ALLOW_BUSY = 1 << 16,
     REDIS_PUBSUB = 1 << 17,
     REDIS_NO_MANDATORY_KEYS = 1 << 18,
+    /* Another command follows after REDIS_ID_ARGS arguments. Reported as `movablekeys`; the row's key is that
+     * of most commands. */
+    REDIS_WRAPS = 1 << 19,
 };
 
 /* How a command names its script: by its text (EVAL), by its SHA-1 (EVALSHA), or by a text that is only
@@ -261,6 +265,14 @@ redis_keyed_function redis_bitcount, redis_bitpos, redis_bitop, redis_getbit, re
 redis_keyed_function redis_pfadd, redis_pfcount, redis_pfmerge;
 /* additions.c */
 redis_keyed_function redis_wb_add, redis_xadd;
+/* The option IDMP or IDMPAUTO of an XADD. */
+struct redis_producer {
+    struct bytes name, id;
+    bool is_automatic;    /* the fields stand for `id` */
+    uint32_t first_field; /* among the arguments */
+};
+/* False: the XADD has no such option, or is malformed. */
+bool redis_xadd_find_producer(const struct bytes *args, uint32_t n, struct redis_producer *out);
 /* local.h has the local commands. */
 
 #endif

@@ -34,6 +34,7 @@ static const struct {
     {"connection", "Connections"},
     {"server", "Server"},
     {"wbcache", "Our own"},
+    {"sentinel", "Sentinel's discovery"},
     {"cluster", "Only on the cluster port"},
 };
 

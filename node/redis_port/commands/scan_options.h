@@ -7,6 +7,8 @@
 /* The most keys that one command may handle in one piece, while the event loop does nothing else. A key takes
  * 0.3 to 0.6 us, so this stays well below the election timeout. */
 enum { REDIS_ALL_KEYS_MAX = 200000 };
+/* The most keys that KEYS returns: as many as one DEL can have. Spring clears its cache with these two. */
+enum { REDIS_LISTED_KEYS_MAX = 999999 };
 
 struct scan_options {
     uint64_t cursor;

@@ -421,6 +421,9 @@ bool redis_back_receive(struct redis_back *back, uint64_t node_id, const struct 
 {
     if (m->kind == RELAY_CLIENT_GONE) {
         struct back_client *client = find_back_client(back, node_id, m->client);
+        if (client != NULL && m->is_abandoned != 0) {
+            redis_pendings_withdraw(client->conn);
+        }
         if (client != NULL) {
             drop_back_client(back, client);
         }
@@ -464,6 +467,8 @@ void redis_back_on_closed(struct redis_back *back, uint64_t node_id)
     list_for_each (it, next, &back->clients) {
         struct back_client *client = list_entry(it, struct back_client, link);
         if (client->node_id == node_id) {
+            /* The front will ask. If it has died, its clients resend. */
+            redis_pendings_withdraw(client->conn);
             drop_back_client(back, client);
         }
     }

@@ -22,6 +22,12 @@ static uint32_t find_other_slot(const struct redis_part *part)
     return 0;
 }
 
+/* A command with an id stays whole: after a split of a group, its repeat would be cut in another way. */
+static bool may_cut_command(const struct redis_dispatch *d)
+{
+    return !d->has_id && relay_splits_keys(d->command);
+}
+
 void redis_relay_note_cross_slot(const struct redis_relay *relay)
 {
     redis_meter_note_cross_slot(relay->d.meter, relay->d.conn->client, redis_dispatch_ms(&relay->d));
@@ -83,7 +89,10 @@ static void init_relay(struct redis_relay *relay, struct redis_front *front, con
     relay->part = (struct redis_part){.conn = d->conn,
         .request = d->request,
         .kind = redis_command_may_write(d->command) ? REDIS_PART_WRITE : REDIS_PART_READ,
-        .commands.command = {.args = d->request->args, .n = d->request->n, .database = client->database},
+        .commands.command = {.args = d->request->args,
+            .n = d->request->n,
+            .database = client->database,
+            .has_id = d->has_id},
         .protocol = client->protocol,
         .has_script = d->command->script != REDIS_NO_SCRIPT,
         .deadline_ms = redis_deadline_ms(d),
@@ -119,8 +128,8 @@ struct redis_relay *redis_relay_create(struct redis_front *front, const struct r
 void redis_relay_start(struct redis_relay *relay)
 {
     const struct redis_dispatch *d = &relay->d;
-    if (relay->part.n_keys > 1 && redis_any_keys_fit(d->context, d->conn->client) &&
-        !relay_splits_keys(d->command) && find_other_slot(&relay->part) != 0) {
+    if (relay->part.n_keys > 1 && redis_any_keys_fit(d->context, d->conn->client) && !may_cut_command(d) &&
+        find_other_slot(&relay->part) != 0) {
         redis_relay_note_cross_slot(relay);
     }
     count_relay(relay);
@@ -294,7 +303,7 @@ static void reroute_by_keys(const struct redis_relay *relay, struct redis_part *
         redis_lanes_add_again(lanes, part);
         return;
     }
-    if (!relay_splits_keys(d->command)) {
+    if (!may_cut_command(d)) {
         refuse_part(part, redis_slots_error(d, slot, slot_of(part->keys[other].key)));
         return;
     }
@@ -371,7 +380,7 @@ static struct redis_relay *create_keyed_relay(struct redis_front *front, struct 
 void redis_relay_keyed(struct redis_front *front, struct redis_dispatch *d)
 {
     bool may_split = d->context->map.groups > 1 || d->command->run == redis_del;
-    if (d->request->n > 2 && may_split && relay_splits_keys(d->command)) {
+    if (d->request->n > 2 && may_split && may_cut_command(d)) {
         relay_by_keys(front, d);
         return;
     }

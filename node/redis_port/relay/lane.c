@@ -278,7 +278,8 @@ static inline bool part_exceeds_leader(const struct redis_lane *lane, const stru
     for (const struct redis_queued *q = p->commands.queue; q != NULL; q = q->next) {
         bytes += redis_queued_bytes(q);
     }
-    return bytes > OLD_FRAME_BYTES && !config->ops->takes_large_writes(config->data, lane->node_id);
+    return bytes > OLD_FRAME_BYTES &&
+           !config->ops->can_run_level(config->data, lane->node_id, LEVEL_LARGE_WRITES);
 }
 
 static void send_unsent(struct redis_lane *lane)
@@ -296,7 +297,8 @@ static void send_unsent(struct redis_lane *lane)
             part_fail(&lane->queue, p,
                 "-TRYAGAIN the leader was lost, and a later command of this connection has used the key "
                 "already; nothing was done\r\n");
-        } else if (p->conn->closed && p->kind == REDIS_PART_READ && p->flow->released > 0) {
+        } else if (p->conn->closed &&
+                   (p->conn->is_abandoned || (p->kind == REDIS_PART_READ && p->flow->released > 0))) {
             part_fail(&lane->queue, p, client_has_gone);
         } else if (part_must_park(&lane->queue, p)) {
             part_stop_flow(&lane->queue, p);
@@ -515,6 +517,16 @@ void redis_lanes_on_broken(struct redis_lanes *all, uint64_t node_id)
     }
 }
 
+void redis_lanes_on_abandoned(struct redis_lanes *all, struct redis_conn *c)
+{
+    const struct relay_message m = {.kind = RELAY_CLIENT_GONE, .client = c->client->id, .is_abandoned = true};
+    for (uint32_t group = 0; group < c->flows_n; group++) {
+        if (c->flows[group] != NULL && c->flows[group]->sent > 0) {
+            all->send(all->data, all->lanes[group].node_id, &m);
+        }
+    }
+}
+
 static void abandon_part(struct redis_lane *lane, struct redis_part *p)
 {
     if (part_is_long(p) && p->state == REDIS_PART_SENT) {
@@ -524,8 +536,8 @@ static void abandon_part(struct redis_lane *lane, struct redis_part *p)
     part_fail(&lane->queue, p, client_has_gone);
 }
 
-/* End the parts that are late. If a client has gone, its short parts go on, as a client may close right after
- * a write; but a stopping node does not wait for them. */
+/* End the parts that are late. If a client has closed without abandoning its short parts, they go on, as a
+ * client may close right after a write; but a stopping node does not wait for them. */
 static void sweep_lane(struct redis_lane *lane)
 {
     const struct redis_context *context = lane->all->context;

@@ -56,6 +56,8 @@ void redis_lanes_add_again(struct redis_lanes *all, struct redis_part *part);
 void redis_lanes_on_answer(struct redis_lanes *all, uint64_t node_id, const struct relay_message *answer);
 /* The relay connection to @node_id has ended, so its answers are lost. */
 void redis_lanes_on_broken(struct redis_lanes *all, uint64_t node_id);
+/* Tell the leaders that have parts of @c to begin none of them. */
+void redis_lanes_on_abandoned(struct redis_lanes *all, struct redis_conn *c);
 /* Follow the leaders, send what waits, and fail what is late. */
 void redis_lanes_turn(struct redis_lanes *all);
 /* Return when the next turn is due, or UINT64_MAX. */

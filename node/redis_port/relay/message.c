@@ -106,10 +106,11 @@ bool relay_message_decode(struct bytes frame, struct relay_message *out)
 
 static void put_relay_command(struct buf *out, const struct redis_queued *q)
 {
+    const struct bytes *arg = q->has_id ? q->args - REDIS_ID_ARGS : q->args, *end = q->args + q->n;
     put_relay_number(out, q->database);
-    put_relay_number(out, q->n);
-    for (uint32_t i = 0; i < q->n; i++) {
-        put_relay_bytes(out, q->args[i]);
+    put_relay_number(out, (uint64_t)(end - arg));
+    for (; arg < end; arg++) {
+        put_relay_bytes(out, *arg);
     }
 }
 

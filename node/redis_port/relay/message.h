@@ -22,11 +22,13 @@ enum relay_kind {
     RELAY_QUESTION, /* what has become of the RELAY_RUN with this session and sequence? */
     RELAY_OPEN_SESSION,
     /* From the front, without an answer. */
-    RELAY_CLIENT_GONE,  /* end the walks and the waits for the flush of this client */
+    RELAY_CLIENT_GONE,  /* end the walks and the waits for the flush of this client; see `is_abandoned` */
     RELAY_SCRIPT,       /* store the script in the body */
     RELAY_SCRIPT_FLUSH, /* drop all scripts */
     /* From the back, before the answer, and only about a RELAY_RUN with `patience_ms`. */
     RELAY_RENEWED, /* the command waits behind others that are being served, and its time starts again */
+    /* From the front, without an answer, and only to a node that can run LEVEL_PLAIN_ADDRESSES. */
+    RELAY_PLAIN_ADDRESS, /* the body is HOST:PORT */
     RELAY_KINDS,
 };
 
@@ -39,6 +41,7 @@ struct relay_message {
         uint64_t refused_by_split; /* RELAY_NOT_RUN: see `groups` */
         uint64_t user_is_limited;  /* RELAY_RUN: the user may not read and write all keys */
         uint64_t script_is_loaded; /* RELAY_SCRIPT: it is from SCRIPT LOAD */
+        uint64_t is_abandoned;     /* RELAY_CLIENT_GONE: begin none of its commands */
     };
     /* Answers. `status` is the enum status of the group, and means nothing unless `decided`. */
     uint64_t status, disk_us, quorum_us, database_us;
@@ -82,7 +85,8 @@ void relay_message_encode_head(const struct relay_message *m, struct buf *out);
 /* *@out borrows from @frame. False: @frame is malformed, or has an unknown kind. */
 bool relay_message_decode(struct bytes frame, struct relay_message *out);
 
-/* The body of RELAY_RUN. Keys have the prefix of their database. `redis_queued.command` is not used. */
+/* The body of RELAY_RUN. Keys have the prefix of their database. `redis_queued.command` is not used. A
+ * decoded command still begins with its WB.ONCE. */
 struct relay_commands {
     struct redis_queued command;
     /* Only for EXEC. */

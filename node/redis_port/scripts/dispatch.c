@@ -156,6 +156,7 @@ void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
                                     .out = &w,
                                     .random = redis_random_next(&e->command_random),
                                     .plain = call->plain,
+                                    .of_script = true,
                                     .deletes_refused = call->deletes_refused});
     } else if (lists_keys(command)) {
         const struct redis_queued listing = {

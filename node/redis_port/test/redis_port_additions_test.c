@@ -576,3 +576,29 @@ TEST_WITH(a_stream_can_belong_to_a_database, begin_plain, end_plain)
     relay_cluster_assert(&cluster, 1, "DBSIZE", ":0");
     assert_dirty_keys(1);
 }
+
+TEST_WITH(a_producer_adds_each_event_once, begin, end)
+{
+    group_raise_level(b->f.group, LEVEL_WRITE_IDS);
+    redis_bench_settle(b);
+    const char *first = redis_bench_ask(b, b->conn, "XADD views:3 IDMP p 1 * usr 7");
+    assert_event("views:3", first, "id=3 usr=7");
+    ASK("XADD views:3 MAXLEN 5 IDMP p 1 * usr 8", first);
+    first = redis_bench_ask(b, b->conn, "XADD views:3 IDMPAUTO p * usr 7 path /a");
+    ASK("XADD views:3 IDMPAUTO p * path /a usr 7", first);
+    assert_dirty_keys(2);
+    ASK("XADD views:3 IDMP p 2 * usr", "-ERR wrong number");
+    ASK("XADD views:3 IDMP p 2 * nothing 1", "-ERR");
+    ASK("XADD views:3 IDMP p 2 * usr 7", "$");
+    ASK("XADD views:3 IDMP q 1 * usr 7", "$");
+    ASK("XADD views:4 IDMP p 1 * usr 7", "$");
+    ASK("XADD views:3 IDMPAUTO p * usr 8 path /a", "$");
+    assert_dirty_keys(6);
+    ASK("XADD views:3 IDMP p 3 IDMPAUTO p * usr 7", "-ERR syntax error");
+    ASK("EVAL return(redis.call('xadd',KEYS[1],'idmp','p',3,'*','usr',7)) 1 views:3", "-ERR a script cannot");
+    ASK("MULTI", "+OK");
+    ASK("XADD views:3 IDMP p 3 * usr 7", "+QUEUED");
+    ASK("XADD views:3 IDMP p 3 * usr 7", "+QUEUED");
+    ASK("EXEC", "-ERR two XADD commands");
+    assert_dirty_keys(6);
+}

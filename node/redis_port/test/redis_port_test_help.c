@@ -23,6 +23,11 @@ void resp_server_each(const struct resp_server *server,
 {
 }
 
+void resp_conn_push(struct resp_conn *conn, struct bytes frames)
+{
+    fail_msg("the bench has no sockets");
+}
+
 void resp_conn_close(struct resp_conn *conn, bool after_replies)
 {
     CHECK(!"resp_server_each visits no connection");
@@ -116,7 +121,7 @@ static void view(void *data, struct redis_node_view *out)
         .data_dir = ""};
 }
 
-static bool takes_large_writes(void *data, uint64_t node_id)
+static bool can_run_level(void *data, uint64_t node_id, uint32_t level)
 {
     return !((const struct redis_bench *)data)->peers_are_old;
 }
@@ -131,7 +136,7 @@ static const struct redis_port_ops ops = {.group = group_of,
     .relay_send = relay_send,
     .relay_unsent_bytes = relay_unsent_bytes,
     .client_has_room = client_has_room,
-    .takes_large_writes = takes_large_writes};
+    .can_run_level = can_run_level};
 
 void redis_bench_init(struct redis_bench *b, uint32_t group_count)
 {

@@ -18,7 +18,7 @@
 #include "proto/snapshot.pb-c.h"
 
 /* The lists of a snapshot, in the order in which they are read. */
-enum { QUEUE, BATCHES, SESSIONS, OUTCOMES, QUARANTINE, ASIDE, WAITING, FLUSHED, LISTS };
+enum { QUEUE, BATCHES, SESSIONS, OUTCOMES, QUARANTINE, ASIDE, WAITING, FLUSHED, WRITE_IDS, LISTS };
 
 enum restore_phase {
     RESTORE_INDEXING,  /* compute the checksum, find the lists, and collect the other fields */
@@ -140,6 +140,10 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
             return false; /* one is missing or invalid */
         }
         sessions_apply_limits(&s->sessions, m->sessions_max, m->session_bytes_max);
+    }
+    s->write_ids.cut_stamp_ms = m->write_id_cut_ms;
+    if (m->has_write_id_ms && !write_ids_apply_limits(&s->write_ids, m->write_id_ms, m->write_id_bytes)) {
+        return false;
     }
     return m->slots == NULL || read_slots(s, m->slots);
 }
@@ -465,6 +469,12 @@ static bool read_outcome(struct state *s, const Wbsnap__Outcome *o)
            sessions_restore_result(&s->sessions, o->session, o->sequence, o->index, o->status, results);
 }
 
+static bool read_write_id_chunk(struct state *s, const Wbsnap__WriteIdChunk *m)
+{
+    return s->level >= LEVEL_WRITE_IDS && m->last_stamp_ms <= s->stamp_ms &&
+           write_ids_restore_chunk(&s->write_ids, m->first_stamp_ms, m->last_stamp_ms, pb_bytes(m->records));
+}
+
 /* ---- The phases. Each function does about @work, and returns false if the snapshot is invalid. ---- */
 
 /* The lists in wbsnap.Snapshot. The elements of WAITING are plain bytes. */
@@ -480,6 +490,7 @@ static const struct {
     [ASIDE] = {21, &wbsnap__aside__descriptor},
     [WAITING] = {22, NULL},
     [FLUSHED] = {15, &wbsnap__flushed__descriptor},
+    [WRITE_IDS] = {24, &wbsnap__write_id_chunk__descriptor},
 };
 
 /* Take the first protobuf field from @in. *@content is empty for a varint. False: the field is invalid. */
@@ -563,6 +574,8 @@ static bool read_element(struct state_restore *r, struct bytes encoded)
         return read_quarantined(s, m);
     case ASIDE:
         return read_aside(s, m, &r->last, &r->n_waiting);
+    case WRITE_IDS:
+        return read_write_id_chunk(s, m);
     default:
         return read_flushed(s, m, &r->last_id);
     }

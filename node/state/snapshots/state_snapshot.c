@@ -614,6 +614,33 @@ static void put_slots(const struct state *s, struct buf *out)
     }
 }
 
+static void put_write_id_chunk(const struct write_id_chunk *c, struct snapshot_draft *draft)
+{
+    const struct bytes records = write_id_chunk_records(c);
+    const bool is_copied = c->sealed == NULL || draft->has_values;
+    uint8_t *at = snapshot_reserve(draft->out, 1 + 9 + 9 + size_field_bytes(records));
+    at = varint_write(put_tag(at, 24, 2), 9 + 9 + size_field_bytes(records));
+    at = put_field_fixed64(at, 1, c->first_stamp_ms);
+    at = put_field_fixed64(at, 2, c->last_stamp_ms);
+    if (is_copied) {
+        at = put_field_bytes(at, 3, records);
+    } else {
+        at = varint_write(put_tag(at, 3, 2), records.len);
+        snapshot_draft_add_value(draft, at, c->sealed);
+    }
+    snapshot_commit(draft->out, at);
+}
+
+static void put_write_id_limits(const struct write_ids *w, struct buf *out)
+{
+    uint8_t *at = snapshot_reserve(out, 3 * (2 + VARINT_BYTES_MAX));
+    if (w->limits_set) {
+        at = put_field_varint(at, 25, w->window_ms);
+        at = put_field_varint(at, 26, w->bytes_max);
+    }
+    snapshot_commit(out, w->cut_stamp_ms != 0 ? put_field_fixed64(at, 27, w->cut_stamp_ms) : at);
+}
+
 /* Encode the element @link of the list of @part, or the whole @part if it has no list. */
 static void put_element(
     const struct state *s, enum snapshot_part part, struct list *link, struct snapshot_draft *draft)
@@ -657,6 +684,12 @@ static void put_element(
     case PART_SLOTS:
         put_slots(scalars, draft->out);
         break;
+    case PART_WRITE_IDS:
+        put_write_id_chunk(list_entry(link, struct write_id_chunk, link), draft);
+        break;
+    case PART_WRITE_ID_LIMITS:
+        put_write_id_limits(&s->write_ids, draft->out);
+        break;
     case SNAPSHOT_PARTS:
         break;
     }
@@ -672,7 +705,8 @@ bool snapshot_walk_step(
         [PART_QUARANTINE] = &s->quarantine.rows,
         [PART_FLUSHED] = &s->retained.batches,
         [PART_ASIDE] = &s->aside.all,
-        [PART_WAITING] = &s->aside.waiting};
+        [PART_WAITING] = &s->aside.waiting,
+        [PART_WRITE_IDS] = &s->write_ids.chunks};
     for (uint64_t done = 0; walk->part < SNAPSHOT_PARTS && done < work;) {
         const struct list *list = lists[walk->part];
         if (list == NULL) {
@@ -700,10 +734,10 @@ void snapshot_put_header(const struct state *s, struct buf *out)
     memcpy(header, snapshot_magic, sizeof snapshot_magic);
     header[FORMAT_AT] = (uint8_t)(s->level + FORMAT_ABOVE_LEVEL);
     buf_append(out, header, sizeof header);
-    /* sessions.bytes is more than the sessions take in a snapshot. */
+    /* The bytes of sessions and of write ids are more than they take in a snapshot. */
     buf_reserve(out, s->flush.dirty_bytes + s->retained.bytes +
                          (s->flush.queued + s->flush.batched + s->retained.n_batches) * ENTRY_FRAMING_BYTES +
-                         s->sessions.bytes);
+                         s->sessions.bytes + s->write_ids.bytes);
 }
 
 void snapshot_seal(uint8_t *data, size_t len)
@@ -743,7 +777,7 @@ static bool state_is_within(const struct state *s, uint64_t elements_max, uint64
     uint64_t elements = state_unflushed_entries(s) + s->quarantine.n + s->retained.n_batches + s->retained.n +
                         s->retained.n_additions + s->sessions.count + s->sessions.result_count;
     return elements <= elements_max &&
-           s->flush.dirty_bytes + s->retained.bytes + s->sessions.bytes <= bytes_max;
+           s->flush.dirty_bytes + s->retained.bytes + s->sessions.bytes + s->write_ids.bytes <= bytes_max;
 }
 
 bool state_hash_is_cheap(const struct state *s)
@@ -759,7 +793,8 @@ uint64_t state_digest(const struct state *s)
         return state_hash(s);
     }
     const uint64_t sizes[] = {s->flush.queued, s->flush.batched, s->flush.dirty_bytes, s->quarantine.n,
-        s->retained.n_batches, s->retained.n, s->retained.bytes, s->sessions.count, s->sessions.bytes};
+        s->retained.n_batches, s->retained.n, s->retained.bytes, s->sessions.count,
+        s->sessions.bytes + s->write_ids.bytes};
     struct buf summary;
     buf_init(&summary);
     snapshot_put_scalars(s, &summary);

@@ -19,6 +19,8 @@ enum snapshot_part {
     PART_ASIDE,
     PART_WAITING,
     PART_SLOTS,
+    PART_WRITE_IDS,
+    PART_WRITE_ID_LIMITS,
     SNAPSHOT_PARTS
 };
 

@@ -250,6 +250,26 @@ static void print_coalescing(const struct wbcache_status *status)
     }
 }
 
+/* Print for how long the groups that have write ids remember them. */
+static void print_write_ids(const struct wbcache_status *status)
+{
+    const char *before = "\n";
+    for (uint32_t group = 0; group < status_group_count(status); group++) {
+        struct view leader = status_leader(status, group);
+        if (leader.group == NULL) {
+            continue;
+        }
+        const struct wbcache_group_details *g =
+            status_replica(status, (size_t)(leader.node - status->nodes), group);
+        if (g->write_ids != 0) {
+            printf("%sgroup %" PRIu32 ": write ids are remembered for %s; there are %" PRIu64 ", in %s\n",
+                before, group, human_ms(g->write_id_covers_ms).s, g->write_ids,
+                human_bytes(g->write_id_bytes).s);
+            before = "";
+        }
+    }
+}
+
 /* Print up to which time PostgreSQL has the writes of all groups. */
 static void print_common_freshness(const struct wbcache_status *status)
 {
@@ -413,6 +433,7 @@ int command_status(struct session *s, const struct bytes *args, size_t n)
         print_groups(status, &nothing_hidden, all);
         print_freshness(status);
         print_coalescing(status);
+        print_write_ids(status);
         print_discards(status);
         print_dropped(status);
         print_folders_in_memory(status);

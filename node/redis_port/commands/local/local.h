@@ -36,6 +36,13 @@ bool redis_script_flush_is_valid(const struct bytes *args, uint32_t n);
 /* local_absent.c */
 redis_local_function redis_local_module_list, redis_local_function_list, redis_local_function_stats,
     redis_local_pubsub_channels, redis_local_pubsub_numpat, redis_local_pubsub_numsub;
+/* local_sentinel.c */
+redis_local_function redis_local_sentinel_masters, redis_local_sentinel_master, redis_local_sentinel_address,
+    redis_local_sentinel_sentinels, redis_local_sentinel_replicas, redis_local_subscribe,
+    redis_local_unsubscribe;
+/* Append @message to @out, once for each subscription of @client that matches @channel. */
+void redis_write_published(
+    const struct redis_client *client, const char *channel, const char *message, struct buf *out);
 /* local_command.c, local_docs.c */
 redis_local_function redis_local_command, redis_local_command_count, redis_local_command_info,
     redis_local_command_list, redis_local_command_getkeys, redis_local_command_getkeysandflags,

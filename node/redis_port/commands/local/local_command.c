@@ -29,7 +29,7 @@ static const struct {
     {REDIS_NO_MANDATORY_KEYS, "no_mandatory_keys"},
     {REDIS_NO_ASYNC_LOADING, "no_async_loading"},
     {REDIS_NO_MULTI, "no_multi"},
-    {REDIS_MOVABLEKEYS, "movablekeys"},
+    {REDIS_MOVABLEKEYS | REDIS_WRAPS, "movablekeys"},
     {REDIS_ALLOW_BUSY, "allow_busy"},
 };
 
@@ -386,9 +386,13 @@ void redis_local_command_list(struct redis_local_call *c)
 /* ---- COMMAND GETKEYS ---- */
 
 /* Return the command that is asked about, such as SET in COMMAND GETKEYS SET k v, or NULL after replying with
- * an error. */
+ * an error. The arguments of @c lose a WB.ONCE. */
 static const struct redis_command *parse_call(struct redis_local_call *c)
 {
+    if (c->n > 2 + REDIS_ID_ARGS && redis_word_is(c->args[2], "wb.once")) {
+        c->args += REDIS_ID_ARGS;
+        c->n -= REDIS_ID_ARGS;
+    }
     const struct bytes *args = c->args + 2;
     uint32_t n = c->n - 2;
     const struct redis_command *command = redis_command_find(args[0]);

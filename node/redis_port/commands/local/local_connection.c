@@ -13,6 +13,10 @@ void redis_local_ping(struct redis_local_call *c)
 {
     if (c->n > 2) {
         redis_error_arity(c->out, c->command);
+    } else if (c->client->n_subscriptions > 0 && c->client->protocol == 2) {
+        resp_array(c->out, 2);
+        resp_text(c->out, "pong");
+        resp_bulk(c->out, c->n == 2 ? c->args[1] : bytes_from_text(""));
     } else if (c->n == 2) {
         resp_bulk(c->out, c->args[1]);
     } else {

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "node/access/user.h"
+#include "proto/address.h"
 #include "proto/base/bytes.h"
 #include "proto/limits.h"
 #include "proto/slot.h"
@@ -43,6 +44,23 @@ struct redis_view_node {
     bool in_transit;    /* the node is joining, draining or leaving: clients should not read from it */
     uint64_t behind;    /* the log entries that it has not confirmed, in the groups that this node leads */
     struct group_set holds; /* under a placement: the groups of which it is, or is becoming, a voter */
+};
+
+/* The same in all clusters, so that one configuration of a client fits development and production. */
+#define REDIS_MASTER_NAME "wbcache"
+
+/* A node with a plain port. */
+struct redis_plain_node {
+    uint64_t id;
+    struct address address; /* at which clients reach that port */
+    bool is_down;
+};
+
+/* What SENTINEL shows; see ../../discovery.h. */
+struct redis_plain_nodes {
+    unsigned n;                               /* 0: this node has no plain port */
+    struct redis_plain_node all[LIMIT_NODES]; /* this node is the first */
+    const struct redis_plain_node *master;    /* NULL: none */
 };
 
 /* What CLIENT LIST shows of one connection. */
@@ -89,6 +107,7 @@ struct redis_node_view {
     unsigned replicas_acknowledged; /* the followers that have every acknowledged write: quorum - 1 */
     unsigned slot_shift;            /* the offset of this node's advance slot; see cluster_view.h */
     const char *cluster_name;
+    const struct redis_plain_nodes *plain_nodes;
     /* the node */
     const char *version; /* of wbcache */
     uint64_t process_id, uptime_s, now_us /* since 1970 */;

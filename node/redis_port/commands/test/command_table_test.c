@@ -43,7 +43,8 @@ TEST(unknown_names_are_not_found)
 static bool is_session(const char *name)
 {
     static const char *const names[] = {"client|reply", "discard", "exec", "flushall", "flushdb", "multi",
-        "quit", "reset", "unwatch", "watch", "wb.flushed", "wb.forget", "wb.lag", "wb.reset", "wb.waitflush"};
+        "quit", "reset", "unwatch", "watch", "wb.flushed", "wb.forget", "wb.lag", "wb.once", "wb.reset",
+        "wb.waitflush"};
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         if (strcmp(names[i], name) == 0) {
             return true;
@@ -78,8 +79,8 @@ TEST(every_row_is_consistent)
         assert_true((row->first_key > 0) == (row->key_flags != NULL));
         assert_true(row->first_key == 0 || row->key_step > 0);
         assert_true(row->blind == NULL || (row->flags & REDIS_WRITE) != 0);
-        /* The smallest call has its first key. */
-        bool counted = (row->flags & REDIS_MOVABLEKEYS) != 0 && row->run == NULL;
+        /* The smallest call has its first key, except that of a script, and WB.ONCE id EXEC. */
+        bool counted = (row->flags & (REDIS_MOVABLEKEYS | REDIS_WRAPS)) != 0 && row->run == NULL;
         assert_true(row->first_key - counted < (row->arity < 0 ? -row->arity : row->arity));
         if (redis_command_is_refused(row)) {
             assert_true(redis_command_is_sub(row));
