@@ -9,12 +9,7 @@ enum { VARINT_BYTES_MAX = 10 }; /* of 64 bits */
 
 static inline size_t varint_size(uint64_t value)
 {
-    size_t size = 1;
-    while (value >= 0x80) {
-        value >>= 7;
-        size++;
-    }
-    return size;
+    return value < 0x80 ? 1 : (size_t)(64 - __builtin_clzll(value) + 6) / 7;
 }
 
 /* Write @value at @at, where varint_size(@value) bytes must be free. Returns the end of what was written. */
