@@ -509,6 +509,33 @@ CASCADE_TEST(a_rewind_repeats_the_delete_of_a_life_that_the_database_never_had)
     assert_rewind_deletes_unseen_life(f);
 }
 
+/* Otherwise the repeated delete would cascade to the row that the soft delete leaves. */
+TABLES_TEST(a_soft_deleted_child_waits_for_the_remake_of_its_parent, {USERS}, {POSTS, .deletes_softly = true})
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "post:1", NULL);
+    delete_user(f);
+    assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made name=Bo;");
+    settle_batches(f);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    mark_exact(f, assert_sends(f, "post:1 made user=1;"));
+    settle_batches(f);
+    update_now(f, "del post:1", STATUS_OK, NULL);
+    assert_sends(f, "post:1 deleted;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, ""); /* the child was flushed twice, so it first counts as older than the delete */
+    settle_batch(f);
+    assert_string_equal(f->sent_rows, ANEW ";");
+    settle_batch(f);
+    fixture_pass(f, 100); /* rows that are set aside are retried five times a second */
+    assert_sends(f, "post:1 deleted after made user=1;");
+}
+
 /* Ann may have updated a row that another program had inserted. Bo would inherit its unmapped columns. */
 TABLES_TEST(a_rewind_repeats_that_delete_without_cascades, {USERS})
 {

@@ -39,7 +39,9 @@ static bool row_is_undone_remake(const struct state_row *row)
 
 bool state_entry_fears_cascade(const struct state_entry *e)
 {
-    return e->has_value && state_entry_row(e) != NULL && e->pin->row->map->def->cascades;
+    const struct state_row *row = state_entry_row(e);
+    return row != NULL && row->map->def->cascades &&
+           (e->has_value || (row->last_copy != NULL && row->map->def->sql_deleted != NULL));
 }
 
 bool state_entry_may_move(const struct state_entry *e)

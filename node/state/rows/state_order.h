@@ -37,7 +37,8 @@ void state_order_add(const struct state *s, bool exact, struct state_order *orde
  * for earlier events (state_aside.h). */
 void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order);
 
-/* Is the dirty entry @e a write to a row that a cascading delete could change? */
+/* Is the dirty entry @e a write to a row that a cascading delete could change? So is a soft delete that
+ * carries writes (state_last_copy.h). */
 bool state_entry_fears_cascade(const struct state_entry *e);
 /* May the unflushed writes of @e move its row to another parent, away from such a delete? */
 bool state_entry_may_move(const struct state_entry *e);
