@@ -64,13 +64,13 @@ def build(names, folder, addresses):
 class Counter:
     """A process of one client. Each of its pages has one loop, so each reply is the last one plus 1."""
 
-    def __init__(self, name, folder, log_folder, pages, pause_ms):
+    def __init__(self, name, folder, pages, pause_ms):
         self.name = name
         self.views = dict.fromkeys(pages, 0)
         self.replied_at = dict.fromkeys(pages, 0.0)
         self.longest_pause_s = 0.0
         self.wrong = []
-        with open(Path(log_folder, name + ".log"), "w") as log:
+        with open(folder / (name + ".log"), "w") as log:
             self.process = subprocess.Popen([*CLIENTS[name][1], name, str(pause_ms), *pages], cwd=folder,
                                             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=log,
                                             text=True)

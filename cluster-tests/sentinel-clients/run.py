@@ -137,7 +137,7 @@ def play(run, arguments):
     clients.build(arguments.clients, folder, run.addresses[first:] + run.addresses[:first])
     for i, name in enumerate(arguments.clients):
         pages = ["page:%d" % (LOOPS * i + loop) for loop in range(LOOPS)]
-        run.counters.append(clients.Counter(name, folder, run.cluster.folder, pages, arguments.pause_ms))
+        run.counters.append(clients.Counter(name, folder, pages, arguments.pause_ms))
     run.await_counting()
     while True:
         for fault, limit_s in FAULTS:
@@ -166,7 +166,7 @@ def main():
     try:
         play(run, arguments)
     except BaseException:
-        print("FAILED; the logs of the cluster and of the clients are in %s" % run.cluster.folder)
+        print("FAILED; the logs are in %s and %s/sentinel-clients" % (run.cluster.folder, arguments.build))
         run.cluster.stop()
         raise
     finally:
