@@ -94,6 +94,7 @@ def rights_and_prefixes_hold_at_every_node(site):
         same([replies[0], replies[4]], [b"hidden"] * 2)
         refused(replies[2], "ERR", "can't access")
     same([site.follower(user).ask("WB.ONCE id INCR app:n") for user in ("app", "root", "app")], [1, 2, 1])
+    assert b"no permissions" in site.follower().ask("ACL DRYRUN reader WB.ONCE id SET app:a 2")
     app = site.follower("app")
     same(app.pipeline("MULTI", "SET app:a 2"), ["OK", "QUEUED"])
     site.reload(users(site, app="rights = {read}") + "peers { %s }" % SECRET)

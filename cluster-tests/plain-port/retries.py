@@ -38,6 +38,14 @@ def a_command_that_waits_for_its_row_is_withdrawn(site):
             same(impatient.file.read(), b"")
             patient.call("SET", fresh("behind"), 1)  # the leader now knows that the other client has gone
         same(patient.ask(["INCR", key]), 1)
+    assert "TIMEOUT" not in site.wbclient("status", check=False)
+
+
+def a_reset_forgets_the_ids(site):
+    client, key = site.follower(), fresh("reset")
+    for count in 1, 2:
+        same(client.pipeline(*[["WB.ONCE", "order-1", "INCR", key]] * 2), [count] * 2)
+        client.call("WB.RESET")
 
 
 def ids_outlive_a_split_and_a_restart_of_all_nodes(site):

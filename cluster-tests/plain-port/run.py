@@ -64,6 +64,7 @@ SUITES = {
         retries.a_command_is_not_begun_after_its_client_has_given_up,
         retries.a_command_that_waits_for_its_row_is_withdrawn,
         retries.the_status_tells_when_load_shortens_the_window,
+        retries.a_reset_forgets_the_ids,
         retries.ids_outlive_a_split_and_a_restart_of_all_nodes]),
     "three_groups": (3, [BALANCED], [
         one_server.every_node_says_that_it_is_one_server,
@@ -90,6 +91,7 @@ SUITES = {
         limits.an_idle_node_replaces_its_expired_session,
         limits.a_pipeline_keeps_its_order_at_a_failover_with_a_full_budget,
         limits.without_a_majority_each_command_ends_in_time,
+        sentinel.a_node_that_is_cut_off_sends_its_clients_away,
         relay.a_silent_relay_connection_is_replaced,
         relay.changed_bytes_in_requests_end_no_node]),
     "memory": (1, ["raft.election_timeout_ms=1500", "limits.client_bytes=%dMiB" % limits.CLIENT_MIB], [

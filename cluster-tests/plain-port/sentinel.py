@@ -76,6 +76,21 @@ def a_node_that_is_cut_off_names_no_master(site):
     await_master(site, site.leader(), site.members)
 
 
+def a_node_that_is_cut_off_sends_its_clients_away(site):
+    """Its clients have asked another node. From this test on, the cluster knows that Sentinel is used."""
+    old, other = site.leader(), site.followers()[0]
+    await_master(site, old, [other])
+    site.client(other).call("SET", "behind", 1)  # the leader now knows of that question
+    idle, writer = site.client(old), site.client(old)
+    same(idle.ask("PING"), "PONG")
+    site.proxy.isolate(old)
+    assert is_error(writer.ask("INCR behind"))
+    same([idle.file.read(), writer.file.read()], [b"", b""])
+    same(site.client(old).ask("PING"), "PONG")
+    site.proxy.isolate()
+    site.await_ready(old)
+
+
 def a_stopping_leader_announces_its_successor(site):
     old, subscribers = subscribe_at_each_node(site)
     site.restart(old)

@@ -104,6 +104,11 @@ struct text_option {
     bool (*good)(const char *text);
     const char *must_be;
 };
+static bool is_reachable_or_empty(const char *text)
+{
+    return config_is_address_or_empty(text) && config_host_kind(text) != HOST_ANY;
+}
+
 static const struct text_option texts[] = {
     {"cluster", "wbcache", config_is_cluster_name, "1 to 64 letters, digits, '.', '_' or '-'"},
     {"data_dir", NULL, config_is_not_empty, "the path of a folder"},
@@ -118,7 +123,7 @@ static const struct text_option texts[] = {
     {"redis_listen", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
     {"redis_plain_listen", "", config_is_port_or_address_or_empty,
         "a port on 127.0.0.1, or " CONFIG_ADDRESS_FORM},
-    {"redis_plain_announce", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
+    {"redis_plain_announce", "", is_reachable_or_empty, CONFIG_ADDRESS_FORM ", and not 0.0.0.0"},
     {"http_listen", "", config_is_port_or_address_or_empty, "a port on 127.0.0.1, or " CONFIG_ADDRESS_FORM},
 };
 enum { TEXTS = sizeof texts / sizeof texts[0] };

@@ -226,7 +226,7 @@ const char *config_plain_address(const struct config *config, char room[ADDRESS_
     const char *address = listen;
     if (config->redis_plain_announce[0] != '\0') {
         address = config->redis_plain_announce;
-    } else if (bound.host[0] == '\0' || strcmp(bound.host, "0.0.0.0") == 0 || strcmp(bound.host, "::") == 0) {
+    } else if (config_host_kind(listen) == HOST_ANY) {
         const struct config_node *self = config_self(config);
         const char *other = self->redis != NULL ? self->redis : self->client;
         snprintf(room, ADDRESS_TEXT_BYTES, "%.*s:%s", (int)(strrchr(other, ':') - other), other, bound.port);

@@ -326,6 +326,9 @@ static void forget_tree_of_bucket(struct group_context *g, struct bytes key)
 static bool apply_forget(struct group_context *g, const Wblog__Forget *forget)
 {
     bool effect = false;
+    if (forget->write_ids) {
+        write_ids_apply_forget(&g->state.write_ids);
+    }
     for (size_t i = 0; i < forget->n_keys; i++) {
         struct bytes key = pb_bytes(forget->keys[i]->key);
         if (state_apply_forget(&g->state, key, forget->keys[i]->version)) {
@@ -661,6 +664,7 @@ void group_on_apply(struct group *group, uint64_t index, struct bytes raw, uint6
             "a committed log entry cannot be decoded: it was written by a newer version, or it is corrupt",
             __FILE__, __LINE__);
     }
+    write_ids_apply_term(&g->state.write_ids, entry->term, entry->stamp_ms);
     state_apply_begin(&g->state, index, entry->stamp_ms);
     state_apply_hash(&g->state, raw);
     stamp_observe(&g->stamps, entry->stamp_ms, now_ms, now_ms == 0);

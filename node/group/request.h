@@ -115,11 +115,21 @@ struct group_once {
 };
 enum { GROUP_KEPT_REPLY_BYTES_MAX = 4096 };
 
+/* The id of one event of a transaction (XADD with IDMP). Before the function runs, the group sets the reply
+ * if it knows the id. Otherwise the function adds the event, and sets the reply and `is_new`. */
+struct group_event_id {
+    struct write_id id;
+    bool is_new;
+    uint8_t reply_len, reply[54];
+};
+
 /* Exactly once by ids that the client has chosen (write_ids.h). If the group knows one of them, the function
  * is not called. Otherwise the ids are logged with the reply, also if the function has written nothing. */
 struct group_write_ids {
-    const struct write_id *ids; /* all different; the reply is kept with the first */
-    uint32_t n;
+    const struct write_id *ids;    /* all different; the reply is kept with the first */
+    struct group_event_id *events; /* all different; each stands only for its event */
+    uint32_t n, n_events;
+    uint64_t user_hash; /* for the function */
     uint32_t fingerprint;
     const struct buf *reply; /* where the function composes the reply */
     bool stay_free;          /* set by the function: unless it has written, the ids are not logged */

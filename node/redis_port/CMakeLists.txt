@@ -21,7 +21,7 @@ foreach(name redis_port_test redis_port_keys_test redis_port_bounds_test redis_p
   wb_test(${name} SOURCES test/${name}.c test/redis_port_test_help.c LIBS redis_port group_test_help)
 endforeach()
 foreach(name relay_test relay_flow_test relay_random_test redis_port_additions_test redis_port_split_test
-             relay_once_test)
+             discovery_test relay_once_test)
   wb_test(${name} SOURCES test/${name}.c test/relay_cluster.c test/redis_port_test_help.c
     LIBS redis_port group_test_help)
 endforeach()

@@ -41,7 +41,6 @@ struct redis_conn {
     struct resp_conn *socket;    /* borrowed until `closed`; NULL for a relayed client */
     unsigned refs;               /* one while the socket is open, and one for each pending command or walk */
     bool closed;
-    bool is_abandoned;   /* see redis_dispatcher_on_abandoned */
     bool quitting;       /* the connection closes after an earlier reply, so later commands are not run */
     uint64_t group_conn; /* identifies the connection in requests to groups */
 

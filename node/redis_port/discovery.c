@@ -66,6 +66,27 @@ static bool knows_any_leader(const struct redis_context *context)
     return false;
 }
 
+static void dismiss_client(void *data, const struct resp_conn_info *info)
+{
+    (void)data;
+    resp_conn_close(((struct redis_conn *)info->client)->socket, true);
+}
+
+/* A node without a leader looks for one all the time, so no timer is needed. */
+static void dismiss_clients_if_cut_off(struct redis_discovery *d, bool has_leader)
+{
+    const struct redis_context *context = d->view->context;
+    const struct resp_server *server = d->view->conns->servers[REDIS_PLAIN_LISTENER];
+    if (has_leader) {
+        d->dismissal_ms = 0;
+    } else if (d->dismissal_ms == 0) {
+        d->dismissal_ms = context->now_ms + context->config.request_timeout_ms;
+    } else if (context->now_ms >= d->dismissal_ms && d->nodes.is_used && server != NULL) {
+        d->dismissal_ms = UINT64_MAX;
+        resp_server_each(server, dismiss_client, NULL);
+    }
+}
+
 void redis_discovery_update(struct redis_discovery *d)
 {
     if (d->nodes.n == 0) {
@@ -73,29 +94,37 @@ void redis_discovery_update(struct redis_discovery *d)
     }
     const struct redis_context *context = d->view->context;
     const uint64_t leader_id = context->config.ops->leader_id(context->config.data, 0);
+    const bool has_leader = leader_id != 0 || knows_any_leader(context);
     const struct redis_plain_node *self = &d->nodes.all[0], *master = find_plain_node(&d->nodes, leader_id);
-    if (master == NULL) { /* the leader has no plain port, or only other groups have leaders */
-        master = !context->closing && knows_any_leader(context) ? self : NULL;
-    } else if (master->is_down) {
-        master = NULL;
+    if (master != NULL && master->is_down &&
+        context->now_ms < master->down_ms + context->config.leader_wait_ms) {
+        master = NULL; /* an election will follow */
+    } else if (master == NULL || master->is_down) {
+        /* The leader has no plain port, or only other groups have leaders. */
+        master = !context->closing && has_leader ? self : NULL;
     }
     d->nodes.master = master;
     if (master != NULL && leader_id != 0 && master->id != d->announced.id) {
         announce_master(d, master);
     }
+    dismiss_clients_if_cut_off(d, has_leader);
+    for (unsigned i = 1; d->nodes.is_used && !d->has_told_use && i < d->nodes.n; i++) {
+        redis_discovery_greet(d, d->nodes.all[i].id);
+    }
+    d->has_told_use = d->nodes.is_used;
 }
 
 /* ---- The other nodes ---- */
 
-bool redis_discovery_greeting(const struct redis_discovery *d, uint64_t node_id, struct relay_message *out)
+void redis_discovery_greet(const struct redis_discovery *d, uint64_t node_id)
 {
     const struct redis_port_config *config = &d->view->context->config;
-    if (d->nodes.n == 0 || !config->ops->can_run_level(config->data, node_id, LEVEL_PLAIN_ADDRESSES)) {
-        return false;
+    if (d->nodes.n > 0 && config->ops->can_run_level(config->data, node_id, LEVEL_PLAIN_ADDRESSES)) {
+        d->send(d->data, node_id,
+            &(struct relay_message){.kind = RELAY_PLAIN_ADDRESS,
+                .sentinel_is_used = d->nodes.is_used,
+                .body = bytes_from_text(config->plain_address)});
     }
-    *out =
-        (struct relay_message){.kind = RELAY_PLAIN_ADDRESS, .body = bytes_from_text(config->plain_address)};
-    return true;
 }
 
 bool redis_discovery_receive(struct redis_discovery *d, uint64_t node_id, const struct relay_message *m)
@@ -104,6 +133,7 @@ bool redis_discovery_receive(struct redis_discovery *d, uint64_t node_id, const 
     if (address_parse(m->body, &node.address) != STATUS_OK) {
         return false;
     }
+    d->nodes.is_used = d->nodes.is_used || m->sentinel_is_used != 0;
     if (known != NULL) {
         *known = node;
     } else if (d->nodes.n > 0 && d->nodes.n < LIMIT_NODES) {
@@ -118,6 +148,7 @@ void redis_discovery_on_closed(struct redis_discovery *d, uint64_t node_id)
     struct redis_plain_node *node = find_plain_node(&d->nodes, node_id);
     if (node != NULL) {
         node->is_down = true;
+        node->down_ms = d->view->context->now_ms;
         redis_discovery_update(d);
     }
 }
@@ -132,10 +163,11 @@ void redis_discovery_forget_down(struct redis_discovery *d)
     d->nodes.master = NULL; /* until the next turn */
 }
 
-void redis_discovery_init(struct redis_discovery *d, struct redis_view *view)
+void redis_discovery_init(
+    struct redis_discovery *d, struct redis_view *view, relay_send_function *send, void *data)
 {
     const struct redis_port_config *config = &view->context->config;
-    *d = (struct redis_discovery){.view = view};
+    *d = (struct redis_discovery){.view = view, .send = send, .data = data};
     if (config->plain_address != NULL) {
         struct redis_plain_node *self = &d->nodes.all[d->nodes.n++];
         self->id = config->node_id;

@@ -399,10 +399,7 @@ static inline bool find_command_row(struct redis_dispatcher *dispatcher, struct 
 static bool unwrap_command(struct redis_dispatcher *dispatcher, struct redis_dispatch *d)
 {
     struct resp_request *request = d->request;
-    if (request->args[1].len == 0 || request->args[1].len > REDIS_WRITE_ID_BYTES_MAX) {
-        redis_reject_command(d, "ERR the id of WB.ONCE must have 1 to 256 bytes");
-        return false;
-    }
+    const size_t id_len = request->args[1].len;
     request->args += REDIS_ID_ARGS;
     request->n -= REDIS_ID_ARGS;
     d->has_id = true;
@@ -411,9 +408,14 @@ static bool unwrap_command(struct redis_dispatcher *dispatcher, struct redis_dis
     }
     if (!redis_command_takes_id(d->command)) {
         redis_reject_command(d, "ERR WB.ONCE takes a command of Redis with keys, WB.ADD, a script, or EXEC");
-        return false;
+    } else if (id_len > 0 && id_len <= REDIS_WRITE_ID_BYTES_MAX) {
+        return true;
+    } else if (strcmp(d->command->name, "exec") == 0) {
+        redis_abort_exec(d, "the id of WB.ONCE must have 1 to 256 bytes");
+    } else {
+        redis_reject_command(d, "ERR the id of WB.ONCE must have 1 to 256 bytes");
     }
-    return true;
+    return false;
 }
 
 static bool find_command(struct redis_dispatcher *dispatcher, struct redis_dispatch *d)
@@ -695,7 +697,7 @@ void redis_dispatcher_on_close(struct redis_dispatcher *dispatcher, struct redis
 
 void redis_dispatcher_on_abandoned(struct redis_dispatcher *dispatcher, struct redis_conn *c)
 {
-    c->is_abandoned = true;
+    c->client->has_given_up = true;
     redis_pendings_withdraw(c);
     redis_lanes_on_abandoned(&dispatcher->front->lanes, c);
 }

@@ -1,8 +1,10 @@
 #include "node/redis_port/keyed.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "node/redis_port/commands/write_id.h"
+#include "proto/base/check.h"
 #include "proto/limits.h"
 
 const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16_t b)
@@ -102,6 +104,25 @@ uint32_t redis_merge_keys(struct redis_key_use *uses, uint32_t n)
     return different;
 }
 
+/* redis_command_run for an XADD with a producer. */
+static bool run_xadd_once(struct redis_call *call, struct group_event_id *event)
+{
+    struct buf *out = call->out->out;
+    const size_t at = out->len;
+    if (event->reply_len > 0) {
+        buf_append(out, event->reply, event->reply_len);
+        return true;
+    }
+    const bool fits = redis_command_run(call);
+    if (out->len > at && out->data[at] == '$') {
+        CHECK(out->len - at <= sizeof event->reply);
+        event->is_new = true;
+        event->reply_len = (uint8_t)(out->len - at);
+        memcpy(event->reply, out->data + at, event->reply_len);
+    }
+    return fits;
+}
+
 enum status redis_run_keyed(struct redis_pending *p, const struct redis_command *command,
     const struct bytes *args, uint32_t n, struct transaction *t, struct resp_writer *w)
 {
@@ -113,7 +134,9 @@ enum status redis_run_keyed(struct redis_pending *p, const struct redis_command 
         .random = p->random,
         .plain = p->d.conn->client->plain,
         .deletes_refused = p->d.context->config.delete_on_refused_set};
-    if (!redis_command_run(&call)) {
+    struct group_event_id *event =
+        command->run == redis_xadd ? redis_find_event_id(p->r.transaction.write_ids, args, n) : NULL;
+    if (!(event != NULL ? run_xadd_once(&call, event) : redis_command_run(&call))) {
         return redis_pending_exceeds(p, "the reply has", call.reply_bytes, REDIS_REPLY_BYTES_MAX);
     }
     return STATUS_OK;

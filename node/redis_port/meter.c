@@ -260,7 +260,7 @@ void redis_meter_count(struct redis_meter *meter, const struct redis_answered *a
     const struct redis_command *command = a->command;
     const struct resp_request *request = a->request;
     struct bytes reply = buf_bytes(&request->reply);
-    if (is_error(reply)) {
+    if (is_error(reply) && !a->client->has_given_up) {
         count_failed_command(meter, a, reply);
     }
     if (a->too_big > 0) {

@@ -579,7 +579,7 @@ bool redis_pending_set_write_ids(struct redis_pending *p, struct redis_queued *q
     const char *error = redis_find_write_ids(&first, user->name, p->protocol, &request->arena, ids);
     if (error != NULL) {
         redis_pending_finish(p, STATUS_INVALID, error);
-    } else if (ids->n > 0 && !p->r.transaction.read_only) {
+    } else if (ids->n + ids->n_events > 0 && !p->r.transaction.read_only) {
         p->r.transaction.write_ids = ids;
     }
     return error == NULL;

@@ -47,10 +47,7 @@ static void send_to_front(void *data, uint64_t node_id, const struct relay_messa
 void redis_port_on_relay_opened(void *data, uint64_t node_id)
 {
     struct redis_port *port = data;
-    struct relay_message m;
-    if (redis_discovery_greeting(&port->discovery, node_id, &m)) {
-        send_to_back(port, node_id, &m);
-    }
+    redis_discovery_greet(&port->discovery, node_id);
     redis_share_on_opened(&port->share, node_id);
 }
 
@@ -103,7 +100,7 @@ struct redis_port *redis_port_create(const struct redis_port_config *config)
         .plain_nodes = &port->discovery.nodes,
         .kill_scripts = redis_jobs_kill,
         .kill_data = &port->jobs};
-    redis_discovery_init(&port->discovery, &port->view);
+    redis_discovery_init(&port->discovery, &port->view, send_to_back, port);
     redis_pendings_init(&port->pendings, context, &port->view);
     redis_jobs_init(&port->jobs, context, &port->walks);
     redis_walks_init(&port->walks, context, &port->view);

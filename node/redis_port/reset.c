@@ -72,6 +72,7 @@ static void reset_drop_quarantined(struct reset *reset, const struct state *s)
 static void reset_forget_copies(struct reset *reset, const struct state *s)
 {
     reset_begin_request(reset, ADMIN_FORGET);
+    reset->admin.write_ids = s->write_ids.n > 0;
     reset->next_cursor = state_table_scan(s->table, reset->cursor, RESET_SCAN_STEPS, reset_add_key, reset);
     reset_submit_request(reset);
 }

@@ -13,7 +13,7 @@ struct redis_view {
     struct redis_context *context;
     const struct redis_conns *conns;
     struct redis_stats *stats;
-    const struct redis_plain_nodes *plain_nodes;
+    struct redis_plain_nodes *plain_nodes;
     bool (*kill_scripts)(void *data); /* for SCRIPT KILL; see redis_node_view */
     void *kill_data;
 

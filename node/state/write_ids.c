@@ -51,7 +51,8 @@ static struct write_id_chunk *newest_id_chunk(const struct write_ids *w)
 
 static bool id_chunk_has_expired(const struct write_ids *w, const struct write_id_chunk *c, uint64_t stamp_ms)
 {
-    return stamp_ms > c->last_stamp_ms && stamp_ms - c->last_stamp_ms > w->window_ms;
+    const uint64_t since_ms = c->last_stamp_ms > w->renewed_ms ? c->last_stamp_ms : w->renewed_ms;
+    return stamp_ms > since_ms && stamp_ms - since_ms > w->window_ms;
 }
 
 static void forget_oldest_id_chunk(struct write_ids *w)
@@ -198,6 +199,24 @@ bool write_ids_apply_limits(struct write_ids *w, uint64_t window_ms, uint64_t by
     w->window_ms = window_ms;
     w->bytes_max = bytes_max;
     return true;
+}
+
+void write_ids_apply_term(struct write_ids *w, uint64_t term, uint64_t stamp_ms)
+{
+    if (w->n == 0) {
+        w->renewed_ms = 0;
+    } else if (term != w->term) {
+        w->renewed_ms = stamp_ms;
+    }
+    w->term = term;
+}
+
+void write_ids_apply_forget(struct write_ids *w)
+{
+    while (!list_empty(&w->chunks)) {
+        forget_oldest_id_chunk(w);
+    }
+    rebuild_id_index(w);
 }
 
 void write_ids_apply_time(struct write_ids *w, uint64_t stamp_ms)

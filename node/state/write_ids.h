@@ -4,6 +4,7 @@
  *
  * Records are appended to *chunks*. The oldest chunk is forgotten when its newest record has left the window,
  * or when the chunks take too many bytes. So an id can outlive the window by a sixty-fourth.
+ * Clients may have waited long for a new leader, so its first entry begins the window of all ids anew.
  *
  *   record   session (8 bytes), sequence (8), fingerprint (4), length of the reply (varint), reply */
 #ifndef WB_NODE_WRITE_IDS_H
@@ -47,7 +48,10 @@ struct write_ids {
     bool limits_set;    /* by the log; else they are the defaults */
     uint64_t window_ms, bytes_max;
     uint64_t cut_stamp_ms; /* of the newest record that was forgotten for its bytes; 0: none */
-    uint64_t hash_seed;    /* local */
+    /* Only while there are ids: the term of the last log entry, and the stamp of that term's first entry, or
+     * 0 if no id is older. */
+    uint64_t term, renewed_ms;
+    uint64_t hash_seed; /* local */
 
     /* Private and local. Chunks are numbered; `slots` is a hash table of positions in them. */
     struct write_id_chunk **by_number;
@@ -77,6 +81,10 @@ static inline struct bytes write_id_chunk_records(const struct write_id_chunk *c
 
 /* False, and nothing changes: a limit is 0 or too high. */
 bool write_ids_apply_limits(struct write_ids *w, uint64_t window_ms, uint64_t bytes_max);
+/* An entry of @term is about to apply. */
+void write_ids_apply_term(struct write_ids *w, uint64_t term, uint64_t stamp_ms);
+/* Forget all ids. */
+void write_ids_apply_forget(struct write_ids *w);
 /* Forget the chunks that have left the window, or exceed the bytes. */
 void write_ids_apply_time(struct write_ids *w, uint64_t stamp_ms);
 /* Copies the reply. */

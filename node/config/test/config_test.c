@@ -637,6 +637,10 @@ TEST(the_announced_plain_address_is_one_that_clients_can_reach)
         assert_string_equal(config_plain_address(&c, room), rows[i][1]);
         config_deinit(&c);
     }
+    struct config c;
+    char errmsg[512];
+    assert_int_not_equal(
+        load_text(GOOD "redis_plain_announce = \"0.0.0.0:5\"\n", &c, errmsg, sizeof errmsg), STATUS_OK);
 }
 
 TEST(default_of_memory_max_follows_the_memory)

@@ -385,6 +385,8 @@ static bool admin_propose_forget(struct group_context *g, struct group_request *
         bytes += a->keys[a->next].len + KEY_FRAMING_BYTES;
     }
     forget.keys = list;
+    forget.has_write_ids = forget.write_ids = a->write_ids;
+    a->write_ids = false;
     Wblog__Entry *entry = LOG_COMMAND(FORGET, forget, &forget);
     return admin_propose(g, r, entry, LOG_ORDINARY);
 }
@@ -393,7 +395,7 @@ static void eval_forget(struct admin *ad, struct group_request *r)
 {
     struct group_context *g = ad->context;
     struct group_admin *a = r->admin;
-    for (unsigned entries = 0; a->next < a->n && entries < ENTRIES_AT_ONCE; entries++) {
+    for (unsigned entries = 0; (a->next < a->n || a->write_ids) && entries < ENTRIES_AT_ONCE; entries++) {
         if (!admin_propose_forget(g, r)) {
             return;
         }

@@ -100,6 +100,7 @@ struct group_admin {
     const struct bytes *keys; /* of this group; borrowed. For LIST and RETRY, none means all */
     const uint64_t *versions; /* FORGET: one for each key, borrowed */
     uint32_t n;               /* keys */
+    bool write_ids;           /* FORGET: the ids of writes, too */
     /* LIST: how many keys to leave out, and to return. VERIFY: `count` is about how many keys to examine. A
      * count above the maximum is reduced to it. */
     uint32_t skip, count;

@@ -432,6 +432,7 @@ static enum status call_function(struct transaction *t)
         return native_update(r, t);
     default:
         CHECK(r->op == GROUP_TRANSACTION);
+        retries_before_function(r);
         return r->transaction.evaluate(r, t);
     }
 }

@@ -1,5 +1,7 @@
 #include "node/group/requests/retries.h"
 
+#include <string.h>
+
 #include "node/group/requests/outcome.h"
 #include "node/group/requests/row_order.h"
 #include "proto/base/check.h"
@@ -185,23 +187,37 @@ static enum evaluated answer_question(struct retries *rs, struct group_request *
 
 /* ---- Transactions with write ids ---- */
 
+static bool wait_for_first_try(struct retries *rs, struct group_request *r, struct write_id id)
+{
+    struct pending_outcome *in_flight = overlay_find_outcome(&rs->context->overlay, id.session, id.sequence);
+    if (in_flight != NULL) {
+        request_order_postpone(rs->entry->order, r, REQUEST_WAIT_OVERLAY, &in_flight->proposal->readers);
+    }
+    return in_flight != NULL;
+}
+
+/* No id expires before the first entry of this leader, because that entry renews them all. */
+static bool find_first_try(struct group_context *g, struct write_id id, struct write_id_record *out)
+{
+    const struct write_ids *w = &g->state.write_ids;
+    return write_ids_find(w, id, w->term == g->term ? group_stamp(g) : 0, out);
+}
+
 /* Answer @r if it has an id that is known, or let it wait for a first try that is in flight. */
 static bool answer_repeat(struct retries *rs, struct group_request *r)
 {
     struct group_context *g = rs->context;
     const struct group_write_ids *w = r->transaction.write_ids;
+    struct write_id_record first;
     if (g->state.level < LEVEL_WRITE_IDS) {
         request_finish(r, STATUS_INVALID, "write ids need feature level 8: see `wbclient upgrade`");
         return true;
     }
     for (const struct write_id *id = w->ids; id < w->ids + w->n; id++) {
-        struct pending_outcome *in_flight = overlay_find_outcome(&g->overlay, id->session, id->sequence);
-        struct write_id_record first;
-        if (in_flight != NULL) {
-            request_order_postpone(rs->entry->order, r, REQUEST_WAIT_OVERLAY, &in_flight->proposal->readers);
+        if (wait_for_first_try(rs, r, *id)) {
             return true;
         }
-        if (write_ids_find(&g->state.write_ids, *id, group_stamp(g), &first)) {
+        if (find_first_try(g, *id, &first)) {
             w->repeat(r, &first);
             r->status = STATUS_OK;
             if (!row_order_hold_repeated_answer(rs->entry->rounds, r, g->state.applied_index)) {
@@ -210,16 +226,35 @@ static bool answer_repeat(struct retries *rs, struct group_request *r)
             return true;
         }
     }
+    for (struct group_event_id *event = w->events; event < w->events + w->n_events; event++) {
+        if (wait_for_first_try(rs, r, event->id)) {
+            return true;
+        }
+        *event = (struct group_event_id){.id = event->id};
+        if (find_first_try(g, event->id, &first) && first.reply.len <= sizeof event->reply) {
+            event->reply_len = (uint8_t)first.reply.len;
+            memcpy(event->reply, first.reply.data, first.reply.len);
+        }
+    }
     return false;
+}
+
+static void log_write_id(struct retries *rs, struct write_id id, uint32_t fingerprint, struct bytes reply)
+{
+    INVARIANT(outcome_is_of_write_id(id.session));
+    overlay_add_outcome(&rs->context->overlay, id.session, id.sequence, fingerprint, STATUS_OK, reply);
 }
 
 /* The first id is logged last, so that it is forgotten last. */
 static void log_write_ids(struct retries *rs, const struct group_write_ids *w, size_t reply_bytes)
 {
+    for (const struct group_event_id *event = w->events; event < w->events + w->n_events; event++) {
+        if (event->is_new) {
+            log_write_id(rs, event->id, 0, bytes_of(event->reply, event->reply_len));
+        }
+    }
     for (uint32_t i = w->n; i-- > 0;) {
-        INVARIANT(outcome_is_of_write_id(w->ids[i].session));
-        overlay_add_outcome(&rs->context->overlay, w->ids[i].session, w->ids[i].sequence, w->fingerprint,
-            STATUS_OK, bytes_of(w->reply->data, i == 0 ? reply_bytes : 0));
+        log_write_id(rs, w->ids[i], w->fingerprint, bytes_of(w->reply->data, i == 0 ? reply_bytes : 0));
     }
 }
 
@@ -265,6 +300,10 @@ struct kept_replies retries_add_need(const struct group_request *r, size_t bytes
     }
     const struct group_write_ids *w = r->transaction.write_ids;
     if (w != NULL) {
+        need->items += w->n_events;
+        need->bytes += w->n_events * (OUTCOME_RESULT_BYTES + sizeof w->events->reply);
+    }
+    if (w != NULL && w->n > 0) {
         kept.of_id = add_need_of_reply(w->reply, w->n, WRITE_ID_REPLY_BYTES_MAX, bytes_max, need);
     }
     if (r->transaction.once != NULL) {

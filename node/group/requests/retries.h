@@ -28,7 +28,19 @@ static inline bool retries_need_log(const struct group_request *r, enum status s
     if (r->op != GROUP_TRANSACTION) {
         return request_has_session(r) && r->update.retry;
     }
-    return status == STATUS_OK && r->transaction.write_ids != NULL && !r->transaction.write_ids->stay_free;
+    const struct group_write_ids *w = r->transaction.write_ids;
+    return status == STATUS_OK && w != NULL && w->n > 0 && !w->stay_free;
+}
+
+/* The function of the transaction @r is about to run, maybe for the second time. */
+static inline void retries_before_function(struct group_request *r)
+{
+    const struct group_write_ids *w = r->transaction.write_ids;
+    for (uint32_t i = 0; w != NULL && i < w->n_events; i++) {
+        if (w->events[i].is_new) {
+            w->events[i] = (struct group_event_id){.id = w->events[i].id};
+        }
+    }
 }
 
 /* Answer @r, or let it wait, if it must not be executed now. False: execute it. */

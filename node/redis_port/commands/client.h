@@ -80,7 +80,8 @@ struct redis_client {
     bool skip_next;                   /* the last command was CLIENT REPLY SKIP */
     const struct redis_command *last; /* the last command, for CLIENT LIST; NULL: none yet */
     struct client_map map;
-    bool relayed; /* it stands for a `plain` client of a front, and has no socket */
+    bool relayed;      /* it stands for a `plain` client of a front, and has no socket */
+    bool has_given_up; /* see redis_dispatcher_on_abandoned */
     /* MULTI */
     bool in_multi;
     bool multi_failed;     /* a command could not be queued, so EXEC will fail */

@@ -36,19 +36,22 @@ static struct write_id make_write_id(uint64_t user_hash, XXH128_hash_t hash)
 }
 
 /* As in Redis, the id belongs to one stream and one producer. IDMPAUTO ignores the order of the fields. */
-static struct write_id make_producer_id(
-    uint64_t user_hash, const struct redis_queued *q, const struct redis_producer *producer)
+static bool make_producer_id(uint64_t user_hash, const struct bytes *args, uint32_t n, struct write_id *out)
 {
-    const uint64_t seed = bytes_hash(producer->name, bytes_hash(q->args[1], user_hash));
-    XXH128_hash_t sum = producer->is_automatic ? (XXH128_hash_t){0} : hash_wide(producer->id, seed);
-    for (uint32_t i = producer->first_field; producer->is_automatic && i < q->n; i += 2) {
-        const XXH128_hash_t pair = hash_wide(q->args[i + 1], bytes_hash(q->args[i], seed));
+    struct redis_producer producer;
+    if (!redis_xadd_find_producer(args, n, &producer)) {
+        return false;
+    }
+    const uint64_t seed = bytes_hash(producer.name, bytes_hash(args[1], user_hash));
+    XXH128_hash_t sum = producer.is_automatic ? (XXH128_hash_t){0} : hash_wide(producer.id, seed);
+    for (uint32_t i = producer.first_field; producer.is_automatic && i < n; i += 2) {
+        const XXH128_hash_t pair = hash_wide(args[i + 1], bytes_hash(args[i], seed));
         sum.low64 += pair.low64;
         sum.high64 += pair.high64;
     }
-    struct write_id id = make_write_id(user_hash, sum);
-    id.session |= OF_PRODUCER;
-    return id;
+    *out = make_write_id(user_hash, sum);
+    out->session |= OF_PRODUCER;
+    return true;
 }
 
 static int compare_write_ids(const void *a, const void *b)
@@ -60,21 +63,20 @@ static int compare_write_ids(const void *a, const void *b)
     return (x->sequence > y->sequence) - (x->sequence < y->sequence);
 }
 
-/* All commands of a transaction may have the same WB.ONCE. False: two XADDs have the same id, and Redis would
- * leave out the second. */
-static bool merge_write_ids(struct write_id *ids, uint32_t *n)
+/* Sort @n elements that begin with a struct write_id, and return how many different ones are left. */
+static uint32_t merge_write_ids(void *all, uint32_t n, size_t size)
 {
-    qsort(ids, *n, sizeof *ids, compare_write_ids);
-    uint32_t different = 1;
-    for (uint32_t i = 1; i < *n; i++) {
-        if (compare_write_ids(&ids[different - 1], &ids[i]) != 0) {
-            ids[different++] = ids[i];
-        } else if ((ids[i].session & OF_PRODUCER) != 0) {
-            return false;
+    uint8_t *last = all;
+    if (n < 2) {
+        return n;
+    }
+    qsort(all, n, size, compare_write_ids);
+    for (const uint8_t *next = last + size; --n > 0; next += size) {
+        if (compare_write_ids(last, next) != 0) {
+            last = memmove(last + size, next, size);
         }
     }
-    *n = different;
-    return true;
+    return (uint32_t)((size_t)(last - (uint8_t *)all) / size) + 1;
 }
 
 /* ---- Fingerprints ---- */
@@ -109,33 +111,46 @@ static uint32_t hash_commands(const struct redis_queued *first)
 const char *redis_find_write_ids(const struct redis_queued *first, const char *user, unsigned protocol,
     struct arena *arena, struct group_write_ids *out)
 {
-    size_t most = 0;
+    size_t n_ids = 0, n_xadds = 0;
+    bool has_script = false;
     for (const struct redis_queued *q = first; q != NULL; q = q->next) {
-        most += redis_may_have_write_id(q->command, q->has_id) ? 2 : 0;
+        n_ids += q->has_id;
+        n_xadds += q->command->run == redis_xadd;
+        has_script = has_script || command_runs_script(q->command);
     }
-    out->n = 0;
-    if (most == 0) {
+    out->n = out->n_events = 0;
+    if (n_ids + n_xadds == 0) {
         return NULL;
     }
-    struct write_id *ids = arena_alloc(arena, most * sizeof *ids);
-    const uint64_t user_hash = bytes_hash(bytes_from_text(user), 0);
-    for (const struct redis_queued *q = first; q != NULL; q = q->next) {
-        struct redis_producer producer;
-        if (q->has_id) {
-            ids[out->n++] = make_write_id(user_hash, hash_wide(q->args[-1], user_hash));
-        }
-        if (q->command->run == redis_xadd && redis_xadd_find_producer(q->args, q->n, &producer)) {
-            ids[out->n++] = make_producer_id(user_hash, q, &producer);
-        }
-    }
+    struct write_id *ids = arena_alloc(arena, n_ids * sizeof *ids + n_xadds * sizeof *out->events);
     out->ids = ids;
-    if (out->n > 1 && !merge_write_ids(ids, &out->n)) {
-        return "two XADD commands of the transaction have the same IDMP id; nothing was done";
+    out->events = (struct group_event_id *)(ids + n_ids);
+    out->user_hash = bytes_hash(bytes_from_text(user), 0);
+    for (const struct redis_queued *q = first; q != NULL; q = q->next) {
+        struct write_id id;
+        if (q->has_id) {
+            ids[out->n++] = make_write_id(out->user_hash, hash_wide(q->args[-1], out->user_hash));
+        }
+        if (q->command->run == redis_xadd && make_producer_id(out->user_hash, q->args, q->n, &id)) {
+            out->events[out->n_events++] = (struct group_event_id){.id = id};
+        }
     }
-    /* Redis does not compare the fields of a repeated XADD. */
-    const bool has_fingerprint = out->n > 0 && (first->has_id || first->next != NULL);
-    out->fingerprint = (has_fingerprint ? hash_commands(first) : 0) | (protocol == 3 ? FINGERPRINT_RESP3 : 0);
-    return NULL;
+    out->n = merge_write_ids(ids, out->n, sizeof *ids);
+    out->n_events = merge_write_ids(out->events, out->n_events, sizeof *out->events);
+    out->fingerprint = (out->n > 0 ? hash_commands(first) : 0) | (protocol == 3 ? FINGERPRINT_RESP3 : 0);
+    /* A long script runs over several turns, in which other clients could add the same events. */
+    return has_script && out->n_events > 0 ? "a transaction with a script cannot use IDMP: use WB.ONCE"
+                                           : NULL;
+}
+
+struct group_event_id *redis_find_event_id(
+    const struct group_write_ids *w, const struct bytes *args, uint32_t n)
+{
+    struct write_id id;
+    if (w == NULL || w->n_events == 0 || !make_producer_id(w->user_hash, args, n, &id)) {
+        return NULL;
+    }
+    return bsearch(&id, w->events, w->n_events, sizeof *w->events, compare_write_ids);
 }
 
 /* ---- Repeats ---- */
@@ -148,8 +163,9 @@ void redis_write_repeated_reply(
         resp_error(
             w, "ERR the id belongs to another command or transaction, which has run; nothing was done");
     } else if (first->reply.len == 0) {
-        resp_error(w, "EXECUTED the command with this id has run, but its reply was too long to keep");
-    } else if (differences != 0 && strchr(":+-$", first->reply.data[0]) == NULL) {
+        resp_error(w, "EXECUTED the command with this id has run, but its reply was not kept");
+    } else if (differences != 0 && (strchr(":+-$", first->reply.data[0]) == NULL ||
+                                       bytes_begin_with(first->reply, bytes_from_text("$-1")))) {
         resp_error(
             w, "EXECUTED the command with this id has run, but its reply is in another version of RESP");
     } else {

@@ -22,6 +22,9 @@ static inline bool redis_may_have_write_id(const struct redis_command *command, 
  * command, or an EXEC followed by its queue. Returns NULL, or why they must not run. */
 const char *redis_find_write_ids(const struct redis_queued *first, const char *user, unsigned protocol,
     struct arena *arena, struct group_write_ids *out);
+/* The element of @w (may be NULL) for the XADD with these arguments, or NULL. */
+struct group_event_id *redis_find_event_id(
+    const struct group_write_ids *w, const struct bytes *args, uint32_t n);
 /* Write the reply to a command with @fingerprint, whose id has the record @first. */
 void redis_write_repeated_reply(
     struct resp_writer *w, uint32_t fingerprint, const struct write_id_record *first);

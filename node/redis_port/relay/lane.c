@@ -298,7 +298,7 @@ static void send_unsent(struct redis_lane *lane)
                 "-TRYAGAIN the leader was lost, and a later command of this connection has used the key "
                 "already; nothing was done\r\n");
         } else if (p->conn->closed &&
-                   (p->conn->is_abandoned || (p->kind == REDIS_PART_READ && p->flow->released > 0))) {
+                   (p->conn->client->has_given_up || (p->kind == REDIS_PART_READ && p->flow->released > 0))) {
             part_fail(&lane->queue, p, client_has_gone);
         } else if (part_must_park(&lane->queue, p)) {
             part_stop_flow(&lane->queue, p);

@@ -31,7 +31,7 @@ struct redis_lane;
 struct redis_lanes {
     struct redis_context *context;
     /* Deliver @m to the back of @node_id. No answer may arrive inside the call. */
-    void (*send)(void *data, uint64_t node_id, const struct relay_message *m);
+    relay_send_function *send;
     void *data;
     uint64_t end_ms;     /* not 0: the node is about to close its connections; all parts fail at this time */
     struct slot_map map; /* by which parts must be routed; it follows redis_context.map */

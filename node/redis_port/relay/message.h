@@ -41,6 +41,7 @@ struct relay_message {
         uint64_t refused_by_split; /* RELAY_NOT_RUN: see `groups` */
         uint64_t user_is_limited;  /* RELAY_RUN: the user may not read and write all keys */
         uint64_t script_is_loaded; /* RELAY_SCRIPT: it is from SCRIPT LOAD */
+        uint64_t sentinel_is_used; /* RELAY_PLAIN_ADDRESS: see redis_plain_nodes.is_used */
         uint64_t is_abandoned;     /* RELAY_CLIENT_GONE: begin none of its commands */
     };
     /* Answers. `status` is the enum status of the group, and means nothing unless `decided`. */
@@ -84,6 +85,8 @@ static inline bool relay_message_is_for_front(const struct relay_message *m)
 void relay_message_encode_head(const struct relay_message *m, struct buf *out);
 /* *@out borrows from @frame. False: @frame is malformed, or has an unknown kind. */
 bool relay_message_decode(struct bytes frame, struct relay_message *out);
+
+typedef void relay_send_function(void *data, uint64_t node_id, const struct relay_message *m);
 
 /* The body of RELAY_RUN. Keys have the prefix of their database. `redis_queued.command` is not used. A
  * decoded command still begins with its WB.ONCE. */

@@ -12,7 +12,7 @@
 /* Zero it, and set the first three fields. */
 struct redis_share {
     struct redis_context *context;
-    void (*send)(void *data, uint64_t node_id, const struct relay_message *m);
+    relay_send_function *send;
     void *data;
     uint64_t peers[LIMIT_NODES]; /* the nodes to which a relay connection is open */
     unsigned n_peers;

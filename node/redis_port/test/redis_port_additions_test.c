@@ -596,9 +596,38 @@ TEST_WITH(a_producer_adds_each_event_once, begin, end)
     assert_dirty_keys(6);
     ASK("XADD views:3 IDMP p 3 IDMPAUTO p * usr 7", "-ERR syntax error");
     ASK("EVAL return(redis.call('xadd',KEYS[1],'idmp','p',3,'*','usr',7)) 1 views:3", "-ERR a script cannot");
+}
+
+/* Returns the reply of a transaction with these commands. */
+static const char *exec_three(const char *first, const char *second, const char *third)
+{
     ASK("MULTI", "+OK");
-    ASK("XADD views:3 IDMP p 3 * usr 7", "+QUEUED");
-    ASK("XADD views:3 IDMP p 3 * usr 7", "+QUEUED");
-    ASK("EXEC", "-ERR two XADD commands");
-    assert_dirty_keys(6);
+    ASK(first, "+QUEUED");
+    ASK(second, "+QUEUED");
+    ASK(third, "+QUEUED");
+    return redis_bench_ask(b, b->conn, "EXEC");
+}
+
+TEST_WITH(in_a_transaction_the_id_of_a_producer_stands_only_for_its_event, begin, end)
+{
+    static const char one[] = "XADD views:3 IDMP p 1 * usr 7", two[] = "XADD views:3 IDMP p 2 * usr 7",
+                      three[] = "XADD views:3 IDMP p 3 * usr 7";
+    char want[256];
+    group_raise_level(b->f.group, LEVEL_WRITE_IDS);
+    redis_bench_settle(b);
+    ASK("SET {views:3}n 0", "+OK");
+    const char *batch = exec_three(one, two, "INCR {views:3}n");
+    const char *first = redis_bench_ask(b, b->conn, one), *second = redis_bench_ask(b, b->conn, two);
+    snprintf(want, sizeof want, "*3\r\n%s%s:1\r\n", first, second);
+    assert_string_equal(batch, want);
+    snprintf(want, sizeof want, "*3\r\n%s%s:2\r\n", first, second);
+    assert_string_equal(exec_three(one, two, "INCR {views:3}n"), want);
+    assert_dirty_keys(3);
+    batch = exec_three(three, two, three);
+    const char *third = redis_bench_ask(b, b->conn, three);
+    snprintf(want, sizeof want, "*3\r\n%s%s%s", third, second, third);
+    assert_string_equal(batch, want);
+    ASK("WB.ONCE a XADD views:3 IDMP p 3 * usr 8", third);
+    assert_dirty_keys(4);
+    assert_begins(exec_three(one, two, "EVAL return(1) 0"), "-ERR a transaction with a script");
 }

@@ -88,6 +88,26 @@ ONCE_TEST(both_tries_count_once_through_a_failover)
     }
 }
 
+static void pass_a_window(struct relay_cluster *c)
+{
+    relay_cluster_pass(c, WRITE_IDS_WINDOW_MS_DEFAULT + 2000);
+}
+
+ONCE_TEST(the_time_without_a_leader_is_no_part_of_the_window)
+{
+    relay_cluster_assert(c, 1, "WB.ONCE a INCR n", ":1");
+    pass_a_window(c);
+    relay_cluster_elect(c, 1, 0);
+    for (unsigned i = 0; i < RELAY_NODES; i++) {
+        relay_cluster_inform(c, i);
+    }
+    relay_cluster_assert(c, 2, "WB.ONCE a INCR n", ":1");
+    relay_cluster_assert(c, 2, "INCR n", ":2");
+    relay_cluster_assert(c, 2, "WB.ONCE a INCR n", ":1");
+    pass_a_window(c);
+    relay_cluster_assert(c, 2, "WB.ONCE a INCR n", ":3");
+}
+
 ONCE_TEST(a_write_that_has_changed_nothing_stays_so)
 {
     relay_cluster_assert(c, 1, "WB.ONCE a SETNX k 1", ":0");
@@ -155,6 +175,16 @@ ONCE_TEST(a_reply_that_cannot_be_repeated_says_that_the_command_has_run)
     relay_cluster_assert(c, 2, "WB.ONCE c INCR n", ":1");
     relay_cluster_assert(c, 1, "WB.ONCE b SET k 2 NX", "-EXECUTED");
     relay_cluster_assert(c, 1, "WB.ONCE c INCR n", ":1");
+    relay_cluster_assert(c, 1, "WB.ONCE d SET k 2 NX", "$-1");
+    relay_cluster_assert(c, 2, "WB.ONCE d SET k 2 NX", "-EXECUTED");
+}
+
+ONCE_TEST(an_exec_with_a_bad_id_ends_the_transaction)
+{
+    char words[300];
+    snprintf(words, sizeof words, "WB.ONCE %0257d EXEC", 1);
+    assert_exec(c, "INCR n", "INCR n", words, "-EXECABORT");
+    relay_cluster_assert(c, 1, "INCR n", ":1");
 }
 
 ONCE_TEST(only_commands_with_keys_take_an_id)

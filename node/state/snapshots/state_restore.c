@@ -142,6 +142,8 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
         sessions_apply_limits(&s->sessions, m->sessions_max, m->session_bytes_max);
     }
     s->write_ids.cut_stamp_ms = m->write_id_cut_ms;
+    s->write_ids.term = m->write_id_term;
+    s->write_ids.renewed_ms = m->write_id_renewed_ms;
     if (m->has_write_id_ms && !write_ids_apply_limits(&s->write_ids, m->write_id_ms, m->write_id_bytes)) {
         return false;
     }

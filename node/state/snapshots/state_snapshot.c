@@ -633,12 +633,19 @@ static void put_write_id_chunk(const struct write_id_chunk *c, struct snapshot_d
 
 static void put_write_id_limits(const struct write_ids *w, struct buf *out)
 {
-    uint8_t *at = snapshot_reserve(out, 3 * (2 + VARINT_BYTES_MAX));
+    uint8_t *at = snapshot_reserve(out, 5 * (2 + VARINT_BYTES_MAX));
     if (w->limits_set) {
         at = put_field_varint(at, 25, w->window_ms);
         at = put_field_varint(at, 26, w->bytes_max);
     }
-    snapshot_commit(out, w->cut_stamp_ms != 0 ? put_field_fixed64(at, 27, w->cut_stamp_ms) : at);
+    if (w->cut_stamp_ms != 0) {
+        at = put_field_fixed64(at, 27, w->cut_stamp_ms);
+    }
+    if (w->n > 0) {
+        at = put_field_varint(at, 28, w->term);
+        at = put_field_fixed64(at, 29, w->renewed_ms);
+    }
+    snapshot_commit(out, at);
 }
 
 /* Encode the element @link of the list of @part, or the whole @part if it has no list. */

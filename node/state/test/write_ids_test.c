@@ -3,7 +3,7 @@
 #include "node/state/test/state_snapshot_test_help.h"
 #include "proto/test/seed.h"
 
-enum { RECORDS = 30000, WINDOW_MS = 6400 };
+enum { RECORDS = 30000, TERM_RECORDS = 11000, WINDOW_MS = 6400 };
 
 static uint64_t random_state;
 static uint64_t stamps[RECORDS];
@@ -77,6 +77,7 @@ static bool run_against_array(uint64_t bytes_max)
         const uint64_t now_ms = stamps[i] = s->stamp_ms + (roll(8000) == 0 ? roll(2 * WINDOW_MS) : roll(3));
         assert_false(knows(&s->write_ids, i, now_ms));
         for (int k = 0; k < 2; k++) {
+            write_ids_apply_term(&replicas[k].write_ids, 1 + i / TERM_RECORDS, now_ms);
             state_apply_begin(&replicas[k], i + 2, now_ms);
             add_record(&replicas[k].write_ids, i, now_ms);
         }
@@ -85,11 +86,14 @@ static bool run_against_array(uint64_t bytes_max)
         const uint64_t cover_ms = write_ids_cover_ms(&s->write_ids, now_ms);
         const bool is_known = knows(&s->write_ids, earlier, now_ms);
         assert_true(is_known || age_ms >= cover_ms);
-        assert_true(!is_known || age_ms <= WINDOW_MS + WINDOW_MS / 64);
+        const uint64_t term_ms = now_ms - stamps[i - i % TERM_RECORDS];
+        assert_true(!is_known || age_ms <= WINDOW_MS + WINDOW_MS / 64 || term_ms <= WINDOW_MS);
         was_cut = was_cut || cover_ms < WINDOW_MS;
         if (roll(1000) == 0) {
             replace_by_snapshot(s);
             assert_int_equal(state_hash(s), state_hash(&replicas[1]));
+            assert_int_equal(s->write_ids.term, replicas[1].write_ids.term);
+            assert_int_equal(s->write_ids.renewed_ms, replicas[1].write_ids.renewed_ms);
         }
     }
     state_apply_begin(s, RECORDS + 2, s->stamp_ms + WINDOW_MS + 1);

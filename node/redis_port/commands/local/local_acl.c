@@ -176,15 +176,17 @@ static void reply_dry_run(
 
 void redis_local_acl_dryrun(struct redis_local_call *c)
 {
+    const struct bytes name = c->args[2];
+    local_skip_write_id(c, 3);
     const struct bytes *args = c->args + 3;
     uint32_t n = c->n - 3;
     const struct redis_command *command = redis_command_find(args[0]);
     if (command != NULL && n > 1) {
         command = redis_command_sub(command, args, n);
     }
-    const struct user *user = find_user(c->view, c->args[2]);
+    const struct user *user = find_user(c->view, name);
     if (user == NULL) {
-        local_error_with(c->out, "ERR User '", c->args[2], "' not found");
+        local_error_with(c->out, "ERR User '", name, "' not found");
     } else if (command == NULL || redis_command_is_refused(command)) {
         local_error_with(c->out, "ERR Command '", args[0], "' not found");
     } else if (!redis_command_arity_fits(command, n)) {

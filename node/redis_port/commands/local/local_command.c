@@ -389,10 +389,7 @@ void redis_local_command_list(struct redis_local_call *c)
  * an error. The arguments of @c lose a WB.ONCE. */
 static const struct redis_command *parse_call(struct redis_local_call *c)
 {
-    if (c->n > 2 + REDIS_ID_ARGS && redis_word_is(c->args[2], "wb.once")) {
-        c->args += REDIS_ID_ARGS;
-        c->n -= REDIS_ID_ARGS;
-    }
+    local_skip_write_id(c, 2);
     const struct bytes *args = c->args + 2;
     uint32_t n = c->n - 2;
     const struct redis_command *command = redis_command_find(args[0]);

@@ -41,6 +41,7 @@ static bool sentinel_accepts(struct redis_local_call *c, bool checks_name)
     } else if (checks_name && !bytes_equal(c->args[2], bytes_from_text(REDIS_MASTER_NAME))) {
         resp_error(c->out, "ERR No such master with that name: the name is '" REDIS_MASTER_NAME "'");
     } else {
+        c->view->plain_nodes->is_used = true;
         return true;
     }
     return false;

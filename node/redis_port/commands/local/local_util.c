@@ -6,6 +6,7 @@
 #include "node/redis_port/commands/local/cluster_view.h"
 #include "node/redis_port/commands/local/local.h"
 #include "node/redis_port/commands/local/local_util.h"
+#include "node/redis_port/commands/number.h"
 
 void local_error_with(struct resp_writer *out, const char *before, struct bytes text, const char *after)
 {
@@ -85,5 +86,13 @@ void redis_local_help(struct redis_local_call *c)
         resp_simple(c->out, line);
         snprintf(line, sizeof(line), "    %s.", rows[i].summary);
         resp_simple(c->out, line);
+    }
+}
+
+void local_skip_write_id(struct redis_local_call *c, uint32_t at)
+{
+    if (c->n > at + REDIS_ID_ARGS && redis_word_is(c->args[at], "wb.once")) {
+        c->args += REDIS_ID_ARGS;
+        c->n -= REDIS_ID_ARGS;
     }
 }

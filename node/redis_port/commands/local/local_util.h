@@ -9,6 +9,8 @@
 
 /* Reply with an error that quotes the client's @text between @before and @after. A long @text is cut. */
 void local_error_with(struct resp_writer *out, const char *before, struct bytes text, const char *after);
+/* @c asks about the command at the argument @at. If that is a WB.ONCE, shift the arguments to its command. */
+void local_skip_write_id(struct redis_local_call *c, uint32_t at);
 /* Set one of the client's texts, such as its name. If @to is too long or has characters that CLIENT LIST
  * could not show, reply with an error that calls the text @what, and return false. */
 bool local_set_client_text(struct redis_local_call *c, char **text, struct bytes to, const char *what);

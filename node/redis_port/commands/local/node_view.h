@@ -54,6 +54,7 @@ struct redis_plain_node {
     uint64_t id;
     struct address address; /* at which clients reach that port */
     bool is_down;
+    uint64_t down_ms; /* since when */
 };
 
 /* What SENTINEL shows; see ../../discovery.h. */
@@ -61,6 +62,7 @@ struct redis_plain_nodes {
     unsigned n;                               /* 0: this node has no plain port */
     struct redis_plain_node all[LIMIT_NODES]; /* this node is the first */
     const struct redis_plain_node *master;    /* NULL: none */
+    bool is_used;                             /* a client has sent SENTINEL, to this node or to another */
 };
 
 /* What CLIENT LIST shows of one connection. */
@@ -107,7 +109,7 @@ struct redis_node_view {
     unsigned replicas_acknowledged; /* the followers that have every acknowledged write: quorum - 1 */
     unsigned slot_shift;            /* the offset of this node's advance slot; see cluster_view.h */
     const char *cluster_name;
-    const struct redis_plain_nodes *plain_nodes;
+    struct redis_plain_nodes *plain_nodes;
     /* the node */
     const char *version; /* of wbcache */
     uint64_t process_id, uptime_s, now_us /* since 1970 */;
