@@ -86,9 +86,12 @@ def a_node_that_is_cut_off_sends_its_clients_away(site):
     site.proxy.isolate(old)
     assert is_error(writer.ask("INCR behind"))
     same([idle.file.read(), writer.file.read()], [b"", b""])
-    same(site.client(old).ask("PING"), "PONG")
+    late = site.client(old)
+    same(late.pipeline("PING", ASK), ["PONG", None])
+    refused(late.ask("HELLO 2"), "CLUSTERDOWN")
     site.proxy.isolate()
     site.await_ready(old)
+    until("the node greets again", lambda: not is_error(late.ask("HELLO 2")))
 
 
 def a_stopping_leader_announces_its_successor(site):

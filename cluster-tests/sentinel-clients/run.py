@@ -8,46 +8,41 @@ import subprocess
 import sys
 import tempfile
 import time
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from pathlib import Path
 
 sys.path += [str(Path(__file__).resolve().parents[1] / name)
              for name in ("redis-clients", "plain-port", "frameworks")]
 
 import clients  # noqa: E402
-from cluster import TIMED, Cluster  # noqa: E402
-from plain import PASSWORD, Client, frozen, same, until  # noqa: E402
+from cluster import TIMED  # noqa: E402
+from plain import PASSWORD, Site, frozen, same, until  # noqa: E402
 
 LOOPS = 4
 STALL_S = 6  # longer than the timeouts of the nodes and of the clients
 NODES = 1, 2, 3
 
 
-class Run:
-    def __init__(self, cluster):
-        self.cluster = cluster
-        self.addresses = cluster._env("WBCACHE_REDIS_PLAIN").split(",")
-        self.counters = []
+class Run(Site):
+    counters = ()
 
     def sql(self, statement):
-        psql = ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", self.cluster.database, "-c", statement]
+        psql = ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", self.database, "-c", statement]
         return subprocess.check_output(psql, text=True).split()
 
     def ask(self, node, command):
-        client = Client(self.addresses[node - 1])
-        reply = client.pipeline(["AUTH", "app", PASSWORD], command)[1]
-        client.close()
-        return reply
+        with closing(self.client(node, "app")) as client:
+            return client.ask(command)
+
+    def plain_addresses(self):
+        return [self.setting(node, "redis_plain_listen") for node in NODES]
 
     def master(self):
         """Wait until all nodes name the same one."""
         def agreed():
             named = {tuple(self.ask(n, "SENTINEL GET-MASTER-ADDR-BY-NAME wbcache") or ()) for n in NODES}
             return len(named) == 1 and named.pop()
-        return self.addresses.index(b":".join(until("the nodes name one master", agreed)).decode()) + 1
-
-    def pid(self, node):
-        return int(Path(self.cluster.folder, "node-%d.pid" % node).read_text().split()[0])
+        return self.plain_addresses().index(b":".join(until("all name one master", agreed)).decode()) + 1
 
     def await_flush(self, page):
         until(page + " is flushed", lambda: self.ask(1, "WB.WAITFLUSH %s 60000" % page) == 1)
@@ -62,7 +57,7 @@ class Run:
 def own_node_is_killed(run, master):
     os.kill(run.pid(master), signal.SIGKILL)
     run.await_counting()
-    run.cluster.start(master)
+    run.start(master)
 
 
 def own_node_is_frozen(run, master):
@@ -70,8 +65,14 @@ def own_node_is_frozen(run, master):
         run.await_counting()
 
 
+def own_node_is_cut_off(run, master):
+    run.proxy.isolate(master)
+    run.await_counting()
+    run.proxy.isolate()
+
+
 def own_node_is_restarted(run, master):
-    run.cluster.restart(master)
+    run.restart(master)
 
 
 def replies_are_cut(run, master):
@@ -101,7 +102,7 @@ def postgres_stalls(run, master):
 
 
 # Each with the longest pause that it may cost a client, in seconds.
-FAULTS = [(own_node_is_frozen, 10), (own_node_is_killed, 3), (replies_are_cut, 3),
+FAULTS = [(own_node_is_frozen, 10), (own_node_is_cut_off, 10), (own_node_is_killed, 3), (replies_are_cut, 3),
           (own_node_is_restarted, 3), (followers_stall, STALL_S + 10), (postgres_stalls, STALL_S + 10)]
 
 
@@ -134,7 +135,8 @@ def play(run, arguments):
     until("the mapping is in force", lambda: run.sql("SELECT bool_and(acquired) FROM wb.maps") == ["t"])
     folder = Path(arguments.build, "sentinel-clients")
     first = run.master() - 1  # the worst order: most clients keep the first address as their sentinel
-    clients.build(arguments.clients, folder, run.addresses[first:] + run.addresses[:first])
+    clients.build(arguments.clients, folder, (run.plain_addresses() * 2)[first:first + 3])
+    run.counters = []
     for i, name in enumerate(arguments.clients):
         pages = ["page:%d" % (LOOPS * i + loop) for loop in range(LOOPS)]
         run.counters.append(clients.Counter(name, folder, pages, arguments.pause_ms))
@@ -161,18 +163,19 @@ def main():
     os.environ.update(CACHE_PASSWORD=PASSWORD, WBCACHE_USER="app", WBCACHE_PASSWORD=PASSWORD)
     password = tempfile.NamedTemporaryFile("w", buffering=1)
     print(PASSWORD, file=password)
-    run = Run(Cluster(arguments.build, "user.app.password_file=" + password.name,
-                      "user.app.rights=read,write,admin"))
+    run = Run(arguments.build, "user.app.password_file=" + password.name, "user.app.rights=read,write,admin",
+              groups=1, old_release=False)
     try:
+        run.start_nodes()
         play(run, arguments)
     except BaseException:
-        print("FAILED; the logs are in %s and %s/sentinel-clients" % (run.cluster.folder, arguments.build))
-        run.cluster.stop()
+        print("FAILED; the logs are in %s and %s/sentinel-clients" % (run.folder, arguments.build))
+        run.stop()
         raise
     finally:
         for counter in run.counters:
             counter.stop()
-    run.cluster.destroy()
+    run.destroy()
 
 
 if __name__ == "__main__":

@@ -79,10 +79,12 @@ static void dismiss_clients_if_cut_off(struct redis_discovery *d, bool has_leade
     const struct resp_server *server = d->view->conns->servers[REDIS_PLAIN_LISTENER];
     if (has_leader) {
         d->dismissal_ms = 0;
+        d->nodes.is_cut_off = false;
     } else if (d->dismissal_ms == 0) {
         d->dismissal_ms = context->now_ms + context->config.request_timeout_ms;
-    } else if (context->now_ms >= d->dismissal_ms && d->nodes.is_used && server != NULL) {
-        d->dismissal_ms = UINT64_MAX;
+    } else if (context->now_ms >= d->dismissal_ms && d->nodes.is_used && !d->nodes.is_cut_off &&
+               server != NULL) {
+        d->nodes.is_cut_off = true;
         resp_server_each(server, dismiss_client, NULL);
     }
 }

@@ -6,7 +6,7 @@
  * their connections when the answers differ. So all nodes name the leader of group 0.
  *
  * Some clients ask again only when their connection ends. So a node that has lost all leaders closes its
- * connections, once. It does so only in a cluster whose clients use Sentinel. */
+ * connections once, and refuses HELLO. It does so only in a cluster whose clients use Sentinel. */
 #ifndef WB_NODE_REDIS_PORT_DISCOVERY_H
 #define WB_NODE_REDIS_PORT_DISCOVERY_H
 
@@ -18,8 +18,8 @@ struct redis_discovery {
     relay_send_function *send; /* to the back of a node */
     void *data;
     struct redis_plain_nodes nodes;
-    bool has_told_use;     /* the other nodes know of nodes.is_used */
-    uint64_t dismissal_ms; /* when the connections are closed; 0: a leader is known, UINT64_MAX: they were */
+    bool has_told_use;                 /* the other nodes know of nodes.is_used */
+    uint64_t dismissal_ms;             /* when the connections are closed; 0: a leader is known */
     struct redis_plain_node announced; /* the master of the last announcement; its id is 0 before the first */
 };
 

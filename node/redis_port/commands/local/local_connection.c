@@ -125,6 +125,10 @@ void redis_local_hello(struct redis_local_call *c)
             "protocol version at the same time");
         return;
     }
+    if (c->client->plain && c->view->plain_nodes->is_cut_off) {
+        resp_error(c->out, REDIS_ASK_ANOTHER_NODE); /* Lettuce asks only the first sentinel that greets it */
+        return;
+    }
     if (hello.name != NULL && !local_set_client_text(c, &c->client->name, *hello.name, "Client names")) {
         return;
     }

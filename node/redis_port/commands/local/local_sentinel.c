@@ -65,7 +65,7 @@ void redis_local_sentinel_master(struct redis_local_call *c)
         return;
     }
     if (c->view->plain_nodes->master == NULL) {
-        resp_error(c->out, "CLUSTERDOWN this node knows no leader: ask another node");
+        resp_error(c->out, REDIS_ASK_ANOTHER_NODE);
     } else {
         reply_plain_node(c, c->view->plain_nodes->master, true);
     }

@@ -47,7 +47,8 @@ struct redis_view_node {
 };
 
 /* The same in all clusters, so that one configuration of a client fits development and production. */
-#define REDIS_MASTER_NAME "wbcache"
+#define REDIS_MASTER_NAME      "wbcache"
+#define REDIS_ASK_ANOTHER_NODE "CLUSTERDOWN this node knows no leader: ask another node"
 
 /* A node with a plain port. */
 struct redis_plain_node {
@@ -63,6 +64,7 @@ struct redis_plain_nodes {
     struct redis_plain_node all[LIMIT_NODES]; /* this node is the first */
     const struct redis_plain_node *master;    /* NULL: none */
     bool is_used;                             /* a client has sent SENTINEL, to this node or to another */
+    bool is_cut_off; /* this node has sent its clients away, and still knows no leader */
 };
 
 /* What CLIENT LIST shows of one connection. */

@@ -19,6 +19,7 @@ struct fixture {
     unsigned leader[2];
     bool known[2];
     struct redis_node_view view;
+    struct redis_plain_nodes plain_nodes;
     struct redis_stats stats;
     struct {
         char name[16];
@@ -102,7 +103,8 @@ static int set_up(void **state)
         f->nodes[i].heard = true;
     }
     f->leader[1] = 1;
-    f->view = (struct redis_node_view){.nodes = f->nodes,
+    f->view = (struct redis_node_view){.plain_nodes = &f->plain_nodes,
+        .nodes = f->nodes,
         .user_at = user_at,
         .n_nodes = 3,
         .map = {2, 2},
