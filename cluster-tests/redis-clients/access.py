@@ -32,6 +32,7 @@ NOAUTH = "NOAUTH Authentication required."
 WRONGPASS = "WRONGPASS invalid username-password pair or user is disabled."
 NO_KEY = "NOPERM this user has no permissions to access one of the keys used as arguments"
 NO_COMMAND = "NOPERM this user has no permissions to run the '%s' command"
+EXEC_ABORTED = "EXECABORT Transaction discarded because of previous errors."
 
 
 def same(got, want, about=None):
@@ -137,6 +138,8 @@ def every_redis_command_is_guarded(site):
         has(row, ".rights = RIGHT_")
         if name in ("auth", "hello", "quit", "reset") or (name + "|help" in rows and name != "command"):
             continue
+        if name == "wb.once":  # is tried with each command that takes an id
+            continue
         number = {field: int(n) for field, n in re.findall(r"\.(\w+) = (-?\d+)", row)}
         last = number.get("last_key", 0)
         words = (name.split("|") + [OWN] * 9)[:abs(number["arity"]) + (2 if last < 0 else 0)]
@@ -145,14 +148,16 @@ def every_redis_command_is_guarded(site):
         elif "REDIS_MOVABLEKEYS" in row:
             last = number["first_key"]
             words[last - 1] = "1"
-        has(ask(site.redis(), words)[0], NOAUTH)
-        for right in ("read", "write", "admin"):
-            if "@" + right in row or (right == "read" and " access" in row and name != "set"):
-                same(ask(users["no-" + right], words), [NO_COMMAND % name])
-        for at in range(number["first_key"], last % len(words) + 1, number["key_step"]) if last else ():
-            foreign = words[:at] + [FOREIGN] + words[at + 1:]
-            same(ask(users["app"], foreign, "MULTI", foreign, "EXEC"),
-                 [NO_KEY, "OK", NO_KEY, "EXECABORT Transaction discarded because of previous errors."], name)
+        takes_id = name.startswith("eval") or ".run = " in row
+        for once in [[], ["WB.ONCE", "id"]] if takes_id else [[]]:
+            has(ask(site.redis(), once + words)[0], NOAUTH)
+            for right in ("read", "write", "admin"):
+                if "@" + right in row or (right == "read" and " access" in row and name != "set"):
+                    same(ask(users["no-" + right], once + words), [NO_COMMAND % name])
+            for at in range(number["first_key"], last % len(words) + 1, number["key_step"]) if last else ():
+                foreign = once + words[:at] + [FOREIGN] + words[at + 1:]
+                same(ask(users["app"], foreign, "MULTI", foreign, "EXEC"),
+                     [NO_KEY, "OK", NO_KEY, EXEC_ABORTED], foreign)
     for command in ("SET %s 1 GET" % OWN, "WATCH " + OWN, "CLUSTER GETKEYSINSLOT 1 1", "WB.FLUSHED " + OWN):
         has(ask(users["no-read"], command)[0], "NOPERM")
     for command in ("FLUSHDB", "FLUSHALL", "RANDOMKEY"):
