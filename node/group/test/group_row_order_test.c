@@ -317,6 +317,26 @@ COMPUTED_TEST(an_increment_also_waits_for_a_row_that_another_client_has_made_aga
     call_end(f, &incr, STATUS_OK, "71");
 }
 
+/* Without that flush it would send the DEFAULT as its bound, to a row that SQL may have inserted. */
+TABLES_TEST(a_bound_waits_for_a_row_that_an_addition_has_made_after_its_round,
+    {.prefix = "score:", .fields = "name2 !mail3 ^best4", .initial = "10"})
+{
+    struct call set;
+    load_row(f, "score:1", "name Ann mail a best 20");
+    update_now(f, "del score:1", STATUS_OK, NULL);
+    call_init_update(&set, "set score:1 best 3");
+    set.r.conn_id = 2;
+    call_submit(f, &set);
+    assert_flushes_at_once(f, "score:1 deleted;");
+    update_now(f, "add score:1 name Cy", STATUS_OK, NULL);
+    answer_load(f, NULL); /* of the deleted row */
+    answer_load(f, NULL); /* of the added one */
+    assert_flushes_at_once(f, "score:1 made bare name=Cy;");
+    answer_load(f, "name Cy best 5");
+    call_end(f, &set, STATUS_OK, NULL);
+    assert_sends(f, "score:1 best>=3;");
+}
+
 COMPUTED_TEST(it_loads_a_busy_row_until_no_flush_comes_between)
 {
     struct call incr;
