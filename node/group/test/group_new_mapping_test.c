@@ -3,6 +3,7 @@
 #include "flush/schema.h"
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
+#include "node/state/state_dropped.h"
 
 #define PAGES    .prefix = "page:", .fields = "title2"
 #define ACCOUNTS .prefix = "account:", .fields = "+credit2"
@@ -51,6 +52,44 @@ TABLES_TEST(a_delete_after_the_mapping_is_sent_although_the_key_was_taken_for_ne
     fixture_commit(f, UINT32_MAX);
     call_end(f, &c, STATUS_OK, NULL);
     assert_sends(f, "account:1 deleted;");
+}
+
+static void map_account_with_soft_deletes(struct fixture *f)
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    create_account(f);
+    tables_define(f, (struct test_table[]){{PAGES}, {ACCOUNTS, .deletes_softly = true}, {0}});
+    tables_adopt(f);
+}
+
+static void delete_account(struct fixture *f)
+{
+    struct call c;
+    call_begin(f, &c, "del account:1");
+    loader_answer_row(f, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+    call_end(f, &c, STATUS_OK, NULL);
+}
+
+TABLES_TEST(a_write_that_a_soft_delete_cannot_carry_is_recorded, {PAGES})
+{
+    map_account_with_soft_deletes(f);
+    delete_account(f);
+    assert_int_equal(group_state(f->group)->records_made, 1);
+    assert_sends(f, "account:1 deleted;");
+}
+
+TABLES_TEST(that_record_is_taken_back_if_the_batch_in_flight_stores_the_write, {PAGES})
+{
+    struct inner_key room;
+    map_account_with_soft_deletes(f);
+    const uint64_t batch = assert_sends(f, "account:1 made credit=1;");
+    const struct bytes record = dropped_key(bytes_from_text("account:1"), batch, &room);
+    delete_account(f);
+    assert_true(state_entry_present(state_find(group_state(f->group), record)));
+    db_committed(f, batch);
+    fixture_commit(f, UINT32_MAX);
+    assert_false(state_entry_present(state_find(group_state(f->group), record)));
 }
 
 /* Otherwise the next change of the mapping would send its later writes to the quarantine. */

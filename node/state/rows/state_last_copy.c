@@ -126,8 +126,12 @@ void state_apply_last_copy(struct state *s, struct bytes key, uint64_t delete_ma
 {
     struct state_entry *e = s->level >= LEVEL_LAST_COPIES ? state_find(s, key) : NULL;
     struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
-    if (row == NULL || (row->map->def->sql_deleted == NULL && !row_may_outlive_delete(row, delete_marks)) ||
-        ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
+    if (row == NULL || (row->map->def->sql_deleted == NULL && !row_may_outlive_delete(row, delete_marks))) {
+        return;
+    }
+    if (((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
+        state_give_up(
+            s, e, DROP_ALL_COLUMNS, DROP_MAPPING, "the key was written before the mapping, and then deleted");
         return;
     }
     /* If the key was written again after an earlier delete, that write has set all columns. */

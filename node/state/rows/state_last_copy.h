@@ -4,7 +4,8 @@
  * and additions are those of any row, except that a flushed delete is noted in state_addition.set.
  *
  * The last copy ends with the retention, or when the key is written again, which sets all columns. If
- * PostgreSQL refuses the writes, they are given up, so that the delete can pass.
+ * PostgreSQL refuses the writes, they are given up, so that the delete can pass. So are those of a key that
+ * was written before its mapping: its value may not fit the table, or may be meant for another row.
  *
  * A hard delete by an expiry leaves its row, too, if SQL has just extended the expiry. So a dirty key that
  * expires also has a last copy, but only until the flush of its delete, or a rewind. */

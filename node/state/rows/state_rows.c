@@ -430,7 +430,8 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     /* A rewind would write the kept columns from the copy. While a key is busy, its copy must therefore
      * follow what others write to them, even if it is blind. */
     bool keeps_others = (row->kept & ~row->batched) != 0;
-    if (state_entry_sends_nothing(s, row->entry)) {
+    const bool is_deleted_since = s->level >= LEVEL_LAST_COPIES && (row->changed & CHANGED_DELETES) != 0;
+    if (state_entry_sends_nothing(s, row->entry) || is_deleted_since) { /* its writes may be given up */
         state_dropped_flushed(s, row->entry);
     }
     if (row->past.remake.batched != 0 && row->past.remake.expired_by_ms != 0 &&
