@@ -60,8 +60,12 @@ void sim_level_drive(struct sim_node *n, uint64_t now_ms)
             group_raise_level(first, plan.level);
         }
     }
-    uint32_t level = n->replicas[0].held && !group_state(first)->unproven ? group_state(first)->level
-                                                                          : n->roster.identity.level;
+    /* As in node_drive_upgrade, a node that lacks group 0 also learns the level from its peers' reports. */
+    const struct roster *r = &n->roster;
+    uint32_t level = r->identity.level > r->reported_level ? r->identity.level : r->reported_level;
+    if (n->replicas[0].held && !group_state(first)->unproven) {
+        level = group_state(first)->level;
+    }
     for (uint32_t g = 0; g < n->n_groups; g++) {
         group_raise_level(n->replicas[g].group, level);
     }
