@@ -429,7 +429,6 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
             state_own_copy_end(s, e->pin->row);
         } else if (e->pin->row->last_copy != NULL) {
             state_last_copy_end(s, e->pin->row);
-            e->pin->row->past.nulls = 0;
         }
     }
     /* These two differences may be negative: unsigned addition wraps to the right sum. */

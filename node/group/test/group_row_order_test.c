@@ -317,7 +317,6 @@ COMPUTED_TEST(an_increment_also_waits_for_a_row_that_another_client_has_made_aga
     call_end(f, &incr, STATUS_OK, "71");
 }
 
-/* Without that flush it would send the DEFAULT as its bound, to a row that SQL may have inserted. */
 TABLES_TEST(a_bound_waits_for_a_row_that_an_addition_has_made_after_its_round,
     {.prefix = "score:", .fields = "name2 !mail3 ^best4", .initial = "10"})
 {
@@ -610,6 +609,24 @@ SOFT_TEST(an_increment_finds_out_whether_sql_has_hidden_or_removed_a_dirty_row)
         }
     }
     call_end(f, &incr, STATUS_OK, "2");
+}
+
+/* Else a later WB.ADD would insert NULL for a field of `once` that it names in vain. */
+TABLES_TEST(the_nulls_of_a_last_copy_end_with_it, {USERS, .expires = true})
+{
+    struct state *s = &f->group->context.state;
+    const struct bytes key = bytes_from_text("user:1");
+    s->level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", "name Ann ttl 60000");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    struct state_row *row = state_entry_row(state_find(s, key));
+    row->past.nulls = NULLS_ALL; /* as after a flush that was exact */
+    assert_true(open_entry_expire_key(&f->group->entry, key));
+    run(f);
+    assert_non_null(row->last_copy);
+    assert_sends(f, "user:1 deleted after name=Bo;");
+    settle_batches(f);
+    assert_int_equal(row->past.nulls, 0);
 }
 
 SOFT_TEST(a_last_copy_ends_with_the_retention_of_its_delete)
