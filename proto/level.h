@@ -152,6 +152,8 @@ enum {
     LEVEL_CASCADES_AFTER_MOVES = 8,
     /* An insert takes no columns from a row that others have inserted and deleted (state_own_copy.h). */
     LEVEL_OWN_COPIES = 8,
+    /* The insert of a row compares the bound of a later write with the DEFAULT (sum.meets_default). */
+    LEVEL_BOUNDS_MEET_DEFAULTS = 8,
     /* A row that WB.ADD begins during the flush of its key's delete still gets its computed DEFAULTs. */
     LEVEL_DEFAULTS_AFTER_DELETES = 8,
     /* A write can carry an id of the client's choice, whose reply is kept (write_ids.h). */

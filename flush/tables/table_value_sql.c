@@ -192,6 +192,11 @@ static void put_new_value_or_default(struct buf *out, const struct map *map, con
     } else if (merge_has_sums(map->fields[i].merge)) {
         const char *initial = field_default(map, def) != NULL ? field_default(map, def) : "NULL";
         buf_printf(out, "CASE WHEN ");
+        if (!def->adds) {
+            table_value_has_sum(out, map, i);
+            buf_printf(out, " AND r.m & %" PRIu64 "::int8 = 0 THEN (%s)::%s WHEN ", map->fields[i].bit,
+                initial, def->sql_type);
+        }
         table_value_has_sum(out, map, i);
         buf_printf(out, " THEN ");
         if (map->fields[i].followed != NULL) {
@@ -351,9 +356,12 @@ void table_value_is_unchanged(struct buf *out, const struct map *map, const char
         if (field->bit == 0 || field->merge->only_inserted) {
             continue;
         }
-        buf_printf(out,
-            " AND (r.m & %" PRIu64 "::int8 = 0 OR quote_nullable(t.%s::text) = quote_nullable((CASE",
-            field->bit, field->def->sql_column);
+        buf_printf(out, " AND (r.m & %" PRIu64 "::int8 = 0", field->bit);
+        if (merge_has_sums(field->merge) && !field->merge->adds) {
+            buf_printf(out, " AND NOT ");
+            table_value_has_sum(out, map, i);
+        }
+        buf_printf(out, " OR quote_nullable(t.%s::text) = quote_nullable((CASE", field->def->sql_column);
         if (merge_has_sums(map->fields[i].merge)) {
             buf_printf(out, " WHEN ");
             table_value_has_sum(out, map, i);

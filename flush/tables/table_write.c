@@ -180,10 +180,10 @@ static void write_fill_sum(
     }
 }
 
-/* Set the elements from *@at on to the sums of @from, and *@summed to their columns. Returns the flags that
- * follow from the sums. */
-static uint64_t write_fill_sums(
-    struct table_write *w, const struct flush_table_row *from, struct bytes **at, uint64_t *summed)
+/* Set the elements from *@at on to the sums of @from, and *@summed to their columns. Returns
+ * @changed_columns with what follows from the sums. */
+static uint64_t write_fill_sums(struct table_write *w, const struct flush_table_row *from,
+    uint64_t changed_columns, struct bytes **at, uint64_t *summed)
 {
     const struct map *map = from->map;
     struct sums sums;
@@ -192,24 +192,26 @@ static uint64_t write_fill_sums(
     /* Isolation could accept the second statement of such a row and refuse the first, and would add twice. */
     CHECK(sums.counters == 0 || !flush_table_row_deletes(from));
     *summed = sums.counters;
-    uint64_t flags = 0, incremented = 0;
+    uint64_t incremented = 0;
     for (uint32_t i = map->n_keys; map->sum_bits != 0 && i < map->n_fields; i++) {
         const struct sum *sum = sums_find(&sums, map->fields[i].bit);
         write_fill_sum(w, &map->fields[i], sum, at);
-        if (sum != NULL && map->fields[i].merge->adds) {
+        if (sum != NULL && sum_loses_to_default(&map->fields[i], sum)) {
+            changed_columns &= ~map->fields[i].bit;
+        } else if (sum != NULL && map->fields[i].merge->adds) {
             int sign = amount_compare(sum->added, (struct amount){0});
             incremented |= map->fields[i].bit;
             if (sign > 0 || (sign < 0 && sum->bound_kind == BOUND_NONE)) {
-                flags |= TABLE_WRITE_ADDS;
+                changed_columns |= TABLE_WRITE_ADDS;
             }
         }
     }
     /* ZINCRBY and HINCRBY do add a member again that was removed. */
     if (incremented != 0 && (from->changed_columns & map->field_bits) == incremented &&
         !map_allows(map, MAP_USE_MEMBERS)) {
-        flags |= TABLE_WRITE_SPARES;
+        changed_columns |= TABLE_WRITE_SPARES;
     }
-    return flags;
+    return changed_columns;
 }
 
 /* Returns whether the row changes nothing but the columns that it has sums for. */
@@ -249,7 +251,7 @@ static bool write_fill_values(
         rest++;
     }
     uint64_t summed;
-    changed_columns |= write_fill_sums(w, from, &rest, &summed);
+    changed_columns = write_fill_sums(w, from, changed_columns, &rest, &summed);
     if (row->part->has_nulls) {
         uint64_t changed_nulls = nulls_among(from->nulls, from->changed_columns & map->field_bits);
         *rest++ = write_number(w, bare ? changed_nulls : from->nulls, 8);

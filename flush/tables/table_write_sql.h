@@ -1,7 +1,8 @@
 /* The statements that write the rows of a mapped table (README.md, "Writing mapped tables"). Pure.
  *
  * Each parameter is an array with one element for each row. For `place` and `changed_columns`, see struct
- * flush_table_row.
+ * flush_table_row. A bound whose column is not among the changed ones applies only to an existing row: an
+ * insert stores the DEFAULT, which beats it.
  *
  *   write     place int4, changed_columns int8, each field; if mapped, expiry timestamptz; for each field
  *             with sums, as texts (NULL: none), the amount if it adds, and the bound if it has one; if

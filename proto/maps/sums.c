@@ -21,6 +21,7 @@ enum {
     TAG_INEXACT = 2,
     TAG_BOUND = 2,
     TAG_TIME = 2,
+    MEETS_DEFAULT = 64, /* a byte of its own: no amount has the tag 0 */
     ENCODED_HIGH = 64,
     ENCODED_FRACTION = 128
 };
@@ -250,6 +251,13 @@ bool sum_wins(const struct map_field *field, const struct sum *sum, struct bytes
            !bound_applies(sum->bound_kind, -column_compare(field->followed->def, followed_text, sum->bound));
 }
 
+bool sum_loses_to_default(const struct map_field *field, const struct sum *sum)
+{
+    const struct map_field *lead = field->followed != NULL ? field->followed : field;
+    return sum->meets_default && merge_compares(lead->merge) && lead->initial.data != NULL &&
+           bound_applies(sum->bound_kind, -column_compare(lead->def, lead->initial, sum->bound));
+}
+
 struct bytes sum_apply(
     const struct map_field *field, struct bytes text, const struct sum *sum, char room[SUM_TEXT_BYTES])
 {
@@ -275,11 +283,14 @@ void sums_add(struct sums *sums, uint64_t bit, const struct sum *sum)
         bound_applies(sum->bound_kind, amount_compare(sum->bound, lead->bound))) {
         return; /* an earlier write beats this text, whatever the row has */
     }
+    const bool meets_default = sum->meets_default || ((sums->counters & bit) != 0 && joined->meets_default);
     if ((sums->counters & bit) == 0 || sum->followed != 0 || joined->followed != 0) {
         sums->counters |= bit;
         *joined = *sum;
+        joined->meets_default = meets_default;
         return;
     }
+    joined->meets_default = meets_default;
     joined->added = amount_plus(joined->added, sum->added);
     if (joined->bound_kind != BOUND_NONE) {
         joined->bound = amount_plus(joined->bound, sum->added);
@@ -352,7 +363,14 @@ static bool read_sum(struct bytes *rest, struct sum *out)
     }
     out->is_time = kind > BOUND_AT_MOST;
     out->bound_kind = (enum bound_kind)(out->is_time ? kind - TAG_TIME : kind);
-    return read_amount(rest, &out->bound) && read_following(rest, out);
+    if (!read_amount(rest, &out->bound)) {
+        return false;
+    }
+    out->meets_default = rest->len > 0 && rest->data[0] == MEETS_DEFAULT;
+    if (out->meets_default) {
+        *rest = bytes_of(rest->data + 1, rest->len - 1);
+    }
+    return read_following(rest, out);
 }
 
 bool sums_add_encoded(struct sums *sums, struct bytes encoded)
@@ -440,6 +458,9 @@ static uint8_t *write_sum(uint8_t *at, int position, const struct sum *sum)
     at = write_amount(at, position, &sum->added);
     if (sum->bound_kind != BOUND_NONE) {
         at = write_amount(at, TAG_BOUND + (int)sum->bound_kind + (sum->is_time ? TAG_TIME : 0), &sum->bound);
+    }
+    if (sum->bound_kind != BOUND_NONE && sum->meets_default) {
+        *at++ = MEETS_DEFAULT;
     }
     if (sum->followed != 0) {
         *at++ = TAG_FOLLOWS;

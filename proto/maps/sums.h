@@ -14,6 +14,7 @@
  *
  *   the added amount, whose tag is the bit's position
  *   from level 6 on, a bound: an amount with the tag 2 + enum bound_kind, plus 2 for a time
+ *   from level 8 on, for meets_default: the byte 64
  *   from level 7 on, if the column follows: the byte 0, the position of the followed bit as a byte, a varint
  *   that is 0 for NULL and else 1 + the length of the text, and the text
  *
@@ -42,6 +43,9 @@ struct sum {
     struct amount bound;
     enum bound_kind bound_kind;
     bool is_time; /* the bound is one */
+    /* An earlier write has made the row without this column. So an insert does not store the bound as it is,
+     * but compares it with the DEFAULT. */
+    bool meets_default;
     /* If the column follows: the position of the followed bit, for which the bound is; else 0. */
     uint8_t followed;
     struct bytes text; /* if the column follows. Borrowed from what was decoded or added; no data: NULL */
@@ -75,6 +79,8 @@ bool sum_is_rounded(const struct map_field *field, struct bytes text, const stru
 struct sum sum_following(const struct map_field *field, struct bytes text, const struct sum *lead);
 /* Does the text of @sum reach the following @field, in a row whose followed column has @followed_text? */
 bool sum_wins(const struct map_field *field, const struct sum *sum, struct bytes followed_text);
+/* Does an insert give @field its DEFAULT in spite of @sum? See sum.meets_default. */
+bool sum_loses_to_default(const struct map_field *field, const struct sum *sum);
 /* Is the bound of @sum, if it has one, of the kind and type that @field takes? */
 bool sum_bound_fits(const struct map_field *field, const struct sum *sum);
 /* The text of the bound of @sum, for the column of @field or the one that it follows. */

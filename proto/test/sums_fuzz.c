@@ -17,7 +17,8 @@ static bool sums_are_equal(const struct sum *a, const struct sum *b)
 {
     return amounts_are_equal(a->added, b->added) && amounts_are_equal(a->bound, b->bound) &&
            a->bound_kind == b->bound_kind && a->is_time == b->is_time && a->followed == b->followed &&
-           bytes_equal(a->text, b->text) && (a->text.data == NULL) == (b->text.data == NULL);
+           a->meets_default == b->meets_default && bytes_equal(a->text, b->text) &&
+           (a->text.data == NULL) == (b->text.data == NULL);
 }
 
 static void check_encoding(struct bytes input, const struct map_field *field)

@@ -219,6 +219,20 @@ TEST(following_texts_are_encoded_first_and_keep_their_own_bound)
     }
 }
 
+TEST(a_bound_that_meets_the_default_still_does_when_a_later_one_replaces_it)
+{
+    const struct sum first = {.bound.whole = 5, .bound_kind = BOUND_AT_LEAST, .meets_default = true},
+                     later = {.bound.whole = 6, .bound_kind = BOUND_AT_LEAST};
+    struct sums sums = {0}, again = {0};
+    struct sums_room room;
+    sums_add(&sums, 1 << 7, &first);
+    sums_add(&sums, 1 << 7, &later);
+    static const uint8_t expected[] = {7, 0, 3, 12, 64};
+    assert_true(bytes_equal(sums_encode(&sums, &room), bytes_of(expected, sizeof expected)));
+    assert_true(sums_add_encoded(&again, bytes_of(expected, sizeof expected)));
+    assert_true(sums_find(&again, 1 << 7)->meets_default);
+}
+
 TEST(malformed_sums_are_refused)
 {
     static const char *const rows[] = {"\x08\x02\x07\x02", /* not in order */

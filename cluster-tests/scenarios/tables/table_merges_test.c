@@ -55,6 +55,24 @@ APP_TEST(the_default_of_a_new_row_is_compared_although_it_is_not_flushed_yet)
     sql(a, "TABLE lap ORDER BY id", "1|a|500 2|NULL|840");
 }
 
+APP_TEST(a_row_that_sql_inserts_first_gets_the_value_that_has_lost_to_the_default)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE run (id int PRIMARY KEY, name text, best int DEFAULT 500, car text DEFAULT '-'); "
+        "SELECT wb.map('run:<id>', 'run', fields => '{name}', lowest => '{best}', follows => '{car}')");
+    app_pause_flush(a, true);
+    for (int id = 1; id <= 4; id++) {
+        cache(a, TEXT("HSET run:%d name a", id), "1");
+        cache(a, TEXT("HSET run:%d best 840 car red", id), "0");
+    }
+    cache(a, "HSET run:4 best 400 car green", "0");
+    sql(a, "INSERT INTO run VALUES (1, 'a', 700, 'blue'), (2, 'a', 900, 'blue')", "");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "TABLE run ORDER BY id", "1|a|700|blue 2|a|840|red 3|a|500|- 4|a|400|green");
+}
+
 APP_TEST(a_blind_set_does_not_show_a_time_that_the_row_is_past)
 {
     struct app *a = *state;

@@ -116,8 +116,10 @@ static int64_t cell_of_new_row(const struct upsert *u, const struct map_field *f
     unsigned c = fake_field_column(f);
     int64_t sent = u->sent.cells[c], initial = fake_table_initial(u->table, c);
     bool named = (u->changed & f->bit) != 0;
-    if (sums_find(&u->sums, f->bit) != NULL) {
-        return cell_summed(u, f, f->merge->adds ? initial : FAKE_NULL);
+    const struct sum *sum = sums_find(&u->sums, f->bit);
+    if (sum != NULL) {
+        return sum_loses_to_default(f, sum) ? initial
+                                            : cell_summed(u, f, f->merge->adds ? initial : FAKE_NULL);
     }
     if (!named && (u->bare || f->merge->adds)) {
         return initial;

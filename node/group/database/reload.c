@@ -121,7 +121,8 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
         bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !counts;
         if (i < map->n_keys || from_copy) {
             texts[i] = ours[i];
-        } else if (is_null || (merge_compares(field->merge) && sum != NULL && !counts)) {
+        } else if (is_null || (merge_compares(field->merge) && sum != NULL && !counts &&
+                                  !sum_loses_to_default(field, sum))) {
             texts[i] = bytes_of(NULL, 0);
         } else {
             texts[i] = field->initial;

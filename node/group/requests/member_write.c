@@ -155,6 +155,7 @@ static bool write_member_row(
         .type = VALUE_HASH,
         .value = text.data != NULL ? member_make_row(map, key, copy, text) : NULL,
         .wide_sums = w->t->context->state.level >= LEVEL_WIDE_SUMS,
+        .bounds_meet_defaults = w->t->context->state.level >= LEVEL_BOUNDS_MEET_DEFAULTS,
         .arena = &w->t->writes.arena,
         .relies_on_type = &w->t->request->progress.relies_on_type,
         .sums = &sums};

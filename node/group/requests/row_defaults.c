@@ -149,7 +149,7 @@ static bool write_may_revive_additions(struct transaction *t, const struct row_w
     return (marks & (CHANGED_MADE | CHANGED_BARE)) == CHANGED_BARE;
 }
 
-/* An insert stores a bound as it is. So a bound that loses against the DEFAULT must follow the insert. */
+/* A bound that loses against the DEFAULT follows the insert: only then is it sure that the row is new. */
 void transaction_await_merge(struct transaction *t, const struct row_write *row)
 {
     const struct transaction_write *own = row->loses_to_default ? write_set_find(&t->writes, row->key) : NULL;

@@ -242,14 +242,15 @@ static void row_note_beaten_bound(struct row_write *w, const struct map_field *f
         amount_compare(present.bound, initial.bound) != 0) {
         return;
     }
-    int order = amount_compare(initial.bound, sums_find(w->sums, field->bit)->bound);
-    if (field->merge->bound == BOUND_AT_LEAST ? order <= 0 : order >= 0) {
+    struct sum sum = *sums_find(w->sums, field->bit);
+    sum.meets_default = true;
+    if (!sum_loses_to_default(field, &sum)) {
         return;
     }
     w->loses_to_default = !w->is_new;
-    if (w->is_new || w->is_unborn) { /* in an outage, the write cannot wait for the insert */
-        sums_add(w->sums, field->bit, &initial);
-        w->defaulted_bits |= field->bit;
+    /* In an outage, the write cannot wait for the insert. */
+    if (w->bounds_meet_defaults && (w->is_new || w->is_unborn)) {
+        sums_add(w->sums, field->bit, &sum);
     }
 }
 
@@ -327,7 +328,6 @@ static bool row_merge_following(struct row_write *w, uint32_t i, const struct by
             field->def->name, w->map->def->sql_table, MAP_FOLLOWING_BYTES_MAX);
     }
     w->changed_columns &= ~field->bit;
-    lead = (w->defaulted_bits & field->followed->bit) == 0 ? lead : NULL;
     if (lead != NULL) {
         struct sum sum = sum_following(field, texts[i], lead);
         if (sum.text.data != NULL) {

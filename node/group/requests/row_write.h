@@ -22,17 +22,16 @@ struct row_write {
     bool is_unborn;                          /* an earlier command may have, and is not flushed yet */
     bool blind;                              /* for the caller: the new copy is blind (state_row.blind) */
     bool wide_sums;                          /* see sum_parse */
+    bool bounds_meet_defaults;               /* LEVEL_BOUNDS_MEET_DEFAULTS is in force */
     uint8_t type;
     bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
     struct value *value;      /* in and out: a reference, or NULL for a delete */
     uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps/maps.h) */
     bool clears;              /* out: the write removes the field of a nullable column, and leaves others */
-    uint64_t
-        defaulted_bits;    /* of the compared columns of a new row whose sums have got the DEFAULT instead */
-    bool loses_to_default; /* out: a compared column keeps its DEFAULT instead of the written value */
-    struct arena *arena;   /* for the texts in `sums` */
-    struct sums *sums;     /* out: gets what the write does to merged columns */
-    bool *relies_on_type;  /* out: set if a column's type rounds or refuses a value */
+    bool loses_to_default;    /* out: a compared column keeps its DEFAULT instead of the written value */
+    struct arena *arena;      /* for the texts in `sums` */
+    struct sums *sums;        /* out: gets what the write does to merged columns */
+    bool *relies_on_type;     /* out: set if a column's type rounds or refuses a value */
     char refusal[LIMIT_REFUSAL_BYTES + 1];
 };
 

@@ -309,6 +309,7 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
         .sets_expiry = u->expires_at_ms != 0 && (u->change == NULL || u->change->expiry),
         .value = u->value,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
+        .bounds_meet_defaults = t->context->state.level >= LEVEL_BOUNDS_MEET_DEFAULTS,
         .arena = &t->writes.arena,
         .relies_on_type = &t->request->progress.relies_on_type,
         .sums = &sums};
@@ -531,6 +532,7 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     struct row_write row = {.map = transaction_map(t, key),
         .key = key,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
+        .bounds_meet_defaults = t->context->state.level >= LEVEL_BOUNDS_MEET_DEFAULTS,
         .arena = &t->writes.arena,
         .relies_on_type = &t->request->progress.relies_on_type,
         .sums = &sums};

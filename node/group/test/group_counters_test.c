@@ -674,12 +674,13 @@ TABLES_TEST(a_new_row_sends_no_bound_that_no_command_has_written, {SCORES})
 
 TABLES_TEST(a_value_that_cannot_wait_for_the_insert_still_loses_to_the_default, {SCORES})
 {
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
     load_row(f, "score:1", NULL);
     update_now(f, "set score:1 name Ann", STATUS_OK, NULL);
     f->group->context.state.control.paused = true;
     update_now(f, "set score:1 best 3", STATUS_OK, NULL);
     f->group->context.state.control.paused = false;
-    assert_sends(f, "score:1 made name=Ann best>=10;");
+    assert_sends(f, "score:1 made name=Ann best>=3|DEFAULT;");
 }
 
 TABLES_TEST(so_does_that_of_a_draft_whose_absent_key_is_evicted, {SCORES})
@@ -688,6 +689,7 @@ TABLES_TEST(so_does_that_of_a_draft_whose_absent_key_is_evicted, {SCORES})
     const struct bytes key = bytes_from_text("score:1"),
                        pair[] = {bytes_from_text("best"), bytes_from_text("3")};
     struct call c;
+    s->level = LEVEL_BOUNDS_MEET_DEFAULTS;
     load_row(f, "score:1", NULL);
     call_begin_draft(f, &c, "get score:1; add score:1 name Ann");
     state_forget(s, state_find(s, key));
@@ -696,7 +698,7 @@ TABLES_TEST(so_does_that_of_a_draft_whose_absent_key_is_evicted, {SCORES})
     fixture_turn(f);
     loader_answer_row(f, NULL, 0);
     call_end(f, &c, STATUS_OK, NULL);
-    assert_sends(f, "score:1 made bare name=Ann best>=10;");
+    assert_sends(f, "score:1 made bare name=Ann best>=3|DEFAULT;");
 }
 
 TABLES_TEST(a_whole_value_is_not_compared_with_a_row_that_may_have_expired,

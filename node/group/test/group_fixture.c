@@ -102,6 +102,7 @@ static void print_table_row(FILE *out, const struct flush_table_row *r, bool wit
                 : sum_adds(sum) ? "+="
                                 : ">=");
             fwrite(text.data, 1, text.len, out);
+            fputs(sum != NULL && sum_loses_to_default(&r->map->fields[i], sum) ? "|DEFAULT" : "", out);
         } else if (with_copy && i >= r->map->n_keys && texts[i].data != NULL) {
             fprintf(out, " (%s=%.*s)", r->map->fields[i].def->name, (int)text.len, (const char *)text.data);
         }
