@@ -212,6 +212,11 @@ static inline struct bytes group_scan_next_key(const struct group_scan *scan, si
 
 enum { LARGE_TRIES_MAX = 32 };
 
+enum {
+    ROW_LOADS_MAX = 3, /* that are usable; a row that is refused or locked never gets its DEFAULTs */
+    ROW_WAITS_MAX = 8, /* after which a request waits only for a row that is sure to be inserted */
+};
+
 /* What must happen first, if a function has decided on something that only the database knows. */
 enum row_need { ROW_NEEDS_NOTHING, ROW_NEEDS_LOAD, ROW_NEEDS_INSERT /* and then a load */ };
 

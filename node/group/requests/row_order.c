@@ -5,10 +5,7 @@
 #include "node/state/rows/state_remake.h"
 #include "proto/base/check.h"
 
-enum {
-    EXPIRY_ROUND_MS = 500, /* a round flushes all keys, so expiries share few of them */
-    ROW_LOADS_MAX = 3,     /* that are usable; a row that is refused or locked never gets its DEFAULTs */
-};
+enum { EXPIRY_ROUND_MS = 500 }; /* a round flushes all keys, so expiries share few of them */
 
 static bool group_orders_rows(const struct group_context *g)
 {

@@ -84,17 +84,16 @@ uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key)
 
 void transaction_need_stored_row(struct transaction *t, struct bytes key)
 {
-    enum { ROW_WAITS_MAX = 8 };
     struct request_progress *progress = &t->request->progress;
     const struct state_entry *e = transaction_lookup(t, key)->entry;
     const bool is_stuck = e != NULL && (state_entry_quarantine(e) != NULL || state_entry_aside(e) != NULL);
     const uint64_t making = transaction_map(t, key)->kind->row_type == VALUE_HASH ? CHANGED_MADE : 0;
     /* Each SET of a string and each WB.ADD may insert its row, so a busy key always looks unborn. Such a row
-     * gets a few more flushes, and only if a load has not helped. */
-    const bool may_be_made =
-        progress->row_loads > 0 && progress->row_waits < ROW_WAITS_MAX && transaction_row_is_unborn(t, key);
+     * gets a few more flushes if a load has not helped. So does a row that was stuck during all loads. */
+    const bool tries_again = progress->row_loads > 0 && progress->row_waits < ROW_WAITS_MAX &&
+                             (progress->row_loads == ROW_LOADS_MAX || transaction_row_is_unborn(t, key));
     if (!is_stuck &&
-        (may_be_made || (transaction_unflushed_marks(t, key) & (making | CHANGED_DELETES)) != 0)) {
+        (tries_again || (transaction_unflushed_marks(t, key) & (making | CHANGED_DELETES)) != 0)) {
         progress->row_need = ROW_NEEDS_INSERT;
     } else if (progress->row_need == ROW_NEEDS_NOTHING) {
         progress->row_need = ROW_NEEDS_LOAD;
