@@ -4,16 +4,6 @@
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 
-/* Each addition has CHANGED_BARE, but most find the row that an earlier flush has left. */
-bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
-{
-    const uint64_t marks = transaction_unflushed_marks(t, key);
-    const struct state_entry *e = transaction_lookup(t, key)->entry;
-    const bool has_row = e != NULL && state_entry_row(e) != NULL && state_entry_flushed(e) != NULL &&
-                         ((marks | state_entry_row(e)->kept) & CHANGED_DELETES) == 0;
-    return (marks & CHANGED_MADE) != 0 || ((marks & CHANGED_BARE) != 0 && !has_row);
-}
-
 bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own)
 {
     const struct key_lookup *k = transaction_lookup(t, own->key);

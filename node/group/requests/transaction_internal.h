@@ -47,6 +47,8 @@ bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     const struct pending_write *w, struct transaction_value *applied);
 /* The masks of the logged and the pending writes of the mapped @key that are not flushed. */
 uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key);
+/* May the unflushed writes of the mapped @key be going to insert its row? */
+bool transaction_row_is_unborn(struct transaction *t, struct bytes key);
 /* Have the function called again when its rows are flushed and loaded, if that is possible now. */
 void transaction_need_stored_row(struct transaction *t, struct bytes key);
 /* What a write of a key without a value depends on. A key without a mapping has ROW_ORDINARY. */
@@ -86,8 +88,6 @@ void transaction_join_changes(
 
 /* ---- row_defaults.c ---- */
 
-/* May the unflushed writes of the mapped @key be going to insert its row? */
-bool transaction_row_is_unborn(struct transaction *t, struct bytes key);
 /* Like transaction_await_fields, for the columns that the accepted @row compares. */
 struct row_write;
 void transaction_await_merge(struct transaction *t, const struct row_write *row);

@@ -82,6 +82,16 @@ uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key)
     return row != NULL ? marks | row->changed | row->batched : marks;
 }
 
+/* Each addition has CHANGED_BARE, but most find the row that an earlier flush has left. */
+bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
+{
+    const uint64_t marks = transaction_unflushed_marks(t, key);
+    const struct state_entry *e = transaction_lookup(t, key)->entry;
+    const bool has_row = e != NULL && state_entry_row(e) != NULL && state_entry_flushed(e) != NULL &&
+                         ((marks | state_entry_row(e)->kept) & CHANGED_DELETES) == 0;
+    return (marks & CHANGED_MADE) != 0 || ((marks & CHANGED_BARE) != 0 && !has_row);
+}
+
 void transaction_need_stored_row(struct transaction *t, struct bytes key)
 {
     struct request_progress *progress = &t->request->progress;
