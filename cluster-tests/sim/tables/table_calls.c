@@ -275,13 +275,9 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
         /* A new leader must first correct its preloaded collections. The lag includes only SQL's changes. */
         bool awaits_correction = (known->troubled || (!n->sim->config->watch && known->foreign_parts != 0)) &&
                                  changed_members_are_pending(&g->changed_members);
-        const struct state_entry *entry = state_find(&g->state, fake_row_key(calls->oracle->schema, row));
-        const bool flush_is_stuck =
-            skips_waits ||
-            (entry != NULL && (state_entry_aside(entry) != NULL || state_entry_quarantine(entry) != NULL));
         bool may_lag = awaits_correction ||
                        (columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0 &&
-                           (e->is_away || (flush_is_stuck && calls->oracle->view.rows.all[row].hidden) ||
+                           (e->is_away || (skips_waits && calls->oracle->view.rows.all[row].hidden) ||
                                (g->skipped_waits > 0 && calls->oracle->view.undeleted[row])));
         call->is_uncertain = call->is_uncertain || may_lag;
         e->was_certain[row % FAKE_FAMILY] = known->copy == COPY_CERTAIN && !may_lag;
@@ -386,14 +382,9 @@ static bool take_found_rows(struct table_calls *calls, const struct evaluation *
             continue;
         }
         is_known = false;
-        /* Until its flush, a delete seems to have hidden the row. And a write to an undeleted copy that could
-         * not be loaded leaves it without the columns that the row has kept. */
-        const bool seems_hidden = parts != 0 && found->exists && !tuple->exists && t->hides;
-        const bool lacks_kept_columns =
-            e->is_away && found->exists && wanted.exists &&
-            (fake_tuples_differ(&wanted, &got) & parts & columns_kept_while_hidden(t)) != 0;
-        if ((seems_hidden || lacks_kept_columns) && o->rows[row].copy == COPY_CERTAIN) {
-            o->rows[row].copy = COPY_AWAITS_CLEAN;
+        if (parts != 0 && found->exists && !tuple->exists && t->hides && o->rows[row].copy == COPY_CERTAIN) {
+            o->rows[row].copy =
+                COPY_AWAITS_CLEAN; /* until its flush, a delete seems to have hidden the row */
         }
         if (parts == 0 && !wanted.exists && fake_table_columns(t, ROLE_ONCE, ROLE_ONCE) != 0) {
             oracle_doubt(
