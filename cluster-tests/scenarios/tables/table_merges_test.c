@@ -60,17 +60,20 @@ APP_TEST(a_row_that_sql_inserts_first_gets_the_value_that_has_lost_to_the_defaul
     struct app *a = *state;
     app_change(a,
         "CREATE TABLE run (id int PRIMARY KEY, name text, best int DEFAULT 500, car text DEFAULT '-'); "
+        "CREATE FUNCTION skip_run() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'; "
+        "CREATE TRIGGER t BEFORE UPDATE ON run FOR EACH ROW WHEN (OLD.id = 5) EXECUTE FUNCTION skip_run(); "
         "SELECT wb.map('run:<id>', 'run', fields => '{name}', lowest => '{best}', follows => '{car}')");
     app_pause_flush(a, true);
-    for (int id = 1; id <= 4; id++) {
+    for (int id = 1; id <= 5; id++) {
         cache(a, TEXT("HSET run:%d name a", id), "1");
         cache(a, TEXT("HSET run:%d best 840 car red", id), "0");
     }
     cache(a, "HSET run:4 best 400 car green", "0");
-    sql(a, "INSERT INTO run VALUES (1, 'a', 700, 'blue'), (2, 'a', 900, 'blue')", "");
+    sql(a, "INSERT INTO run VALUES (1, 'a', 700, 'blue'), (2, 'a', 900, 'blue'), (5, 'a', 900, 'blue')", "");
     app_pause_flush(a, false);
     all_flushed(a);
-    sql(a, "TABLE run ORDER BY id", "1|a|700|blue 2|a|840|red 3|a|500|- 4|a|400|green");
+    sql(a, "TABLE run ORDER BY id", "1|a|700|blue 2|a|840|red 3|a|500|- 4|a|400|green 5|a|900|blue");
+    sql(a, "SELECT reason, sums ->> 'best' FROM wb.dropped WHERE mapping = 'run:<id>'", "skipped|840");
 }
 
 APP_TEST(a_blind_set_does_not_show_a_time_that_the_row_is_past)

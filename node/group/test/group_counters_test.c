@@ -701,6 +701,20 @@ TABLES_TEST(so_does_that_of_a_draft_whose_absent_key_is_evicted, {SCORES})
     assert_sends(f, "score:1 made bare name=Ann best>=3|DEFAULT;");
 }
 
+TABLES_TEST(a_load_that_finds_no_row_keeps_the_default_that_has_won, {SCORES})
+{
+    struct call c;
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", NULL);
+    call_begin(f, &c, "get score:1; add score:1 name Ann; add score:1 best 3");
+    call_end(f, &c, STATUS_OK, NULL);
+    loads_start(&f->group->context.loads, bytes_from_text("score:1"));
+    fixture_pass(f, 5);
+    loader_answer_row(f, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_row(f, "score:1", "id=1 name=Ann best=10");
+}
+
 TABLES_TEST(a_whole_value_is_not_compared_with_a_row_that_may_have_expired,
     {.prefix = "best:", .fields = "^n2", .is_string = true, .expires = true})
 {
