@@ -152,6 +152,8 @@ enum {
     LEVEL_CASCADES_AFTER_MOVES = 8,
     /* An insert takes no columns from a row that others have inserted and deleted (state_own_copy.h). */
     LEVEL_OWN_COPIES = 8,
+    /* The log tells which copies lack the columns that their rows have kept (state_row.revived). */
+    LEVEL_REVIVED_COPIES = 8,
     /* The insert of a row compares the bound of a later write with the DEFAULT (sum.meets_default). */
     LEVEL_BOUNDS_MEET_DEFAULTS = 8,
     /* A row that WB.ADD begins during the flush of its key's delete still gets its computed DEFAULTs. */

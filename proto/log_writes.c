@@ -8,7 +8,7 @@
 /* If one of these assertions fails, a field was added to the message. Either handle the field here, or leave
  * entries that have it to protobuf-c. */
 _Static_assert(sizeof(Wblog__Write) == sizeof(ProtobufCMessage) + 4 * sizeof(ProtobufCBinaryData) + 8 + 8 +
-                                           8 + 16 + 8 + 16 + 8 + 8 + 8,
+                                           8 + 16 + 8 + 16 + 8 + 8 + 8 + 8,
     "wblog.Write has fields that this file does not know");
 _Static_assert(sizeof(Wblog__Writes) == sizeof(ProtobufCMessage) + 4 * sizeof(size_t) + 8,
     "wblog.Writes has fields that this file does not know");
@@ -34,6 +34,7 @@ enum {
     WRITE_SUMS = 8 << 3 | 2,
     WRITE_BLIND = 9 << 3 | 0,
     WRITE_SPANS_SLOTS = 10 << 3 | 0,
+    WRITE_REVIVED = 11 << 3 | 0,
     WRITES_OUTCOME = 2 << 3 | 2,
     OUTCOME_SESSION = 1 << 3 | 0,
     OUTCOME_SEQUENCE = 2 << 3 | 0,
@@ -101,6 +102,9 @@ static size_t log_write_size(const Wblog__Write *w)
     if (w->has_spans_slots) {
         size += 1 + 1;
     }
+    if (w->has_revived) {
+        size += 1 + 1;
+    }
     return size;
 }
 
@@ -134,6 +138,9 @@ static uint8_t *log_put_write(uint8_t *at, const Wblog__Write *w)
     }
     if (w->has_spans_slots) {
         at = log_put_number(at, WRITE_SPANS_SLOTS, w->spans_slots != 0);
+    }
+    if (w->has_revived) {
+        at = log_put_number(at, WRITE_REVIVED, w->revived != 0);
     }
     return at;
 }
@@ -306,6 +313,13 @@ static bool log_decode_write(struct bytes in, Wblog__Write *w)
         }
         w->has_spans_slots = 1;
         w->spans_slots = v != 0;
+    }
+    if (log_next_is(in, WRITE_REVIVED)) {
+        if (!log_read_number(&in, WRITE_REVIVED, &v)) {
+            return false;
+        }
+        w->has_revived = 1;
+        w->revived = v != 0;
     }
     return in.len == 0;
 }

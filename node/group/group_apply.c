@@ -110,6 +110,9 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
         if (w->has_changed_columns) {
             state_apply_changed_columns(&g->state, key, w->changed_columns);
         }
+        if (w->revived) {
+            state_apply_revived(&g->state, key);
+        }
         if (w->has_sums || w->blind) {
             state_apply_sums(&g->state, key, pb_bytes(w->sums), w->blind);
         } else if (is_reload && !w->has_changed_columns) {

@@ -425,6 +425,7 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     if (state_entry_row(e) != NULL) {
         e->pin->row->needs_reload = e->pin->row->incomplete = e->pin->row->blind = e->pin->row->missing =
             false;
+        e->pin->row->revived = false;
         if (value == NULL) {
             state_own_copy_end(s, e->pin->row);
         } else if (e->pin->row->last_copy != NULL) {

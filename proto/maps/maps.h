@@ -161,6 +161,12 @@ static inline bool map_has_dependents(const struct map *map)
     return map != NULL && map_deletes_rows(map) && (map->def->deletes_cascade || map->def->is_referenced);
 }
 
+/* Do some columns of a row of @map outlast its delete? */
+static inline bool map_keeps_deleted_columns(const struct map *map)
+{
+    return map->keeps_columns && map->def->sql_deleted != NULL;
+}
+
 /* Does a row of @map (may be NULL) that comes back have columns which its copy lacks until the flush? */
 static inline bool map_revives_columns(const struct map *map)
 {

@@ -71,6 +71,7 @@ static void make(struct sample *s, uint32_t seed)
             w->sums = pb_borrow(bytes_of(s->content, next(&x) % 200));
         }
         w->has_spans_slots = w->spans_slots = next(&x) % 4 == 0;
+        w->has_revived = w->revived = next(&x) % 4 == 0;
         w->has_blind = next(&x) % 4 == 0;
         w->blind = w->has_blind && next(&x) % 4 != 0;
     }

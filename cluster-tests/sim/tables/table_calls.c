@@ -268,17 +268,15 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
         e->is_modelled = e->is_modelled && map != NULL && map->def->broken == NULL;
         e->is_away = e->is_away || (map != NULL && group_table_is_away(g, map));
     }
-    /* promises.md, "During an outage" */
-    const bool skips_waits = !flush_rounds_work(&s->group->rounds, ROUND_FLUSH);
     for_each_row_of (row, call) {
         const struct oracle_row *known = &calls->oracle->rows[row];
         /* A new leader must first correct its preloaded collections. The lag includes only SQL's changes. */
         bool awaits_correction = (known->troubled || (!n->sim->config->watch && known->foreign_parts != 0)) &&
                                  changed_members_are_pending(&g->changed_members);
-        bool may_lag = awaits_correction ||
-                       (columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0 &&
-                           (e->is_away || (skips_waits && calls->oracle->view.rows.all[row].hidden) ||
-                               (g->skipped_waits > 0 && calls->oracle->view.undeleted[row])));
+        /* promises.md, "During an outage" */
+        bool may_lag =
+            awaits_correction ||
+            (e->is_away && columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0);
         call->is_uncertain = call->is_uncertain || may_lag;
         e->was_certain[row % FAKE_FAMILY] = known->copy == COPY_CERTAIN && !may_lag;
         e->found_other[row % FAKE_FAMILY] =

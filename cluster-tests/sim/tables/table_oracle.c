@@ -55,14 +55,21 @@ static void await_clean_copy(struct oracle_row *r)
     }
 }
 
+/* promises.md, "During an outage": a row that is created, soft-deleted and written again before it is in
+ * @rows is inserted as by its last write. So is one whose first insert was refused, as SQL would have it. */
+static bool first_life_may_be_skipped(
+    const struct table_oracle *o, const struct fake_rows *rows, unsigned row)
+{
+    return !rows->all[row].exists && (o->sim->has_skipped_waits || o->rows[row].refused_index != 0);
+}
+
 static void note_view(struct table_oracle *o, unsigned ids)
 {
     const struct table_view *v = &o->view;
     for (unsigned row = 0; row < FAKE_ROWS; row++) {
-        /* Without its flush, an undeleted row lacks the columns that it has kept. */
         bool lacks_columns =
-            v->undeleted[row] && (v->violates[row] || o->sim->has_skipped_waits ||
-                                     o->rows[row].refused_index != 0 || o->rows[row].rewound);
+            v->undeleted[row] && (v->violates[row] || o->rows[row].rewound ||
+                                     first_life_may_be_skipped(o, &o->sim->db.content.tuples, row));
         if (v->unknown[row] != 0 || v->taken[row] || v->missed[row] || lacks_columns ||
             (v->violates[row] && fake_table_has_members(fake_table_of(o->schema, row)))) {
             await_clean_copy(&o->rows[row]);
@@ -215,6 +222,9 @@ static void note_foreign_change(struct table_oracle *o, unsigned row, unsigned p
 {
     struct oracle_row *r = &o->rows[row];
     r->changed_us = o->sim->clock.now_us;
+    if ((parts & (PART_LIFE | 1U << FAKE_LINK_COLUMN)) != 0) {
+        r->linked_us = r->changed_us;
+    }
     r->foreign_parts |= (parts & PART_LIFE) != 0 ? PART_ALL : parts;
     if (!o->sim->db.changes.has_triggers) {
         r->copy = COPY_AWAITS_FLUSH;
@@ -502,8 +512,7 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
         if (!fake_row_is_possible(o->schema, row)) {
             continue;
         }
-        if (wanted.undeleted[row] && !f->before->all[row].exists && o->sim->has_skipped_waits) {
-            /* promises.md, "During an outage": the row's first life is never inserted. */
+        if (wanted.undeleted[row] && first_life_may_be_skipped(o, f->before, row)) {
             const struct fake_table *t = fake_table_of(o->schema, row);
             free_parts |= fake_table_computed(t) | fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
         }
@@ -511,7 +520,9 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
             !wanted.rows.all[row].exists && got.rows.all[row].hidden) {
             free_parts = PART_ALL; /* map-restore.md: a missing row is inserted before its soft delete */
         }
-        if (follows_cascade[row] && !wanted.rows.all[row].exists) {
+        /* A command is no move if the row has got its parent only later. */
+        if (follows_cascade[row] &&
+            (!wanted.rows.all[row].exists || o->rows[row].linked_us > oracle_pending_since_us(o, row))) {
             free_parts = PART_ALL; /* its own batch, which may insert it again, is judged later */
         }
         if (f->cascaded[row] && o->rows[row].refused_index > o->sim->db.content.notes.through[row]) {

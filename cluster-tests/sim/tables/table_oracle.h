@@ -32,6 +32,7 @@ struct oracle_row {
     /* What must happen before the leader's copy is sure to equal the view. */
     enum { COPY_CERTAIN, COPY_AWAITS_CLEAN, COPY_AWAITS_FLUSH } copy;
     uint64_t changed_us;    /* by SQL, a cascade or time travel */
+    uint64_t linked_us;     /* when SQL last made the row, or set its foreign key */
     unsigned foreign_parts; /* that SQL or a cascade has ever written */
     uint32_t foreign_life;  /* rises with each of their inserts and deletes */
     bool rewound;           /* the database was replaced, and the row has not been clean since */

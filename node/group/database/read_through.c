@@ -238,7 +238,6 @@ static void note_null_rows(
         if (load != NULL && row->hidden) {
             load->hidden_value = row->value;
             load->absence = has_expired ? ABSENCE_LAPSED : ABSENCE_HIDDEN;
-            revived_rows_on_load(load);
         } else if (load != NULL) {
             load->null_row = !has_expired;
         }
@@ -265,6 +264,7 @@ static void store_loaded_rows(
     handle_unusable_rows(t, result, batch->map != NULL);
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);
+        revived_rows_on_load(g, load);
         if (!load->dead && load->row == NULL) {
             apply_loaded_row(g, load, NULL);
         }

@@ -153,8 +153,7 @@ static void merge_row(
 {
     const struct load_row *row = load->row;
     struct bytes ours[MAP_FIELDS_MAX], theirs[MAP_FIELDS_MAX];
-    if ((u->changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED | CHANGED_UNCHECKED | CHANGED_NEW)) != 0 ||
-        (row == NULL && now->value == NULL)) {
+    if (row == NULL && now->value == NULL) {
         return;
     }
     if (now->value != NULL) {
@@ -199,6 +198,21 @@ static void merge_row(
     buf_deinit(&merged);
 }
 
+/* Writes with the @marks replace the row. Merge only the columns that a soft-deleted row keeps. */
+static void merge_kept_columns(
+    const struct map *map, const struct load *load, uint64_t marks, struct transaction_value *now)
+{
+    const struct bytes kept = load_soft_deleted_value(load, (marks & CHANGED_DELETES) != 0);
+    if (now->value == NULL || kept.data == NULL || (marks & CHANGED_UNCHECKED) != 0) {
+        return;
+    }
+    struct value *merged = revived_row_with_columns(map, load->key, now->value, kept);
+    if (merged != NULL) {
+        value_unref(now->value);
+        now->value = merged;
+    }
+}
+
 static bool values_equal(const struct value *a, const struct value *b)
 {
     return a == NULL || b == NULL ? a == b : bytes_equal(value_bytes(a), value_bytes(b));
@@ -225,7 +239,11 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         now.value = inserted.value;
         now.expires_at_ms = inserted.expires_at_ms;
     }
-    merge_row(map, load, &unflushed, &now);
+    if ((unflushed.changed_columns & (CHANGED_DELETES | CHANGED_UNCHECKED | CHANGED_NEW)) == 0) {
+        merge_row(map, load, &unflushed, &now);
+    } else if (g->state.level >= LEVEL_REVIVED_COPIES && map_keeps_deleted_columns(map)) {
+        merge_kept_columns(map, load, unflushed.changed_columns, &now);
+    }
     bool blind = w != NULL ? w->blind : row->blind;
     if (blind && now.value == NULL && load->written) {
         return; /* load again: the row may have been inserted, and then added to, after it was looked for */
@@ -245,7 +263,8 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         return;
     }
     bool same = values_equal(old.value, now.value) && old.expires_at_ms == now.expires_at_ms;
-    bool usable = (w == NULL || !w->blind) && (row == NULL || !row->needs_reload);
+    bool usable = (w == NULL || !w->blind) && (row == NULL || !row->needs_reload) &&
+                  !(w != NULL ? w->revived : state_entry_is_revived(row->entry));
     size_t bytes = overlay_write_bytes(load->key.len, now.value != NULL ? now.value->len : 0);
     if (same && usable) {
         value_unref(now.value);

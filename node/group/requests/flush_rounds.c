@@ -500,11 +500,8 @@ void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch)
 
 void flush_rounds_init(struct flush_rounds *f, struct request_order *order, struct flush_waiters *waiters)
 {
-    *f = (struct flush_rounds){.order = order,
-        .flush_waiters = waiters,
-        .owed_round = 1,
-        .owed_reflection = 1,
-        .revival_reflection = 1};
+    *f = (struct flush_rounds){
+        .order = order, .flush_waiters = waiters, .owed_round = 1, .owed_reflection = 1};
     cascade_guards_init(&f->guards, order->queue);
     waiters->retries_refused = retry_refused_rows;
     list_init(&f->questions);
@@ -524,7 +521,7 @@ void flush_rounds_on_leader_ended(struct flush_rounds *f)
         f->of[kind].wanted = false;
     }
     f->owed_round = f->of[ROUND_FLUSH].begun + 1;
-    f->owed_reflection = f->revival_reflection = f->of[ROUND_REFLECT].begun + 1;
+    f->owed_reflection = f->of[ROUND_REFLECT].begun + 1;
     f->ended_with_stop = false;
     f->knows_guards = false;
     cascade_guards_clear(&f->guards);

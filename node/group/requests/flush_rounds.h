@@ -54,7 +54,6 @@ struct flush_rounds {
     /* Moves wait for this ROUND_REFLECT: an earlier leader or an outage may have left an unguarded
      * cascade. */
     uint64_t owed_reflection;
-    uint64_t revival_reflection; /* the ROUND_REFLECT that flushes all rows that may have come back */
     bool knows_guards;    /* a ROUND_CASCADES has ended, so the guards of earlier leaders do not matter */
     uint64_t owed_round;  /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
     bool ended_with_stop; /* the last ROUND_FLUSH got a ROUND_STOPPED */

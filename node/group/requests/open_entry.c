@@ -42,6 +42,7 @@ static Wblog__Write **encode_writes(const struct log_changes *changes, struct pr
         writes[n].has_sums = w->sums.len > 0 && w->value != NULL;
         writes[n].sums = pb_borrow(w->sums);
         writes[n].has_blind = writes[n].blind = w->blind;
+        writes[n].has_revived = writes[n].revived = w->revived;
         list[n] = &writes[n];
     }
     return list;

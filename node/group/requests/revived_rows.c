@@ -9,6 +9,16 @@ bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k)
                k->entry->type == ABSENCE_LAPSED);
 }
 
+bool lookup_shows_revived_copy(const struct key_lookup *k)
+{
+    return k->pending != NULL ? k->pending->revived : state_entry_is_revived(k->entry);
+}
+
+struct bytes load_soft_deleted_value(const struct load *load, bool awaits_delete)
+{
+    return load->row != NULL && awaits_delete ? load->row->value : load->hidden_value;
+}
+
 void revived_row_keep_texts(const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts)
 {
     struct bytes kept[MAP_FIELDS_MAX];
@@ -18,6 +28,20 @@ void revived_row_keep_texts(const struct map *map, struct bytes key, struct byte
     }
 }
 
+struct value *revived_row_with_columns(
+    const struct map *map, struct bytes key, const struct value *copy, struct bytes from)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    struct buf whole = {0};
+    map_split_value(map, key, value_bytes(copy), texts);
+    revived_row_keep_texts(map, key, from, texts);
+    map_join_value(map, texts, &whole);
+    const bool differs = whole.len <= LIMIT_VALUE_BYTES && !bytes_equal(buf_bytes(&whole), value_bytes(copy));
+    struct value *value = differs ? value_create(buf_bytes(&whole)) : NULL;
+    buf_deinit(&whole);
+    return value;
+}
+
 static bool hidden_rows_are_full(const struct write_set *rows)
 {
     return rows->value_bytes > LIMIT_TRANSACTION_WORK_BYTES;
@@ -25,17 +49,10 @@ static bool hidden_rows_are_full(const struct write_set *rows)
 
 static void write_take_kept_columns(struct transaction *t, struct transaction_write *w, struct bytes from)
 {
-    const struct map *map = transaction_map(t, w->key);
-    struct bytes texts[MAP_FIELDS_MAX];
-    struct buf whole = {0};
-    map_split_value(map, w->key, value_bytes(w->value), texts);
-    revived_row_keep_texts(map, w->key, from, texts);
-    map_join_value(map, texts, &whole);
-    /* An equal value must stay, because the command may have read it already. */
-    if (whole.len <= LIMIT_VALUE_BYTES && !bytes_equal(buf_bytes(&whole), value_bytes(w->value))) {
-        write_set_replace(&t->writes, w, value_create(buf_bytes(&whole)), w->type);
+    struct value *whole = revived_row_with_columns(transaction_map(t, w->key), w->key, w->value, from);
+    if (whole != NULL) { /* an equal value must stay, because the command may have read it already */
+        write_set_replace(&t->writes, w, whole, w->type);
     }
-    buf_deinit(&whole);
 }
 
 bool revived_row_complete(
@@ -77,14 +94,24 @@ void revived_rows_finish(struct transaction *t)
     }
 }
 
-void revived_rows_on_load(const struct load *load)
+static bool key_awaits_delete(const struct group_context *g, struct bytes key)
+{
+    const struct pending_write *w = overlay_find(&g->overlay, key);
+    const struct state_entry *e = state_find(&g->state, key);
+    return w != NULL ? w->value == NULL : e != NULL && state_entry_dirty(e) && !e->has_value;
+}
+
+void revived_rows_on_load(const struct group_context *g, const struct load *load)
 {
     for (const struct list *it = load->waits.next; it != &load->waits; it = it->next) {
         struct write_set *rows =
             list_entry(it, const struct load_wait, of_load)->request->progress.hidden_rows;
-        if (rows != NULL && load->hidden_value.data != NULL && !hidden_rows_are_full(rows)) {
-            write_set_put(
-                rows, write_set_copy_key(rows, load->key), value_create(load->hidden_value), VALUE_HASH, 0);
+        if (rows == NULL || hidden_rows_are_full(rows)) {
+            continue;
+        }
+        const struct bytes hidden = load_soft_deleted_value(load, key_awaits_delete(g, load->key));
+        if (hidden.data != NULL) {
+            write_set_put(rows, write_set_copy_key(rows, load->key), value_create(hidden), VALUE_HASH, 0);
         }
     }
 }

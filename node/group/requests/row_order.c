@@ -1,6 +1,7 @@
 #include "node/group/requests/row_order.h"
 
 #include "node/group/requests/deleted_parents.h"
+#include "node/group/requests/revived_rows.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/rows/state_remake.h"
 #include "proto/base/check.h"
@@ -77,13 +78,7 @@ bool row_order_may_expire(struct flush_rounds *f, const struct state_entry *e, b
     return false;
 }
 
-/* ---- After a delete, or a row that comes back ---- */
-
-static bool entry_is_unreflected(const struct flush_rounds *f, const struct state_entry *e)
-{
-    return e != NULL && state_entry_row(e) != NULL &&
-           state_entry_written(&f->order->context->state, e) > f->of[ROUND_REFLECT].ended_index;
-}
+/* ---- After a delete ---- */
 
 /* Is @key absent because of a delete whose cascade may be missing from the copies? */
 static bool key_has_unreflected_delete(const struct flush_rounds *f, struct transaction *t, struct bytes key)
@@ -92,18 +87,8 @@ static bool key_has_unreflected_delete(const struct flush_rounds *f, struct tran
     if (k->pending != NULL) {
         return k->pending->value == NULL && k->pending->changed_columns != 0;
     }
-    return entry_is_unreflected(f, k->entry) && !k->entry->has_value;
-}
-
-/* The marks do not tell a row that comes back from a new one. So both wait while there may be such a row. */
-static bool key_may_be_reviving(const struct flush_rounds *f, struct transaction *t, struct bytes key)
-{
-    if (f->of[ROUND_REFLECT].ended >= f->revival_reflection ||
-        !map_revives_columns(transaction_map(t, key))) {
-        return false;
-    }
-    const struct key_lookup *k = transaction_lookup(t, key);
-    return (k->pending != NULL || entry_is_unreflected(f, k->entry)) && transaction_row_is_unborn(t, key);
+    return k->entry != NULL && !k->entry->has_value && state_entry_row(k->entry) != NULL &&
+           state_entry_written(&t->context->state, k->entry) > f->of[ROUND_REFLECT].ended_index;
 }
 
 /* The table of @t, if @t has keys of only that table, and at most deletes them; else NULL. Such requests
@@ -138,8 +123,7 @@ static bool wait_for_held_writes(struct flush_rounds *f, struct transaction *t)
     bool waits = connection_has_held_answer(f, t);
     for (uint32_t i = 0; !waits && t->context->state.maps->any_ordered && i < t->request->n; i++) {
         struct bytes key = request_key(t->request, i);
-        waits = (map_has_dependents(transaction_map(t, key)) && key_has_unreflected_delete(f, t, key)) ||
-                key_may_be_reviving(f, t, key);
+        waits = map_has_dependents(transaction_map(t, key)) && key_has_unreflected_delete(f, t, key);
     }
     return waits && flush_rounds_wait(f, ROUND_REFLECT, t->request);
 }
@@ -163,11 +147,25 @@ bool row_order_hold_repeated_answer(struct flush_rounds *f, struct group_request
 
 /* ---- Values that only the database knows ---- */
 
+static void check_revived_copies(struct transaction *t)
+{
+    for (uint32_t i = 0; t->context->state.maps->any_ordered && i < t->request->n; i++) {
+        const struct bytes key = request_key(t->request, i);
+        if (map_revives_columns(transaction_map(t, key)) &&
+            lookup_shows_revived_copy(transaction_lookup(t, key))) {
+            transaction_need_kept_columns(t, key);
+        }
+    }
+}
+
 static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r)
 {
     struct group_context *g = f->order->context;
     const enum row_need need = r->progress.row_need;
+    const bool flushes = flush_rounds_work(f, ROUND_FLUSH),
+               load_helps = flushes || r->progress.loads_without_flush;
     r->progress.row_need = ROW_NEEDS_NOTHING;
+    r->progress.loads_without_flush = false;
     if (need == ROW_NEEDS_NOTHING) {
         return false;
     }
@@ -176,12 +174,12 @@ static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r
         r->progress.round = f->of[ROUND_FLUSH].begun + 1;
         r->progress.row_loads = 0;
     }
-    if (r->progress.row_loads == ROW_LOADS_MAX || !flush_rounds_work(f, ROUND_FLUSH)) {
+    if (r->progress.row_loads == ROW_LOADS_MAX || !load_helps) {
         g->skipped_waits++;
         return false;
     }
     r->progress.row_waits++;
-    if (!wait_for_earlier_writes(f, r, false)) {
+    if (!flushes || !wait_for_earlier_writes(f, r, false)) {
         r->progress.row_loads++;
         r->progress.loads_rows = true;
         request_order_postpone(f->order, r, REQUEST_READY, &f->order->queue->ready.requests);
@@ -192,8 +190,14 @@ static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r
 
 bool row_order_wait_after_function(struct flush_rounds *f, struct transaction *t)
 {
-    return group_orders_rows(t->context) && !t->request->stale &&
-           (wait_for_held_writes(f, t) || wait_for_stored_rows(f, t->request));
+    if (!group_orders_rows(t->context) || t->request->stale) {
+        return false;
+    }
+    if (wait_for_held_writes(f, t)) {
+        return true;
+    }
+    check_revived_copies(t);
+    return wait_for_stored_rows(f, t->request);
 }
 
 /* ---- Writes that do not commute ---- */
@@ -335,6 +339,13 @@ static bool write_needs_its_flush(
     return (map->keeps_columns || map->computed_bits != 0) && write_may_revive(t, map, w);
 }
 
+static bool write_leaves_revived_copy(struct transaction *t, const struct transaction_write *w)
+{
+    const struct map *map = transaction_map(t, w->key);
+    return w->value != NULL && map_revives_columns(map) && t->context->state.level >= LEVEL_REVIVED_COPIES &&
+           (write_needs_its_flush(t, map, w) || lookup_shows_revived_copy(transaction_lookup(t, w->key)));
+}
+
 /* Why the delete @e will not be flushed soon; or NULL. */
 static const char *find_flush_obstacle(const struct flush_rounds *f, const struct state_entry *e)
 {
@@ -461,11 +472,8 @@ void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
         f->order->written_in_round[r->conn_id % BLOCKER_LISTS] = f->of[ROUND_FLUSH].begun;
     }
     for (uint32_t i = 0; t->context->state.maps->any_ordered && i < t->writes.n; i++) {
-        const struct transaction_write *w = &t->writes.all[i];
-        note_freed_values(f, t, w);
-        if (r->progress.holds_answer && w->value != NULL && map_revives_columns(transaction_map(t, w->key))) {
-            f->revival_reflection = f->of[ROUND_REFLECT].begun + 1;
-        }
+        note_freed_values(f, t, &t->writes.all[i]);
+        t->writes.all[i].revived_copy = write_leaves_revived_copy(t, &t->writes.all[i]);
     }
     INVARIANT(
         !r->progress.cascades || f->guards.permit.round != 0 || flush_rounds_are_skipped(f, ROUND_FLUSH));

@@ -7,10 +7,11 @@
  *   changes a new row's foreign key in a circle    yes
  *   moves a row to another parent                  during a cascade: see cascade_guards.h
  *   brings back a row with columns it cannot set   yes                     yes
+ *   uses such a row before it was loaded again     yes, and loads the row
  *   decides on a DEFAULT that is not known yet     yes, and loads the row
  *
- * Until a delete or a row that comes back is answered, requests for its key wait, and so do the later ones of
- * its connection.
+ * Until a delete is answered, requests for its key wait. The later requests of a connection wait for each
+ * answer that is held.
  *
  * While rounds do not work, as in an outage, these commands go on at once. Then only this is refused: a write
  * of a key whose unflushed delete can cascade. The cascade would remove the children of the new row. */

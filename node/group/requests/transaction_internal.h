@@ -51,6 +51,8 @@ uint64_t transaction_unflushed_marks(struct transaction *t, struct bytes key);
 bool transaction_row_is_unborn(struct transaction *t, struct bytes key);
 /* Have the function called again when its rows are flushed and loaded, if that is possible now. */
 void transaction_need_stored_row(struct transaction *t, struct bytes key);
+/* The same for the columns that a revived row has kept. A load finds them even if the flush has stopped. */
+void transaction_need_kept_columns(struct transaction *t, struct bytes key);
 /* What a write of a key without a value depends on. A key without a mapping has ROW_ORDINARY. */
 enum row_state { ROW_ORDINARY, ROW_UNKNOWN, ROW_WITH_NULL, ROW_HIDDEN };
 enum row_state transaction_row_state(struct transaction *t, struct bytes key);

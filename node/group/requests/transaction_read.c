@@ -41,7 +41,7 @@ bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     *applied = k.now;
     /* The leader has only the newest tree of a large value. */
     return k.state != KEY_NOT_LOADED && !value_type_is_large(k.now.type) &&
-           !state_entry_expired(k.entry, t->stamp_ms);
+           !state_entry_expired(k.entry, t->stamp_ms) && !state_entry_is_revived(k.entry);
 }
 
 /* Read @key from the group: from its newest pending write, or from the applied state. */
@@ -110,6 +110,14 @@ void transaction_need_stored_row(struct transaction *t, struct bytes key)
     }
 }
 
+void transaction_need_kept_columns(struct transaction *t, struct bytes key)
+{
+    transaction_need_stored_row(t, key);
+    if (!group_table_is_away(t->context, transaction_map(t, key))) {
+        t->request->progress.loads_without_flush = true;
+    }
+}
+
 enum row_state transaction_row_state(struct transaction *t, struct bytes key)
 {
     const struct map *map = transaction_map(t, key);
@@ -159,7 +167,7 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     struct transaction_write *own = write_set_find(&t->writes, key);
     if (own != NULL && map_revives_columns(transaction_map(t, key)) &&
         !revived_row_complete(t, own, transaction_lookup(t, key), transaction_found_absent(t, key))) {
-        transaction_need_stored_row(t, key);
+        transaction_need_kept_columns(t, key);
     }
     if (own == NULL && t->collections.n > 0) {
         own = write_set_find(&t->collections, key);

@@ -538,24 +538,6 @@ SOFT_TEST(a_row_that_comes_back_gets_none_of_those_writes)
     assert_sends(f, "user:1 made deleted name=Cy visits=NULL rounds 0/1;");
 }
 
-TABLES_TEST(a_new_leader_flushes_a_row_that_has_come_back_before_it_is_read,
-    {.prefix = "user:", .fields = "name2 =slug3", .deletes_softly = true})
-{
-    struct call set, get;
-    call_update(f, &set, "set user:1 name Bo");
-    loader_answer_null(f, true);
-    run(f);
-    assert_int_equal(f->sent_n, 1);
-    assert_false(set.done);
-    change_leader(f);
-    call_begin(f, &get, "get user:1");
-    run(f);
-    assert_false(get.done);
-    assert_flushes_at_once(f, "user:1 made name=Bo;");
-    answer_load(f, "name Bo slug a");
-    call_end(f, &get, STATUS_OK, "id=1 name=Bo slug=a");
-}
-
 SOFT_TEST(a_new_row_is_inserted_before_its_soft_delete)
 {
     f->group->context.state.level = LEVEL_LAST_COPIES;

@@ -126,6 +126,8 @@ static void call_run_steps(struct call *c, struct transaction *t)
             transaction_add(t, key, step->words + 2, step->n / 2 - 1);
         } else if (step_is(step, "xadd")) {
             transaction_append_row(t, key, step->words + 2, step->n / 2 - 1, c->answer);
+        } else if (step_is(step, "set")) {
+            transaction_put(t, key, VALUE_HASH, value_create(buf_bytes(&step->fields)), 0);
         } else if (step_is(step, "del")) {
             transaction_delete(t, key);
         } else {

@@ -261,6 +261,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     if (e->has_value) {
         row_set_texts(s, row, texts);
     }
+    row->revived = old.revived;
     if (old.blind) {
         state_row_mark_blind(row);
     } else {

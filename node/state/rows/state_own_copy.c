@@ -53,7 +53,8 @@ void state_apply_own_copy(struct state *s, struct bytes key)
     const struct state_entry *e = s->level >= LEVEL_OWN_COPIES ? state_find(s, key) : NULL;
     struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
     if (row != NULL && row->own_copy == NULL && own_copy_is_needed(row->map, row->changed | row->batched) &&
-        ((row->changed | row->batched) & (CHANGED_DELETES | CHANGED_NEW)) == 0) {
+        (((row->changed | row->batched) & (CHANGED_DELETES | CHANGED_NEW)) == 0 ||
+            map_keeps_deleted_columns(row->map))) {
         state_own_copy_keep(s, row, state_row_copy_to_send(row));
     }
 }
@@ -71,8 +72,8 @@ struct row_copy own_copy_restore(const struct map *map, struct bytes key, struct
     struct row_copy now, uint64_t changed_columns)
 {
     struct bytes texts[MAP_FIELDS_MAX], newer[MAP_FIELDS_MAX];
-    if ((changed_columns & CHANGED_DELETES) != 0) { /* a transaction has replaced the row */
-        changed_columns |= map->field_bits | CHANGED_EXPIRY;
+    if ((changed_columns & (CHANGED_DELETES | CHANGED_NEW)) != 0) { /* the commands replace the whole row */
+        changed_columns |= (map->field_bits & ~map->once_bits) | CHANGED_EXPIRY;
     }
     map_split_value(map, key, value_bytes(own.value), texts);
     map_split_value(map, key, value_bytes(now.value), newer);

@@ -119,6 +119,14 @@ void state_apply_merged_row(struct state *s, struct bytes key)
     }
 }
 
+void state_apply_revived(struct state *s, struct bytes key)
+{
+    const struct state_entry *e = state_find(s, key);
+    if (state_entry_present(e) && state_entry_row(e) != NULL) {
+        state_entry_row(e)->revived = true;
+    }
+}
+
 void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns)
 {
     struct state_entry *e = state_find(s, key);

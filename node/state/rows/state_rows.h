@@ -57,6 +57,9 @@ struct state_row {
     /* With incomplete: the row was added to without being known, so even the counters of the copy are wrong.
      * The row is loaded only if a client reads it, or a rewind would write its old fields. */
     bool blind;
+    /* A command has brought the row back, and no load was merged since. So the copy may lack the columns that
+     * the row has kept: see node/group/requests/revived_rows.h. */
+    bool revived;
     bool missing; /* local: see state_entry_lacks_row. The key reads as absent */
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
@@ -110,6 +113,13 @@ static inline bool state_entry_needs_reload(const struct state_entry *e)
     return state_entry_row(e) != NULL && state_entry_row(e)->needs_reload;
 }
 
+/* Is @e (may be NULL) a revived copy? Not after a flush that has stored exactly the copy. */
+static inline bool state_entry_is_revived(const struct state_entry *e)
+{
+    return e != NULL && state_entry_row(e) != NULL && e->pin->row->revived &&
+           (state_entry_dirty(e) || state_entry_needs_reload(e));
+}
+
 /* Is @e a mapped row that is known to have all of its DEFAULTs, so that an absent field is NULL? */
 bool state_entry_has_defaults(const struct state_entry *e);
 
@@ -155,6 +165,8 @@ void state_apply_maps(struct state *s, struct maps *maps);
 void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns);
 /* @key was just written without a mask or sums: the leader has merged the loaded row into its dirty copy. */
 void state_apply_merged_row(struct state *s, struct bytes key);
+/* The write of @key that was just applied has left a revived copy. */
+void state_apply_revived(struct state *s, struct bytes key);
 /* Call this before applying a delete of @key that has no mask. Such a delete reports that another program has
  * deleted the row, so our unflushed and retained changes to the row are given up. */
 void state_apply_row_gone(struct state *s, struct bytes key);

@@ -260,6 +260,7 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
         e->pin->row->changed = m->changed;
         e->pin->row->batched = m->batched;
         e->pin->row->kept = m->kept;
+        e->pin->row->revived = m->revived;
         if (m->past != NULL) {
             read_past(s, e->pin->row, m->past);
         }

@@ -128,7 +128,7 @@ static size_t size_row(const struct state_row *row)
     list_for_each (link, tmp, &row->additions) {
         size += size_field_message(size_addition(list_entry(link, struct state_addition, link)));
     }
-    return size + size_row_copy(row->last_copy) + size_row_copy(row->own_copy);
+    return size + size_row_copy(row->last_copy) + size_row_copy(row->own_copy) + (row->revived ? 3 : 0);
 }
 
 static uint8_t *put_row(uint8_t *at, const struct state_row *row)
@@ -155,6 +155,9 @@ static uint8_t *put_row(uint8_t *at, const struct state_row *row)
     if (row->own_copy != NULL) {
         at = put_field_bytes(at, 19, value_bytes(row->own_copy->value));
         at = put_field_fixed64(at, 20, row->own_copy->expires_at_ms);
+    }
+    if (row->revived) {
+        at = put_field_varint(at, 21, 1);
     }
     return at;
 }

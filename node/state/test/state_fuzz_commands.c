@@ -183,6 +183,7 @@ static void make_addition(struct maker *m, Wblog__Write *w, const struct map *ma
         w->changed_columns = (w->changed_columns & map->field_bits) | (map->def->creates ? CHANGED_BARE : 0);
     }
     w->has_changed_columns = w->changed_columns != 0;
+    w->has_revived = w->revived = has_bit(options, 4);
 }
 
 /* WRITE_SPECIAL changes no column: the leader merges what others did to the row, or their delete. */
