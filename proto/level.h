@@ -138,7 +138,8 @@ enum {
     LEVEL_EVENT_ORDER = 8,
     /* A delete on which no other row depends does not wait for the locked rows of its slot. */
     LEVEL_UNTIED_DELETES = 8,
-    /* A rewind into the merged oldest record repeats no mapped row that the database has. */
+    /* A rewind repeats no mapped row that the database has: not from the merged oldest record, nor if a
+     * lost batch had only its reload. */
     LEVEL_STORED_ROWS = 8,
     /* An SADD that is given up gets a record, also if the further fields of its member were not loaded. */
     LEVEL_MEMBER_RECORDS = 8,

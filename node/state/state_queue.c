@@ -12,6 +12,7 @@
  * that are set aside hold the flushed index back, through a list of their own. */
 #include <stdlib.h>
 
+#include "node/state/rows/state_order.h"
 #include "node/state/state_internal.h"
 #include "node/state/state_large.h"
 #include "proto/base/alloc.h"
@@ -349,6 +350,7 @@ struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes 
 
 void state_batch_store(struct state *s, struct retained_batch *f, struct state_entry *e, bool exact)
 {
+    const bool keeps_record = state_entry_keeps_its_record(s, e);
     if (state_entry_row(e) != NULL) {
         state_before_change(s, e);
         state_row_flushed(s, state_entry_row(e), exact);
@@ -366,7 +368,9 @@ void state_batch_store(struct state *s, struct retained_batch *f, struct state_e
     if (e->pin->quarantine != NULL) {
         state_quarantine_leave(s, e);
     }
-    state_retain(s, f, e);
+    if (!keeps_record) {
+        state_retain(s, f, e);
+    }
 }
 
 bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact)

@@ -647,6 +647,24 @@ TABLES_TEST(a_rewind_into_merged_records_repeats_no_stored_row, {USERS})
     assert_sends(f, "user:2 made visits+=4096;");
 }
 
+TABLES_TEST(a_rewind_repeats_no_row_of_which_the_lost_batch_had_only_a_reload, {USERS})
+{
+    f->group->context.state.level = LEVEL_STORED_ROWS;
+    update_now(f, "add user:1 name Bo", STATUS_OK, NULL);
+    const uint64_t stored = assert_sends(f, "user:1 made bare name=Bo;");
+    loads_start(&f->group->context.loads, bytes_from_text("user:1"));
+    fixture_pass(f, 1);
+    loader_answer_row(f, "name Bo visits 3", stored);
+    run(f);
+    settle_batches(f);
+    update_now(f, "add user:2 visits 1", STATUS_OK, NULL);
+    assert_sends(f, "user:2 made bare visits+=1;");
+    settle_batches(f);
+    pass_through_snapshot(f);
+    rewind_group(f, stored);
+    assert_sends(f, "user:2 made visits+=1;");
+}
+
 TABLES_TEST(a_new_mapping_leaves_such_a_row_in_its_own_batch, {USERS})
 {
     const uint64_t stored = merge_record_of_delete(f);

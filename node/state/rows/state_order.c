@@ -69,6 +69,12 @@ bool state_entry_sends_nothing(const struct state *s, const struct state_entry *
            (row->past.flags & (PAST_STORING | PAST_DELETING)) == 0;
 }
 
+bool state_entry_keeps_its_record(const struct state *s, const struct state_entry *e)
+{
+    return s->level >= LEVEL_STORED_ROWS && state_entry_sends_nothing(s, e) && e->pin->row->batched == 0 &&
+           state_entry_flushed(e) != NULL && !state_entry_queued(e);
+}
+
 /* ---- The past of a row ---- */
 
 void state_order_list(struct state *s, struct state_row *row)
@@ -185,7 +191,9 @@ void state_order_flushed(struct state *s, struct state_row *row)
     }
     past_record_batch(s, row);
     past_adopt_for_unconditional_write(s, row, pin->batch->id);
-    past->flushed_in = s->level >= LEVEL_STORED_ROWS ? pin->batch->id : 0;
+    if (!state_entry_keeps_its_record(s, row->entry)) {
+        past->flushed_in = s->level >= LEVEL_STORED_ROWS ? pin->batch->id : 0;
+    }
     if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
         past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;
         if ((past->flags & PAST_AWAITED) != 0) {

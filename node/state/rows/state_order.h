@@ -49,6 +49,9 @@ bool state_entry_starts_cascade(const struct state_entry *e);
 /* Is @e in its batch without anything to send (see state_row_to_send)? Always false below level 5, where that
  * is not recorded. */
 bool state_entry_sends_nothing(const struct state *s, const struct state_entry *e);
+/* Has the batch of @e only a reload of its retained row? Then the row stays with the record of its last real
+ * flush. Else the loss of this batch would repeat writes that the database has, over those of SQL. */
+bool state_entry_keeps_its_record(const struct state *s, const struct state_entry *e);
 /* Has a rewind undone a delete of @row, which has been written again since that delete? */
 bool state_row_deletes_again(const struct state_row *row);
 
