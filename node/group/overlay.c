@@ -100,6 +100,15 @@ struct proposal *overlay_newest_upto(const struct overlay *o, uint64_t seq)
     return NULL;
 }
 
+bool overlay_may_have_client(const struct overlay *o, uint64_t conn_id)
+{
+    uint64_t clients = o->open != NULL ? o->open->clients : 0;
+    for (const struct list *it = o->in_flight.next; it != &o->in_flight; it = it->next) {
+        clients |= list_entry(it, const struct proposal, link)->clients;
+    }
+    return (clients & commit_delay_client_bit(conn_id)) != 0;
+}
+
 struct proposal *overlay_open(struct overlay *o)
 {
     if (o->open == NULL) {

@@ -96,6 +96,8 @@ const struct pending_write *overlay_older(const struct overlay *o, const struct 
 uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_write *w);
 /* Does @w, whose key is mapped, only bring a loaded row into the copy? */
 bool pending_write_is_reload(const struct pending_write *w);
+/* False if the connection @conn_id surely has no pending write. */
+bool overlay_may_have_client(const struct overlay *o, uint64_t conn_id);
 /* Are @w (may be NULL) and the older pending writes of its mapped key all commands that keep the row? */
 bool overlay_only_updates_row(const struct overlay *o, const struct pending_write *w);
 /* Add to @sums what @w (may be NULL) and the older pending writes of its key add, back to the last delete.

@@ -202,7 +202,7 @@ static void merge_row(
 static void merge_kept_columns(
     const struct map *map, const struct load *load, uint64_t marks, struct transaction_value *now)
 {
-    const struct bytes kept = load_soft_deleted_value(load, (marks & CHANGED_DELETES) != 0);
+    const struct bytes kept = load->row != NULL ? load->row->value : load->hidden_value;
     if (now->value == NULL || kept.data == NULL || (marks & CHANGED_UNCHECKED) != 0) {
         return;
     }

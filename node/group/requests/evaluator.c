@@ -404,9 +404,13 @@ static bool expire_keys(struct evaluator *e, struct transaction *t)
 }
 
 /* Must the read @t see the pending write of any of its keys? Then it must see the pending writes of all its
- * keys, or it could see only some writes of an atomic request. */
+ * keys, or it could see only some writes of an atomic request. The same holds after a pending write of its
+ * connection, which may have read one of these keys, and built on any earlier write. */
 static bool read_must_see_pending(const struct transaction *t)
 {
+    if (overlay_may_have_client(&t->context->overlay, t->request->conn_id)) {
+        return true;
+    }
     for (uint32_t i = 0; i < t->request->n; i++) {
         struct bytes key = request_key(t->request, i);
         const struct pending_write *w = overlay_find(&t->context->overlay, key);

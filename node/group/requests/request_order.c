@@ -7,7 +7,7 @@
 /* The most keys that may be loading at once. A load goes on after its requests have timed out, so a slow
  * database would otherwise let loads pile up. */
 enum { LOADS_MAX = LIMIT_TRANSACTION_KEYS + 32768 };
-enum { OPTIONAL_LOADS_MAX = 3 }; /* of one request */
+enum { OPTIONAL_LOADS_MAX = 3 }; /* of one request, in a row */
 
 void request_order_init(struct request_order *o, struct request_queue *queue)
 {
@@ -117,6 +117,9 @@ static void wait_behind(struct request_order *o, struct group_request *r, struct
 void request_order_postpone(
     struct request_order *o, struct group_request *r, enum request_state state, struct list *list)
 {
+    if (state != REQUEST_READY && r->progress.loads > 1) {
+        r->progress.loads = 1; /* its rows may change during this wait, so it gets new tries */
+    }
     request_move(r, state, list);
     add_blocker(o, r);
 }

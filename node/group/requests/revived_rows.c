@@ -14,11 +14,6 @@ bool lookup_shows_revived_copy(const struct key_lookup *k)
     return k->pending != NULL ? k->pending->revived : state_entry_is_revived(k->entry);
 }
 
-struct bytes load_soft_deleted_value(const struct load *load, bool awaits_delete)
-{
-    return load->row != NULL && awaits_delete ? load->row->value : load->hidden_value;
-}
-
 void revived_row_keep_texts(const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts)
 {
     struct bytes kept[MAP_FIELDS_MAX];
@@ -109,7 +104,8 @@ void revived_rows_on_load(const struct group_context *g, const struct load *load
         if (rows == NULL || hidden_rows_are_full(rows)) {
             continue;
         }
-        const struct bytes hidden = load_soft_deleted_value(load, key_awaits_delete(g, load->key));
+        const struct bytes hidden =
+            load->row != NULL && key_awaits_delete(g, load->key) ? load->row->value : load->hidden_value;
         if (hidden.data != NULL) {
             write_set_put(rows, write_set_copy_key(rows, load->key), value_create(hidden), VALUE_HASH, 0);
         }

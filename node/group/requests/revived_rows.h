@@ -11,8 +11,6 @@
 bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k);
 /* May the newest copy in @k lack the kept columns? See state_row.revived. */
 bool lookup_shows_revived_copy(const struct key_lookup *k);
-/* The soft-deleted row that @load has found, or no data. @awaits_delete: a live row counts, too. */
-struct bytes load_soft_deleted_value(const struct load *load, bool awaits_delete);
 /* Replace the @texts of the kept columns by those of @hidden, the value of the soft-deleted row @key. */
 void revived_row_keep_texts(
     const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts);

@@ -33,6 +33,16 @@ static bool wait_for_earlier_writes(struct flush_rounds *f, struct group_request
     return round->ended < r->progress.round && flush_rounds_wait(f, ROUND_FLUSH, r);
 }
 
+/* Another client has made a row since the round of @r began. If that round has ended, take the next one. */
+static bool renew_ended_round(const struct flush_rounds *f, struct group_request *r)
+{
+    const bool has_ended = r->progress.round != 0 && r->progress.round <= f->of[ROUND_FLUSH].ended;
+    if (has_ended) {
+        r->progress.round = f->of[ROUND_FLUSH].begun + 1;
+    }
+    return has_ended;
+}
+
 /* ---- Expiry ---- */
 
 bool row_order_wait_before_expiry(struct flush_rounds *f, struct transaction *t)
@@ -169,9 +179,7 @@ static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r
     if (need == ROW_NEEDS_NOTHING) {
         return false;
     }
-    if (need == ROW_NEEDS_INSERT && r->progress.round != 0 && r->progress.round <= f->of[ROUND_FLUSH].ended) {
-        /* Another client has made the row since that round began. */
-        r->progress.round = f->of[ROUND_FLUSH].begun + 1;
+    if (need == ROW_NEEDS_INSERT && renew_ended_round(f, r)) {
         r->progress.row_loads = 0;
     }
     if (r->progress.row_loads == ROW_LOADS_MAX || !load_helps) {
@@ -403,6 +411,15 @@ static bool write_precedes_cascade(
     return k->pending != NULL ? k->pending->value == NULL : state_entry_awaits_cascade(k->entry);
 }
 
+/* Would @w bring back a row whose insert is unflushed? The flush would then insert the row of @w instead. */
+static bool write_revives_unborn_row(
+    struct transaction *t, const struct map *map, const struct transaction_write *w)
+{
+    const struct state_entry *e = transaction_lookup(t, w->key)->entry;
+    return w->value != NULL && write_may_revive(t, map, w) && !state_entry_is_stuck(e) &&
+           (transaction_unflushed_marks(t, w->key) & (CHANGED_MADE | CHANGED_BARE)) != 0;
+}
+
 static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const struct transaction_write *w)
 {
     struct group_request *r = t->request;
@@ -412,6 +429,9 @@ static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const
     }
     const bool reorders = write_reorders_values(t, map, w);
     const bool needs_its_flush = write_needs_its_flush(t, map, w) || (reorders && map->def->updates_cascade);
+    if (needs_its_flush && write_revives_unborn_row(t, map, w)) {
+        renew_ended_round(f, r);
+    }
     if (request_order_wait_for_related(f->order, r, map, needs_its_flush) ||
         ((needs_its_flush || reorders) &&
             wait_for_earlier_writes(f, r, !needs_its_flush && write_takes_free_values(f, t, map, w)))) {

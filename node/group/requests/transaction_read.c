@@ -87,7 +87,8 @@ bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
 {
     const uint64_t marks = transaction_unflushed_marks(t, key);
     const struct state_entry *e = transaction_lookup(t, key)->entry;
-    const bool has_row = e != NULL && state_entry_row(e) != NULL && state_entry_flushed(e) != NULL &&
+    const bool has_row = state_entry_present(e) && state_entry_row(e) != NULL &&
+                         state_entry_flushed(e) != NULL && !e->pin->had_no_row &&
                          ((marks | state_entry_row(e)->kept) & CHANGED_DELETES) == 0;
     return (marks & CHANGED_MADE) != 0 || ((marks & CHANGED_BARE) != 0 && !has_row);
 }
@@ -95,8 +96,7 @@ bool transaction_row_is_unborn(struct transaction *t, struct bytes key)
 void transaction_need_stored_row(struct transaction *t, struct bytes key)
 {
     struct request_progress *progress = &t->request->progress;
-    const struct state_entry *e = transaction_lookup(t, key)->entry;
-    const bool is_stuck = e != NULL && (state_entry_quarantine(e) != NULL || state_entry_aside(e) != NULL);
+    const bool is_stuck = state_entry_is_stuck(transaction_lookup(t, key)->entry);
     const uint64_t making = transaction_map(t, key)->kind->row_type == VALUE_HASH ? CHANGED_MADE : 0;
     /* Each SET of a string and each WB.ADD may insert its row, so a busy key always looks unborn. Such a row
      * gets a few more flushes if a load has not helped. So does a row that was stuck during all loads. */

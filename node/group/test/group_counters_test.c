@@ -683,6 +683,25 @@ TABLES_TEST(a_value_that_cannot_wait_for_the_insert_still_loses_to_the_default, 
     assert_sends(f, "score:1 made name=Ann best>=3|DEFAULT;");
 }
 
+TABLES_TEST(so_does_one_for_a_row_that_sql_has_deleted_after_its_flush, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", "name Ann best 20");
+    update_now(f, "set score:1 name Bo", STATUS_OK, NULL);
+    loads_start(&f->group->context.loads, bytes_from_text("score:1"));
+    fixture_pass(f, 5);
+    loader_answer_row(f, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_sends(f, "");
+    settle_batches(f);
+    load_row(f, "score:1", NULL);
+    f->group->context.state.control.paused = true;
+    update_now(f, "add score:1 name Cy", STATUS_OK, NULL);
+    update_now(f, "set score:1 best 3", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    assert_sends(f, "score:1 made bare name=Cy best>=3|DEFAULT;");
+}
+
 TABLES_TEST(so_does_that_of_a_draft_whose_absent_key_is_evicted, {SCORES})
 {
     struct state *s = &f->group->context.state;

@@ -108,6 +108,33 @@ REVIVED_TEST(the_copy_from_before_the_load_gives_only_the_kept_columns)
     assert_string_equal(text, "id=1 name=Bo best=7");
 }
 
+REVIVED_TEST(the_columns_are_also_taken_from_a_row_that_the_batch_in_flight_has_brought_back)
+{
+    load_and_pause(f, HIDDEN_ROW);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")))->changed |= CHANGED_NEW;
+    assert_loaded_row(f, "name Bo source ad slug a", "id=1 name=Bo source=ad slug=a");
+}
+
+/* The request has had its round already, before another client created and deleted the row. */
+REVIVED_TEST(a_row_comes_back_only_after_its_insert)
+{
+    struct call set;
+    f->group->context.state.level = LEVEL_REVIVED_COPIES;
+    load_row(f, "user:1", NULL);
+    f->group->rounds.of[ROUND_FLUSH].begun = f->group->rounds.of[ROUND_FLUSH].ended = 1;
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    call_init_update(&set, "set user:1 source ad");
+    group_submit(f->group, &set.r);
+    set.r.progress.round = 1;
+    assert_flushes_at_once(f, "user:1 deleted after made name=Bo;");
+    answer_load(f, "name Bo hidden yes");
+    answer_load(f, "name Bo hidden yes");
+    assert_flushes_at_once(f, "user:1 made source=ad;");
+    call_end(f, &set, STATUS_OK, NULL);
+}
+
 REVIVED_TEST(a_new_row_is_read_without_a_load)
 {
     load_and_pause(f, NULL);

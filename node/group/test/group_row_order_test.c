@@ -674,6 +674,30 @@ TABLES_TEST(a_new_mapping_leaves_such_a_row_in_its_own_batch, {USERS})
     state_check_invariants(group_state(f->group));
 }
 
+/* The addition has waited for loads before its wait for the delete. Then the cascade outdates its row. */
+TABLES_TEST(an_addition_gets_new_tries_to_load_its_row_after_another_wait, {USERS},
+    {.prefix = "post:", .fields = "user2 @source3", .has_parent = true})
+{
+    struct call del, add;
+    f->group->context.state.level = LEVEL_OWN_COPIES;
+    load_row(f, "user:1", "name Ann");
+    load_row(f, "post:1", "user 1 source old");
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    call_update(f, &del, "del user:1");
+    assert_flushes_at_once(f, "post:1 user=1;");
+    call_init_update(&add, "add post:1 source new");
+    group_submit(f->group, &add.r);
+    add.r.progress.loads = 3;
+    run(f);
+    assert_false(add.done);
+    state_find(group_state(f->group), bytes_from_text("post:1"))->maybe_changed = true;
+    assert_flushes_at_once(f, "user:1 deleted;");
+    call_end(f, &del, STATUS_OK, NULL);
+    assert_int_equal(add.r.progress.state, REQUEST_WAIT_LOAD);
+    group_on_leader_ended(f->group);
+    call_end(f, &add, STATUS_NOT_LEADER, NULL);
+}
+
 TABLES_TEST(a_delete_without_dependents_is_tied_to_no_other_row, {USERS})
 {
     write_and_delete(f, LEVEL_UNTIED_DELETES);

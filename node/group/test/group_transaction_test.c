@@ -370,6 +370,21 @@ GROUP_TEST(a_read_need_not_see_unacknowledged_writes)
     assert_end(own, STATUS_OK, "new ");
 }
 
+/* The first transaction of connection 2 builds on that of connection 1. The second follows it on the key c. */
+GROUP_TEST(a_read_sees_what_an_earlier_write_of_its_connection_has_built_on)
+{
+    set_now(f, "a", "old");
+    set_now(f, "b", "old");
+    set_now(f, "c", "old");
+    struct script *both = begin(f, "a b", "put a new put b new", 1);
+    struct script *write = begin(f, "a c", "get a get c put a mine", 2);
+    struct script *read = begin(f, "b c", "get b get c", 2);
+    settle(f);
+    assert_end(both, STATUS_OK, "");
+    assert_end(write, STATUS_OK, "new old ");
+    assert_end(read, STATUS_OK, "new old ");
+}
+
 GROUP_TEST(a_transaction_runs_again_when_the_log_refuses_what_it_read)
 {
     set_now(f, "a", "old");

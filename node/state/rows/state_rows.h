@@ -113,6 +113,12 @@ static inline bool state_entry_needs_reload(const struct state_entry *e)
     return state_entry_row(e) != NULL && state_entry_row(e)->needs_reload;
 }
 
+/* Will the next flush leave out @e (may be NULL), because it is in quarantine, or waits for a lock? */
+static inline bool state_entry_is_stuck(const struct state_entry *e)
+{
+    return e != NULL && (state_entry_quarantine(e) != NULL || state_entry_aside(e) != NULL);
+}
+
 /* Is @e (may be NULL) a revived copy? Not after a flush that has stored exactly the copy. */
 static inline bool state_entry_is_revived(const struct state_entry *e)
 {
