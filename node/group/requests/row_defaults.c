@@ -3,6 +3,7 @@
 #include "node/group/requests/revived_rows.h"
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
+#include "proto/base/check.h"
 
 bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own)
 {
@@ -139,6 +140,48 @@ static bool write_may_revive_additions(struct transaction *t, const struct row_w
     return (marks & (CHANGED_MADE | CHANGED_BARE)) == CHANGED_BARE;
 }
 
+/* Do the earlier writes of @key in its next batch insert a missing row? Returns the @columns that they then
+ * leave to their DEFAULT. */
+static uint64_t find_columns_left_by_additions(struct transaction *t, struct bytes key, uint64_t columns)
+{
+    const struct transaction_write *own = write_set_find(&t->writes, key);
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
+    const uint64_t marks = overlay_changed_columns(&t->context->overlay, k->pending) |
+                           (row != NULL ? row->changed : 0) | (own != NULL ? own->changed_columns : 0);
+    if ((marks & (CHANGED_BARE | CHANGED_MADE | CHANGED_DELETES)) != CHANGED_BARE) {
+        return 0;
+    }
+    struct sums sums;
+    sums.counters = 0;
+    if (row != NULL) {
+        state_row_due_sums(row, true, &sums);
+    }
+    overlay_add_pending_sums(&t->context->overlay, k->pending, &sums);
+    CHECK(own == NULL || sums_add_encoded(&sums, own->sums));
+    return columns & ~sums.counters;
+}
+
+/* Any addition inserts its row if SQL has just deleted it. The copy does not show that, but the later bounds
+ * of @row must then be compared with the DEFAULT. */
+static void note_bounds_after_addition(struct transaction *t, const struct row_write *row)
+{
+    const struct map *map = row->map;
+    uint64_t losing = 0;
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct sum *sum = sums_find(row->sums, map->fields[i].bit);
+        if (sum != NULL && !sum_adds(sum) && !sum->meets_default) {
+            struct sum compared = *sum;
+            compared.meets_default = true;
+            losing |= sum_loses_to_default(&map->fields[i], &compared) ? map->fields[i].bit : 0;
+        }
+    }
+    losing = losing != 0 ? find_columns_left_by_additions(t, row->key, losing) : 0;
+    for (; losing != 0; losing &= losing - 1) {
+        row->sums->of[__builtin_ctzll(losing)].meets_default = true;
+    }
+}
+
 /* A bound that loses against the DEFAULT follows the insert: only then is it sure that the row is new. */
 void transaction_await_merge(struct transaction *t, const struct row_write *row)
 {
@@ -146,6 +189,9 @@ void transaction_await_merge(struct transaction *t, const struct row_write *row)
     if ((row->loses_to_default && ((own != NULL && own->blind) || transaction_row_is_unborn(t, row->key))) ||
         write_may_revive_additions(t, row)) {
         transaction_need_stored_row(t, row->key);
+    }
+    if (row->bounds_meet_defaults && row->sums->counters != 0) {
+        note_bounds_after_addition(t, row);
     }
     uint64_t compared = 0;
     for (uint32_t i = row->map->n_keys; row->map->computed_bits != 0 && i < row->map->n_fields; i++) {

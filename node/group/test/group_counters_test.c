@@ -702,6 +702,19 @@ TABLES_TEST(so_does_one_for_a_row_that_sql_has_deleted_after_its_flush, {SCORES}
     assert_sends(f, "score:1 made bare name=Cy best>=3|DEFAULT;");
 }
 
+TABLES_TEST(so_does_one_after_an_addition_that_may_insert_the_row_again, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", "name Ann best 20");
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Bo best>=3|DEFAULT;");
+    settle_batches(f);
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL); /* the first write gives the column its value */
+    update_now(f, "add score:1 best 4", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare best>=4;");
+}
+
 TABLES_TEST(so_does_that_of_a_draft_whose_absent_key_is_evicted, {SCORES})
 {
     struct state *s = &f->group->context.state;

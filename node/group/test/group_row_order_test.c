@@ -524,6 +524,25 @@ SOFT_TEST(a_database_that_comes_back_keeps_the_counters_of_the_deleted_row)
     assert_int_equal(group_state(f->group)->lost.rows, 0);
 }
 
+TABLES_TEST(an_expired_row_that_a_rewind_inserts_again_has_its_expiry,
+    {USERS, .deletes_softly = true, .expires = true})
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:1", "name Ann ttl 5000");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 name=Bo;");
+    settle_batches(f);
+    fixture_pass(f, 10);
+    answer_load(f, "name Bo ttl 4000");
+    fixture_pass(f, 5000);
+    run(f);
+    answer_load(f, "name Bo ttl 0");
+    assert_sends(f, "user:1 expired;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "user:1 deleted after made bare expiry name=Bo;");
+}
+
 SOFT_TEST(during_an_upgrade_it_sends_only_the_delete)
 {
     write_and_delete(f, LEVEL_LAST_COPIES - 1);

@@ -501,6 +501,9 @@ void state_row_rewound(struct state *s, struct state_entry *e, bool undone)
          * that this database has marked as deleted; if a command has done so, an addition says so. */
         bool may_only_add = row->blind || row->map->sum_bits != 0;
         row->changed |= may_only_add && state_row_guards_revival(s, row) ? CHANGED_BARE : CHANGED_MADE;
+        if ((row->changed & (CHANGED_MADE | CHANGED_EXPIRED)) == CHANGED_EXPIRED && row->last_copy != NULL) {
+            row->changed |= CHANGED_EXPIRY; /* else the inserted row would escape its delete, and live on */
+        }
     }
 }
 
