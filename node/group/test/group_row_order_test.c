@@ -537,10 +537,14 @@ TABLES_TEST(an_expired_row_that_a_rewind_inserts_again_has_its_expiry,
     fixture_pass(f, 5000);
     run(f);
     answer_load(f, "name Bo ttl 0");
-    assert_sends(f, "user:1 expired;");
+    const uint64_t abandoned = assert_sends(f, "user:1 expired;");
     settle_batches(f);
     rewind_group(f, 0);
     assert_sends(f, "user:1 deleted after made bare expiry name=Bo;");
+    settle_batches(f);
+    assert_int_equal(group_state(f->group)->lost.rows, 0);
+    rewind_group(f, abandoned); /* it has the expiry, so the same writes reset the counter */
+    assert_int_equal(group_state(f->group)->lost.rows, 1);
 }
 
 SOFT_TEST(during_an_upgrade_it_sends_only_the_delete)
