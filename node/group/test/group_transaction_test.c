@@ -370,7 +370,7 @@ GROUP_TEST(a_read_need_not_see_unacknowledged_writes)
     assert_end(own, STATUS_OK, "new ");
 }
 
-/* The first transaction of connection 2 builds on that of connection 1. The second follows it on the key c. */
+/* The first transaction of connection 2 builds on that of connection 1. Its second follows on the key c. */
 GROUP_TEST(a_read_sees_what_an_earlier_write_of_its_connection_has_built_on)
 {
     set_now(f, "a", "old");
