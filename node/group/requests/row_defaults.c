@@ -163,22 +163,25 @@ static uint64_t find_columns_left_by_additions(struct transaction *t, struct byt
 }
 
 /* Any addition inserts its row if SQL has just deleted it. The copy does not show that, but the later bounds
- * of @row must then be compared with the DEFAULT. */
+ * of @row must then be compared with the DEFAULT. A following column goes by the column that it follows. */
 static void note_bounds_after_addition(struct transaction *t, const struct row_write *row)
 {
     const struct map *map = row->map;
     uint64_t losing = 0;
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         const struct sum *sum = sums_find(row->sums, map->fields[i].bit);
-        if (sum != NULL && !sum_adds(sum) && !sum->meets_default) {
+        if (sum != NULL && !sum_adds(sum) && sum->followed == 0 && !sum->meets_default) {
             struct sum compared = *sum;
             compared.meets_default = true;
             losing |= sum_loses_to_default(&map->fields[i], &compared) ? map->fields[i].bit : 0;
         }
     }
     losing = losing != 0 ? find_columns_left_by_additions(t, row->key, losing) : 0;
-    for (; losing != 0; losing &= losing - 1) {
-        row->sums->of[__builtin_ctzll(losing)].meets_default = true;
+    for (uint64_t rest = losing != 0 ? row->sums->counters : 0; rest != 0; rest &= rest - 1) {
+        const int position = __builtin_ctzll(rest);
+        struct sum *sum = &row->sums->of[position];
+        sum->meets_default =
+            sum->meets_default || (losing >> (sum->followed != 0 ? sum->followed : position) & 1) != 0;
     }
 }
 
