@@ -438,7 +438,9 @@ static void check_losses(struct sim_history *h, uint32_t group, const struct sta
             gone++;
         }
     }
-    if (counted < gone || (first && counted != gone && !g->has_split && each_was_written_once(h, group))) {
+    /* The record in wb.dropped of a discarded write is a row, too, and can be lost. */
+    if (counted < gone ||
+        (first && counted > gone + g->drops && !g->has_split && each_was_written_once(h, group))) {
         sim_history_fail(h,
             "group %" PRIu32 ": the database went back to batch %" PRIu64 "; %" PRIu64
             " rows are counted as lost, but %" PRIu64 " are",
