@@ -489,9 +489,20 @@ static bool wait_until_settled(struct sim *sim, uint64_t ms)
     return false;
 }
 
+/* A recovery is refused while a node is down that is not lost. So the operator's patience begins later. */
+static void wait_for_remaining_nodes(struct sim *sim)
+{
+    for (const struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
+        for (uint64_t ms = 0; remains(n) && !sim_node_runs(n) && ms < RECOVERY_MS; ms += ASK_EVERY_MS) {
+            pass_time(sim, ASK_EVERY_MS);
+        }
+    }
+}
+
 static void recover_until_settled(struct sim *sim, bool accepted)
 {
     if (!accepted) {
+        wait_for_remaining_nodes(sim);
         (void)ask_for(sim, PATIENCE_MS);
     }
     bool undisturbed = true;
