@@ -13,8 +13,9 @@
  * Until a delete is answered, requests for its key wait. The later requests of a connection wait for each
  * answer that is held.
  *
- * While rounds do not work, as in an outage, these commands go on at once. Then only this is refused: a write
- * of a key whose unflushed delete can cascade. The cascade would remove the children of the new row. */
+ * While rounds do not work, as in an outage, these commands go on without the flush. A row that has come back
+ * is still loaded, unless its table is away. Only this is refused: a write of a key whose unflushed delete
+ * can cascade. The cascade would remove the children of the new row. */
 #ifndef WB_NODE_ROW_ORDER_H
 #define WB_NODE_ROW_ORDER_H
 

@@ -135,6 +135,18 @@ REVIVED_TEST(a_row_comes_back_only_after_its_insert)
     call_end(f, &set, STATUS_OK, NULL);
 }
 
+REVIVED_TEST(a_new_mapping_keeps_the_mark)
+{
+    load_and_pause(f, HIDDEN_ROW);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    tables_define(
+        f, (struct test_table[]){
+               {.prefix = "user:", .fields = "name2 @source3 =slug4", .deletes_softly = true}, {0}});
+    tables_adopt(f);
+    assert_true(state_entry_is_revived(state_find(group_state(f->group), bytes_from_text("user:1"))));
+}
+
 REVIVED_TEST(a_new_row_is_read_without_a_load)
 {
     load_and_pause(f, NULL);
