@@ -51,6 +51,7 @@ struct flush_table_row {
     bool blind;         /* with CHANGED_BARE: the copy is a guess, and need not be compared with the row */
     bool marks_expiry;  /* a soft delete with CHANGED_DELETED also sets the row's expiry to the present */
     bool hides_at_once; /* the write of last_writes marks the row as deleted, so it is never live */
+    bool spares_lapsed; /* with CHANGED_BARE, that write does not even bring back a row that has expired */
     bool awaits_row; /* if the row is missing, refuse the write (SQLSTATE_MISSING) instead of giving it up */
     bool awaits_parent; /* refuse the write, as a foreign key would if the row's parent were missing */
     /* Encoded (proto/maps/sums.h): what to add to counters. Their bits are among the changed columns. A

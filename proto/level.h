@@ -155,9 +155,9 @@ enum {
     LEVEL_OWN_COPIES = 8,
     /* The log tells which copies lack the columns that their rows have kept (state_row.revived). */
     LEVEL_REVIVED_COPIES = 8,
-    /* The insert of a row compares the bound of a later write with the DEFAULT (sum.meets_default). */
+    /* The insert of a row compares the bound of a later write with the DEFAULT (sums.inserted). */
     LEVEL_BOUNDS_MEET_DEFAULTS = 8,
-    /* A row that WB.ADD begins during the flush of its key's delete still gets its computed DEFAULTs. */
+    /* The new row of a deleted key gets and keeps its computed DEFAULTs, also through a rewind. */
     LEVEL_DEFAULTS_AFTER_DELETES = 8,
     /* A write can carry an id of the client's choice, whose reply is kept (write_ids.h). */
     LEVEL_WRITE_IDS = 8,

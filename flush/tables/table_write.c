@@ -187,7 +187,7 @@ static uint64_t write_fill_sums(struct table_write *w, const struct flush_table_
 {
     const struct map *map = from->map;
     struct sums sums;
-    sums.counters = 0;
+    sums_init(&sums);
     CHECK(sums_add_encoded(&sums, from->sums) && (sums.counters & ~map->sum_bits) == 0);
     /* Isolation could accept the second statement of such a row and refuse the first, and would add twice. */
     CHECK(sums.counters == 0 || !flush_table_row_deletes(from));
@@ -196,7 +196,7 @@ static uint64_t write_fill_sums(struct table_write *w, const struct flush_table_
     for (uint32_t i = map->n_keys; map->sum_bits != 0 && i < map->n_fields; i++) {
         const struct sum *sum = sums_find(&sums, map->fields[i].bit);
         write_fill_sum(w, &map->fields[i], sum, at);
-        if (sum != NULL && sum_loses_to_default(&map->fields[i], sum)) {
+        if (sums_insert_default(&sums, &map->fields[i])) {
             changed_columns &= ~map->fields[i].bit;
         } else if (sum != NULL && map->fields[i].merge->adds) {
             int sign = amount_compare(sum->added, (struct amount){0});
@@ -260,7 +260,8 @@ static bool write_fill_values(
         *rest = write_number(w, (uint64_t)pg_time_from_unix_ms(from->made_ms), 8);
     }
     if (bare) {
-        changed_columns |= TABLE_WRITE_BARE | TABLE_WRITE_SPARES;
+        changed_columns &= ~TABLE_WRITE_SPARES;
+        changed_columns |= TABLE_WRITE_BARE | (from->spares_lapsed ? 0 : TABLE_WRITE_SPARES);
     }
     if (withheld && bare) { /* an insert does not need these columns */
         row->elements[PARAM_PLACE] = write_number(w, from->place + PLACE_IGNORED, 4);

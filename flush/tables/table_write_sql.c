@@ -115,7 +115,8 @@ static void put_is_spared(struct buf *out, const Wbmap__Map *def)
     if (def->sql_expires != NULL) {
         buf_printf(out, " AND (");
         table_sql_expiry(out, def, def->sql_expires);
-        buf_printf(out, " <= now()) IS NOT TRUE");
+        buf_printf(out, " <= now()) IS NOT TRUE OR r.m & %" PRIu64 " = %" PRIu64,
+            TABLE_WRITE_BARE | TABLE_WRITE_SPARES, TABLE_WRITE_BARE);
     }
     buf_printf(out, ")");
 }

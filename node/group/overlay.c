@@ -80,7 +80,7 @@ bool overlay_add_pending_sums(const struct overlay *o, const struct pending_writ
 {
     for (; w != NULL && w->value != NULL; w = overlay_older(o, w)) {
         struct sums earlier;
-        earlier.counters = 0;
+        sums_init(&earlier);
         CHECK(sums_add_encoded(&earlier, w->sums));
         sums_add_earlier(sums, &earlier);
     }

@@ -374,17 +374,6 @@ static void records_rewind(struct state *s, const struct rewind *to)
     }
 }
 
-/* An abandoned database may have the expiry of @e already. The writes before that expiry would then bring the
- * row back, which resets its other columns. */
-static void entry_count_repeated_expiry(struct state *s, const struct state_entry *e)
-{
-    const struct state_row *row = state_entry_row(e);
-    if (row != NULL && row->last_copy != NULL && state_row_has_expired_softly(row) &&
-        (row->blind || row->map->sum_bits != 0)) {
-        state_count_lost(s, 1, LOSS_RETURNED);
-    }
-}
-
 /* Make the rows of the batches after @last_batch dirty again. */
 static void rows_rewind(struct state *s, uint64_t last_batch)
 {
@@ -570,7 +559,6 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
         return false;
     }
     const bool may_lack_buckets = state_rewind_loses_from(s, last_batch) != 0;
-    const bool returns = !timeline_has(&s->timeline, s->flush.last_batch, last_batch);
     /* After a rewind, the database may be replaced by one that has only some of the undone batches. Move
      * forward to the newest of them first, so that the others are undone again, and the group recovers. That
      * step names no real database, so additions ignore it. Below level 5 it is a log entry of its own. */
@@ -586,11 +574,6 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
     }
     rows_rewind(s, last_batch);
     additions_rewind(s);
-    if (returns) {
-        list_for_each (link, tmp, &s->flush.queue) {
-            entry_count_repeated_expiry(s, state_queue_entry(link));
-        }
-    }
     if (aborted) {
         rows_count_doubtful(s);
     }

@@ -21,7 +21,7 @@ enum {
     TAG_INEXACT = 2,
     TAG_BOUND = 2,
     TAG_TIME = 2,
-    MEETS_DEFAULT = 64, /* a byte of its own: no amount has the tag 0 */
+    INSERTED = 64, /* a byte of its own: no amount has the tag 0 */
     ENCODED_HIGH = 64,
     ENCODED_FRACTION = 128
 };
@@ -254,7 +254,7 @@ bool sum_wins(const struct map_field *field, const struct sum *sum, struct bytes
 bool sum_loses_to_default(const struct map_field *field, const struct sum *sum)
 {
     const struct map_field *lead = field->followed != NULL ? field->followed : field;
-    return sum->meets_default && merge_compares(lead->merge) && lead->initial.data != NULL &&
+    return merge_compares(lead->merge) && lead->initial.data != NULL &&
            bound_applies(sum->bound_kind, -column_compare(lead->def, lead->initial, sum->bound));
 }
 
@@ -274,6 +274,18 @@ struct bytes sum_apply(
 
 /* ---- The sums of a row ---- */
 
+bool sums_insert_default(const struct sums *sums, const struct map_field *field)
+{
+    const struct map_field *lead = field->followed != NULL ? field->followed : field;
+    const struct sum *sum = sums_find(sums, field->bit);
+    return sum != NULL && (sums->inserted & lead->bit) != 0 && sum_loses_to_default(field, sum);
+}
+
+static void sums_add_inserted(struct sums *sums, uint64_t inserted)
+{
+    sums->inserted = sums->inserted != 0 ? sums->inserted : inserted;
+}
+
 /* greatest(greatest(x + a, b) + c, d) is greatest(x + (a + c), greatest(b + c, d)). */
 void sums_add(struct sums *sums, uint64_t bit, const struct sum *sum)
 {
@@ -283,14 +295,11 @@ void sums_add(struct sums *sums, uint64_t bit, const struct sum *sum)
         bound_applies(sum->bound_kind, amount_compare(sum->bound, lead->bound))) {
         return; /* an earlier write beats this text, whatever the row has */
     }
-    const bool meets_default = sum->meets_default || ((sums->counters & bit) != 0 && joined->meets_default);
     if ((sums->counters & bit) == 0 || sum->followed != 0 || joined->followed != 0) {
         sums->counters |= bit;
         *joined = *sum;
-        joined->meets_default = meets_default;
         return;
     }
-    joined->meets_default = meets_default;
     joined->added = amount_plus(joined->added, sum->added);
     if (joined->bound_kind != BOUND_NONE) {
         joined->bound = amount_plus(joined->bound, sum->added);
@@ -363,20 +372,13 @@ static bool read_sum(struct bytes *rest, struct sum *out)
     }
     out->is_time = kind > BOUND_AT_MOST;
     out->bound_kind = (enum bound_kind)(out->is_time ? kind - TAG_TIME : kind);
-    if (!read_amount(rest, &out->bound)) {
-        return false;
-    }
-    out->meets_default = rest->len > 0 && rest->data[0] == MEETS_DEFAULT;
-    if (out->meets_default) {
-        *rest = bytes_of(rest->data + 1, rest->len - 1);
-    }
-    return read_following(rest, out);
+    return read_amount(rest, &out->bound) && read_following(rest, out);
 }
 
 bool sums_add_encoded(struct sums *sums, struct bytes encoded)
 {
     uint64_t seen = CHANGED_FIRST_FIELD - 1;
-    for (int previous = 0; encoded.len > 0;) {
+    for (int previous = 0; encoded.len > 0 && encoded.data[0] != INSERTED;) {
         int position = encoded.data[0] % SUMS_BITS;
         uint64_t bit = UINT64_C(1) << position;
         struct sum sum;
@@ -391,7 +393,12 @@ bool sums_add_encoded(struct sums *sums, struct bytes encoded)
         seen |= bit;
         previous = rank;
     }
-    return true;
+    uint64_t inserted = 0;
+    if (!read_tagged(&encoded, INSERTED, &inserted)) {
+        return false;
+    }
+    sums_add_inserted(sums, inserted);
+    return encoded.len == 0;
 }
 
 static uint64_t sums_following_bits(const struct sums *sums)
@@ -414,12 +421,13 @@ static void sums_add_all(struct sums *sums, const struct sums *later)
     for (uint64_t rest = later->counters & ~following; rest != 0; rest &= rest - 1) {
         sums_add(sums, rest & -rest, &later->of[__builtin_ctzll(rest)]);
     }
+    sums_add_inserted(sums, later->inserted);
 }
 
 void sums_add_earlier(struct sums *sums, struct sums *earlier)
 {
     sums_add_all(earlier, sums);
-    sums->counters = 0;
+    sums_init(sums);
     sums_add_all(sums, earlier);
 }
 
@@ -459,9 +467,6 @@ static uint8_t *write_sum(uint8_t *at, int position, const struct sum *sum)
     if (sum->bound_kind != BOUND_NONE) {
         at = write_amount(at, TAG_BOUND + (int)sum->bound_kind + (sum->is_time ? TAG_TIME : 0), &sum->bound);
     }
-    if (sum->bound_kind != BOUND_NONE && sum->meets_default) {
-        *at++ = MEETS_DEFAULT;
-    }
     if (sum->followed != 0) {
         *at++ = TAG_FOLLOWS;
         *at++ = sum->followed;
@@ -476,8 +481,8 @@ static uint8_t *write_sum(uint8_t *at, int position, const struct sum *sum)
 struct bytes sums_encode(const struct sums *sums, struct sums_room *room)
 {
     uint64_t following = sums_following_bits(sums);
-    size_t most =
-        following == 0 ? 0 : (size_t)__builtin_popcountll(sums->counters) * (SUMS_BYTES_MAX / SUMS_BITS);
+    const size_t parts = following == 0 ? 0 : (size_t)__builtin_popcountll(sums->counters) + 1;
+    size_t most = parts * (SUMS_BYTES_MAX / SUMS_BITS);
     for (uint64_t rest = following; rest != 0; rest &= rest - 1) {
         most += sums->of[__builtin_ctzll(rest)].text.len;
     }
@@ -488,6 +493,10 @@ struct bytes sums_encode(const struct sums *sums, struct sums_room *room)
     }
     for (uint64_t rest = sums->counters & ~following; rest != 0; rest &= rest - 1) {
         at = write_sum(at, __builtin_ctzll(rest), &sums->of[__builtin_ctzll(rest)]);
+    }
+    if (sums->inserted != 0) {
+        *at++ = INSERTED;
+        at = varint_write(at, sums->inserted);
     }
     return bytes_of(begin, (size_t)(at - begin));
 }
@@ -516,7 +525,7 @@ void sums_join(struct bytes *sums, struct bytes more, struct arena *arena)
     }
     if (sums->len > 0) {
         struct sums total;
-        total.counters = 0;
+        sums_init(&total);
         CHECK(sums_add_encoded(&total, *sums) && sums_add_encoded(&total, more));
         more = sums_encode(&total, &room);
     }

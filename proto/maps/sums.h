@@ -14,9 +14,10 @@
  *
  *   the added amount, whose tag is the bit's position
  *   from level 6 on, a bound: an amount with the tag 2 + enum bound_kind, plus 2 for a time
- *   from level 8 on, for meets_default: the byte 64
  *   from level 7 on, if the column follows: the byte 0, the position of the followed bit as a byte, a varint
  *   that is 0 for NULL and else 1 + the length of the text, and the text
+ *
+ * From level 8 on, the byte 64 and a varint may follow the last column: sums.inserted.
  *
  * An amount is
  *
@@ -43,9 +44,6 @@ struct sum {
     struct amount bound;
     enum bound_kind bound_kind;
     bool is_time; /* the bound is one */
-    /* An earlier write has made the row without this column. So an insert does not store the bound as it is,
-     * but compares it with the DEFAULT. */
-    bool meets_default;
     /* If the column follows: the position of the followed bit, for which the bound is; else 0. */
     uint8_t followed;
     struct bytes text; /* if the column follows. Borrowed from what was decoded or added; no data: NULL */
@@ -57,11 +55,20 @@ static inline bool sum_adds(const struct sum *sum)
     return sum->bound_kind == BOUND_NONE || amount_compare(sum->added, (struct amount){0}) != 0;
 }
 
-/* To begin without sums, set `counters` to 0; the array needs no initialisation. */
 struct sums {
-    uint64_t counters;        /* the bits of the columns that have a sum, even if that adds 0 */
+    uint64_t counters; /* the bits of the columns that have a sum, even if that adds 0 */
+    /* What the first write that may insert the row does to map.default_bounds: CHANGED_MADE, and the bits of
+     * those columns that it leaves to their DEFAULT. An insert compares their bounds with the DEFAULT, and
+     * stores other bounds as they are. 0: there is no such write. */
+    uint64_t inserted;
     struct sum of[SUMS_BITS]; /* by the position of the bit */
 };
+
+/* The array needs no initialisation. */
+static inline void sums_init(struct sums *sums)
+{
+    sums->counters = sums->inserted = 0;
+}
 
 /* Memory for sums_encode, which needs no initialisation. Call sums_room_deinit after each use. */
 struct sums_room {
@@ -79,7 +86,7 @@ bool sum_is_rounded(const struct map_field *field, struct bytes text, const stru
 struct sum sum_following(const struct map_field *field, struct bytes text, const struct sum *lead);
 /* Does the text of @sum reach the following @field, in a row whose followed column has @followed_text? */
 bool sum_wins(const struct map_field *field, const struct sum *sum, struct bytes followed_text);
-/* Does an insert give @field its DEFAULT in spite of @sum? See sum.meets_default. */
+/* Does the DEFAULT of @field, or of the field that it follows, beat the bound of @sum? */
 bool sum_loses_to_default(const struct map_field *field, const struct sum *sum);
 /* Is the bound of @sum, if it has one, of the kind and type that @field takes? */
 bool sum_bound_fits(const struct map_field *field, const struct sum *sum);
@@ -101,13 +108,15 @@ static inline const struct sum *sums_find(const struct sums *sums, uint64_t bit)
 {
     return (sums->counters & bit) != 0 ? &sums->of[__builtin_ctzll(bit)] : NULL;
 }
+/* Does an insert give @field its DEFAULT, although the field has a sum? See sums.inserted. */
+bool sums_insert_default(const struct sums *sums, const struct map_field *field);
 /* Join @sum, of a later write, to the sum of the column @bit. */
 void sums_add(struct sums *sums, uint64_t bit, const struct sum *sum);
 /* Join the @encoded sums of later writes. False: they are malformed, and only some were joined. */
 bool sums_add_encoded(struct sums *sums, struct bytes encoded);
 /* Join the sums of @earlier writes, which are changed, too. */
 void sums_add_earlier(struct sums *sums, struct sums *earlier);
-/* Encode @sums into @room. Without columns the result is empty. */
+/* Encode @sums into @room. Without columns and `inserted`, the result is empty. */
 struct bytes sums_encode(const struct sums *sums, struct sums_room *room);
 void sums_room_deinit(struct sums_room *room);
 /* Join the encoded sums @more to *@sums, which are empty or were made by this function in @arena. */

@@ -17,8 +17,7 @@ static bool sums_are_equal(const struct sum *a, const struct sum *b)
 {
     return amounts_are_equal(a->added, b->added) && amounts_are_equal(a->bound, b->bound) &&
            a->bound_kind == b->bound_kind && a->is_time == b->is_time && a->followed == b->followed &&
-           a->meets_default == b->meets_default && bytes_equal(a->text, b->text) &&
-           (a->text.data == NULL) == (b->text.data == NULL);
+           bytes_equal(a->text, b->text) && (a->text.data == NULL) == (b->text.data == NULL);
 }
 
 static void check_encoding(struct bytes input, const struct map_field *field)
@@ -30,6 +29,7 @@ static void check_encoding(struct bytes input, const struct map_field *field)
         return;
     }
     CHECK(sums_add_encoded(&again, sums_encode(&sums, &room)) && again.counters == sums.counters);
+    CHECK(again.inserted == sums.inserted);
     for (uint64_t rest = sums.counters; rest != 0; rest &= rest - 1) {
         int position = __builtin_ctzll(rest);
         CHECK(sums_are_equal(&sums.of[position], &again.of[position]));

@@ -180,7 +180,7 @@ TEST(the_encoding_is_that_of_the_header)
     struct bytes encoded = sums_encode(&sums, &room);
     assert_true(bytes_equal(encoded, bytes_of(expected, sizeof expected)));
     for (size_t len = 0; len <= encoded.len; len++) {
-        sums.counters = 0;
+        sums_init(&sums);
         assert_int_equal(sums_add_encoded(&sums, bytes_of(encoded.data, len)),
             len == 0 || len == 2 || len == 5 || len == 8);
     }
@@ -219,18 +219,18 @@ TEST(following_texts_are_encoded_first_and_keep_their_own_bound)
     }
 }
 
-TEST(a_bound_that_meets_the_default_still_does_when_a_later_one_replaces_it)
+TEST(the_first_write_that_may_insert_the_row_decides_on_its_defaults)
 {
-    const struct sum first = {.bound.whole = 5, .bound_kind = BOUND_AT_LEAST, .meets_default = true},
-                     later = {.bound.whole = 6, .bound_kind = BOUND_AT_LEAST};
-    struct sums sums = {0}, again = {0};
+    static const uint8_t updates[] = {7, 0, 3, 10}, leaves_column[] = {64, 130, 1},
+                         names_column[] = {7, 0, 3, 12, 64, 2}, expected[] = {7, 0, 3, 12, 64, 130, 1};
+    struct sums sums = {0};
     struct sums_room room;
-    sums_add(&sums, 1 << 7, &first);
-    sums_add(&sums, 1 << 7, &later);
-    static const uint8_t expected[] = {7, 0, 3, 12, 64};
+    assert_true(sums_add_encoded(&sums, bytes_of(updates, sizeof updates)));
+    assert_true(sums_add_encoded(&sums, bytes_of(leaves_column, sizeof leaves_column)));
+    assert_true(sums_add_encoded(&sums, bytes_of(names_column, sizeof names_column)));
     assert_true(bytes_equal(sums_encode(&sums, &room), bytes_of(expected, sizeof expected)));
-    assert_true(sums_add_encoded(&again, bytes_of(expected, sizeof expected)));
-    assert_true(sums_find(&again, 1 << 7)->meets_default);
+    assert_false(sums_add_encoded(&sums, bytes_from_text("\x40\x02\x07\x02"))); /* not at the end */
+    assert_false(sums_add_encoded(&sums, bytes_from_text("\x40")));
 }
 
 TEST(malformed_sums_are_refused)
@@ -277,7 +277,7 @@ TEST(sums_become_a_hash_with_the_names_of_their_fields)
     assert_int_equal(fields_count(buf_bytes(&hash)), 1);
     assert_true(fields_find(buf_bytes(&hash), bytes_from_text("f2"), &text));
     assert_text(text, "-1.5");
-    sums.counters = 0;
+    sums_init(&sums);
     sums_to_fields(&sums, maps->all, BOUND_NONE, &hash);
     assert_int_equal(hash.len, 0);
     buf_deinit(&hash);
@@ -359,7 +359,7 @@ TEST(joined_sums_equal_a_written_addition)
             sums_join(&joined, sums_encode(&sums, &room), &arena);
             digits_add(&totals[counter], &increment, 1);
             digits_print(&totals[counter], expected);
-            sums.counters = 0;
+            sums_init(&sums);
             assert_true(sums_add_encoded(&sums, joined));
             assert_text(amount_print(sums_find(&sums, bit)->added, 0, text), expected);
         }

@@ -147,6 +147,34 @@ APP_TEST(a_set_without_postgresql_replaces_only_a_row_that_had_expired)
     sql(a, "TABLE s ORDER BY id", "1|new|NULL|f 2|new|NULL|t");
 }
 
+APP_TEST(without_postgresql_no_command_guesses_the_kept_columns_of_an_undeleted_row)
+{
+    static const char *const refused[] = {"HGET u:1 source", "HMGET u:1 name slug", "HEXISTS u:1 source",
+        "HSTRLEN u:1 slug", "HGETALL u:1", "HKEYS u:1", "HVALS u:1", "HLEN u:1", "HSCAN u:1 0",
+        "HRANDFIELD u:1", "HSETNX u:1 source mail", "HSET u:1 source mail", "COPY u:1 {u:1}copy REPLACE"};
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE u (id int PRIMARY KEY, name text, source text, slug text, gone timestamptz); "
+        "INSERT INTO u VALUES (1, 'Ann', 'ad', 'a'); "
+        "SELECT wb.map('u:<id>', 'u', '{name}', once => '{source}', reads => '{slug}', deletes => 'gone')");
+    app_pause_flush(a, true);
+    cache(a, "SET {u:1}copy old", "OK");
+    cache(a, "DEL u:1", "1");
+    cluster_pg_stop(a->cluster, false);
+    cache(a, "HSET u:1 name Bo", "1");
+    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
+        cache(a, refused[i], "DATABASEDOWN*");
+    }
+    cache(a, "HSET u:1 name Cy", "0");
+    cache(a, "HGET u:1 name", "Cy");
+    cluster_pg_start(a->cluster);
+    app_reconnect(a);
+    app_pause_flush(a, false);
+    cache_soon(a, "HGET u:1 source", "ad");
+    all_flushed(a);
+    sql(a, "TABLE u", "1|Cy|ad|a|NULL");
+}
+
 int main(int argc, char **argv)
 {
     struct app app = {0};

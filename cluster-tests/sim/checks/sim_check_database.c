@@ -291,6 +291,7 @@ static void update_quarantine(struct sim_history *h, uint32_t group, uint64_t in
         if (dropped) {
             key->excused = sim_history_newest_before(key, UINT64_MAX)->version;
             key->lost = true;
+            key->dropped_index = index;
             g->drops++;
         }
         if (now && !key->quarantined && !g->begun_at_old_level &&
@@ -427,7 +428,7 @@ static void note_counted(struct sim_history *h, uint32_t group, const struct sta
 static void check_losses(struct sim_history *h, uint32_t group, const struct state *state, bool first)
 {
     struct sim_group_history *g = &h->groups[group];
-    uint64_t counted = g->lost_unchecked, gone = 0;
+    uint64_t counted = g->lost_unchecked, gone = 0, undone_records = 0;
     for (unsigned k = 0; k < h->n_keys; k++) {
         struct sim_key *key = &h->keys[k];
         const struct sim_record *r = key->group == group ? find_missing(key, state) : NULL;
@@ -437,10 +438,11 @@ static void check_losses(struct sim_history *h, uint32_t group, const struct sta
             key->lost = true;
             gone++;
         }
+        undone_records += key->group == group && key->dropped_index > state->flush.last_batch;
     }
     /* The record in wb.dropped of a discarded write is a row, too, and can be lost. */
     if (counted < gone ||
-        (first && counted > gone + g->drops && !g->has_split && each_was_written_once(h, group))) {
+        (first && counted > gone + undone_records && !g->has_split && each_was_written_once(h, group))) {
         sim_history_fail(h,
             "group %" PRIu32 ": the database went back to batch %" PRIu64 "; %" PRIu64
             " rows are counted as lost, but %" PRIu64 " are",

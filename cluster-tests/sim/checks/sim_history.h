@@ -63,6 +63,7 @@ struct sim_key {
     /* in quarantine */
     bool quarantined;
     uint64_t quarantine_index; /* the newest log index at which it was */
+    uint64_t dropped_index;    /* the last one at which an operator has dropped it from the quarantine */
     uint64_t refused_batch;    /* the newest batch whose row was put there by the log */
     /* How many requests may have deleted the key, or written its value again with another expiry; and how
      * many such writes the log has without another explanation. */

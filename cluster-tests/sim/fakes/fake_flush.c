@@ -22,7 +22,7 @@ static struct fake_tuple write_copy(const struct flush_table_row *w)
 
 static void write_sums(const struct flush_table_row *w, struct sums *sums)
 {
-    sums->counters = 0;
+    sums_init(sums);
     CHECK(sums_add_encoded(sums, w->sums) && (sums->counters & ~w->map->sum_bits) == 0);
 }
 
@@ -118,8 +118,8 @@ static int64_t cell_of_new_row(const struct upsert *u, const struct map_field *f
     bool named = (u->changed & f->bit) != 0;
     const struct sum *sum = sums_find(&u->sums, f->bit);
     if (sum != NULL) {
-        return sum_loses_to_default(f, sum) ? initial
-                                            : cell_summed(u, f, f->merge->adds ? initial : FAKE_NULL);
+        return sums_insert_default(&u->sums, f) ? initial
+                                                : cell_summed(u, f, f->merge->adds ? initial : FAKE_NULL);
     }
     if (!named && (u->bare || f->merge->adds)) {
         return initial;
@@ -175,11 +175,12 @@ static struct fake_violation run_upsert(struct fake_flush *f, const struct flush
     struct upsert u;
     upsert_init(&u, t, w);
     bool inserts = t->creates && (u.changed & CHANGED_MADE) != 0;
-    bool has_lapsed = t->expires && tuple->expires_ms != 0 && tuple->expires_ms <= f->now_ms;
+    bool counts_anew = t->expires && tuple->expires_ms != 0 && tuple->expires_ms <= f->now_ms &&
+                       !(u.bare && w->spares_lapsed);
     if (!tuple->exists && !t->creates && w->awaits_row) {
         return (struct fake_violation){.sqlstate = SQLSTATE_MISSING};
     }
-    if (!fake_tuple_is_live(tuple) && (!inserts || (tuple->hidden && u.spares && !has_lapsed))) {
+    if (!fake_tuple_is_live(tuple) && (!inserts || (tuple->hidden && u.spares && !counts_anew))) {
         return (struct fake_violation){0}; /* it goes to wb.dropped */
     }
     if (inserts && (u.changed & CHANGED_NEW) != 0 && fake_tuple_is_visible(t, tuple)) {

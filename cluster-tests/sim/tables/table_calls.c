@@ -277,9 +277,9 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
         const bool lacks_first_life = !flush_rounds_work(&s->group->rounds, ROUND_FLUSH) &&
                                       calls->oracle->view.rows.all[row].hidden &&
                                       !primary->tuples.all[row].exists;
-        bool may_lag = awaits_correction ||
-                       ((e->is_away || lacks_first_life) &&
-                           columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0);
+        bool may_lag =
+            awaits_correction ||
+            (lacks_first_life && columns_kept_while_hidden(fake_table_of(calls->oracle->schema, row)) != 0);
         call->is_uncertain = call->is_uncertain || may_lag;
         e->was_certain[row % FAKE_FAMILY] = known->copy == COPY_CERTAIN && !may_lag;
         e->found_other[row % FAKE_FAMILY] =

@@ -60,7 +60,8 @@ static void await_clean_copy(struct oracle_row *r)
 static bool first_life_may_be_skipped(
     const struct table_oracle *o, const struct fake_rows *rows, unsigned row)
 {
-    return !rows->all[row].exists && (o->sim->has_skipped_waits || o->rows[row].refused_index != 0);
+    const bool is_refused = o->rows[row].refused_index > o->sim->db.content.notes.through[row];
+    return !rows->all[row].exists && (o->sim->has_skipped_waits || is_refused);
 }
 
 static void note_view(struct table_oracle *o, unsigned ids)

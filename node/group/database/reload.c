@@ -62,7 +62,7 @@ static void find_unflushed(const struct group_context *g, const struct state_row
     const struct pending_write *w, uint64_t last_batch, struct unflushed *out)
 {
     out->changed_columns = overlay_changed_columns(&g->overlay, w);
-    out->sums.counters = 0;
+    sums_init(&out->sums);
     bool applied_sums_count = overlay_add_pending_sums(&g->overlay, w, &out->sums);
     if (row == NULL) {
         return;
@@ -122,7 +122,7 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
         if (i < map->n_keys || from_copy) {
             texts[i] = ours[i];
         } else if (is_null || (merge_compares(field->merge) && sum != NULL && !counts &&
-                                  !sum_loses_to_default(field, sum))) {
+                                  !sums_insert_default(&u->sums, field))) {
             texts[i] = bytes_of(NULL, 0);
         } else {
             texts[i] = field->initial;

@@ -66,6 +66,7 @@ static struct flush_table_row describe_row(
         if (out.last_writes != 0) {
             out.row.value = copy_bytes(arena, value_bytes(state_entry_sent_value(e)));
             out.row.expires_at_ms = state_entry_row(e)->last_copy->expires_at_ms;
+            out.spares_lapsed = (state_entry_row(e)->past.flags & PAST_EXPIRY_RETURNED) != 0;
             /* Under a unique index of only the live rows, a later row may have taken its value already. */
             const struct state_quarantine *q = state_entry_quarantine(e);
             out.hides_at_once = out.map->def->sql_deleted != NULL && q != NULL &&

@@ -172,6 +172,7 @@ uint32_t transaction_count_members(struct transaction *t, struct bytes key, uint
     struct transaction_value found;
     struct large_head head;
     transaction_get(t, key, &found);
+    transaction_show_fields(t, key, NULL, 0, 0);
     *type = value_type_seen(found.type);
     if (read_trusted_head(t, &found, &head)) {
         return head.members;
@@ -237,6 +238,7 @@ void transaction_get_named(struct transaction *t, struct bytes key, const struct
     enum { NAMES_MAX = 1024 };
     struct large_head head;
     transaction_get(t, key, out);
+    transaction_show_fields(t, key, names, n, 1);
     if (n > NAMES_MAX || !prefers_buckets(t, out, &head)) {
         resolve_members(t, key, out);
         return;
@@ -256,6 +258,7 @@ uint32_t transaction_get_page(
     enum { PAGE_BUCKETS_MAX = 1024 };
     struct large_head head;
     transaction_get(t, key, out);
+    transaction_show_fields(t, key, NULL, 0, 0);
     if (!prefers_buckets(t, out, &head)) {
         resolve_members(t, key, out);
         return 0;

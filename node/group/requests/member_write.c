@@ -146,7 +146,7 @@ static bool write_member_row(
     bool blind = text.data != NULL && !find_member_fields(w, key, existed, &copy);
     struct value *old = existed && map->needs_old_texts ? member_make_row(map, key, copy, before) : NULL;
     struct sums sums;
-    sums.counters = 0;
+    sums_init(&sums);
     struct row_write row = {.map = map,
         .key = key,
         .copy = old,
@@ -155,15 +155,12 @@ static bool write_member_row(
         .type = VALUE_HASH,
         .value = text.data != NULL ? member_make_row(map, key, copy, text) : NULL,
         .wide_sums = w->t->context->state.level >= LEVEL_WIDE_SUMS,
-        .bounds_meet_defaults = w->t->context->state.level >= LEVEL_BOUNDS_MEET_DEFAULTS,
         .arena = &w->t->writes.arena,
         .relies_on_type = &w->t->request->progress.relies_on_type,
         .sums = &sums};
     const bool has_null_row = copy != NULL && !blind && map->kind->columns == MAP_COLUMNS_VALUE;
     /* For a partial change it matters only whether there is an old row. */
     row.old = existed || has_null_row ? row.value : NULL;
-    row.is_new =
-        old != NULL && (write_set_find(&w->t->writes, key) != NULL || transaction_row_is_unborn(w->t, key));
     bool accepted = row_write_check(&row);
     value_unref(old);
     if (!accepted) {

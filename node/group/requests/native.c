@@ -105,6 +105,7 @@ static enum status read_key(struct group_request *r, uint32_t i, struct transact
         if (!read_takes_type(read, value_type_seen(now.type))) {
             return STATUS_WRONG_TYPE;
         }
+        transaction_show_fields(t, r->keys[i], read->has_field ? &read->field : NULL, read->has_field, 1);
         if (!read->page && !read->has_field &&
             large_flat_bytes(now.type, now.value) > LIMIT_LARGE_VALUE_BYTES) {
             group_explain_refusal(r,
@@ -253,7 +254,7 @@ static enum status execute_addition(
 static void await_defaults_of(
     struct transaction *t, const struct operation *op, struct transaction_value *now)
 {
-    if (op->map == NULL || op->map->computed_bits == 0) {
+    if (op->map == NULL || (op->map->computed_bits == 0 && !map_revives_columns(op->map))) {
         return;
     }
     if (op->kind == OPERATION_EXPIRE && (!op->expires || op->only_if != 0)) {

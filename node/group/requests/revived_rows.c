@@ -14,12 +14,17 @@ bool lookup_shows_revived_copy(const struct key_lookup *k)
     return k->pending != NULL ? k->pending->revived : state_entry_is_revived(k->entry);
 }
 
+static bool field_is_kept(const struct map_field *field)
+{
+    return field->bit == 0 || field->merge->only_inserted;
+}
+
 void revived_row_keep_texts(const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts)
 {
     struct bytes kept[MAP_FIELDS_MAX];
     map_split_value(map, key, hidden, kept);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        texts[i] = map->fields[i].bit == 0 || map->fields[i].merge->only_inserted ? kept[i] : texts[i];
+        texts[i] = field_is_kept(&map->fields[i]) ? kept[i] : texts[i];
     }
 }
 
@@ -77,6 +82,36 @@ bool revived_row_complete(
     }
     write_take_kept_columns(t, own, value_bytes(hidden->value));
     return true;
+}
+
+static bool names_have_kept_field(const struct map *map, const struct bytes *names, size_t n, size_t step)
+{
+    for (size_t i = 0; i < n; i++) {
+        const struct map_field *field = map_find_field(map, names[i * step]);
+        if (field != NULL && field >= map->fields + map->n_keys && field_is_kept(field)) {
+            return true;
+        }
+    }
+    return names == NULL;
+}
+
+void transaction_show_fields(
+    struct transaction *t, struct bytes key, const struct bytes *names, size_t n, size_t step)
+{
+    const struct map *map = transaction_map(t, key);
+    if (!map_revives_columns(map) || !group_table_is_away(t->context, map) ||
+        !names_have_kept_field(map, names, n, step)) {
+        return;
+    }
+    struct transaction_write *own = write_set_find(&t->writes, key);
+    const bool was_absent = transaction_found_absent(t, key);
+    const struct key_lookup *k = transaction_lookup(t, key);
+    if (own == NULL || own->value != NULL) {
+        const bool lacks_columns =
+            lookup_shows_revived_copy(k) || (own != NULL && !revived_row_complete(t, own, k, was_absent));
+        t->request->progress.shows_unread_columns =
+            t->request->progress.shows_unread_columns || lacks_columns;
+    }
 }
 
 void revived_rows_finish(struct transaction *t)

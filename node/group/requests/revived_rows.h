@@ -1,7 +1,8 @@
 /* A soft-deleted row that comes back keeps its columns of `once` and `reads`, but the cache has no copy of
  * such a row. So the new copy has a mark, which later writes hand on, and requests for its key wait until a
  * load is merged (row_order.h). The transaction that brings the row back, and then reads it, gets these
- * columns from a load of its own. Pure. */
+ * columns from a load of its own. While the table is away, a command that needs these columns is refused.
+ * Pure. */
 #ifndef WB_NODE_REVIVED_ROWS_H
 #define WB_NODE_REVIVED_ROWS_H
 

@@ -3,9 +3,10 @@
 #include "node/group/requests/revived_rows.h"
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
-#include "proto/base/check.h"
 
-bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own)
+/* Does @own, a write of @t, create its row as an addition or as a new member? Those lack `made`. */
+static bool transaction_adds_row(
+    struct transaction *t, const struct map *map, const struct transaction_write *own)
 {
     const struct key_lookup *k = transaction_lookup(t, own->key);
     const bool adds_member = map->collections != NULL && (own->changed_columns & CHANGED_MADE) != 0 &&
@@ -104,6 +105,9 @@ uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const
     size_t n, size_t step, bool needs_values)
 {
     const struct map *map = transaction_map(t, key);
+    if (n > 0) {
+        transaction_show_fields(t, key, names, n, step);
+    }
     if (map == NULL || map->computed_bits == 0 || maps_find_collection(map->owner, key) != NULL) {
         return 0;
     }
@@ -140,61 +144,37 @@ static bool write_may_revive_additions(struct transaction *t, const struct row_w
     return (marks & (CHANGED_MADE | CHANGED_BARE)) == CHANGED_BARE;
 }
 
-/* Do the earlier writes of @key in its next batch insert a missing row? Returns the @columns that they then
- * leave to their DEFAULT. */
-static uint64_t find_columns_left_by_additions(struct transaction *t, struct bytes key, uint64_t columns)
+/* Do the unflushed writes of @key have sums.inserted? Not if an older level or mapping has made the row. */
+static bool insert_knows_defaults(struct transaction *t, struct bytes key)
 {
-    const struct transaction_write *own = write_set_find(&t->writes, key);
     const struct key_lookup *k = transaction_lookup(t, key);
-    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
-    const uint64_t marks = overlay_changed_columns(&t->context->overlay, k->pending) |
-                           (row != NULL ? row->changed : 0) | (own != NULL ? own->changed_columns : 0);
-    if ((marks & (CHANGED_BARE | CHANGED_MADE | CHANGED_DELETES)) != CHANGED_BARE) {
-        return 0;
-    }
     struct sums sums;
-    sums.counters = 0;
-    if (row != NULL) {
-        state_row_due_sums(row, true, &sums);
+    sums_init(&sums);
+    if (k->entry != NULL && state_entry_row(k->entry) != NULL) {
+        state_row_due_sums(state_entry_row(k->entry), false, &sums);
     }
     overlay_add_pending_sums(&t->context->overlay, k->pending, &sums);
-    CHECK(own == NULL || sums_add_encoded(&sums, own->sums));
-    return columns & ~sums.counters;
+    return sums.inserted != 0;
 }
 
-/* Any addition inserts its row if SQL has just deleted it. The copy does not show that, but the later bounds
- * of @row must then be compared with the DEFAULT. A following column goes by the column that it follows. */
-static void note_bounds_after_addition(struct transaction *t, const struct row_write *row)
+/* Has @row a bound that loses against its DEFAULT, but that the insert would store as it is? */
+static bool bound_must_follow_insert(struct transaction *t, const struct row_write *row)
 {
     const struct map *map = row->map;
-    uint64_t losing = 0;
-    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+    const bool has_bound = (row->sums->counters & map->default_bounds) != 0;
+    for (uint32_t i = map->n_keys; has_bound && i < map->n_fields; i++) {
         const struct sum *sum = sums_find(row->sums, map->fields[i].bit);
-        if (sum != NULL && !sum_adds(sum) && sum->followed == 0 && !sum->meets_default) {
-            struct sum compared = *sum;
-            compared.meets_default = true;
-            losing |= sum_loses_to_default(&map->fields[i], &compared) ? map->fields[i].bit : 0;
+        if (sum != NULL && sum_loses_to_default(&map->fields[i], sum)) {
+            return transaction_row_is_unborn(t, row->key) && !insert_knows_defaults(t, row->key);
         }
     }
-    losing = losing != 0 ? find_columns_left_by_additions(t, row->key, losing) : 0;
-    for (uint64_t rest = losing != 0 ? row->sums->counters : 0; rest != 0; rest &= rest - 1) {
-        const int position = __builtin_ctzll(rest);
-        struct sum *sum = &row->sums->of[position];
-        sum->meets_default =
-            sum->meets_default || (losing >> (sum->followed != 0 ? sum->followed : position) & 1) != 0;
-    }
+    return false;
 }
 
-/* A bound that loses against the DEFAULT follows the insert: only then is it sure that the row is new. */
 void transaction_await_merge(struct transaction *t, const struct row_write *row)
 {
-    const struct transaction_write *own = row->loses_to_default ? write_set_find(&t->writes, row->key) : NULL;
-    if ((row->loses_to_default && ((own != NULL && own->blind) || transaction_row_is_unborn(t, row->key))) ||
-        write_may_revive_additions(t, row)) {
+    if (bound_must_follow_insert(t, row) || write_may_revive_additions(t, row)) {
         transaction_need_stored_row(t, row->key);
-    }
-    if (row->bounds_meet_defaults && row->sums->counters != 0) {
-        note_bounds_after_addition(t, row);
     }
     uint64_t compared = 0;
     for (uint32_t i = row->map->n_keys; row->map->computed_bits != 0 && i < row->map->n_fields; i++) {

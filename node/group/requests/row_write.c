@@ -233,27 +233,6 @@ static bool row_reset_text(struct row_write *w, const struct map_field *field, s
     return true;
 }
 
-/* If @old is the DEFAULT of @field, and beats the written value, a new row must get it, too. */
-static void row_note_beaten_bound(struct row_write *w, const struct map_field *field, struct bytes old)
-{
-    struct sum initial, present;
-    if (old.data == NULL || field->initial.data == NULL || !sum_parse(field, old, w->wide_sums, &present) ||
-        !sum_parse(field, field->initial, w->wide_sums, &initial) ||
-        amount_compare(present.bound, initial.bound) != 0) {
-        return;
-    }
-    struct sum sum = *sums_find(w->sums, field->bit);
-    sum.meets_default = true;
-    if (!sum_loses_to_default(field, &sum)) {
-        return;
-    }
-    w->loses_to_default = !w->is_new;
-    /* In an outage, the write cannot wait for the insert. */
-    if (w->bounds_meet_defaults && (w->is_new || w->is_unborn)) {
-        sums_add(w->sums, field->bit, &sum);
-    }
-}
-
 /* Turn the written *@text of @field into what the copy has after the write. @old is its text so far. */
 static bool row_merge_text(struct row_write *w, const struct map_field *field, struct bytes old,
     struct bytes *text, char room[SUM_TEXT_BYTES])
@@ -276,7 +255,6 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
             return false;
         }
         *text = sum_apply(field, old, sums_find(w->sums, field->bit), room);
-        row_note_beaten_bound(w, field, old);
     } else if (merge_compares(merge) && !row_write_is_partial(w)) {
         w->changed_columns &= ~field->bit; /* only HDEL and DEL reset such a column */
         *text = old;

@@ -18,17 +18,13 @@ struct row_write {
     bool absent;                             /* the key is known not to exist; false below feature level 5 */
     bool null_row;                           /* the key is absent, but has a row, whose value is NULL */
     bool hidden;                             /* the key is absent, but has a row that is marked as deleted */
-    bool is_new;                             /* this transaction has made the row of an absent key */
-    bool is_unborn;                          /* an earlier command may have, and is not flushed yet */
     bool blind;                              /* for the caller: the new copy is blind (state_row.blind) */
     bool wide_sums;                          /* see sum_parse */
-    bool bounds_meet_defaults;               /* LEVEL_BOUNDS_MEET_DEFAULTS is in force */
     uint8_t type;
     bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
     struct value *value;      /* in and out: a reference, or NULL for a delete */
     uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps/maps.h) */
     bool clears;              /* out: the write removes the field of a nullable column, and leaves others */
-    bool loses_to_default;    /* out: a compared column keeps its DEFAULT instead of the written value */
     struct arena *arena;      /* for the texts in `sums` */
     struct sums *sums;        /* out: gets what the write does to merged columns */
     bool *relies_on_type;     /* out: set if a column's type rounds or refuses a value */

@@ -136,13 +136,6 @@ static bool lookup_shows_removal_by_others(const struct transaction *t, const st
            (lookup_marks(t, k) & CHANGED_DELETES) == 0;
 }
 
-/* See row_write.is_unborn. The write that makes a string gives its only column a value. */
-static bool row_awaits_insert(struct transaction *t, const struct row_write *row)
-{
-    return row->map->needs_old_texts && row->old != NULL && row->map->kind->row_type == VALUE_HASH &&
-           transaction_row_is_unborn(t, row->key);
-}
-
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -166,8 +159,6 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
     row->copy = row->old;
-    row->is_unborn = row_awaits_insert(t, row);
-    row->is_new = own != NULL && (own->made || transaction_adds_row(t, row->map, own));
     row->replaced =
         own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
@@ -267,7 +258,7 @@ static bool update_unmapped_key(struct transaction *t, struct update *u)
     }
     uint64_t changed_columns = !deletes && transaction_creates_key(t, u->key) ? CHANGED_NEW : 0;
     struct sums sums;
-    sums.counters = 0;
+    sums_init(&sums);
     transaction_join_changes(t, update_store(t, u), changed_columns, &sums);
     return true;
 }
@@ -301,7 +292,7 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
         return false;
     }
     struct sums sums;
-    sums.counters = 0;
+    sums_init(&sums);
     struct row_write row = {.map = map,
         .key = u->key,
         .change = u->change,
@@ -309,7 +300,6 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
         .sets_expiry = u->expires_at_ms != 0 && (u->change == NULL || u->change->expiry),
         .value = u->value,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
-        .bounds_meet_defaults = t->context->state.level >= LEVEL_BOUNDS_MEET_DEFAULTS,
         .arena = &t->writes.arena,
         .relies_on_type = &t->request->progress.relies_on_type,
         .sums = &sums};
@@ -430,8 +420,6 @@ static bool transaction_find_base(struct transaction *t, struct row_write *row, 
     }
     row->replaced = own && now.value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old = now.value;
-    row->is_unborn = known && row_awaits_insert(t, row);
-    row->is_new = own && transaction_found_absent(t, row->key);
     row->type = now.value != NULL ? now.type : row->map->kind->row_type;
     row->null_row = now.null_row;
     row->hidden = now.value == NULL && row_is_hidden(t, row, &k);
@@ -528,11 +516,10 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
 {
     CHECK(!request_is_read_only(t->request));
     struct sums sums;
-    sums.counters = 0;
+    sums_init(&sums);
     struct row_write row = {.map = transaction_map(t, key),
         .key = key,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
-        .bounds_meet_defaults = t->context->state.level >= LEVEL_BOUNDS_MEET_DEFAULTS,
         .arena = &t->writes.arena,
         .relies_on_type = &t->request->progress.relies_on_type,
         .sums = &sums};

@@ -114,6 +114,11 @@ void transaction_rely_on_copy(struct transaction *t, struct bytes key);
 uint32_t transaction_writes_made(const struct transaction *t);
 /* Is @key, which @t has only read, a mapped row whose absent fields are known to be NULL? */
 bool transaction_row_has_defaults(struct transaction *t, struct bytes key);
+/* Call this if the reply tells of the fields names[0], names[step], ... of @key; with @names NULL, of all. If
+ * one is known only to a table that is away, the request ends with DATABASE_DOWN. transaction_await_fields
+ * and the functions that need no tree do this themselves. */
+void transaction_show_fields(
+    struct transaction *t, struct bytes key, const struct bytes *names, size_t n, size_t step);
 /* A new row lacks the DEFAULTs that PostgreSQL computes. Call this before deciding on the fields names[0],
  * names[step], ... of @key: on their values if @needs_values, and else on whether they exist. If the copy
  * cannot tell, the function is called again after the flush. Returns how many of the fields the row will have

@@ -145,7 +145,7 @@ bool transaction_keep_before_delete(struct transaction *t, const struct map *map
 }
 
 void transaction_join_changes(
-    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums)
+    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, struct sums *sums)
 {
     uint64_t bits = changed_columns | sums->counters;
     bool only_updates = bits != 0 && w->value != NULL && (bits & (CHANGED_MADE | CHANGED_BARE)) == 0;
@@ -154,7 +154,12 @@ void transaction_join_changes(
     }
     t->request->progress.writes_made++;
     w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
-    if (sums->counters != 0) {
+    const struct map *map =
+        (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0 ? transaction_map(t, w->key) : NULL;
+    if (map != NULL && map->default_bounds != 0 && t->context->state.level >= LEVEL_BOUNDS_MEET_DEFAULTS) {
+        sums->inserted = CHANGED_MADE | (map->default_bounds & ~bits);
+    }
+    if ((sums->counters | sums->inserted) != 0) {
         struct sums_room room;
         sums_join(&w->sums, sums_encode(sums, &room), &t->writes.arena);
         sums_room_deinit(&room);

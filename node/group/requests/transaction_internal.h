@@ -84,9 +84,9 @@ static inline const char *transaction_level_cause(const struct transaction *t)
 /* The row @key is about to be deleted. If the delete is a soft one, have the write that @t has made to the
  * row logged before it, instead of being replaced. Returns whether there is such a write. */
 bool transaction_keep_before_delete(struct transaction *t, const struct map *map, struct bytes key);
-/* Add the changes of one command to @w, a write of a mapped row. */
+/* Add the changes of one command to @w, a write of a mapped row. Sets sums->inserted. */
 void transaction_join_changes(
-    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums);
+    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, struct sums *sums);
 
 /* ---- row_defaults.c ---- */
 
@@ -118,8 +118,6 @@ bool lookup_shows_hidden_row(const struct transaction *t, const struct map *map,
 const struct transaction_write *transaction_known_read(const struct transaction *t, struct bytes key);
 /* Was @key known not to exist before the writes of @t? */
 bool transaction_found_absent(struct transaction *t, struct bytes key);
-/* Does @own, a write of @t, create its row as an addition or as a new member? Those lack `made`. */
-bool transaction_adds_row(struct transaction *t, const struct map *map, const struct transaction_write *own);
 
 /* May the copy of the row @key, whose fields have @texts, be older than a flushed delete of its parent? */
 bool transaction_row_follows_cascade(

@@ -672,14 +672,12 @@ TABLES_TEST(a_new_row_sends_no_bound_that_no_command_has_written, {SCORES})
     assert_sends(f, "score:1 made name=Ann;");
 }
 
-TABLES_TEST(a_value_that_cannot_wait_for_the_insert_still_loses_to_the_default, {SCORES})
+TABLES_TEST(a_value_in_the_batch_of_the_insert_loses_to_the_default, {SCORES})
 {
     f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
     load_row(f, "score:1", NULL);
     update_now(f, "set score:1 name Ann", STATUS_OK, NULL);
-    f->group->context.state.control.paused = true;
     update_now(f, "set score:1 best 3", STATUS_OK, NULL);
-    f->group->context.state.control.paused = false;
     assert_sends(f, "score:1 made name=Ann best>=3|DEFAULT;");
 }
 
@@ -695,10 +693,8 @@ TABLES_TEST(so_does_one_for_a_row_that_sql_has_deleted_after_its_flush, {SCORES}
     assert_sends(f, "");
     settle_batches(f);
     load_row(f, "score:1", NULL);
-    f->group->context.state.control.paused = true;
     update_now(f, "add score:1 name Cy", STATUS_OK, NULL);
     update_now(f, "set score:1 best 3", STATUS_OK, NULL);
-    f->group->context.state.control.paused = false;
     assert_sends(f, "score:1 made bare name=Cy best>=3|DEFAULT;");
 }
 
@@ -715,7 +711,55 @@ TABLES_TEST(so_does_one_after_an_addition_that_may_insert_the_row_again, {SCORES
     assert_sends(f, "score:1 made bare best>=4;");
 }
 
-TABLES_TEST(so_does_that_of_a_draft_whose_absent_key_is_evicted, {SCORES})
+TABLES_TEST(so_does_one_that_joins_that_addition_only_after_a_failed_batch_or_a_rewind, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Bo;");
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    pass_through_snapshot(f);
+    assert_sends(f, "score:1 made bare name=Bo best>=3|DEFAULT;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "score:1 made name=Bo best>=3|DEFAULT;");
+}
+
+TABLES_TEST(but_not_if_a_batch_begins_between_them, {SCORES})
+{
+    struct call add;
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", "name Ann best 20");
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    f->now_ms += f->group->context.config.flush.age_ms;
+    fixture_turn(f); /* proposes the batch */
+    call_update(f, &add, "add score:1 best 3");
+    call_end(f, &add, STATUS_OK, NULL);
+    assert_string_equal(f->sent_rows, "score:1 made bare name=Bo;");
+    settle_batches(f);
+    assert_sends(f, "score:1 made bare best>=3;");
+}
+
+TABLES_TEST(nor_if_the_first_addition_names_the_column, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "add score:1 best 2", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Bo best>=3;");
+}
+
+TABLES_TEST(a_new_mapping_keeps_which_columns_the_first_addition_has_left_out, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    tables_define(f,
+        (struct test_table[]){{.prefix = "score:", .fields = "first1 name2 ^best3", .initial = "10"}, {0}});
+    assert_sends(f, "score:1 made bare name=Bo best>=3|DEFAULT;");
+}
+
+TABLES_TEST(the_default_also_beats_the_value_of_a_draft_whose_absent_key_is_evicted, {SCORES})
 {
     struct state *s = &f->group->context.state;
     const struct bytes key = bytes_from_text("score:1"),

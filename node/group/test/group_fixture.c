@@ -86,6 +86,7 @@ static void print_table_row(FILE *out, const struct flush_table_row *r, bool wit
     fwrite(r->row.key.data, 1, r->row.key.len, out);
     const uint64_t mask = r->last_writes != 0 ? r->last_writes : r->changed_columns;
     fputs(r->last_writes != 0 ? " deleted after" : "", out);
+    fputs(r->spares_lapsed ? " sparing" : "", out);
     fprintf(out, "%s%s%s%s%s", mask & CHANGED_MADE ? " made" : "", mask & CHANGED_BARE ? " bare" : "",
         mask & CHANGED_EXPIRY ? " expiry" : "", mask & CHANGED_DELETED ? " deleted" : "",
         mask & CHANGED_EXPIRED ? " expired" : "");
@@ -102,7 +103,7 @@ static void print_table_row(FILE *out, const struct flush_table_row *r, bool wit
                 : sum_adds(sum) ? "+="
                                 : ">=");
             fwrite(text.data, 1, text.len, out);
-            fputs(sum != NULL && sum_loses_to_default(&r->map->fields[i], sum) ? "|DEFAULT" : "", out);
+            fputs(sums_insert_default(&sums, &r->map->fields[i]) ? "|DEFAULT" : "", out);
         } else if (with_copy && i >= r->map->n_keys && texts[i].data != NULL) {
             fprintf(out, " (%s=%.*s)", r->map->fields[i].def->name, (int)text.len, (const char *)text.data);
         }

@@ -336,6 +336,60 @@ TABLES_TEST(a_bound_waits_for_a_row_that_an_addition_has_made_after_its_round,
     assert_sends(f, "score:1 best>=3;");
 }
 
+TABLES_TEST(a_bound_waits_for_a_row_that_was_made_before_the_level_rose,
+    {.prefix = "score:", .fields = "name2 ^best3", .initial = "10"})
+{
+    struct call set;
+    load_row(f, "score:1", NULL);
+    update_now(f, "set score:1 name Ann", STATUS_OK, NULL);
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    call_update(f, &set, "set score:1 best 3");
+    assert_flushes_at_once(f, "score:1 made name=Ann;");
+    answer_load(f, "name Ann best 10");
+    call_end(f, &set, STATUS_OK, NULL);
+    assert_sends(f, "score:1 best>=3;");
+}
+
+/* Returns the batch that has inserted the second row of user:1, which is not loaded yet. */
+static uint64_t flush_second_life(struct fixture *f)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann");
+    update_now(f, "set user:1 rank 5", STATUS_OK, NULL);
+    assert_sends(f, "user:1 rank=5;");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    settle_batches(f);
+    const uint64_t batch = assert_sends(f, "user:1 made deleted name=Bo rank=NULL rounds 0/1;");
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    return batch;
+}
+
+COMPUTED_TEST(a_rewind_leaves_the_default_that_the_insert_of_a_second_life_has_computed)
+{
+    const uint64_t inserted = flush_second_life(f);
+    assert_sends(f, "user:1 name=Cy;");
+    settle_batches(f);
+    pass_through_snapshot(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Cy;");
+}
+
+COMPUTED_TEST(but_it_repeats_the_null_of_a_transaction_that_has_replaced_the_row)
+{
+    const uint64_t inserted = flush_second_life(f);
+    f->group->context.state.control.paused = true;
+    struct call c;
+    call_begin(f, &c, "del user:1; add user:1 name Di");
+    call_end(f, &c, STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    assert_sends(f, "user:1 made bare name=Di rank=NULL;");
+    settle_batches(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Di rank=NULL;");
+}
+
 COMPUTED_TEST(it_loads_a_busy_row_until_no_flush_comes_between)
 {
     struct call incr;
@@ -542,9 +596,13 @@ TABLES_TEST(an_expired_row_that_a_rewind_inserts_again_has_its_expiry,
     rewind_group(f, 0);
     assert_sends(f, "user:1 deleted after made bare expiry name=Bo;");
     settle_batches(f);
+    rewind_group(f, abandoned); /* it has the expiry, so the same writes would reset the counter */
+    pass_through_snapshot(f);
+    assert_sends(f, "user:1 deleted after sparing made bare expiry name=Bo;");
+    settle_batches(f);
+    rewind_group(f, abandoned); /* now it is an ancestor */
+    assert_sends(f, "user:1 deleted after sparing made bare expiry name=Bo;");
     assert_int_equal(group_state(f->group)->lost.rows, 0);
-    rewind_group(f, abandoned); /* it has the expiry, so the same writes reset the counter */
-    assert_int_equal(group_state(f->group)->lost.rows, 1);
 }
 
 SOFT_TEST(during_an_upgrade_it_sends_only_the_delete)

@@ -101,7 +101,7 @@ static void addition_replace_sums(struct state *s, struct state_addition *a, con
 static void addition_add(struct state *s, struct state_addition *a, struct bytes more)
 {
     struct sums sums;
-    sums.counters = 0;
+    sums_init(&sums);
     CHECK(sums_add_encoded(&sums, state_addition_sums(a)) && sums_add_encoded(&sums, more));
     addition_replace_sums(s, a, &sums);
 }
@@ -159,7 +159,7 @@ static struct list *first_due_link(const struct state_row *row)
 
 void state_row_due_sums(const struct state_row *row, bool has_batch, struct sums *sums)
 {
-    sums->counters = 0;
+    sums_init(sums);
     for (struct list *link = first_due_link(row); link != &row->additions; link = link->next) {
         if (!has_batch || addition_at(row, link)->first_sent == 0) {
             CHECK(sums_add_encoded(sums, state_addition_sums(addition_at(row, link))));
@@ -169,7 +169,7 @@ void state_row_due_sums(const struct state_row *row, bool has_batch, struct sums
 
 void state_row_sent_sums(const struct state_row *row, struct sums *sums)
 {
-    sums->counters = 0;
+    sums_init(sums);
     for (struct list *link = first_due_link(row); link != &row->additions; link = link->next) {
         if (addition_at(row, link)->first_sent != 0) {
             CHECK(sums_add_encoded(sums, state_addition_sums(addition_at(row, link))));
@@ -271,7 +271,7 @@ static bool addition_may_repeat(const struct state_addition *a)
 {
     const struct map *map = a->row->map;
     struct sums sums;
-    sums.counters = 0;
+    sums_init(&sums);
     CHECK(sums_add_encoded(&sums, state_addition_sums(a)));
     uint64_t others = sums.counters;
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
@@ -379,7 +379,7 @@ void state_additions_drop_counter(struct state *s, struct state_row *row, uint64
         }
         if (a->stored_in == 0) {
             struct sums sums;
-            sums.counters = 0;
+            sums_init(&sums);
             CHECK(sums_add_encoded(&sums, state_addition_sums(a)));
             sums.counters &= ~bit;
             addition_replace_sums(s, a, &sums);
@@ -451,6 +451,17 @@ static bool sum_convert(
     return true;
 }
 
+/* Convert @inserted (see struct sums) to the mapping @to. The write has named no field that is new. */
+static uint64_t inserted_convert(
+    const struct map *to, uint64_t inserted, const struct field_change changes[SUMS_BITS])
+{
+    uint64_t left = to->default_bounds;
+    for (const struct field_change *c = changes; c < changes + SUMS_BITS; c++) {
+        left &= c->to != NULL && (inserted & c->from->bit) == 0 ? ~c->to->bit : UINT64_MAX;
+    }
+    return inserted != 0 && to->default_bounds != 0 ? CHANGED_MADE | left : 0;
+}
+
 /* Move the sums of @a to their new fields; @a may move. Returns false if one is dropped. */
 static bool addition_convert(
     struct state *s, struct state_addition *a, const struct field_change changes[SUMS_BITS])
@@ -458,8 +469,10 @@ static bool addition_convert(
     struct sums before, after;
     uint64_t set = a->set & CHANGED_FLAGS;
     bool whole = true;
-    before.counters = after.counters = 0;
+    sums_init(&before);
+    sums_init(&after);
     CHECK(sums_add_encoded(&before, state_addition_sums(a)));
+    after.inserted = inserted_convert(a->row->map, before.inserted, changes);
     for (uint64_t rest = before.counters | (a->set & ~CHANGED_FLAGS); rest != 0; rest &= rest - 1) {
         struct field_change change = changes[__builtin_ctzll(rest)];
         const struct sum *sum = sums_find(&before, rest & -rest);

@@ -116,7 +116,7 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
         row->past.flags |= PAST_EXCLUSIVE;
     }
     past_adopt_for_unconditional_write(s, row, s->flush.last_batch);
-    row->past.flags &= ~(uint64_t)PAST_EXPIRED;
+    row->past.flags &= ~(uint64_t)(PAST_EXPIRED | PAST_EXPIRY_RETURNED);
     if (s->level >= LEVEL_SOFT_EXPIRIES && map_expires_softly(row->map) && !row->entry->has_value &&
         (changed_columns & CHANGED_DELETES) == CHANGED_EXPIRED) {
         row->past.flags |= PAST_EXPIRED;
@@ -202,7 +202,8 @@ void state_order_flushed(struct state *s, struct state_row *row)
         past->flushed_us = round_us(s, past->remake.write_round);
         past->since_us = 0;
     }
-    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED | PAST_EXPIRED | PAST_COMMANDED;
+    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED | PAST_EXPIRED | PAST_EXPIRY_RETURNED |
+                   PAST_COMMANDED;
     if (row->changed == 0 && !state_row_has_open_addition(row)) {
         past->flags &= ~(uint64_t)(PAST_WRITTEN | PAST_COMMANDED);
     }
@@ -215,7 +216,8 @@ void state_order_trimmed(struct state_row *row)
         row->past = (struct row_past){.flags = row->past.flags,
             .remake = row->past.remake,
             .made_ms = row->past.made_ms,
-            .nulls = row->past.nulls};
+            .nulls = row->past.nulls,
+            .unnamed = row->past.unnamed};
     }
 }
 
@@ -278,6 +280,10 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     }
     if (past->lives.n > 0) {
         past_choose_write(s, row, batch);
+    }
+    if (row->last_copy != NULL && state_row_has_expired_softly(row) &&
+        !timeline_has(&s->timeline, s->flush.last_batch, batch)) {
+        past->flags |= PAST_EXPIRY_RETURNED;
     }
     /* A row that an earlier rewind has undone, and that was not flushed since, still counts as undone. */
     if ((past->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0) {

@@ -100,6 +100,16 @@ static void row_note_nulls(const struct state *s, struct state_row *row, uint64_
     }
 }
 
+/* A write with a value and the mark of a delete names all columns: see state_remake.h. */
+static void row_note_unnamed(const struct state *s, struct state_row *row, uint64_t changed_columns)
+{
+    if (row->entry->has_value) {
+        row->past.unnamed &= (changed_columns & CHANGED_DELETES) != 0 ? 0 : ~changed_columns;
+    } else if (s->level >= LEVEL_DEFAULTS_AFTER_DELETES && map_deletes_rows(row->map)) {
+        row->past.unnamed = row->map->computed_bits & row->map->field_bits;
+    }
+}
+
 /* A load has found no row. Unless the flush inserts the whole copy, the unchanged fields of the copy are now
  * those of a new row: see find_unloaded_row. */
 static void row_note_missing(struct state_row *row)
@@ -145,6 +155,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         return;
     }
     row_note_nulls(s, row, changed_columns);
+    row_note_unnamed(s, row, changed_columns);
     changed_columns &= ~CHANGED_CLEARS;
     if (e->has_value && (row->changed | row->batched) != 0) {
         changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */
@@ -267,6 +278,22 @@ uint64_t state_row_last_writes(const struct state_entry *e)
                : 0;
 }
 
+/* The fields of the mapped @e that only the insert of its row has written, and that its copy lacks. */
+static uint64_t entry_unloaded_defaults(const struct state_entry *e)
+{
+    const struct state_row *row = e->pin->row;
+    if (row->past.unnamed == 0 || e->type != row->map->kind->row_type) {
+        return 0;
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(row->map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
+    uint64_t lacking = 0;
+    for (uint32_t i = row->map->n_keys; i < row->map->n_fields; i++) {
+        lacking |= texts[i].data == NULL ? row->map->fields[i].bit : 0;
+    }
+    return lacking & row->past.unnamed;
+}
+
 /* The mask with which the value of @e is sent, if the row is no remake. @all: the columns of its table. */
 static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
 {
@@ -281,6 +308,11 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
         const uint64_t spared = row->map->sum_bits | (keeps_expiry ? CHANGED_EXPIRY : 0);
         changed_columns &= ~CHANGED_EXPIRY; /* it may be that of the deleted row */
         changed_columns |= state_row_columns_of_new_life(e) & ~spared;
+    }
+    /* After a rewind, the mask has the delete and the bits of the deleted row, even if the database has the
+     * new row, with the DEFAULTs that it has computed. */
+    if ((changed_columns & CHANGED_MADE) != 0) {
+        changed_columns &= ~entry_unloaded_defaults(e);
     }
     return write_to_send(changed_columns, all);
 }

@@ -19,9 +19,10 @@ enum {
     PAST_EXCLUSIVE = 64,   /* once written with CHANGED_NEW: the application may insert the same key */
     /* counted in state.lost.rows: a row with this key may be ours or the application's */
     PAST_DOUBTFUL = 128,
-    PAST_DELETE_ABORTED = 256, /* a batch with its delete was aborted, but may have committed elsewhere */
-    PAST_EXPIRED = 512,        /* only with soft deletes: its newest write is the delete by its expiry */
-    PAST_COMMANDED = 1024,     /* all replicas have its `commanded`; only while a command is unflushed */
+    PAST_DELETE_ABORTED = 256,   /* a batch with its delete was aborted, but may have committed elsewhere */
+    PAST_EXPIRED = 512,          /* only with soft deletes: its newest write is the delete by its expiry */
+    PAST_COMMANDED = 1024,       /* all replicas have its `commanded`; only while a command is unflushed */
+    PAST_EXPIRY_RETURNED = 2048, /* with PAST_EXPIRED: a database has come back that may have that delete */
 };
 
 /* The deletes of a key that the database has not seen yet, from level 6 on: see state_remake.h. */
@@ -47,6 +48,8 @@ struct row_past {
     struct row_remake remake;
     uint64_t made_ms; /* only with `created`: the log timestamp of the write that may have made the row */
     uint64_t nulls;   /* the fields that are NULL if the copy lacks them: see NULLS_ALL */
+    /* The fields with a computed DEFAULT that no command has named since the key's last hard delete. */
+    uint64_t unnamed;
 };
 
 /* What an entry of a mapped key has while it is dirty or retained. */

@@ -175,6 +175,7 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
         .flushed_in = m->flushed_in,
         .made_ms = m->made_ms,
         .nulls = m->nulls,
+        .unnamed = m->unnamed,
         .remake = {.deleted = m->deleted,
             .batched = m->batched,
             .delete_round = m->delete_round,
@@ -192,7 +193,7 @@ static bool read_additions(struct state *s, struct state_row *row, const Wbsnap_
     for (size_t i = 0; i < m->n_additions; i++) {
         const Wbsnap__Addition *a = m->additions[i], *before = i > 0 ? m->additions[i - 1] : NULL;
         struct sums sums;
-        sums.counters = 0;
+        sums_init(&sums);
         if (!sums_add_encoded(&sums, pb_bytes(a->sums)) ||
             ((sums.counters | (a->set & ~(CHANGED_MADE | CHANGED_DELETES))) & ~row->map->field_bits) != 0 ||
             a->first_sent > s->flush.newest_batch || a->stored_in > s->flush.last_batch ||

@@ -149,7 +149,7 @@ void bench_add(struct bench *b, unsigned row, unsigned counter, __int128 amount,
     write_row(b, row, values, blind ? CHANGED_BARE : changed_columns);
     struct sums sums;
     struct sums_room room;
-    sums.counters = 0;
+    sums_init(&sums);
     sums_add(&sums, bench_field(b, counter)->bit, &(struct sum){.added.whole = amount});
     for (struct state *s = b->replicas; s < b->replicas + BENCH_REPLICAS; s++) {
         state_apply_sums(s, bench_key_bytes(row), sums_encode(&sums, &room), blind);

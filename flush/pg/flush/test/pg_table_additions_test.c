@@ -192,6 +192,18 @@ WRITE_TEST(a_blind_row_revives_an_expired_one_with_the_defaults_of_its_copy)
     assert_rows("SELECT id, title, n FROM p WHERE gone IS NULL", "(1,new,101)");
 }
 
+WRITE_TEST(repeated_last_writes_leave_an_expired_row_alone_and_insert_a_missing_one)
+{
+    write_open(PAGE_TABLE
+        "ALTER TABLE p ADD ends timestamptz; UPDATE p SET gone = now(), ends = '2001-01-01';" PAGE_MAP
+        ", deletes => 'gone', expires => 'ends'); CREATE TABLE before AS TABLE p");
+    write_bare("p:1", "title=new|~n=101", "")->spares_lapsed = true;
+    write_bare("p:2", "~title=new|~n=101", "n=1")->spares_lapsed = true;
+    write_bare("p:9", "title=ours|~n=101", "n=1")->spares_lapsed = true;
+    write_commit(NULL);
+    assert_rows("SELECT id, title, n FROM (TABLE p EXCEPT TABLE before) AS changed", "(9,ours,101)");
+}
+
 WRITE_TEST(duplicate_events_are_skipped_and_counted_once_whatever_else_is_refused)
 {
     write_open_as("node", NULL,

@@ -215,6 +215,7 @@ static void reply_fields(struct redis_call *c, bool names, bool values)
     if (!hash_read(c, &hash)) {
         return;
     }
+    transaction_show_fields(c->t, c->args[1], NULL, 0, 0);
     const size_t begin = c->out->out->len;
     const uint32_t count = value_count(hash.value);
     uint64_t bytes = 0;

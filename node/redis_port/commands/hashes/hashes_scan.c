@@ -126,6 +126,7 @@ void redis_hrandfield(struct redis_call *c)
     if ((counted && !member_draw_parse(c, "withvalues", &count, &with_values)) || !hash_read(c, &hash)) {
         return;
     }
+    transaction_show_fields(c->t, c->args[1], NULL, 0, 0);
     const uint64_t n = count < 0 ? (uint64_t)-count : (uint64_t)count;
     if (!counted && hash.value == NULL) {
         resp_null(c->out);

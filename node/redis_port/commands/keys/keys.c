@@ -50,9 +50,10 @@ void redis_type(struct redis_call *c)
     resp_simple(c->out, now.value != NULL ? value_type_name(now.type) : "none");
 }
 
-/* Write the value, type and expiry of @from to @to. */
+/* Write the value, type and expiry of @from, which are those of args[1], to @to. */
 static void put_as(struct redis_call *c, struct bytes to, const struct transaction_value *from)
 {
+    transaction_show_fields(c->t, c->args[1], NULL, 0, 0);
     transaction_put(c->t, to, from->type, value_ref(from->value), from->expires_at_ms);
 }
 

@@ -157,6 +157,11 @@ void transaction_rely_on_copy(struct transaction *t, struct bytes key)
 {
 }
 
+void transaction_show_fields(
+    struct transaction *t, struct bytes key, const struct bytes *names, size_t n, size_t step)
+{
+}
+
 uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const struct bytes *names,
     size_t n, size_t step, bool needs_values)
 {
