@@ -756,6 +756,7 @@ TABLES_TEST(a_new_mapping_keeps_which_columns_the_first_addition_has_left_out, {
     update_now(f, "add score:1 best 3", STATUS_OK, NULL);
     tables_define(f,
         (struct test_table[]){{.prefix = "score:", .fields = "first1 name2 ^best3", .initial = "10"}, {0}});
+    tables_adopt(f);
     assert_sends(f, "score:1 made bare name=Bo best>=3|DEFAULT;");
 }
 
