@@ -289,17 +289,16 @@ struct group_request {
         uint32_t keys_counted; /* as hits or loads of their tables */
         uint32_t writes_made;  /* see transaction_writes_made */
         /* See row_order.h. */
-        uint8_t row_need;          /* enum row_need */
-        bool loads_without_flush;  /* with `row_need`: see transaction_need_kept_columns */
-        bool shows_unread_columns; /* see transaction_show_fields */
-        bool loads_rows;           /* it loads its mapped rows before its next evaluation */
-        uint8_t row_loads;         /* how often it has done so */
-        uint32_t row_waits;        /* how often `row_need` has made it wait, for a flush or for a load */
-        bool holds_answer;         /* its answer waits for the flush of its writes */
-        bool cascades, moves;      /* by its writes: see cascade_guards.h */
-        uint64_t round;            /* the ROUND_FLUSH that it needs; 0: none so far */
-        uint64_t deleted_table; /* with holds_answer: the id of the only mapping that it has deleted from */
-        uint64_t flush_index;   /* WAIT_FLUSH: the flushed index that it waits for */
+        uint8_t row_need;         /* enum row_need */
+        bool loads_without_flush; /* with `row_need`: see transaction_need_kept_columns */
+        bool loads_rows;          /* it loads its mapped rows before its next evaluation */
+        uint8_t row_loads;        /* how often it has done so */
+        uint32_t row_waits;       /* how often `row_need` has made it wait, for a flush or for a load */
+        bool holds_answer;        /* its answer waits for the flush of its writes */
+        bool cascades, moves;     /* by its writes: see cascade_guards.h */
+        uint64_t round;           /* the ROUND_FLUSH that it needs; 0: none so far */
+        uint64_t deleted_table;   /* with holds_answer: the id of the only mapping that it has deleted from */
+        uint64_t flush_index;     /* WAIT_FLUSH: the flushed index that it waits for */
         uint64_t quarantine_changes;   /* state.quarantine.changes when `in_quarantine` was set */
         struct write_set *hidden_rows; /* see revived_rows.h; NULL: it has asked for none */
         struct large_id awaited_tree;

@@ -187,7 +187,9 @@ static uint32_t draw_victims(struct sim *sim)
     while ((unsigned)__builtin_popcount(victims) < count) {
         victims |= UINT32_C(1) << (voters[sim_random(&sim->clock, n)] - 1);
     }
-    return victims;
+    /* In a cluster that has shrunk to two nodes, a removed node is still the third voter. */
+    const bool takes_all = (unsigned)__builtin_popcount(victims) >= sim->members->list.n_nodes;
+    return takes_all ? victims & ~(UINT32_C(1) << leader->node->index) : victims;
 }
 
 /* Make the next list. It differs only by its version, unless it asks for another group. */

@@ -118,5 +118,6 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
     t->has_trees = draft->has_trees;
     t->refused = draft->refused;
     t->too_big = draft->too_big;
+    t->unread_table = draft->unread_table;
     return true;
 }

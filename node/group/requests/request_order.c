@@ -483,13 +483,14 @@ static bool wait_for_loads(
     return true;
 }
 
-/* Does the stale request @r read a blind copy, a mapped collection or the members of a large value? Only the
- * leader can complete those. */
+/* Does the stale request @r read a blind or revived copy, a mapped collection or the members of a large
+ * value? Only the leader can complete those. */
 static bool request_needs_leader(const struct group_context *g, const struct group_request *r)
 {
     for (uint32_t i = 0; g->state.maps != NULL && i < r->n; i++) {
         struct bytes key = request_key(r, i);
-        if (state_entry_blind(state_find(&g->state, key)) ||
+        const struct state_entry *e = state_find(&g->state, key);
+        if (state_entry_blind(e) || state_entry_is_revived(e) ||
             maps_find_collection(g->state.maps, key) != NULL) {
             return true;
         }

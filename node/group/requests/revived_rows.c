@@ -99,18 +99,17 @@ void transaction_show_fields(
     struct transaction *t, struct bytes key, const struct bytes *names, size_t n, size_t step)
 {
     const struct map *map = transaction_map(t, key);
-    if (!map_revives_columns(map) || !group_table_is_away(t->context, map) ||
-        !names_have_kept_field(map, names, n, step)) {
+    if (!map_revives_columns(map) || !names_have_kept_field(map, names, n, step)) {
         return;
     }
     struct transaction_write *own = write_set_find(&t->writes, key);
     const bool was_absent = transaction_found_absent(t, key);
     const struct key_lookup *k = transaction_lookup(t, key);
-    if (own == NULL || own->value != NULL) {
-        const bool lacks_columns =
-            lookup_shows_revived_copy(k) || (own != NULL && !revived_row_complete(t, own, k, was_absent));
-        t->request->progress.shows_unread_columns =
-            t->request->progress.shows_unread_columns || lacks_columns;
+    const bool lacks_columns =
+        lookup_shows_revived_copy(k) || (own != NULL && !revived_row_complete(t, own, k, was_absent));
+    if (lacks_columns && (own == NULL || own->value != NULL) &&
+        (t->unread_table == NULL || group_table_is_away(t->context, map))) {
+        t->unread_table = map;
     }
 }
 

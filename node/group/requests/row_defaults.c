@@ -144,17 +144,36 @@ static bool write_may_revive_additions(struct transaction *t, const struct row_w
     return (marks & (CHANGED_MADE | CHANGED_BARE)) == CHANGED_BARE;
 }
 
-/* Do the unflushed writes of @key have sums.inserted? Not if an older level or mapping has made the row. */
-static bool insert_knows_defaults(struct transaction *t, struct bytes key)
+/* May unflushed writes of @key insert its row without having sums.inserted? They do if they are from an older
+ * level or mapping. *@summed then gets the columns of their sums. */
+static bool insert_is_untold(struct transaction *t, struct bytes key, uint64_t *summed)
 {
-    const struct key_lookup *k = transaction_lookup(t, key);
-    struct sums sums;
-    sums_init(&sums);
-    if (k->entry != NULL && state_entry_row(k->entry) != NULL) {
-        state_row_due_sums(state_entry_row(k->entry), false, &sums);
+    if ((transaction_unflushed_marks(t, key) & (CHANGED_MADE | CHANGED_BARE)) == 0) {
+        return false;
     }
-    overlay_add_pending_sums(&t->context->overlay, k->pending, &sums);
-    return sums.inserted != 0;
+    const struct key_lookup *k = transaction_lookup(t, key);
+    struct sums sums, due;
+    sums_init(&sums);
+    if (overlay_add_pending_sums(&t->context->overlay, k->pending, &sums) && k->entry != NULL &&
+        state_entry_row(k->entry) != NULL) {
+        state_row_due_sums(state_entry_row(k->entry), false, &due);
+        sums_add_earlier(&sums, &due);
+    }
+    *summed = sums.counters;
+    return sums.inserted == 0;
+}
+
+uint64_t transaction_describe_insert(struct transaction *t, struct bytes key, uint64_t columns)
+{
+    const struct map *map = transaction_map(t, key);
+    if (map == NULL || map->default_bounds == 0 || t->context->state.level < LEVEL_BOUNDS_MEET_DEFAULTS) {
+        return 0;
+    }
+    uint64_t left = map->default_bounds & ~columns, summed;
+    if (left != 0 && insert_is_untold(t, key, &summed)) {
+        left &= ~summed;
+    }
+    return CHANGED_MADE | left;
 }
 
 /* Has @row a bound that loses against its DEFAULT, but that the insert would store as it is? */
@@ -165,7 +184,8 @@ static bool bound_must_follow_insert(struct transaction *t, const struct row_wri
     for (uint32_t i = map->n_keys; has_bound && i < map->n_fields; i++) {
         const struct sum *sum = sums_find(row->sums, map->fields[i].bit);
         if (sum != NULL && sum_loses_to_default(&map->fields[i], sum)) {
-            return transaction_row_is_unborn(t, row->key) && !insert_knows_defaults(t, row->key);
+            uint64_t summed;
+            return transaction_row_is_unborn(t, row->key) && insert_is_untold(t, row->key, &summed);
         }
     }
     return false;

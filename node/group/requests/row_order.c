@@ -201,7 +201,7 @@ bool row_order_wait_after_function(struct flush_rounds *f, struct transaction *t
     if (!group_orders_rows(t->context) || t->request->stale) {
         return false;
     }
-    if (t->request->progress.shows_unread_columns) {
+    if (t->unread_table != NULL && group_table_is_away(t->context, t->unread_table)) {
         request_finish(t->request, STATUS_DATABASE_DOWN,
             "the row was undeleted, and its columns in once and reads cannot be read from the table now: "
             "name only other fields, or try again later");

@@ -257,7 +257,7 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
         *text = sum_apply(field, old, sums_find(w->sums, field->bit), room);
     } else if (merge_compares(merge) && !row_write_is_partial(w)) {
         w->changed_columns &= ~field->bit; /* only HDEL and DEL reset such a column */
-        *text = old;
+        *text = w->absent && !w->null_row ? field->initial : old;
     }
     struct decimal number;
     if (merge->adds && merge->bound != BOUND_NONE && text->data != NULL && decimal_parse(*text, &number) &&

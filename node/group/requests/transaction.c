@@ -18,6 +18,7 @@ void transaction_begin(struct transaction *t, struct group_request *r)
     t->sees_all_pending = !request_is_read_only(r) || request_has_open_keys(r);
     t->refused = t->lacks_keys = t->paused = false;
     t->too_big = NULL;
+    t->unread_table = NULL;
     t->seen = NULL;
     t->has_one_key = r->n == 1 && !request_has_open_keys(r);
     if (t->has_one_key) {

@@ -154,10 +154,8 @@ void transaction_join_changes(
     }
     t->request->progress.writes_made++;
     w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
-    const struct map *map =
-        (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0 ? transaction_map(t, w->key) : NULL;
-    if (map != NULL && map->default_bounds != 0 && t->context->state.level >= LEVEL_BOUNDS_MEET_DEFAULTS) {
-        sums->inserted = CHANGED_MADE | (map->default_bounds & ~bits);
+    if ((changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0) {
+        sums->inserted = transaction_describe_insert(t, w->key, bits);
     }
     if ((sums->counters | sums->inserted) != 0) {
         struct sums_room room;

@@ -15,7 +15,8 @@ struct transaction {
     const char *too_big;   /* why one of its writes exceeds a limit, or NULL */
     bool lacks_keys;       /* see transaction_lacks_keys */
     bool paused;           /* see transaction_pause */
-    struct proposal *seen; /* the newest unapplied log entry that it has read from, or NULL */
+    const struct map *unread_table; /* or NULL: its reply needs kept columns that were not loaded from it */
+    struct proposal *seen;          /* the newest unapplied log entry that it has read from, or NULL */
     /* The last result of transaction_lookup. Most requests have one key, which is then looked up once. */
     struct key_lookup lookup;
     bool lookup_cached;         /* `lookup` is that of only_key */
@@ -90,6 +91,8 @@ void transaction_join_changes(
 
 /* ---- row_defaults.c ---- */
 
+/* The sums.inserted of a write of @key that may insert its row, and that names the @columns. */
+uint64_t transaction_describe_insert(struct transaction *t, struct bytes key, uint64_t columns);
 /* Like transaction_await_fields, for the columns that the accepted @row compares. */
 struct row_write;
 void transaction_await_merge(struct transaction *t, const struct row_write *row);

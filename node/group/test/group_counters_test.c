@@ -749,6 +749,26 @@ TABLES_TEST(nor_if_the_first_addition_names_the_column, {SCORES})
     assert_sends(f, "score:1 made bare name=Bo best>=3;");
 }
 
+TABLES_TEST(also_if_the_level_has_risen_after_that_addition, {SCORES})
+{
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Bo best>=3;");
+}
+
+TABLES_TEST(a_whole_value_without_the_column_gives_a_new_row_its_default, {SCORES})
+{
+    struct call put;
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", "name Ann best 20");
+    update_now(f, "del score:1", STATUS_OK, NULL);
+    call_begin(f, &put, "set score:1 name Bo");
+    call_end(f, &put, STATUS_OK, NULL);
+    update_now(f, "set score:1 best 3", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made deleted name=Bo best=10 rounds 0/1;");
+}
+
 TABLES_TEST(a_new_mapping_keeps_which_columns_the_first_addition_has_left_out, {SCORES})
 {
     f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;

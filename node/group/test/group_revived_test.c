@@ -74,6 +74,18 @@ REVIVED_TEST(a_write_while_the_table_is_away_leaves_the_copy_marked)
     assert_loaded_row(f, HIDDEN_ROW, "id=1 name=Cy source=ad slug=a");
 }
 
+REVIVED_TEST(a_follower_leaves_a_stale_read_of_the_marked_copy_to_the_leader)
+{
+    struct call get;
+    load_and_pause(f, HIDDEN_ROW);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    fixture_depose(f);
+    call_init_transaction(&get, "get user:1");
+    get.r.stale = true;
+    call_submit(f, &get);
+    call_end(f, &get, STATUS_NOT_LEADER, NULL);
+}
+
 REVIVED_TEST(a_new_leader_knows_the_mark)
 {
     struct call set, get;

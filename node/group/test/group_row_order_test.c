@@ -376,6 +376,18 @@ COMPUTED_TEST(a_rewind_leaves_the_default_that_the_insert_of_a_second_life_has_c
     assert_sends(f, "user:1 made name=Cy;");
 }
 
+COMPUTED_TEST(a_mapping_with_soft_deletes_must_reset_that_column_of_the_first_life)
+{
+    flush_second_life(f);
+    assert_sends(f, "user:1 name=Cy;");
+    settle_batches(f);
+    tables_define(
+        f, (struct test_table[]){{.prefix = "user:", .fields = "name2 ~rank3", .deletes_softly = true}, {0}});
+    tables_adopt(f);
+    rewind_group(f, 0);
+    assert_sends(f, "user:1 made name=Cy rank=NULL;");
+}
+
 COMPUTED_TEST(but_it_repeats_the_null_of_a_transaction_that_has_replaced_the_row)
 {
     const uint64_t inserted = flush_second_life(f);
@@ -603,6 +615,32 @@ TABLES_TEST(an_expired_row_that_a_rewind_inserts_again_has_its_expiry,
     rewind_group(f, abandoned); /* now it is an ancestor */
     assert_sends(f, "user:1 deleted after sparing made bare expiry name=Bo;");
     assert_int_equal(group_state(f->group)->lost.rows, 0);
+}
+
+TABLES_TEST(a_database_that_comes_back_without_that_expiry_may_undelete_an_earlier_life,
+    {USERS, .deletes_softly = true, .expires = true})
+{
+    f->group->context.state.level = LEVEL_LAST_COPIES;
+    load_row(f, "user:2", "name Cy");
+    update_now(f, "del user:2", STATUS_OK, NULL);
+    const uint64_t abandoned = assert_sends(f, "user:2 deleted;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "user:2 deleted;");
+    settle_batches(f);
+    load_row(f, "user:1", "name Ann ttl 5000");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 name=Bo;");
+    settle_batches(f);
+    fixture_pass(f, 10);
+    answer_load(f, "name Bo ttl 4000");
+    fixture_pass(f, 5000);
+    run(f);
+    answer_load(f, "name Bo ttl 0");
+    assert_sends(f, "user:1 expired;");
+    settle_batches(f);
+    rewind_group(f, abandoned);
+    assert_sends(f, "user:2 deleted;user:1 deleted after made bare expiry name=Bo;");
 }
 
 SOFT_TEST(during_an_upgrade_it_sends_only_the_delete)

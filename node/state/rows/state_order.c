@@ -117,6 +117,7 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
     }
     past_adopt_for_unconditional_write(s, row, s->flush.last_batch);
     row->past.flags &= ~(uint64_t)(PAST_EXPIRED | PAST_EXPIRY_RETURNED);
+    row->past.expired_in = 0;
     if (s->level >= LEVEL_SOFT_EXPIRIES && map_expires_softly(row->map) && !row->entry->has_value &&
         (changed_columns & CHANGED_DELETES) == CHANGED_EXPIRED) {
         row->past.flags |= PAST_EXPIRED;
@@ -191,6 +192,10 @@ void state_order_flushed(struct state *s, struct state_row *row)
     }
     past_record_batch(s, row);
     past_adopt_for_unconditional_write(s, row, pin->batch->id);
+    if ((past->flags & PAST_EXPIRED) != 0 && past->expired_in == 0 && row->last_copy != NULL &&
+        (row->changed & CHANGED_DELETES) == 0) {
+        past->expired_in = pin->batch->id;
+    }
     if (!state_entry_keeps_its_record(s, row->entry)) {
         past->flushed_in = s->level >= LEVEL_STORED_ROWS ? pin->batch->id : 0;
     }
@@ -281,7 +286,7 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     if (past->lives.n > 0) {
         past_choose_write(s, row, batch);
     }
-    if (row->last_copy != NULL && state_row_has_expired_softly(row) &&
+    if (past->expired_in != 0 && past->expired_in <= batch &&
         !timeline_has(&s->timeline, s->flush.last_batch, batch)) {
         past->flags |= PAST_EXPIRY_RETURNED;
     }

@@ -282,7 +282,7 @@ uint64_t state_row_last_writes(const struct state_entry *e)
 static uint64_t entry_unloaded_defaults(const struct state_entry *e)
 {
     const struct state_row *row = e->pin->row;
-    if (row->past.unnamed == 0 || e->type != row->map->kind->row_type) {
+    if (row->past.unnamed == 0 || !map_deletes_rows(row->map) || e->type != row->map->kind->row_type) {
         return 0;
     }
     struct bytes texts[MAP_FIELDS_MAX];

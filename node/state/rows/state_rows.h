@@ -50,6 +50,7 @@ struct row_past {
     uint64_t nulls;   /* the fields that are NULL if the copy lacks them: see NULLS_ALL */
     /* The fields with a computed DEFAULT that no command has named since the key's last hard delete. */
     uint64_t unnamed;
+    uint64_t expired_in; /* with PAST_EXPIRED: the first batch that has stored that delete */
 };
 
 /* What an entry of a mapped key has while it is dirty or retained. */

@@ -176,6 +176,7 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
         .made_ms = m->made_ms,
         .nulls = m->nulls,
         .unnamed = m->unnamed,
+        .expired_in = m->expired_in,
         .remake = {.deleted = m->deleted,
             .batched = m->batched,
             .delete_round = m->delete_round,

@@ -110,6 +110,7 @@ void redis_hsetnx(struct redis_call *c)
     if (!hash_read(c, &hash)) {
         return;
     }
+    transaction_show_fields(c->t, c->args[1], c->args + 2, 1, 1);
     if (value_hash_find(hash.value, c->args[2], &there) ||
         transaction_await_fields(c->t, c->args[1], c->args + 2, 1, 1, true) > 0) {
         resp_integer(c->out, 0);
