@@ -157,7 +157,7 @@ enum {
     LEVEL_REVIVED_COPIES = 8,
     /* The insert of a row compares the bound of a later write with the DEFAULT (sums.inserted). */
     LEVEL_BOUNDS_MEET_DEFAULTS = 8,
-    /* The new row of a deleted key gets and keeps its computed DEFAULTs, also through a rewind. */
+    /* A new row gets and keeps its computed DEFAULTs, also after a delete of its key, and in a rewind. */
     LEVEL_DEFAULTS_AFTER_DELETES = 8,
     /* A write can carry an id of the client's choice, whose reply is kept (write_ids.h). */
     LEVEL_WRITE_IDS = 8,

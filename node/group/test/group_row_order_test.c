@@ -388,7 +388,27 @@ COMPUTED_TEST(a_mapping_with_soft_deletes_must_reset_that_column_of_the_first_li
     assert_sends(f, "user:1 made name=Cy rank=NULL;");
 }
 
-COMPUTED_TEST(but_it_repeats_the_null_of_a_transaction_that_has_replaced_the_row)
+COMPUTED_TEST(a_field_that_a_whole_value_lacks_is_repeated_only_if_its_batch_is_lost)
+{
+    struct call put;
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", NULL);
+    call_begin(f, &put, "set user:1 name Bo");
+    call_end(f, &put, STATUS_OK, NULL);
+    const uint64_t inserted = assert_sends(f, "user:1 made name=Bo rank=NULL;");
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    assert_sends(f, "user:1 name=Cy;");
+    settle_batches(f);
+    pass_through_snapshot(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Cy;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "user:1 made name=Cy rank=NULL;");
+}
+
+COMPUTED_TEST(a_rewind_repeats_the_null_of_a_transaction_that_has_replaced_the_row)
 {
     const uint64_t inserted = flush_second_life(f);
     f->group->context.state.control.paused = true;

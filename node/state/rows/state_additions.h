@@ -43,8 +43,9 @@ struct state_addition {
     uint64_t first_sent; /* the first batch that carried it; 0: it is open */
     uint64_t stored_in;  /* 0: it is not stored */
     uint64_t undone_in;  /* from level 6 on: the first batch that stored it and was undone; 0: none */
-    /* The counters that the batch stored_in has set; CHANGED_MADE for a revival; CHANGED_DELETES for a delete
-     * that sets them only when its last copy ends. */
+    /* The counters that the batch stored_in has set, and the named fields that it may have left to a computed
+     * DEFAULT; CHANGED_MADE for a revival; CHANGED_DELETES for a delete that sets the counters only when its
+     * last copy ends. */
     uint64_t set;
     uint8_t sums[]; /* encoded (proto/maps/sums.h); none for an event */
 };

@@ -278,20 +278,20 @@ uint64_t state_row_last_writes(const struct state_entry *e)
                : 0;
 }
 
-/* The fields of the mapped @e that only the insert of its row has written, and that its copy lacks. */
-static uint64_t entry_unloaded_defaults(const struct state_entry *e)
+/* Those of the @columns of the mapped @e that have a computed DEFAULT, and that its copy lacks. */
+static uint64_t entry_lacking_defaults(const struct state_entry *e, uint64_t columns)
 {
-    const struct state_row *row = e->pin->row;
-    if (row->past.unnamed == 0 || !map_deletes_rows(row->map) || e->type != row->map->kind->row_type) {
+    const struct map *map = e->pin->row->map;
+    columns &= map->computed_bits & map->field_bits;
+    if (columns == 0 || !e->has_value || e->type != map->kind->row_type) {
         return 0;
     }
     struct bytes texts[MAP_FIELDS_MAX];
-    map_split_value(row->map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
-    uint64_t lacking = 0;
-    for (uint32_t i = row->map->n_keys; i < row->map->n_fields; i++) {
-        lacking |= texts[i].data == NULL ? row->map->fields[i].bit : 0;
+    map_split_value(map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        columns &= texts[i].data != NULL ? ~map->fields[i].bit : UINT64_MAX;
     }
-    return lacking & row->past.unnamed;
+    return columns;
 }
 
 /* The mask with which the value of @e is sent, if the row is no remake. @all: the columns of its table. */
@@ -311,8 +311,8 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
     }
     /* After a rewind, the mask has the delete and the bits of the deleted row, even if the database has the
      * new row, with the DEFAULTs that it has computed. */
-    if ((changed_columns & CHANGED_MADE) != 0) {
-        changed_columns &= ~entry_unloaded_defaults(e);
+    if ((changed_columns & CHANGED_MADE) != 0 && map_deletes_rows(row->map)) {
+        changed_columns &= ~entry_lacking_defaults(e, row->past.unnamed);
     }
     return write_to_send(changed_columns, all);
 }
@@ -490,6 +490,13 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     if (sent) {
         row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW |
                                         CHANGED_BARE | row->map->sum_bits);
+    }
+    /* A whole value names the fields that it lacks, too. An insert has computed their DEFAULTs, so only a
+     * database that lacks this batch may get them again. */
+    if (!exact && (row->batched & CHANGED_MADE) != 0 && s->level >= LEVEL_DEFAULTS_AFTER_DELETES) {
+        const uint64_t computed = entry_lacking_defaults(row->entry, row->batched & row->kept);
+        state_additions_note_set(s, row, computed, state_entry_batch(row->entry)->id);
+        row->kept &= ~computed;
     }
     const bool has_sent_copy = row->own_copy == NULL;
     if (own_copy_is_needed(row->map, row->batched) || !own_copy_is_needed(row->map, row->changed)) {
