@@ -154,8 +154,8 @@ APP_TEST(without_postgresql_no_command_guesses_the_kept_columns_of_an_undeleted_
         "HRANDFIELD u:1", "HSETNX u:1 source mail", "HSET u:1 source mail", "COPY u:1 {u:1}copy REPLACE"};
     struct app *a = *state;
     app_change(a,
-        "CREATE TABLE u (id int PRIMARY KEY, name text, source text DEFAULT 'web', slug text, gone timestamptz); "
-        "INSERT INTO u VALUES (1, 'Ann', 'ad', 'a'); "
+        "CREATE TABLE u (id int PRIMARY KEY, name text, source text DEFAULT 'web', slug text, "
+        "gone timestamptz); INSERT INTO u VALUES (1, 'Ann', 'ad', 'a'); "
         "SELECT wb.map('u:<id>', 'u', '{name}', once => '{source}', reads => '{slug}', deletes => 'gone')");
     app_pause_flush(a, true);
     cache(a, "SET {u:1}copy old", "OK");

@@ -501,7 +501,9 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
         }
     }
     fold_pending(o, f->before, ends, &wanted);
+    bool skips_life[FAKE_ROWS];
     for (unsigned row = 0; row < FAKE_ROWS; row++) {
+        skips_life[row] = wanted.undeleted[row] && first_life_may_be_skipped(o, f->before, row);
         uint64_t *through = &o->sim->db.content.notes.through[row];
         if (ends[row] != UINT64_MAX && ends[row] > *through) {
             *through = ends[row];
@@ -513,7 +515,7 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
         if (!fake_row_is_possible(o->schema, row)) {
             continue;
         }
-        if (wanted.undeleted[row] && first_life_may_be_skipped(o, f->before, row)) {
+        if (skips_life[row]) {
             const struct fake_table *t = fake_table_of(o->schema, row);
             free_parts |= fake_table_computed(t) | fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
         }
