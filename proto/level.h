@@ -159,6 +159,8 @@ enum {
     LEVEL_BOUNDS_MEET_DEFAULTS = 8,
     /* A new row gets and keeps its computed DEFAULTs, also after a delete of its key, and in a rewind. */
     LEVEL_DEFAULTS_AFTER_DELETES = 8,
+    /* An increment that creates a row under an id of a sequence undeletes no row of another program. */
+    LEVEL_NEW_BARE_ROWS = 8,
     /* A write can carry an id of the client's choice, whose reply is kept (write_ids.h). */
     LEVEL_WRITE_IDS = 8,
     /* Nodes tell each other the addresses of their plain ports. They only must be able to run this level. */

@@ -20,7 +20,7 @@ struct map;
 #define CHANGED_EXPIRED     UINT64_C(8)  /* deleted by its expiry */
 #define CHANGED_UNCHECKED   UINT64_C(16) /* written before the mapping existed; may not fit the table */
 #define CHANGED_REFUSED     UINT64_C(32) /* with UNCHECKED: the write must not reach this table */
-#define CHANGED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
+#define CHANGED_NEW         UINT64_C(64) /* with MADE or BARE: an existing row is somebody else's */
 #define CHANGED_FIRST_FIELD UINT64_C(128)
 #define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
 #define CHANGED_DELETES     (CHANGED_DELETED | CHANGED_EXPIRED)

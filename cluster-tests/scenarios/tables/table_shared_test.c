@@ -147,6 +147,27 @@ APP_TEST(a_set_without_postgresql_replaces_only_a_row_that_had_expired)
     sql(a, "TABLE s ORDER BY id", "1|new|NULL|f 2|new|NULL|t");
 }
 
+APP_TEST(an_increment_that_makes_a_row_neither_undeletes_nor_changes_one_with_its_serial_id)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE pages (id serial PRIMARY KEY, title text, n int, gone timestamptz); "
+                  "SELECT wb.map('page:<id>', 'pages', '{title}', adds => '{n}', deletes => 'gone')");
+    app_pause_flush(a, true);
+    for (int i = 1; i <= 3; i++) {
+        cache(a, TEXT("HINCRBY page:%d n 5", i), "5");
+        cache(a, TEXT("HSET page:%d title cache", i), "1");
+    }
+    sql(a, "INSERT INTO pages (title, n, gone) VALUES ('hidden', 1, now()), ('live', 2, NULL)", "");
+    app_pause_flush(a, false);
+    flushed(a, "page:1");
+    quarantined(a, "page:2", "WB007 *");
+    flushed(a, "page:3");
+    sql(a, "SELECT id, title, n, gone IS NULL FROM pages ORDER BY id", "1|hidden|1|f 2|live|2|t 3|cache|5|t");
+    sql(a, "SELECT count(*) FROM wb.dropped WHERE reason = 'deleted'", "1");
+    program_wbclient_or_fail(
+        a->cluster, WORDS("quarantine", "drop", "--all", "--yes"), a->answer, sizeof a->answer);
+}
+
 APP_TEST(without_postgresql_no_command_guesses_the_kept_columns_of_an_undeleted_row)
 {
     static const char *const refused[] = {"HGET u:1 source", "HMGET u:1 name slug", "HEXISTS u:1 source",

@@ -417,11 +417,11 @@ static bool row_keeps_form(const struct row_write *w)
 }
 
 /* Before the flush, another program may insert the absent row and mark it as deleted. An increment must not
- * bring that row back, whatever else is sent with it. With a sequence, that row would be an unrelated one. */
+ * bring that row back, whatever else is sent with it. */
 static bool row_must_spare_hidden_row(const struct row_write *w)
 {
-    return w->sums->counters != 0 && w->map->def->sql_deleted != NULL && !w->map->def->key_has_sequence &&
-           !map_allows(w->map, MAP_USE_MEMBERS);
+    return w->sums->counters != 0 && w->map->def->sql_deleted != NULL &&
+           (!w->map->def->key_has_sequence || w->bare_may_be_new) && !map_allows(w->map, MAP_USE_MEMBERS);
 }
 
 /* What the state and the flush assume of a write that leaves a value. */
@@ -432,7 +432,7 @@ static void row_assert_marks(const struct row_write *w)
     INVARIANT((w->sums->counters & ~w->map->sum_bits) == 0);
     INVARIANT((marks & w->sums->counters) == 0 && "the flush ignores the sum of a column that is set");
     INVARIANT(w->map->def->creates || (marks & (CHANGED_MADE | CHANGED_BARE)) == 0);
-    INVARIANT((marks & CHANGED_NEW) == 0 || (w->absent && (marks & CHANGED_MADE) != 0));
+    INVARIANT((marks & CHANGED_NEW) == 0 || (w->absent && (marks & (CHANGED_MADE | CHANGED_BARE)) != 0));
 }
 
 bool row_write_check(struct row_write *w)
@@ -456,6 +456,7 @@ bool row_write_check(struct row_write *w)
     enum map_write write = MAP_WRITE_PUT;
     if (w->absent && !w->null_row) {
         write = row_must_spare_hidden_row(w) ? MAP_WRITE_ADD : MAP_WRITE_CREATE;
+        w->changed_columns |= map_marks(w->map, MAP_WRITE_CREATE) & CHANGED_NEW;
     } else if (w->old != NULL && is_partial) {
         write = MAP_WRITE_CHANGE;
     }

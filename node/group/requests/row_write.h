@@ -20,6 +20,7 @@ struct row_write {
     bool hidden;                             /* the key is absent, but has a row that is marked as deleted */
     bool blind;                              /* for the caller: the new copy is blind (state_row.blind) */
     bool wide_sums;                          /* see sum_parse */
+    bool bare_may_be_new;                    /* LEVEL_NEW_BARE_ROWS is in force */
     uint8_t type;
     bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
     struct value *value;      /* in and out: a reference, or NULL for a delete */

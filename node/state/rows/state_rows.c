@@ -265,7 +265,7 @@ bool state_entry_is_to_be_inserted(const struct state_entry *e)
 static uint64_t write_to_send(uint64_t changed_columns, uint64_t all)
 {
     if ((changed_columns & (CHANGED_BARE | CHANGED_MADE)) == CHANGED_BARE) {
-        return (changed_columns & all) | CHANGED_BARE | CHANGED_MADE;
+        return (changed_columns & (all | CHANGED_NEW)) | CHANGED_BARE | CHANGED_MADE;
     }
     return changed_columns & (all | CHANGED_MADE | CHANGED_NEW);
 }
