@@ -84,7 +84,7 @@ bool revived_row_complete(
     return true;
 }
 
-static bool names_have_kept_field(const struct map *map, const struct bytes *names, size_t n, size_t step)
+bool revived_names_have_kept_field(const struct map *map, const struct bytes *names, size_t n, size_t step)
 {
     for (size_t i = 0; i < n; i++) {
         const struct map_field *field = map_find_field(map, names[i * step]);
@@ -93,24 +93,6 @@ static bool names_have_kept_field(const struct map *map, const struct bytes *nam
         }
     }
     return names == NULL;
-}
-
-void transaction_show_fields(
-    struct transaction *t, struct bytes key, const struct bytes *names, size_t n, size_t step)
-{
-    const struct map *map = transaction_map(t, key);
-    if (!map_revives_columns(map) || !names_have_kept_field(map, names, n, step)) {
-        return;
-    }
-    struct transaction_write *own = write_set_find(&t->writes, key);
-    const bool was_absent = transaction_found_absent(t, key);
-    const struct key_lookup *k = transaction_lookup(t, key);
-    const bool lacks_columns =
-        lookup_shows_revived_copy(k) || (own != NULL && !revived_row_complete(t, own, k, was_absent));
-    if (lacks_columns && (own == NULL || own->value != NULL) &&
-        (t->unread_table == NULL || group_table_is_away(t->context, map))) {
-        t->unread_table = map;
-    }
 }
 
 void revived_rows_finish(struct transaction *t)

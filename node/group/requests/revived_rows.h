@@ -12,6 +12,8 @@
 bool lookup_may_hide_row(const struct map *map, const struct key_lookup *k);
 /* May the newest copy in @k lack the kept columns? See state_row.revived. */
 bool lookup_shows_revived_copy(const struct key_lookup *k);
+/* Is one of the fields names[0], names[step], ... a kept column? @names NULL stands for all fields. */
+bool revived_names_have_kept_field(const struct map *map, const struct bytes *names, size_t n, size_t step);
 /* Replace the @texts of the kept columns by those of @hidden, the value of the soft-deleted row @key. */
 void revived_row_keep_texts(
     const struct map *map, struct bytes key, struct bytes hidden, struct bytes *texts);

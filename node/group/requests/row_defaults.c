@@ -163,7 +163,8 @@ static bool insert_is_untold(struct transaction *t, struct bytes key, uint64_t *
     return sums.inserted == 0;
 }
 
-uint64_t transaction_describe_insert(struct transaction *t, struct bytes key, uint64_t columns)
+/* The sums.inserted of a write of @key that may insert its row, and that names the @columns. */
+static uint64_t describe_insert(struct transaction *t, struct bytes key, uint64_t columns)
 {
     const struct map *map = transaction_map(t, key);
     if (map == NULL || map->default_bounds == 0 || t->context->state.level < LEVEL_BOUNDS_MEET_DEFAULTS) {
@@ -174,6 +175,20 @@ uint64_t transaction_describe_insert(struct transaction *t, struct bytes key, ui
         left &= ~summed;
     }
     return CHANGED_MADE | left;
+}
+
+void transaction_join_changes(
+    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, struct sums *sums)
+{
+    const uint64_t marks = transaction_join_marks(t, w, changed_columns, sums->counters);
+    if ((marks & (CHANGED_MADE | CHANGED_BARE)) != 0) {
+        sums->inserted = describe_insert(t, w->key, marks | sums->counters);
+    }
+    if ((sums->counters | sums->inserted) != 0) {
+        struct sums_room room;
+        sums_join(&w->sums, sums_encode(sums, &room), &t->writes.arena);
+        sums_room_deinit(&room);
+    }
 }
 
 /* Has @row a bound that loses against its DEFAULT, but that the insert would store as it is? */

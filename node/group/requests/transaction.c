@@ -259,9 +259,7 @@ static bool update_unmapped_key(struct transaction *t, struct update *u)
         return false;
     }
     uint64_t changed_columns = !deletes && transaction_creates_key(t, u->key) ? CHANGED_NEW : 0;
-    struct sums sums;
-    sums_init(&sums);
-    transaction_join_changes(t, update_store(t, u), changed_columns, &sums);
+    transaction_join_marks(t, update_store(t, u), changed_columns, 0);
     return true;
 }
 

@@ -144,24 +144,17 @@ bool transaction_keep_before_delete(struct transaction *t, const struct map *map
     return true;
 }
 
-void transaction_join_changes(
-    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, struct sums *sums)
+uint64_t transaction_join_marks(
+    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, uint64_t summed)
 {
-    uint64_t bits = changed_columns | sums->counters;
+    uint64_t bits = changed_columns | summed;
     bool only_updates = bits != 0 && w->value != NULL && (bits & (CHANGED_MADE | CHANGED_BARE)) == 0;
     if (only_updates && t->context->state.level >= LEVEL_CASCADE_WAITS && write_follows_cascade(t, w, bits)) {
         changed_columns |= CHANGED_BARE;
     }
     t->request->progress.writes_made++;
     w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
-    if ((changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0) {
-        sums->inserted = transaction_describe_insert(t, w->key, bits);
-    }
-    if ((sums->counters | sums->inserted) != 0) {
-        struct sums_room room;
-        sums_join(&w->sums, sums_encode(sums, &room), &t->writes.arena);
-        sums_room_deinit(&room);
-    }
+    return changed_columns;
 }
 
 uint64_t lookup_marks(const struct transaction *t, const struct key_lookup *k)

@@ -85,14 +85,15 @@ static inline const char *transaction_level_cause(const struct transaction *t)
 /* The row @key is about to be deleted. If the delete is a soft one, have the write that @t has made to the
  * row logged before it, instead of being replaced. Returns whether there is such a write. */
 bool transaction_keep_before_delete(struct transaction *t, const struct map *map, struct bytes key);
-/* Add the changes of one command to @w, a write of a mapped row. Sets sums->inserted. */
+/* Add the mask of one command, which has sums for the columns @summed, to @w. Returns what was added. */
+uint64_t transaction_join_marks(
+    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, uint64_t summed);
+/* The same with the @sums, for a write of a mapped row. Sets sums->inserted. */
 void transaction_join_changes(
     struct transaction *t, struct transaction_write *w, uint64_t changed_columns, struct sums *sums);
 
 /* ---- row_defaults.c ---- */
 
-/* The sums.inserted of a write of @key that may insert its row, and that names the @columns. */
-uint64_t transaction_describe_insert(struct transaction *t, struct bytes key, uint64_t columns);
 /* Like transaction_await_fields, for the columns that the accepted @row compares. */
 struct row_write;
 void transaction_await_merge(struct transaction *t, const struct row_write *row);

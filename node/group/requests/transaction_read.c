@@ -187,6 +187,24 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     }
 }
 
+void transaction_show_fields(
+    struct transaction *t, struct bytes key, const struct bytes *names, size_t n, size_t step)
+{
+    const struct map *map = transaction_map(t, key);
+    if (!map_revives_columns(map) || !revived_names_have_kept_field(map, names, n, step)) {
+        return;
+    }
+    struct transaction_write *own = write_set_find(&t->writes, key);
+    const bool was_absent = transaction_found_absent(t, key);
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const bool lacks_columns =
+        lookup_shows_revived_copy(k) || (own != NULL && !revived_row_complete(t, own, k, was_absent));
+    if (lacks_columns && (own == NULL || own->value != NULL) &&
+        (t->unread_table == NULL || group_table_is_away(t->context, map))) {
+        t->unread_table = map;
+    }
+}
+
 bool transaction_find_copy(struct transaction *t, struct bytes key, struct transaction_value *out)
 {
     const struct transaction_write *own = write_set_find(&t->writes, key);
