@@ -296,6 +296,7 @@ static void invalidate_finished_loads(struct invalidation *inv)
     struct group_context *g = inv->context;
     struct load *load;
     while ((load = loads_next_invalidated(&g->loads)) != NULL) {
+        changed_members_add_reported(&g->changed_members, g->state.maps, load->key, load->heard_ms);
         invalidate_key(inv, load->key);
         refreshes_add(g, load->key, load->heard_ms);
         free(load);
