@@ -199,6 +199,7 @@ enum { FLUSH_SAMPLES_MAX = 64 };
 struct flush_freshness {
     struct flush_sample samples[FLUSH_SAMPLES_MAX]; /* ordered by time and by index */
     uint32_t n_samples;
+    bool sampled;     /* since the fence was acquired */
     int64_t clock_us; /* a server time that becomes a sample once the lease is valid; 0: none */
 };
 

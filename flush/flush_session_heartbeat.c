@@ -32,10 +32,11 @@ void session_take_sample(struct flush_session *s, const struct flush_view *view)
     }
     struct flush_sample sample = {.clock_us = f->clock_us, .index = view->applied_index};
     f->clock_us = 0;
+    if (!f->sampled && s->state == FLUSH_ACTIVE) { /* first sample: publish fresh_as_of by a heartbeat now */
+        s->heartbeat.due_ms = s->now_ms;
+    }
+    f->sampled = true;
     if (f->n_samples == 0) {
-        if (s->state == FLUSH_ACTIVE) { /* first sample: publish fresh_as_of by a heartbeat now */
-            s->heartbeat.due_ms = s->now_ms;
-        }
         f->samples[f->n_samples++] = sample;
         return;
     }

@@ -178,6 +178,28 @@ TEST(a_sample_does_not_outlive_its_connection)
     session_fixture_deinit(&f);
 }
 
+TEST(but_it_outlives_a_refused_row_unless_the_server_changes)
+{
+    for (uint64_t incarnation = 7; incarnation <= 8; incarnation++) {
+        struct session_fixture f;
+        session_fixture_active(&f);
+        f.view.lease_valid = true;
+        f.s.incarnation = 7;
+        session_turn(&f);
+        on_heartbeat(&f);
+        session_turn(&f);
+        const int64_t fresh_us = flush_session_fresh(&f.s, 100);
+        assert_true(fresh_us > 0);
+        f.view.lease_valid = false; /* so there is no new sample */
+        begin_and_send(&f, 8, 1);
+        on_failed(&f, FLUSH_ERROR_ROW, "23514", "check");
+        f.incarnation = incarnation;
+        on_fence_acquired(&f, 0);
+        assert_int_equal(flush_session_fresh(&f.s, 100), incarnation == 7 ? fresh_us : 0);
+        session_fixture_deinit(&f);
+    }
+}
+
 /* The new server has neither the quarantine copy nor the old one's clock. */
 TEST(a_database_replaced_while_the_group_rested_gets_a_new_copy)
 {

@@ -168,8 +168,11 @@ void session_fixture_deinit(struct session_fixture *f)
 
 void on_fence_acquired(struct session_fixture *f, uint64_t last_batch)
 {
-    struct fence_row row = {
-        .epoch = ++f->epoch, .last_batch = last_batch, .clock_us = f->clock_us++, .server.id = f->server};
+    struct fence_row row = {.epoch = ++f->epoch,
+        .last_batch = last_batch,
+        .clock_us = f->clock_us++,
+        .server.id = f->server,
+        .incarnation = f->incarnation};
     flush_session_events.acquired(&f->s, &row);
     session_turn(f);
 }

@@ -11,9 +11,10 @@ struct session_fixture {
     struct flush_session s;
     struct flush_view view; /* the replicated state */
     uint64_t now_ms, wake_ms;
-    char calls[512];  /* of the flusher, since the last assert_calls */
-    bool wanted;      /* another group waits for the connection */
-    uint64_t epoch;   /* of the fence row */
+    char calls[512]; /* of the flusher, since the last assert_calls */
+    bool wanted;     /* another group waits for the connection */
+    uint64_t epoch;  /* of the fence row */
+    uint64_t incarnation;
     int64_t clock_us; /* the server's: 1000 at first, and 1 more in each answer */
     struct server_id server;
 };
