@@ -45,7 +45,7 @@ foreach(name group_admin_test group_command_test group_expiry_test group_flush_r
              change_watch_test group_new_mapping_test type_wait_test
              group_retry_test group_counters_test group_events_test group_batch_size_test
              group_collections_test group_split_test group_recovery_test group_lost_rows_test
-             group_own_copy_test group_revived_test
+             group_own_copy_test group_revived_test group_defaults_test
              group_remake_test group_row_order_test group_rounds_test group_sizes_test group_budget_wait_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_test_help)
 endforeach()

@@ -1,0 +1,404 @@
+/* The DEFAULTs of new rows: those that PostgreSQL computes, and those of compared columns. */
+#include "node/group/test/row_order_test_help.h"
+#include "node/state/state_internal.h"
+
+/* ---- Computed DEFAULTs ---- */
+
+#define COMPUTED_TEST(name) TABLES_TEST(name, {.prefix = "user:", .fields = "name2 ~rank3"})
+
+/* @incr, of another connection, then waits for the batch that inserts the row. */
+static void increment_new_row(struct fixture *f, struct call *incr)
+{
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    call_init_update(incr, "incr user:1 rank 1");
+    incr->r.conn_id = 2;
+    incr->r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, incr);
+    run(f);
+    assert_string_equal(f->sent_rows, "user:1 made name=Bo;");
+}
+
+COMPUTED_TEST(an_increment_also_waits_for_a_row_that_another_client_has_made_again)
+{
+    struct call incr;
+    increment_new_row(f, &incr);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    run(f);
+    answer_load(f, "name Bo rank 40");
+    assert_flushes_at_once(f, "user:1 made deleted name=Cy rank=NULL rounds 0/1;");
+    answer_load(f, "name Cy rank 70");
+    call_end(f, &incr, STATUS_OK, "71");
+}
+
+TABLES_TEST(a_bound_waits_for_a_row_that_an_addition_has_made_after_its_round,
+    {.prefix = "score:", .fields = "name2 !mail3 ^best4", .initial = "10"})
+{
+    struct call set;
+    load_row(f, "score:1", "name Ann mail a best 20");
+    update_now(f, "del score:1", STATUS_OK, NULL);
+    call_init_update(&set, "set score:1 best 3");
+    set.r.conn_id = 2;
+    call_submit(f, &set);
+    assert_flushes_at_once(f, "score:1 deleted;");
+    update_now(f, "add score:1 name Cy", STATUS_OK, NULL);
+    answer_load(f, NULL); /* of the deleted row */
+    answer_load(f, NULL); /* of the added one */
+    assert_flushes_at_once(f, "score:1 made bare name=Cy;");
+    answer_load(f, "name Cy best 5");
+    call_end(f, &set, STATUS_OK, NULL);
+    assert_sends(f, "score:1 best>=3;");
+}
+
+TABLES_TEST(a_bound_waits_for_a_row_that_was_made_before_the_level_rose,
+    {.prefix = "score:", .fields = "name2 ^best3", .initial = "10"})
+{
+    struct call set;
+    load_row(f, "score:1", NULL);
+    update_now(f, "set score:1 name Ann", STATUS_OK, NULL);
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    call_update(f, &set, "set score:1 best 3");
+    assert_flushes_at_once(f, "score:1 made name=Ann;");
+    answer_load(f, "name Ann best 10");
+    call_end(f, &set, STATUS_OK, NULL);
+    assert_sends(f, "score:1 best>=3;");
+}
+
+/* Returns the batch that has inserted the second row of user:1, which is not loaded yet. */
+static uint64_t flush_second_life(struct fixture *f)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann");
+    update_now(f, "set user:1 rank 5", STATUS_OK, NULL);
+    assert_sends(f, "user:1 rank=5;");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    settle_batches(f);
+    const uint64_t batch = assert_sends(f, "user:1 made deleted name=Bo rank=NULL rounds 0/1;");
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    return batch;
+}
+
+COMPUTED_TEST(a_rewind_leaves_the_default_that_the_insert_of_a_second_life_has_computed)
+{
+    const uint64_t inserted = flush_second_life(f);
+    assert_sends(f, "user:1 name=Cy;");
+    settle_batches(f);
+    pass_through_snapshot(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Cy;");
+}
+
+COMPUTED_TEST(a_mapping_with_soft_deletes_must_reset_that_column_of_the_first_life)
+{
+    flush_second_life(f);
+    assert_sends(f, "user:1 name=Cy;");
+    settle_batches(f);
+    tables_define(
+        f, (struct test_table[]){{.prefix = "user:", .fields = "name2 ~rank3", .deletes_softly = true}, {0}});
+    tables_adopt(f);
+    rewind_group(f, 0);
+    assert_sends(f, "user:1 made name=Cy rank=NULL;");
+}
+
+COMPUTED_TEST(a_field_that_a_whole_value_lacks_is_repeated_only_if_its_batch_is_lost)
+{
+    struct call put;
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", NULL);
+    call_begin(f, &put, "set user:1 name Bo");
+    call_end(f, &put, STATUS_OK, NULL);
+    const uint64_t inserted = assert_sends(f, "user:1 made name=Bo rank=NULL;");
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    assert_sends(f, "user:1 name=Cy;");
+    settle_batches(f);
+    pass_through_snapshot(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Cy;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "user:1 made name=Cy rank=NULL;");
+}
+
+COMPUTED_TEST(a_rewind_repeats_the_null_of_a_transaction_that_has_replaced_the_row)
+{
+    const uint64_t inserted = flush_second_life(f);
+    f->group->context.state.control.paused = true;
+    struct call c;
+    call_begin(f, &c, "del user:1; add user:1 name Di");
+    call_end(f, &c, STATUS_OK, NULL);
+    f->group->context.state.control.paused = false;
+    assert_sends(f, "user:1 made bare name=Di rank=NULL;");
+    settle_batches(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Di rank=NULL;");
+}
+
+COMPUTED_TEST(it_loads_a_busy_row_until_no_flush_comes_between)
+{
+    struct call incr;
+    increment_new_row(f, &incr);
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    run(f);
+    for (int i = 0; i < 5; i++) {
+        assert_sends(f, "user:1 name=Cy;");
+        update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+        settle_batches(f);
+        answer_load(f, "name Cy rank 40");
+        assert_false(incr.done);
+    }
+    answer_load(f, "name Cy rank 40");
+    call_end(f, &incr, STATUS_OK, "41");
+}
+
+/* The insert of user:1 is flushed, and its retention ends at once. The write @set of that row is still in the
+ * log, behind the Flushed. */
+static void trim_new_row_beneath(struct fixture *f, struct call *set)
+{
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    retain(f, 0, 0);
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    db_committed(f, assert_sends(f, "user:1 made name=Bo;"));
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    fixture_pass(f, 1);
+    call_init_update(set, "set user:1 name Cy");
+    call_submit(f, set);
+    fixture_commit(f, 1);
+    assert_null(state_find(group_state(f->group), bytes_from_text("user:1")));
+}
+
+static void assert_increment_awaits_default(struct fixture *f)
+{
+    struct call incr;
+    call_init_update(&incr, "incr user:1 rank 1");
+    incr.r.conn_id = 2;
+    incr.r.deadline_ms = f->now_ms + 60000;
+    call_submit(f, &incr);
+    assert_flushes_at_once(f, "user:1 name=Cy;");
+    answer_load(f, "name Cy rank 40");
+    call_end(f, &incr, STATUS_OK, "41");
+}
+
+COMPUTED_TEST(an_increment_awaits_the_default_if_the_row_was_trimmed_beneath_a_write)
+{
+    struct call set;
+    trim_new_row_beneath(f, &set);
+    call_end(f, &set, STATUS_OK, NULL);
+    assert_increment_awaits_default(f);
+}
+
+COMPUTED_TEST(also_while_that_write_is_pending)
+{
+    struct call set;
+    trim_new_row_beneath(f, &set);
+    assert_increment_awaits_default(f);
+}
+
+COMPUTED_TEST(a_load_in_that_moment_completes_the_pending_write)
+{
+    struct call set;
+    trim_new_row_beneath(f, &set);
+    loads_start(&f->group->context.loads, bytes_from_text("user:1"));
+    fixture_pass(f, 5);
+    answer_load(f, "name Bo rank 40");
+    update_now(f, "incr user:1 rank 1", STATUS_OK, "41");
+}
+
+COMPUTED_TEST(an_increment_awaits_the_default_under_a_leader_whose_snapshot_lacks_the_reload)
+{
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made name=Bo;");
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    pass_through_snapshot(f);
+    change_leader(f);
+    assert_increment_awaits_default(f);
+}
+
+COMPUTED_TEST(an_increment_of_a_loaded_null_does_not_wait)
+{
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    load_row(f, "user:1", "name Ann");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "incr user:1 rank 1", STATUS_OK, "1");
+}
+
+COMPUTED_TEST(a_retained_row_that_sql_has_changed_is_loaded_at_once_and_before_an_addition)
+{
+    struct call add;
+    f->group->context.state.level = LEVEL_FLUSH_ROUNDS;
+    load_row(f, "user:1", "name Ann rank 1");
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:1 name=Bo;");
+    settle_batches(f);
+    run(f);
+    answer_load(f, "name Bo rank 1");
+    const unsigned loads = f->loads;
+    invalidation_add_key(&f->group->invalidation, bytes_from_text("user:1"));
+    run(f);
+    assert_int_equal(f->loads, loads + 1);
+    call_update(f, &add, "add user:1 name Cy");
+    assert_false(add.done);
+    answer_load(f, NULL);
+    call_end(f, &add, STATUS_OK, NULL);
+}
+
+/* ---- Compared columns ---- */
+
+#define SCORES .prefix = "score:", .fields = "name2 ^best3", .initial = "10"
+
+/* SQL may insert the row first, and must then keep its own value. */
+TABLES_TEST(a_new_row_sends_no_bound_that_no_command_has_written, {SCORES})
+{
+    load_row(f, "score:1", NULL);
+    update_now(f, "set score:1 name Ann", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made name=Ann;");
+}
+
+TABLES_TEST(a_value_in_the_batch_of_the_insert_loses_to_the_default, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", NULL);
+    update_now(f, "set score:1 name Ann", STATUS_OK, NULL);
+    update_now(f, "set score:1 best 3", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made name=Ann best>=3|DEFAULT;");
+}
+
+TABLES_TEST(so_does_one_for_a_row_that_sql_has_deleted_after_its_flush, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", "name Ann best 20");
+    update_now(f, "set score:1 name Bo", STATUS_OK, NULL);
+    loads_start(&f->group->context.loads, bytes_from_text("score:1"));
+    fixture_pass(f, 5);
+    loader_answer_row(f, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_sends(f, "");
+    settle_batches(f);
+    load_row(f, "score:1", NULL);
+    update_now(f, "add score:1 name Cy", STATUS_OK, NULL);
+    update_now(f, "set score:1 best 3", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Cy best>=3|DEFAULT;");
+}
+
+TABLES_TEST(so_does_one_after_an_addition_that_may_insert_the_row_again, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", "name Ann best 20");
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Bo best>=3|DEFAULT;");
+    settle_batches(f);
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL); /* the first write gives the column its value */
+    update_now(f, "add score:1 best 4", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare best>=4;");
+}
+
+TABLES_TEST(so_does_one_that_joins_that_addition_only_after_a_failed_batch_or_a_rewind, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Bo;");
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    pass_through_snapshot(f);
+    assert_sends(f, "score:1 made bare name=Bo best>=3|DEFAULT;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "score:1 made name=Bo best>=3|DEFAULT;");
+}
+
+TABLES_TEST(but_not_if_a_batch_begins_between_them, {SCORES})
+{
+    struct call add;
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", "name Ann best 20");
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    f->now_ms += f->group->context.config.flush.age_ms;
+    fixture_turn(f); /* proposes the batch */
+    call_update(f, &add, "add score:1 best 3");
+    call_end(f, &add, STATUS_OK, NULL);
+    assert_string_equal(f->sent_rows, "score:1 made bare name=Bo;");
+    settle_batches(f);
+    assert_sends(f, "score:1 made bare best>=3;");
+}
+
+TABLES_TEST(nor_if_the_first_addition_names_the_column, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "add score:1 best 2", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Bo best>=3;");
+}
+
+TABLES_TEST(also_if_the_level_has_risen_after_that_addition, {SCORES})
+{
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Bo best>=3;");
+}
+
+TABLES_TEST(a_whole_value_without_the_column_gives_a_new_row_its_default, {SCORES})
+{
+    struct call put;
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", "name Ann best 20");
+    update_now(f, "del score:1", STATUS_OK, NULL);
+    call_begin(f, &put, "set score:1 name Bo");
+    call_end(f, &put, STATUS_OK, NULL);
+    update_now(f, "set score:1 best 3", STATUS_OK, NULL);
+    assert_sends(f, "score:1 made deleted name=Bo best=10 rounds 0/1;");
+}
+
+TABLES_TEST(a_new_mapping_keeps_which_columns_the_first_addition_has_left_out, {SCORES})
+{
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    update_now(f, "add score:1 name Bo", STATUS_OK, NULL);
+    update_now(f, "add score:1 best 3", STATUS_OK, NULL);
+    tables_define(f,
+        (struct test_table[]){{.prefix = "score:", .fields = "first1 name2 ^best3", .initial = "10"}, {0}});
+    tables_adopt(f);
+    assert_sends(f, "score:1 made bare name=Bo best>=3|DEFAULT;");
+}
+
+TABLES_TEST(the_default_also_beats_the_value_of_a_draft_whose_absent_key_is_evicted, {SCORES})
+{
+    struct state *s = &f->group->context.state;
+    const struct bytes key = bytes_from_text("score:1"),
+                       pair[] = {bytes_from_text("best"), bytes_from_text("3")};
+    struct call c;
+    s->level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", NULL);
+    call_begin_draft(f, &c, "get score:1; add score:1 name Ann");
+    state_forget(s, state_find(s, key));
+    assert_true(transaction_add(c.draft, key, pair, 1));
+    group_resume(&c.r);
+    fixture_turn(f);
+    loader_answer_row(f, NULL, 0);
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_sends(f, "score:1 made bare name=Ann best>=3|DEFAULT;");
+}
+
+TABLES_TEST(a_load_that_finds_no_row_keeps_the_default_that_has_won, {SCORES})
+{
+    struct call c;
+    f->group->context.state.level = LEVEL_BOUNDS_MEET_DEFAULTS;
+    load_row(f, "score:1", NULL);
+    call_begin(f, &c, "get score:1; add score:1 name Ann; add score:1 best 3");
+    call_end(f, &c, STATUS_OK, NULL);
+    loads_start(&f->group->context.loads, bytes_from_text("score:1"));
+    fixture_pass(f, 5);
+    loader_answer_row(f, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_row(f, "score:1", "id=1 name=Ann best=10");
+}
