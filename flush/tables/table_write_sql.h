@@ -33,13 +33,13 @@ enum { TABLE_WRITE_MISSING = 1 << 29 };
 /* A flag in `changed_columns`: an unchanged field was sent as NULL because it is not valid text, so the row
  * can be updated but not inserted. This is the sign bit, so SQL tests for a complete row with m >= 0. */
 #define TABLE_WRITE_INCOMPLETE (UINT64_C(1) << 63)
-/* More flags, in the places of flags that the statements do not need. */
-#define TABLE_WRITE_BARE                                                                                     \
-    CHANGED_UNCHECKED /* CHANGED_BARE; without SPARES, also flush_table_row.spares_lapsed */
-#define TABLE_WRITE_ADDS   CHANGED_REFUSED /* a sum is sure to change its column */
-#define TABLE_WRITE_SPARES CHANGED_DELETED /* a row that is marked as deleted stays as it is */
-#define TABLE_WRITE_WAITS  CHANGED_EXPIRED /* flush_table_row.awaits_row; only without `creates` */
-#define TABLE_WRITE_HIDES  CHANGED_EXPIRED /* flush_table_row.hides_at_once; only with `creates` */
+/* More flags, in the places of flags that the statements do not need. BARE without SPARES stands for
+ * flush_table_row.spares_lapsed. */
+#define TABLE_WRITE_BARE   CHANGED_UNCHECKED /* CHANGED_BARE */
+#define TABLE_WRITE_ADDS   CHANGED_REFUSED   /* a sum is sure to change its column */
+#define TABLE_WRITE_SPARES CHANGED_DELETED   /* a row that is marked as deleted stays as it is */
+#define TABLE_WRITE_WAITS  CHANGED_EXPIRED   /* flush_table_row.awaits_row; only without `creates` */
+#define TABLE_WRITE_HIDES  CHANGED_EXPIRED   /* flush_table_row.hides_at_once; only with `creates` */
 
 /* The type in which @field is sent: int8 for an integer of the key, bytea, or text. */
 uint32_t table_write_field_type(const struct map_field *field);

@@ -186,6 +186,7 @@ APP_TEST(without_postgresql_no_command_guesses_the_kept_columns_of_an_undeleted_
     for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
         cache(a, refused[i], "DATABASEDOWN*");
     }
+    cache(a, "HMSET u:1 source mail", "OK");
     cache(a, "HSET u:1 name Cy", "0");
     cache(a, "HGET u:1 name", "Cy");
     cluster_pg_start(a->cluster);

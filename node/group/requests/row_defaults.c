@@ -146,7 +146,7 @@ static bool write_may_revive_additions(struct transaction *t, const struct row_w
 
 /* May unflushed writes of @key insert its row without having sums.inserted? They do if they are from an older
  * level or mapping. *@summed then gets the columns of their sums. */
-static bool insert_is_untold(struct transaction *t, struct bytes key, uint64_t *summed)
+static bool insert_is_undescribed(struct transaction *t, struct bytes key, uint64_t *summed)
 {
     if ((transaction_unflushed_marks(t, key) & (CHANGED_MADE | CHANGED_BARE)) == 0) {
         return false;
@@ -171,7 +171,7 @@ static uint64_t describe_insert(struct transaction *t, struct bytes key, uint64_
         return 0;
     }
     uint64_t left = map->default_bounds & ~columns, summed;
-    if (left != 0 && insert_is_untold(t, key, &summed)) {
+    if (left != 0 && insert_is_undescribed(t, key, &summed)) {
         left &= ~summed;
     }
     return CHANGED_MADE | left;
@@ -200,7 +200,7 @@ static bool bound_must_follow_insert(struct transaction *t, const struct row_wri
         const struct sum *sum = sums_find(row->sums, map->fields[i].bit);
         if (sum != NULL && sum_loses_to_default(&map->fields[i], sum)) {
             uint64_t summed;
-            return transaction_row_is_unborn(t, row->key) && insert_is_untold(t, row->key, &summed);
+            return transaction_row_is_unborn(t, row->key) && insert_is_undescribed(t, row->key, &summed);
         }
     }
     return false;

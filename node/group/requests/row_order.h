@@ -14,8 +14,8 @@
  * answer that is held.
  *
  * While rounds do not work, as in an outage, these commands go on without the flush. A row that has come back
- * is still loaded (revived_rows.h). Only this is refused: a write of a key whose unflushed delete
- * can cascade. The cascade would remove the children of the new row. */
+ * is still loaded; if that fails, a command that needs its kept columns is refused (revived_rows.h). So is
+ * a write of a key whose unflushed delete can cascade: that would remove the children of the new row. */
 #ifndef WB_NODE_ROW_ORDER_H
 #define WB_NODE_ROW_ORDER_H
 

@@ -88,12 +88,12 @@ bool transaction_keep_before_delete(struct transaction *t, const struct map *map
 /* Add the mask of one command, which has sums for the columns @summed, to @w. Returns what was added. */
 uint64_t transaction_join_marks(
     struct transaction *t, struct transaction_write *w, uint64_t changed_columns, uint64_t summed);
-/* The same with the @sums, for a write of a mapped row. Sets sums->inserted. */
-void transaction_join_changes(
-    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, struct sums *sums);
 
 /* ---- row_defaults.c ---- */
 
+/* Like transaction_join_marks, with the @sums of a write to a mapped row. Sets sums->inserted. */
+void transaction_join_changes(
+    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, struct sums *sums);
 /* Like transaction_await_fields, for the columns that the accepted @row compares. */
 struct row_write;
 void transaction_await_merge(struct transaction *t, const struct row_write *row);

@@ -64,8 +64,9 @@ bool hash_reply_overflows(struct redis_call *c, size_t begin)
 
 /* ---- Set ---- */
 
-/* Set the fields of HSET or HMSET. Returns false after replying with an error. */
-static bool set_fields(struct redis_call *c, uint32_t *added)
+/* Set the fields of HSET or HMSET. Returns false after replying with an error. Without @counts, *@added may
+ * include fields that only the table has. */
+static bool set_fields(struct redis_call *c, bool counts, uint32_t *added)
 {
     struct hash hash;
     if (c->n % 2 != 0) {
@@ -82,7 +83,7 @@ static bool set_fields(struct redis_call *c, uint32_t *added)
     }
     struct value *value = value_hash_set(hash.value, changes, n, added);
     free(changes);
-    *added -= transaction_await_fields(c->t, c->args[1], c->args + 2, n, 2, false);
+    *added -= counts ? transaction_await_fields(c->t, c->args[1], c->args + 2, n, 2, false) : 0;
     hash_write(c, &hash, value, 2, bytes_of(NULL, 0));
     return true;
 }
@@ -90,7 +91,7 @@ static bool set_fields(struct redis_call *c, uint32_t *added)
 void redis_hset(struct redis_call *c)
 {
     uint32_t added;
-    if (set_fields(c, &added)) {
+    if (set_fields(c, true, &added)) {
         resp_integer(c->out, added);
     }
 }
@@ -98,7 +99,7 @@ void redis_hset(struct redis_call *c)
 void redis_hmset(struct redis_call *c)
 {
     uint32_t added;
-    if (set_fields(c, &added)) {
+    if (set_fields(c, false, &added)) {
         resp_simple(c->out, "OK");
     }
 }
