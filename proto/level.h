@@ -132,6 +132,8 @@ enum {
     LEVEL_COMMAND_VERSIONS = 8,
     /* The delete of a parent that was never inserted also ends children whose keys had rows before. */
     LEVEL_RETURNING_ORPHANS = 8,
+    /* These children leave the quarantine with the batch of that delete, and not with their next retry. */
+    LEVEL_ORPHANS_JOIN_BATCH = 8,
     /* An expired row whose expiry is unflushed gets the record of a delete when it is given up. */
     LEVEL_EXPIRY_RECORDS = 8,
     /* Events that were set aside keep their order through a rewind or an aborted batch. */

@@ -224,8 +224,11 @@ void state_row_mark_blind(struct state_row *row);
 /* Give up the unflushed and retained changes of @e, whose row is deleted. @detail is for the record. */
 void state_row_give_up(struct state *s, const struct state_entry *e, const char *detail);
 /* Call this when @b has committed, before its rows leave it. The database's cascades cannot reach the refused
- * children of its deletes, which must not join the next parent with that key. */
-void state_cascade_to_orphans(struct state *s, const struct state_batch *b);
+ * children of its deletes, which must not join the next parent with that key. These children are given up,
+ * and join @b, so that they leave the quarantine with it. */
+void state_cascade_to_orphans(struct state *s, struct state_batch *b);
+/* Those of the @columns of @row that its copy or last copy lacks. */
+uint64_t state_row_lacking_fields(const struct state_row *row, uint64_t columns);
 /* Why the value of @e cannot be a row of its table, or NULL. */
 const char *state_row_misfit(const struct state_entry *e);
 /* Is the mapped @e an event from before the last rewind? Always false below level 8. */
@@ -244,9 +247,11 @@ void state_row_rewound(struct state *s, struct state_entry *e, bool undone);
 uint64_t state_addition_bytes(const struct state_addition *a);
 struct state_addition *state_addition_append(
     struct state *s, struct state_row *row, struct bytes sums, uint64_t first_sent, uint64_t stored_in);
+/* A write has just named the @columns of @row. Note those that it leaves to their DEFAULT. */
+void state_additions_note_omitted(struct state *s, struct state_row *row, uint64_t columns);
 /* @row has entered a batch. */
 void state_additions_close(struct state *s, struct state_row *row);
-/* The batch of @row is in the database. Call this while row->batched is still set. */
+/* The batch of @row is in the database. Call this while row->batched is still set, and is in row->kept. */
 void state_additions_store(struct state *s, struct state_row *row);
 /* Record that @batch, the last one that wrote @row, has set the @counters. */
 void state_additions_note_set(struct state *s, struct state_row *row, uint64_t counters, uint64_t batch);

@@ -25,8 +25,8 @@ struct map;
 #define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
 #define CHANGED_DELETES     (CHANGED_DELETED | CHANGED_EXPIRED)
 #define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
-/* Only in the log, which never has CHANGED_REFUSED. With the bits of fields: HDEL has removed some of them.
- * Alone: a load of the dirty key has found no row. */
+/* Only in the log, which never has CHANGED_REFUSED. With the bits of fields: HDEL or a whole value has
+ * removed some of them. Alone: a load of the dirty key has found no row. */
 #define CHANGED_CLEARS CHANGED_REFUSED
 
 /* A field that a copy lacks is inserted with its DEFAULT, unless it is in the row's mask of nulls. That mask

@@ -190,6 +190,8 @@ static void map_note_columns(struct map *map)
         map->cascaded_bits |= f->def->is_cascaded ? f->bit : 0;
         map->once_bits |= f->merge->only_inserted ? f->bit : 0;
         map->computed_bits |= f->def->sql_default != NULL && f->initial.data == NULL ? f->bit : 0;
+        const bool has_default = f->def->sql_default != NULL || f->initial.data != NULL;
+        map->nullable_defaults |= has_default && !f->def->not_null ? f->bit : 0;
         map->default_bounds |= merge_compares(f->merge) && f->initial.data != NULL ? f->bit : 0;
         map->insert_differs = (map->once_bits | map->computed_bits | map->default_bounds) != 0;
     }

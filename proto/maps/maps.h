@@ -69,10 +69,11 @@ struct map {
     /* Of the fields whose later values an insert must not carry: those in the constraints that `discards`
      * covers, and those in a circle of foreign keys. */
     uint64_t inserted_bits;
-    uint64_t computed_bits;  /* of the fields whose DEFAULT is no constant; also CHANGED_EXPIRY */
-    uint64_t default_bounds; /* of the compared fields whose DEFAULT is a constant */
-    size_t added_bytes;      /* the most that key columns and initial values add to a new hash */
-    uint64_t hash;           /* of `def` */
+    uint64_t computed_bits;     /* of the fields whose DEFAULT is no constant; also CHANGED_EXPIRY */
+    uint64_t nullable_defaults; /* of the fields that an insert gives their DEFAULT, and an update NULL */
+    uint64_t default_bounds;    /* of the compared fields whose DEFAULT is a constant */
+    size_t added_bytes;         /* the most that key columns and initial values add to a new hash */
+    uint64_t hash;              /* of `def` */
     /* Only in a mapping of collections: the pattern of their keys. It has no fields but those of the key. */
     const struct map *collections;
 };

@@ -22,7 +22,7 @@ static int64_t statement_cell(const struct fake_table *t, const struct row_state
         return old->cells[c];
     }
     if (value == FAKE_NULL) {
-        return t->columns[c].not_null ? fake_table_initial(t, c) : FAKE_NULL;
+        return t->columns[c].not_null || (s->is_whole && !old->exists) ? fake_table_initial(t, c) : FAKE_NULL;
     }
     if ((s->increments >> c & 1) != 0) {
         value += old->cells[c] != FAKE_NULL ? old->cells[c] : 0;
@@ -121,6 +121,7 @@ static unsigned columns_of_outdated_copy(const struct fake_table *t, const struc
     unsigned columns = fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
     const unsigned unnamed_bounds = fake_table_columns(t, ROLE_HIGHEST, ROLE_LOWEST) & ~s->parts;
     for (unsigned c = 0; c < FAKE_COLUMNS; c++) {
+        columns |= (unsigned)(s->is_whole && s->values[c] == FAKE_NULL) << c;
         if ((unnamed_bounds >> c & 1) != 0 && t->columns[c].initial != FAKE_NULL) {
             columns |= 1U << c | fake_table_columns(t, ROLE_FOLLOWS, ROLE_FOLLOWS);
         }
@@ -315,7 +316,8 @@ static void step_set(struct model_step *step)
     if (c->verb == VERB_SET_IF_ABSENT && c->form == KIND_HASH) {
         step_make_insert_exclusive(step);
     }
-    if (c->form == KIND_STRING && c->verb == VERB_SET) {
+    if ((c->form == KIND_STRING && c->verb == VERB_SET) || c->is_whole) {
+        s.is_whole = c->is_whole;
         s.verb = step->table->creates ? SQL_UPSERT : SQL_UPDATE;
         s.parts |= PART_EXPIRY;
         buf_printf(&step->call->reply, "OK");
@@ -387,7 +389,7 @@ static bool step_is_forbidden(const struct model_step *step)
     bool deletes = c->verb == VERB_DELETE || c->verb == VERB_DELETE_MEMBERS;
     for (unsigned column = 0; column < FAKE_COLUMNS && c->verb == VERB_SET; column++) {
         if ((c->columns >> column & 1) != 0 && step->table->columns[column].role == ROLE_NONNEGATIVE &&
-            c->values[column] < 0) {
+            c->values[column] < 0 && c->values[column] != FAKE_NULL) {
             return true;
         }
     }

@@ -32,6 +32,7 @@ struct table_command {
     unsigned columns; /* that it names, as bits */
     int64_t values[FAKE_COLUMNS];
     uint64_t ttl_ms; /* 0: none */
+    bool is_whole;   /* a VERB_SET of a whole hash: it omits the columns whose value is NULL */
 };
 
 enum statement_verb {
@@ -52,6 +53,7 @@ struct row_statement {
     int64_t values[FAKE_COLUMNS];
     uint64_t time_ms; /* the new expiry; the present for SQL_DELETE_IF_EXPIRED */
     bool undeletes;
+    bool is_whole;               /* an insert gives the DEFAULT to the columns whose value is NULL */
     bool is_addition;            /* WB.ADD never asks whether its row is new */
     bool was_live, finds_no_row; /* as far as the cache knew */
 };

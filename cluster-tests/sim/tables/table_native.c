@@ -41,7 +41,7 @@ static void put_result(const struct table_command *c, const struct operation_res
         put_bulk(out, value);
     } else if (c->verb == VERB_READ) {
         buf_printf(out, "$-1\r\n");
-    } else if (c->verb == VERB_ADD || (c->verb == VERB_SET && c->form == KIND_STRING)) {
+    } else if (c->verb == VERB_ADD || (c->verb == VERB_SET && c->form == KIND_STRING) || c->is_whole) {
         buf_printf(out, "+OK\r\n");
     } else {
         buf_printf(out, ":%" PRId64 "\r\n", result->has_number ? result->number : result->found);
@@ -105,6 +105,29 @@ static bool command_is_native(const struct table_command *c)
            (c->form == KIND_STRING && c->verb == VERB_SET_IF_ABSENT);
 }
 
+/* Turn the HSET @c into the write of a whole hash, which omits the other columns of @t. Not if one of them
+ * is needed, or merged. Nor if a new row would get a DEFAULT that the model expects to be read at once. */
+static void make_command_whole(const struct fake_table *t, struct table_command *c)
+{
+    const unsigned all = fake_table_columns(t, ROLE_FIELDS, ROLE_FOLLOWS);
+    bool is_possible =
+        c->verb == VERB_SET && t->kind == KIND_HASH && fake_table_columns(t, ROLE_HIGHEST, ROLE_FOLLOWS) == 0;
+    for (unsigned i = 0; i < FAKE_COLUMNS; i++) {
+        const struct fake_column *column = &t->columns[i];
+        const bool has_constant = column->initial != FAKE_NULL && !column->computed;
+        const bool is_needed = column->not_null && column->initial == FAKE_NULL;
+        if (((all & ~c->columns) >> i & 1) != 0 &&
+            (is_needed || (has_constant && (!column->not_null || column->role == ROLE_ONCE)))) {
+            is_possible = false;
+        }
+    }
+    for (unsigned i = 0; is_possible && i < FAKE_COLUMNS; i++) {
+        c->values[i] = (c->columns >> i & 1) != 0 ? c->values[i] : FAKE_NULL;
+    }
+    c->columns = is_possible ? all : c->columns;
+    c->is_whole = is_possible;
+}
+
 /* @value gets the bytes of the result's `value`. */
 static struct operation operation_of_command(
     const struct fake_schema *schema, const struct table_command *c, struct buf *value)
@@ -120,23 +143,26 @@ static struct operation operation_of_command(
         .kind = c->form == KIND_HASH && c->verb < VERB_ADD ? OPERATION_HASH : kinds[c->verb],
         .hash = c->verb == VERB_CLEAR       ? HASH_DEL
                 : c->verb == VERB_INCREMENT ? HASH_INCR
+                : c->is_whole               ? HASH_REPLACE
                                             : HASH_SET,
         .key = fake_row_key(schema, c->row),
         .condition = c->verb == VERB_SET_IF_ABSENT ? CONDITION_ABSENT : CONDITION_NONE,
         .expires = c->ttl_ms != 0,
         .expire_ms = c->ttl_ms,
         .expire_relative = true};
+    const struct fake_table *t = fake_table_of(schema, c->row);
+    uint32_t n = 0;
     fields_begin(value);
     for (unsigned column = 0; column < FAKE_COLUMNS; column++) {
         struct fake_text text;
-        if ((c->columns >> column & 1) != 0) {
+        if ((c->columns >> column & 1) != 0 && !(c->is_whole && c->values[column] == FAKE_NULL)) {
+            n++;
             op.delta = c->values[column];
             snprintf(text.chars, sizeof text.chars, "%" PRId64, op.delta);
-            fields_add(value, bytes_from_text(fake_field_name(fake_table_of(schema, c->row), column)),
-                bytes_from_text(text.chars));
+            fields_add(value, bytes_from_text(fake_field_name(t, column)), bytes_from_text(text.chars));
         }
     }
-    fields_end(value, (uint32_t)__builtin_popcount(c->columns));
+    fields_end(value, n);
     if (op.kind == OPERATION_SET) {
         buf_clear(value);
         buf_printf(value, "%" PRId64, op.delta);
@@ -148,10 +174,13 @@ static struct operation operation_of_command(
 bool table_native_send(struct table_calls *calls, struct table_call *call, struct bytes line)
 {
     const struct table_oracle *o = calls->oracle;
-    const struct table_command *c = call->commands;
+    struct table_command *c = call->commands;
     struct sim_replica *leader = sim_ready_leader(o->sim, oracle_group_of(o, c->row));
     if (!command_is_native(c) || leader == NULL || leader->node->process.paused) {
         return false;
+    }
+    if (calls->n % 2 == 0) {
+        make_command_whole(fake_table_of(o->schema, c->row), c);
     }
     struct native_call *n = xmalloc(sizeof *n);
     *n = (struct native_call){.calls = calls, .call = call, .leader = leader};
@@ -168,7 +197,8 @@ bool table_native_send(struct table_calls *calls, struct table_call *call, struc
     } else {
         n->request.update = (struct group_update){.operations = &n->operation};
     }
-    buf_printf(&call->text, "native %.*s", (int)line.len, (const char *)line.data);
+    buf_printf(&call->text, "native %s%.*s", c->is_whole ? "whole value for " : "", (int)line.len,
+        (const char *)line.data);
     table_calls_add(calls, call, n->request.conn_id, NULL);
     group_submit(leader->group, &n->request);
     sim_node_schedule_turn(leader->node);

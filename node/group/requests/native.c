@@ -254,7 +254,8 @@ static enum status execute_addition(
 static void await_defaults_of(
     struct transaction *t, const struct operation *op, struct transaction_value *now)
 {
-    if (op->map == NULL || (op->map->computed_bits == 0 && !map_revives_columns(op->map))) {
+    if (op->map == NULL ||
+        ((op->map->computed_bits | op->map->nullable_defaults) == 0 && !map_revives_columns(op->map))) {
         return;
     }
     if (op->kind == OPERATION_EXPIRE && (!op->expires || op->only_if != 0)) {

@@ -55,6 +55,48 @@ static bool writes_may_lack_reload(struct transaction *t, struct bytes key)
     return e->pin->had_no_row || (oldest->first_dirty != 0 && oldest->first_dirty <= t->context->ready_index);
 }
 
+static bool row_awaits_reload(struct transaction *t, struct bytes key)
+{
+    const struct state_entry *e = transaction_lookup(t, key)->entry;
+    return writes_may_lack_reload(t, key) ||
+           (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
+}
+
+/* The fields that are surely NULL if the copy of @key lacks them. */
+static uint64_t find_known_nulls(struct transaction *t, const struct map *map, struct bytes key)
+{
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
+    const uint64_t newest = k->pending != NULL ? k->pending->changed_columns : 0;
+    const bool keeps_nulls = (overlay_changed_columns(&t->context->overlay, k->pending) & CHANGED_MADE) == 0;
+    return ((newest & CHANGED_CLEARS) != 0 ? newest : 0) |
+           (row != NULL && keeps_nulls ? nulls_among(row->past.nulls, map->field_bits) : 0);
+}
+
+/* A nullable field that a whole value omits gets its DEFAULT in a new row, and NULL in an old one. Wait if
+ * one of the @columns may be such a field. await_defaults knows more about the other computed ones. */
+static void await_omitted(struct transaction *t, const struct map *map, struct bytes key, uint64_t columns)
+{
+    columns &= map->kind->row_type == VALUE_HASH ? map->nullable_defaults : 0;
+    if (columns == 0) {
+        return;
+    }
+    const struct transaction_write *own = write_set_find(&t->writes, key);
+    const uint64_t own_marks = own != NULL ? own->changed_columns : 0;
+    const uint64_t logged = transaction_unflushed_marks(t, key);
+    columns &=
+        ((logged & CHANGED_MADE) != 0 ? logged : 0) | (row_awaits_reload(t, key) ? ~map->computed_bits : 0);
+    columns &= (own_marks & CHANGED_DELETES) == 0 ? ~own_marks & ~find_known_nulls(t, map, key) : 0;
+    struct transaction_value copy = {0};
+    if (columns != 0) {
+        transaction_find_copy(t, key, &copy);
+    }
+    if (copy.value != NULL && copy.type == VALUE_HASH &&
+        find_lacking(map, key, &copy, columns).nullable != 0) {
+        transaction_need_stored_row(t, key);
+    }
+}
+
 /* Returns those of the @columns that the row will have although its copy lacks them. */
 static uint64_t await_defaults(
     struct transaction *t, const struct map *map, struct bytes key, uint64_t columns, bool needs_values)
@@ -77,9 +119,8 @@ static uint64_t await_defaults(
 
     const struct state_entry *e = transaction_lookup(t, key)->entry;
     const bool unloaded =
-        transaction_row_is_unborn(t, key) || writes_may_lack_reload(t, key) ||
-        ((logged & CHANGED_BARE) != 0 && e != NULL && !transaction_row_has_defaults(t, key)) ||
-        (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
+        transaction_row_is_unborn(t, key) || row_awaits_reload(t, key) ||
+        ((logged & CHANGED_BARE) != 0 && e != NULL && !transaction_row_has_defaults(t, key));
     /* A row that comes back, or that a transaction replaces, is updated: it gets NULL where it may. But the
      * sums of a row that comes back start from their DEFAULT. */
     const bool comes_back = lookup_may_hide_row(map, transaction_lookup(t, key));
@@ -108,7 +149,8 @@ uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const
     if (n > 0) {
         transaction_show_fields(t, key, names, n, step);
     }
-    if (map == NULL || map->computed_bits == 0 || maps_find_collection(map->owner, key) != NULL) {
+    if (map == NULL || (map->computed_bits | map->nullable_defaults) == 0 ||
+        maps_find_collection(map->owner, key) != NULL) {
         return 0;
     }
     const struct transaction_write *own = write_set_find(&t->writes, key);
@@ -120,6 +162,7 @@ uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const
         const struct map_field *field = map_find_field(map, names[i * step]);
         columns |= field != NULL ? field->bit : 0;
     }
+    await_omitted(t, map, key, columns);
     return (uint32_t)__builtin_popcountll(await_defaults(t, map, key, columns, needs_values));
 }
 
@@ -211,6 +254,14 @@ void transaction_await_merge(struct transaction *t, const struct row_write *row)
     if (bound_must_follow_insert(t, row) || write_may_revive_additions(t, row)) {
         transaction_need_stored_row(t, row->key);
     }
+    /* A counter that starts from NULL or from 0 ends the same. */
+    uint64_t counters = row->sums->counters & row->map->nullable_defaults;
+    for (uint32_t i = row->map->n_keys; counters != 0 && i < row->map->n_fields; i++) {
+        const struct map_field *field = &row->map->fields[i];
+        counters &= !field->merge->adds || bytes_equal(field->initial, bytes_from_text("0")) ? ~field->bit
+                                                                                             : UINT64_MAX;
+    }
+    await_omitted(t, row->map, row->key, counters);
     uint64_t compared = 0;
     for (uint32_t i = row->map->n_keys; row->map->computed_bits != 0 && i < row->map->n_fields; i++) {
         compared |=

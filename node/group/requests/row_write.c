@@ -220,7 +220,7 @@ static bool row_check_texts(struct row_write *w, const struct bytes *texts)
 
 /* ---- Merges: see proto/maps/README.md ---- */
 
-/* HDEL gives a NOT NULL column its DEFAULT. */
+/* HDEL, or a whole value without the field, gives a NOT NULL column its DEFAULT. */
 static bool row_reset_text(struct row_write *w, const struct map_field *field, struct bytes *text)
 {
     if (field->initial.data == NULL && field->def->sql_default != NULL &&
@@ -246,7 +246,8 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
         *text = w->copy != NULL && !map_insert_lacks_text(field, old) ? old : *text;
         return true;
     }
-    if (text->data == NULL && row_write_is_partial(w) && field->def->not_null && !merge->follows) {
+    if (text->data == NULL && (row_write_is_partial(w) || !merge_compares(merge)) && field->def->not_null &&
+        !merge->follows) {
         return row_reset_text(w, field, text);
     }
     if (merge_compares(merge) && text->data != NULL) {
@@ -397,7 +398,8 @@ static bool row_complete_value(struct row_write *w)
         const struct map_field *field = &map->fields[i];
         if (is_partial && w->old == NULL && texts[i].data == NULL) {
             texts[i] = field->initial;
-        } else if (is_partial && texts[i].data == NULL && (w->changed_columns & field->bit) != 0) {
+        } else if ((w->old != NULL || w->is_written) && texts[i].data == NULL &&
+                   (w->changed_columns & field->bit) != 0) {
             w->clears = w->clears || !(field->def->not_null || field->merge->only_inserted);
         } else if (!is_partial && field->bit == 0 &&
                    (w->old == NULL || !fields_find(value_bytes(w->old), field->name, &texts[i]))) {

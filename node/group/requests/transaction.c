@@ -137,6 +137,14 @@ static bool lookup_shows_removal_by_others(const struct transaction *t, const st
            (lookup_marks(t, k) & CHANGED_DELETES) == 0;
 }
 
+static bool lookup_has_unflushed_value(const struct key_lookup *k)
+{
+    if (k->pending != NULL) {
+        return k->pending->value != NULL;
+    }
+    return state_entry_present(k->entry) && state_entry_dirty(k->entry);
+}
+
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -159,6 +167,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         row->null_row = k.now.null_row;
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
+    row->is_written = own != NULL ? own->value != NULL : lookup_has_unflushed_value(&k);
     row->copy = row->old;
     row->bare_may_be_new = t->context->state.level >= LEVEL_NEW_BARE_ROWS;
     row->replaced =

@@ -104,14 +104,39 @@ COMPUTED_TEST(a_mapping_with_soft_deletes_must_reset_that_column_of_the_first_li
     assert_sends(f, "user:1 made name=Cy rank=NULL;");
 }
 
-COMPUTED_TEST(a_field_that_a_whole_value_lacks_is_repeated_only_if_its_batch_is_lost)
+#define WHOLE "user:1 made name=Bo rank=NULL;"
+
+static void write_whole_value(struct fixture *f)
 {
     struct call put;
-    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
-    load_row(f, "user:1", NULL);
     call_begin(f, &put, "set user:1 name Bo");
     call_end(f, &put, STATUS_OK, NULL);
-    const uint64_t inserted = assert_sends(f, "user:1 made name=Bo rank=NULL;");
+}
+
+/* Returns the batch that inserts user:1 from a whole value. It is still in flight. */
+static uint64_t send_whole_value(struct fixture *f)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", NULL);
+    write_whole_value(f);
+    return assert_sends(f, WHOLE);
+}
+
+/* Returns the batch that had inserted user:1, and that a rewind has undone. Its repetition is in flight. */
+static uint64_t undo_whole_value(struct fixture *f)
+{
+    const uint64_t inserted = send_whole_value(f);
+    update_now(f, "set user:1 name Bo", STATUS_OK, NULL); /* a busy key is not reloaded */
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, WHOLE);
+    pass_through_snapshot(f);
+    return inserted;
+}
+
+COMPUTED_TEST(a_field_that_a_whole_value_lacks_is_repeated_only_if_its_batch_is_lost)
+{
+    const uint64_t inserted = send_whole_value(f);
     update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
     settle_batches(f);
     assert_sends(f, "user:1 name=Cy;");
@@ -122,6 +147,108 @@ COMPUTED_TEST(a_field_that_a_whole_value_lacks_is_repeated_only_if_its_batch_is_
     settle_batches(f);
     rewind_group(f, 0);
     assert_sends(f, "user:1 made name=Cy rank=NULL;");
+}
+
+COMPUTED_TEST(and_not_if_the_database_with_that_batch_returns)
+{
+    const uint64_t inserted = undo_whole_value(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Bo;");
+    assert_int_equal(group_state(f->group)->lost.rows, 0);
+}
+
+COMPUTED_TEST(nor_if_it_returns_after_the_repetition)
+{
+    const uint64_t inserted = undo_whole_value(f);
+    settle_batches(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Bo;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, WHOLE);
+}
+
+COMPUTED_TEST(but_a_later_whole_value_still_resets_the_field)
+{
+    const uint64_t inserted = undo_whole_value(f);
+    write_whole_value(f);
+    rewind_group(f, inserted);
+    assert_sends(f, WHOLE);
+}
+
+COMPUTED_TEST(and_a_later_text_is_still_written)
+{
+    const uint64_t inserted = undo_whole_value(f);
+    update_now(f, "add user:1 rank 9", STATUS_OK, NULL);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Bo rank=9;");
+}
+
+COMPUTED_TEST(the_field_counts_as_lost_if_a_returned_database_may_have_its_batch)
+{
+    const uint64_t aborted = send_whole_value(f);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, WHOLE);
+    settle_batches(f);
+    rewind_group(f, aborted);
+    assert_sends(f, "user:1 made name=Bo;");
+    assert_int_equal(group_state(f->group)->lost.rows, 1);
+}
+
+#define CONSTANT_TEST(name, ...)                                                                             \
+    TABLES_TEST(name, {.prefix = "user:", .fields = "name2 #rank3 +visits4", .initial = "5", __VA_ARGS__})
+
+static void assert_waits_for_whole_value(
+    struct fixture *f, const char *text, const char *answer, const char *sent)
+{
+    struct call c;
+    load_row(f, "user:1", NULL);
+    write_whole_value(f);
+    call_update(f, &c, text);
+    assert_flushes_at_once(f, "user:1 made name=Bo rank=NULL visits=NULL;");
+    answer_load(f, "name Bo rank 5 visits 5");
+    call_end(f, &c, STATUS_OK, answer);
+    assert_sends(f, sent);
+}
+
+CONSTANT_TEST(an_increment_awaits_the_constant_default_that_a_whole_value_may_get, .not_null = false)
+{
+    assert_waits_for_whole_value(f, "incr user:1 rank 1", "6", "user:1 rank=6;");
+}
+
+CONSTANT_TEST(so_does_an_addition, .not_null = false)
+{
+    assert_waits_for_whole_value(f, "add user:1 visits 1", NULL, "user:1 made bare visits+=1;");
+}
+
+CONSTANT_TEST(a_column_that_is_not_null_has_that_default_at_once, .not_null = true)
+{
+    write_whole_value(f);
+    update_now(f, "incr user:1 visits 1", STATUS_OK, "6");
+}
+
+CONSTANT_TEST(a_whole_value_removes_the_fields_of_a_row_that_is_not_yet_inserted, .not_null = false)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    update_now(f, "add user:1 name Ann", STATUS_OK, NULL);
+    write_whole_value(f);
+    update_now(f, "incr user:1 rank 1", STATUS_OK, "1");
+    const struct state_row *row =
+        state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
+    assert_int_equal(row->past.nulls & row->map->sum_bits, row->map->sum_bits);
+}
+
+CONSTANT_TEST(a_rewind_leaves_the_constant_default_of_a_whole_value, .not_null = false)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    write_whole_value(f);
+    const uint64_t inserted = assert_sends(f, "user:1 made name=Bo rank=NULL visits=NULL;");
+    update_now(f, "add user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    assert_sends(f, "user:1 made bare name=Cy;");
+    settle_batches(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Cy;");
 }
 
 COMPUTED_TEST(a_rewind_repeats_the_null_of_a_transaction_that_has_replaced_the_row)

@@ -174,6 +174,22 @@ static void refuse_orphan(struct fixture *f, const char *key)
     fixture_commit(f, UINT32_MAX);
 }
 
+TABLES_TEST(
+    the_child_of_a_passing_parent_leaves_the_quarantine_with_the_delete, {USERS}, {POSTS, .not_null = true})
+{
+    struct call c;
+    f->group->context.state.level = LEVEL_ORPHANS_JOIN_BATCH;
+    load_row(f, "user:1", NULL);
+    load_row(f, "post:1", NULL);
+    call_begin(f, &c, "set user:1 name Ann; set post:1 user 1; del user:1");
+    run(f);
+    refuse_orphan(f, "post:1");
+    assert_int_equal(group_state(f->group)->quarantine.n, 0);
+    assert_int_equal(group_state(f->group)->records_made, 1);
+    run(f);
+    call_end(f, &c, STATUS_OK, NULL);
+}
+
 /* The child in the other group is refused, while this group is slow to insert its parent. */
 static void pair_overtake_parent(struct fixture *f, struct call *del)
 {

@@ -345,7 +345,9 @@ uint64_t assert_sends(struct fixture *f, const char *rows)
 void rewind_group(struct fixture *f, uint64_t batch)
 {
     db_failed(f, FLUSH_ERROR_OUTAGE, "connection refused");
-    fixture_pass(f, 10);
+    for (int i = 0; i < 10 && f->db_call == DB_NONE; i++) { /* the pause grows with each failure */
+        fixture_pass(f, 10);
+    }
     db_taken(f, batch);
     fixture_commit(f, 1);
     assert_int_equal(group_state(f->group)->flush.last_batch, batch);

@@ -212,6 +212,32 @@ void state_apply_sums(struct state *s, struct bytes key, struct bytes sums, bool
     }
 }
 
+/* The fields that can be omitted: see state_additions.h. */
+static uint64_t omissible_fields(const struct map *map)
+{
+    const uint64_t fields = map->kind->appended ? 0 : map->field_bits & ~map->sum_bits;
+    return (map->computed_bits | map->nullable_defaults) & fields;
+}
+
+/* Those of the @columns that an insert of @row would leave to their DEFAULT. */
+static uint64_t row_omitted_fields(const struct state_row *row, uint64_t columns)
+{
+    const uint64_t nulls = nulls_among(row->past.nulls, row->map->nullable_defaults);
+    return state_row_lacking_fields(row, columns & omissible_fields(row->map) & ~nulls);
+}
+
+void state_additions_note_omitted(struct state *s, struct state_row *row, uint64_t columns)
+{
+    const uint64_t omitted = row_omitted_fields(row, columns);
+    if (omitted == 0) {
+        return;
+    }
+    if (!state_row_has_open_addition(row)) {
+        state_addition_append(s, row, bytes_of(NULL, 0), 0, 0);
+    }
+    newest_addition(row)->set |= omitted;
+}
+
 void state_additions_close(struct state *s, struct state_row *row)
 {
     if (state_row_has_open_addition(row)) {
@@ -226,6 +252,7 @@ void state_additions_close(struct state *s, struct state_row *row)
         struct state_addition *second = addition_at(row, last_stored->next->next);
         CHECK(second->first_sent != 0 && second->stored_in == 0);
         addition_at(row, last_stored->next)->undone_in = 0;
+        addition_at(row, last_stored->next)->set |= second->set;
         addition_add(s, addition_at(row, last_stored->next), state_addition_sums(second));
         addition_free(s, second);
     }
@@ -255,6 +282,7 @@ void state_additions_store(struct state *s, struct state_row *row)
         if (a->first_sent != 0) {
             CHECK(addition_is_next_to_store(a, batch));
             addition_set_stored(s, a, batch);
+            row->kept &= ~a->set;
         } else {
             CHECK(a == newest_addition(row) && "only the newest addition is open");
         }
@@ -279,7 +307,7 @@ static bool addition_may_repeat(const struct state_addition *a)
             others &= ~map->fields[i].bit;
         }
     }
-    return !map->kind->appended && others == 0;
+    return !map->kind->appended && others == 0 && a->set == 0;
 }
 
 /* Store @a again if the database, whose last batch is @batch, has the undone batch that once stored it. */
@@ -307,6 +335,8 @@ static void row_keep_returned_counters(struct state_row *row)
 void state_additions_rewind(struct state *s, struct state_row *row, uint64_t batch, bool is_ancestor)
 {
     bool follows_forks = s->level >= LEVEL_ADDITIONS_FOLLOW_FORKS, has_returned = false;
+    const uint64_t omissible = s->level >= LEVEL_DEFAULTS_AFTER_DELETES ? omissible_fields(row->map) : 0;
+    uint64_t omitted = 0, still_omitted = 0;
     list_for_each (link, tmp, &row->additions) {
         struct state_addition *a = addition_at(row, link);
         if (a->stored_in != 0 && a->stored_in <= batch &&
@@ -317,12 +347,14 @@ void state_additions_rewind(struct state *s, struct state_row *row, uint64_t bat
             a->undone_in = a->stored_in;
         }
         row->changed |= a->set; /* a set may be repeated */
-        a->set = 0;
+        a->set &= omissible;
+        omitted |= a->set;
         addition_set_stored(s, a, 0);
-        if (a->len == 0 && !row->map->kind->appended) {
+        const bool may_be_there = a->first_sent != 0 && a->first_sent <= batch && !is_ancestor;
+        if (a->len == 0 && a->set == 0 && !row->map->kind->appended) {
             addition_free(s, a);
-        } else if (a->first_sent == 0 || a->first_sent > batch || is_ancestor) {
-            continue;
+        } else if (!may_be_there) {
+            still_omitted |= a->set;
         } else if (addition_return(s, a, batch)) {
             has_returned = true;
         } else if (!addition_may_repeat(a)) {
@@ -330,6 +362,8 @@ void state_additions_rewind(struct state *s, struct state_row *row, uint64_t bat
             state_count_lost(s, 1, LOSS_RETURNED);
         }
     }
+    /* The database may have the DEFAULTs of the others. Only a later command may name them again. */
+    row->changed &= ~row_omitted_fields(row, omitted & ~still_omitted);
     if (has_returned) {
         row_keep_returned_counters(row);
     }
@@ -373,10 +407,10 @@ void state_additions_drop_counter(struct state *s, struct state_row *row, uint64
 {
     list_for_each (link, tmp, &row->additions) {
         struct state_addition *a = addition_at(row, link);
-        if ((a->set & bit) != 0) {
-            a->set &= ~bit; /* the copy will no longer have the value to set again */
+        if ((a->set & bit) != 0 && a->stored_in != 0) {
             state_flushed_count_trimmed(s, a->stored_in);
         }
+        a->set &= ~bit; /* the copy will no longer have the value to set again */
         if (a->stored_in == 0) {
             struct sums sums;
             sums_init(&sums);

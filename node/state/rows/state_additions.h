@@ -14,7 +14,11 @@
  *
  * A counter can also be set, like any field. Its bit is then among the row's changed columns, and the flush
  * sends the copy's text and ignores the sums. A stored addition remembers that bit instead of state_row.kept:
- * `kept` lasts as long as a key is busy, so any rewind would repeat a set of last week. */
+ * `kept` lasts as long as a key is busy, so any rewind would repeat a set of last week.
+ *
+ * A whole value, as of an import, also names the fields that it lacks. The first flush may give such an
+ * **omitted** field its DEFAULT, which a second would overwrite with NULL or compute anew. So the field's bit
+ * is in an addition, too, and a rewind leaves the bit in the row's mask only while that addition is due. */
 #ifndef WB_NODE_STATE_ADDITIONS_H
 #define WB_NODE_STATE_ADDITIONS_H
 
@@ -43,9 +47,8 @@ struct state_addition {
     uint64_t first_sent; /* the first batch that carried it; 0: it is open */
     uint64_t stored_in;  /* 0: it is not stored */
     uint64_t undone_in;  /* from level 6 on: the first batch that stored it and was undone; 0: none */
-    /* The counters that the batch stored_in has set, and the named fields that it may have left to a computed
-     * DEFAULT; CHANGED_MADE for a revival; CHANGED_DELETES for a delete that sets the counters only when its
-     * last copy ends. */
+    /* The omitted fields. If it is stored, also the counters that the batch has set; CHANGED_MADE for a
+     * revival; CHANGED_DELETES for a delete that sets the counters only when its last copy ends. */
     uint64_t set;
     uint8_t sums[]; /* encoded (proto/maps/sums.h); none for an event */
 };

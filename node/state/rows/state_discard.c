@@ -192,8 +192,9 @@ static bool batch_ends_parent(const struct state_batch *b)
     return false;
 }
 
-/* The copy stays, because a pending write may build on it. It sends nothing, and its reload finds no row. */
-void state_cascade_to_orphans(struct state *s, const struct state_batch *b)
+/* The copy stays, because a pending write may build on it. It has nothing to send, and its reload finds no
+ * row. */
+void state_cascade_to_orphans(struct state *s, struct state_batch *b)
 {
     if (s->level < LEVEL_DROP_RECORDS || s->quarantine.n == 0 || !batch_ends_parent(b)) {
         return;
@@ -206,6 +207,9 @@ void state_cascade_to_orphans(struct state *s, const struct state_batch *b)
             state_row_request_reload(s, state_entry_row(q->entry), true);
             q->refused_version = 0;
             s->quarantine.changes++;
+            if (s->level >= LEVEL_ORPHANS_JOIN_BATCH) {
+                state_batch_push(s, b, q->entry, q->first_dirty, q->dirty_stamp_ms);
+            }
         }
     }
     buf_deinit(&key);

@@ -100,6 +100,22 @@ static void row_note_nulls(const struct state *s, struct state_row *row, uint64_
     }
 }
 
+uint64_t state_row_lacking_fields(const struct state_row *row, uint64_t columns)
+{
+    const struct map *map = row->map;
+    columns &= map->field_bits;
+    const struct value *value = columns != 0 ? state_entry_sent_value(row->entry) : NULL;
+    if (value == NULL || (row->entry->has_value && row->entry->type != map->kind->row_type)) {
+        return 0;
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(map, state_entry_key(row->entry), value_bytes(value), texts);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        columns &= texts[i].data != NULL ? ~map->fields[i].bit : UINT64_MAX;
+    }
+    return columns;
+}
+
 /* A write with a value and the mark of a delete names all columns: see state_remake.h. */
 static void row_note_unnamed(const struct state *s, struct state_row *row, uint64_t changed_columns)
 {
@@ -156,6 +172,9 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     }
     row_note_nulls(s, row, changed_columns);
     row_note_unnamed(s, row, changed_columns);
+    if (e->has_value && s->level >= LEVEL_DEFAULTS_AFTER_DELETES) {
+        state_additions_note_omitted(s, row, changed_columns);
+    }
     changed_columns &= ~CHANGED_CLEARS;
     if (e->has_value && (row->changed | row->batched) != 0) {
         changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */
@@ -278,22 +297,6 @@ uint64_t state_row_last_writes(const struct state_entry *e)
                : 0;
 }
 
-/* Those of the @columns of the mapped @e that have a computed DEFAULT, and that its copy lacks. */
-static uint64_t entry_lacking_defaults(const struct state_entry *e, uint64_t columns)
-{
-    const struct map *map = e->pin->row->map;
-    columns &= map->computed_bits & map->field_bits;
-    if (columns == 0 || !e->has_value || e->type != map->kind->row_type) {
-        return 0;
-    }
-    struct bytes texts[MAP_FIELDS_MAX];
-    map_split_value(map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
-    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        columns &= texts[i].data != NULL ? ~map->fields[i].bit : UINT64_MAX;
-    }
-    return columns;
-}
-
 /* The mask with which the value of @e is sent, if the row is no remake. @all: the columns of its table. */
 static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
 {
@@ -312,7 +315,7 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
     /* After a rewind, the mask has the delete and the bits of the deleted row, even if the database has the
      * new row, with the DEFAULTs that it has computed. */
     if ((changed_columns & CHANGED_MADE) != 0 && map_deletes_rows(row->map)) {
-        changed_columns &= ~entry_lacking_defaults(e, row->past.unnamed);
+        changed_columns &= ~state_row_lacking_fields(row, row->past.unnamed & row->map->computed_bits);
     }
     return write_to_send(changed_columns, all);
 }
@@ -486,18 +489,11 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     const bool leaves_no_row =
         (row->past.flags & PAST_ENDING) != 0 && s->level >= LEVEL_DEFAULTS_AFTER_DELETES;
     state_order_flushed(s, row);
-    state_additions_store(s, row);
     if (sent) {
         row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW |
                                         CHANGED_BARE | row->map->sum_bits);
     }
-    /* A whole value names the fields that it lacks, too. An insert has computed their DEFAULTs, so only a
-     * database that lacks this batch may get them again. */
-    if (!exact && (row->batched & CHANGED_MADE) != 0 && s->level >= LEVEL_DEFAULTS_AFTER_DELETES) {
-        const uint64_t computed = entry_lacking_defaults(row->entry, row->batched & row->kept);
-        state_additions_note_set(s, row, computed, state_entry_batch(row->entry)->id);
-        row->kept &= ~computed;
-    }
+    state_additions_store(s, row);
     const bool has_sent_copy = row->own_copy == NULL;
     if (own_copy_is_needed(row->map, row->batched) || !own_copy_is_needed(row->map, row->changed)) {
         state_own_copy_end(s, row);

@@ -159,7 +159,8 @@ static void sum_additions(struct totals *totals, const struct state_row *row)
         CHECK(list_empty(&a->stored) == (a->stored_in == 0) && "stored additions are in the state's list");
         totals->bytes += state_addition_bytes(a);
         if (a->stored_in == 0) {
-            CHECK(state_entry_dirty(row->entry) && a->set == 0 && "a row with a due addition is dirty");
+            CHECK(state_entry_dirty(row->entry) && "a row with a due addition is dirty");
+            CHECK((a->set & CHANGED_FLAGS) == 0 && "a due addition has only the bits of omitted fields");
             totals->dirty_bytes += STATE_ADDITION_BYTES + a->len;
         } else {
             CHECK((before == NULL || (before->stored_in != 0 && before->stored_in <= a->stored_in)) &&
