@@ -105,6 +105,24 @@ def assert_read_children_go_with_their_parent(cluster: Cluster) -> None:
     assert not (held := cluster.flush()), held
 
 
+def assert_whole_values_do_not_race_the_flush(cluster: Cluster) -> None:
+    """COPY makes a row without two fields that have DEFAULTs. The next command is in the same pipeline."""
+    cluster.add_mappings("""
+        CREATE TABLE card (id int PRIMARY KEY, name text, bio text, rank int DEFAULT 5,
+                           seen int DEFAULT abs(7));
+        SELECT wb.map('card:{c}<id>', 'card', fields => '{name,bio,rank,seen}')""")
+    cluster.call([("HSET", "form{c}", "name", "Ann", "bio", "x")])
+    cases: list[tuple[Command, str]] = [
+        (("HDEL", "@", "bio"), "Ann//5/7"), (("HINCRBY", "@", "rank", "1"), "Ann/x/6/7"),
+        (("HSETNX", "@", "seen", "1"), "Ann/x/5/7"), (("COPY", "form{c}", "@", "REPLACE"), "Ann/x//")]
+    for i, (command, _) in enumerate(cases):
+        key = f"card:{{c}}{i}"
+        cluster.call([("COPY", "form{c}", key), tuple(word.replace("@", key) for word in command)])
+    cluster.flush()
+    rows = ["/".join(row[1:]) for row in cluster.sql.run("TABLE card ORDER BY id")]
+    assert rows == [row for _, row in cases], rows
+
+
 def count_skipped_waits(cluster: Cluster) -> int:
     opener = build_opener(ProxyHandler({}))
     pages = (opener.open(f"http://{address}/metrics") for address in cluster.env["WBCACHE_HTTP"].split(","))
@@ -128,6 +146,7 @@ def count_faults(build: str, groups: int, tables: str) -> int:
         rows = {doc: "/".join(columns) for doc, *columns in cluster.sql.run("TABLE doc")}
         assert_undeleted_rows_are_read_whole(cluster)
         assert_read_children_go_with_their_parent(cluster)
+        assert_whole_values_do_not_race_the_flush(cluster)
         assert_unguarded_delete_is_counted(cluster)
     wrong = Counter(f"{rows.get(doc)} for {row}" for doc, row in expected.items() if rows.get(doc) != row)
     print(f"{groups} groups: expected {Counter(expected.values())}; wrong: {wrong}; in quarantine: {held}")

@@ -123,6 +123,10 @@ static struct pending_write *find_replaced(struct transaction *t, const struct t
     if (newest == NULL || !newest->replaceable || newest->proposal != t->context->overlay.open) {
         return NULL;
     }
+    if ((w->changed_columns & ~newest->changed_columns & CHANGED_CLEARS) != 0 &&
+        (newest->changed_columns & CHANGED_MADE) != 0) {
+        return NULL; /* the mark would also clear the fields that a whole value has omitted */
+    }
     bool crosses_delete = w->value == NULL || newest->ordinal < newest->proposal->rows_sealed;
     return crosses_delete && transaction_map(t, w->key) != NULL ? NULL : newest;
 }

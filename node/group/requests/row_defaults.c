@@ -62,6 +62,19 @@ static bool row_awaits_reload(struct transaction *t, struct bytes key)
            (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
 }
 
+/* Those of the @added fields whose sum depends on whether it starts from NULL or from the DEFAULT. */
+static uint64_t fields_not_from_zero(const struct map *map, uint64_t added)
+{
+    added &= map->nullable_defaults;
+    for (uint32_t i = map->n_keys; added != 0 && i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        if (merge_needs_old_text(field->merge) || bytes_equal(field->initial, bytes_from_text("0"))) {
+            added &= ~field->bit;
+        }
+    }
+    return added;
+}
+
 /* The fields that are surely NULL if the copy of @key lacks them. */
 static uint64_t find_known_nulls(struct transaction *t, const struct map *map, struct bytes key)
 {
@@ -69,8 +82,40 @@ static uint64_t find_known_nulls(struct transaction *t, const struct map *map, s
     const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
     const uint64_t newest = k->pending != NULL ? k->pending->changed_columns : 0;
     const bool keeps_nulls = (overlay_changed_columns(&t->context->overlay, k->pending) & CHANGED_MADE) == 0;
-    return ((newest & CHANGED_CLEARS) != 0 ? newest : 0) |
+    return ((newest & CHANGED_CLEARS) != 0 ? newest & ~map->once_bits : 0) |
            (row != NULL && keeps_nulls ? nulls_among(row->past.nulls, map->field_bits) : 0);
+}
+
+/* Those of the @columns that a whole value of @t has omitted, without knowing that the row of @key exists. */
+static uint64_t find_own_omitted(
+    struct transaction *t, const struct map *map, struct bytes key, uint64_t columns)
+{
+    const struct transaction_write *own = write_set_find(&t->writes, key);
+    if (own == NULL || own->value == NULL || own->type != VALUE_HASH ||
+        (own->changed_columns & (CHANGED_MADE | CHANGED_CLEARS | CHANGED_DELETES)) != CHANGED_MADE) {
+        return 0;
+    }
+    columns &= own->changed_columns & map->nullable_defaults;
+    return columns != 0
+               ? find_lacking(map, key, &(struct transaction_value){.value = own->value}, columns).nullable
+               : 0;
+}
+
+/* Refuse @row if it depends on such a field. A removal does, since its mark would clear them all. */
+static void refuse_after_whole_value(struct transaction *t, const struct row_write *row)
+{
+    const struct map *map = row->map;
+    const bool increments = row->change != NULL && row->change->increment.data != NULL;
+    const uint64_t added = row->sums->counters | (increments ? row->changed_columns : 0);
+    const uint64_t columns = row->clears && row_write_is_partial(row)
+                                 ? UINT64_MAX
+                                 : fields_not_from_zero(map, added & ~map->computed_bits);
+    if (columns != 0 && find_own_omitted(t, map, row->key, columns) != 0) {
+        transaction_refuse(t,
+            "a whole value for %s lacks a field with a DEFAULT: "
+            "delete or increment its fields after the transaction",
+            map->def->sql_table);
+    }
 }
 
 /* A nullable field that a whole value omits gets its DEFAULT in a new row, and NULL in an old one. Wait if
@@ -254,14 +299,8 @@ void transaction_await_merge(struct transaction *t, const struct row_write *row)
     if (bound_must_follow_insert(t, row) || write_may_revive_additions(t, row)) {
         transaction_need_stored_row(t, row->key);
     }
-    /* A counter that starts from NULL or from 0 ends the same. */
-    uint64_t counters = row->sums->counters & row->map->nullable_defaults;
-    for (uint32_t i = row->map->n_keys; counters != 0 && i < row->map->n_fields; i++) {
-        const struct map_field *field = &row->map->fields[i];
-        counters &= !field->merge->adds || bytes_equal(field->initial, bytes_from_text("0")) ? ~field->bit
-                                                                                             : UINT64_MAX;
-    }
-    await_omitted(t, row->map, row->key, counters);
+    refuse_after_whole_value(t, row);
+    await_omitted(t, row->map, row->key, fields_not_from_zero(row->map, row->sums->counters));
     uint64_t compared = 0;
     for (uint32_t i = row->map->n_keys; row->map->computed_bits != 0 && i < row->map->n_fields; i++) {
         compared |=

@@ -94,7 +94,7 @@ uint64_t transaction_join_marks(
 /* Like transaction_join_marks, with the @sums of a write to a mapped row. Sets sums->inserted. */
 void transaction_join_changes(
     struct transaction *t, struct transaction_write *w, uint64_t changed_columns, struct sums *sums);
-/* Like transaction_await_fields, for the columns that the accepted @row compares. */
+/* Like transaction_await_fields, for the columns that @row compares or adds to. This may refuse @t. */
 struct row_write;
 void transaction_await_merge(struct transaction *t, const struct row_write *row);
 

@@ -195,6 +195,7 @@ COMPUTED_TEST(the_field_counts_as_lost_if_a_returned_database_may_have_its_batch
     assert_int_equal(group_state(f->group)->lost.rows, 1);
 }
 
+#define WHOLE_WITH_COUNTER "user:1 made name=Bo rank=NULL visits=NULL;"
 #define CONSTANT_TEST(name, ...)                                                                             \
     TABLES_TEST(name, {.prefix = "user:", .fields = "name2 #rank3 +visits4", .initial = "5", __VA_ARGS__})
 
@@ -205,7 +206,7 @@ static void assert_waits_for_whole_value(
     load_row(f, "user:1", NULL);
     write_whole_value(f);
     call_update(f, &c, text);
-    assert_flushes_at_once(f, "user:1 made name=Bo rank=NULL visits=NULL;");
+    assert_flushes_at_once(f, WHOLE_WITH_COUNTER);
     answer_load(f, "name Bo rank 5 visits 5");
     call_end(f, &c, STATUS_OK, answer);
     assert_sends(f, sent);
@@ -242,13 +243,56 @@ CONSTANT_TEST(a_rewind_leaves_the_constant_default_of_a_whole_value, .not_null =
 {
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
     write_whole_value(f);
-    const uint64_t inserted = assert_sends(f, "user:1 made name=Bo rank=NULL visits=NULL;");
+    const uint64_t inserted = assert_sends(f, WHOLE_WITH_COUNTER);
     update_now(f, "add user:1 name Cy", STATUS_OK, NULL);
     settle_batches(f);
     assert_sends(f, "user:1 made bare name=Cy;");
     settle_batches(f);
     rewind_group(f, inserted);
     assert_sends(f, "user:1 made name=Cy;");
+}
+
+CONSTANT_TEST(also_that_of_a_counter_if_the_database_returns, .not_null = false)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    write_whole_value(f);
+    const uint64_t inserted = assert_sends(f, WHOLE_WITH_COUNTER);
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    settle_batches(f);
+    rewind_group(f, inserted);
+    assert_sends(f, "user:1 made name=Bo;");
+}
+
+CONSTANT_TEST(a_transaction_cannot_increment_what_its_whole_value_omits, .not_null = false)
+{
+    struct call c;
+    call_begin(f, &c, "set user:1 name Bo; add user:1 visits 1");
+    call_end(f, &c, STATUS_INVALID, "lacks a field with a DEFAULT");
+}
+
+CONSTANT_TEST(after_a_delete_in_its_transaction_a_whole_value_has_the_defaults, .not_null = false)
+{
+    struct call c;
+    load_row(f, "user:1", "name Ann rank 1 visits 2");
+    call_begin(f, &c, "del user:1; set user:1 name Bo");
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_sends(f, "user:1 made name=Bo rank=5 visits=5;");
+}
+
+TABLES_TEST(a_bound_in_the_addition_of_an_omitted_field_is_still_repeated,
+    {.prefix = "user:", .fields = "name2 ~rank3 ^best4"})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    write_whole_value(f);
+    update_now(f, "add user:1 best 9", STATUS_OK, NULL);
+    const uint64_t aborted = assert_sends(f, "user:1 made name=Bo rank=NULL best>=9;");
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, "user:1 made name=Bo rank=NULL best>=9;");
+    settle_batches(f);
+    rewind_group(f, aborted);
+    assert_sends(f, "user:1 made name=Bo best>=9;");
 }
 
 COMPUTED_TEST(a_rewind_repeats_the_null_of_a_transaction_that_has_replaced_the_row)

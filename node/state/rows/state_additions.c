@@ -212,23 +212,20 @@ void state_apply_sums(struct state *s, struct bytes key, struct bytes sums, bool
     }
 }
 
-/* The fields that can be omitted: see state_additions.h. */
-static uint64_t omissible_fields(const struct map *map)
+/* Those of the @columns that an insert of @row would leave to their DEFAULT: see state_additions.h. */
+static uint64_t row_omitted_fields(const struct state *s, const struct state_row *row, uint64_t columns)
 {
-    const uint64_t fields = map->kind->appended ? 0 : map->field_bits & ~map->sum_bits;
-    return (map->computed_bits | map->nullable_defaults) & fields;
-}
-
-/* Those of the @columns that an insert of @row would leave to their DEFAULT. */
-static uint64_t row_omitted_fields(const struct state_row *row, uint64_t columns)
-{
-    const uint64_t nulls = nulls_among(row->past.nulls, row->map->nullable_defaults);
-    return state_row_lacking_fields(row, columns & omissible_fields(row->map) & ~nulls);
+    const struct map *map = row->map;
+    columns &= map->computed_bits | map->nullable_defaults;
+    if (columns == 0 || map->kind->appended || s->level < LEVEL_DEFAULTS_AFTER_DELETES) {
+        return 0;
+    }
+    return state_row_lacking_fields(row, columns & ~nulls_among(row->past.nulls, map->nullable_defaults));
 }
 
 void state_additions_note_omitted(struct state *s, struct state_row *row, uint64_t columns)
 {
-    const uint64_t omitted = row_omitted_fields(row, columns);
+    const uint64_t omitted = row_omitted_fields(s, row, columns);
     if (omitted == 0) {
         return;
     }
@@ -307,7 +304,7 @@ static bool addition_may_repeat(const struct state_addition *a)
             others &= ~map->fields[i].bit;
         }
     }
-    return !map->kind->appended && others == 0 && a->set == 0;
+    return !map->kind->appended && others == 0;
 }
 
 /* Store @a again if the database, whose last batch is @batch, has the undone batch that once stored it. */
@@ -335,7 +332,6 @@ static void row_keep_returned_counters(struct state_row *row)
 void state_additions_rewind(struct state *s, struct state_row *row, uint64_t batch, bool is_ancestor)
 {
     bool follows_forks = s->level >= LEVEL_ADDITIONS_FOLLOW_FORKS, has_returned = false;
-    const uint64_t omissible = s->level >= LEVEL_DEFAULTS_AFTER_DELETES ? omissible_fields(row->map) : 0;
     uint64_t omitted = 0, still_omitted = 0;
     list_for_each (link, tmp, &row->additions) {
         struct state_addition *a = addition_at(row, link);
@@ -347,7 +343,7 @@ void state_additions_rewind(struct state *s, struct state_row *row, uint64_t bat
             a->undone_in = a->stored_in;
         }
         row->changed |= a->set; /* a set may be repeated */
-        a->set &= omissible;
+        a->set = row_omitted_fields(s, row, a->set);
         omitted |= a->set;
         addition_set_stored(s, a, 0);
         const bool may_be_there = a->first_sent != 0 && a->first_sent <= batch && !is_ancestor;
@@ -360,10 +356,12 @@ void state_additions_rewind(struct state *s, struct state_row *row, uint64_t bat
         } else if (!addition_may_repeat(a)) {
             addition_free(s, a);
             state_count_lost(s, 1, LOSS_RETURNED);
+        } else if (a->set != 0) {
+            a->set = 0;
+            state_count_lost(s, 1, LOSS_RETURNED);
         }
     }
-    /* The database may have the DEFAULTs of the others. Only a later command may name them again. */
-    row->changed &= ~row_omitted_fields(row, omitted & ~still_omitted);
+    row->changed &= ~(omitted & ~still_omitted); /* the database may have their DEFAULTs */
     if (has_returned) {
         row_keep_returned_counters(row);
     }

@@ -172,7 +172,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     }
     row_note_nulls(s, row, changed_columns);
     row_note_unnamed(s, row, changed_columns);
-    if (e->has_value && s->level >= LEVEL_DEFAULTS_AFTER_DELETES) {
+    if (e->has_value) {
         state_additions_note_omitted(s, row, changed_columns);
     }
     changed_columns &= ~CHANGED_CLEARS;
