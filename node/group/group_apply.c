@@ -197,6 +197,10 @@ static void note_changed_members(struct group_context *g, const struct state_bat
         }
         place++;
     }
+    for (const struct state_quarantine *q = NULL;
+        (q = state_next_outlived_orphan(&g->state, batch, q)) != NULL;) {
+        changed_members_add(&g->changed_members, g->state.maps, state_entry_key(q->entry));
+    }
 }
 
 static void count_rows_written(struct group_context *g, const struct state_batch *batch)

@@ -113,7 +113,14 @@ bool table_copies_check(struct table_oracle *o, unsigned id)
             continue;
         }
         check_clean_copy(o, g, row);
-        if (o->view.unknown[row] == 0 && r->newest_index <= o->sim->db.content.notes.through[row]) {
+        /* SQL has hidden the row before a new expiry reached it. The cache has seen the other order. */
+        const struct fake_tuple *stored = &o->sim->db.content.tuples.all[row];
+        const bool seems_expired = (r->foreign_parts & PART_LIFE) != 0 && stored->hidden &&
+                                   stored->expires_ms == 0 && k.entry != NULL &&
+                                   state_entry_row(k.entry) != NULL &&
+                                   state_row_has_expired_softly(state_entry_row(k.entry));
+        if (o->view.unknown[row] == 0 && r->newest_index <= o->sim->db.content.notes.through[row] &&
+            !seems_expired) {
             r->copy = COPY_CERTAIN;
         }
     }

@@ -407,7 +407,7 @@ static bool row_complete_value(struct row_write *w)
         } else if (!is_partial && field->bit == 0 &&
                    (w->old == NULL || !fields_find(value_bytes(w->old), field->name, &texts[i]))) {
             /* Ignore a read-only field that the client sent, so that a hash can be written back as read. */
-            texts[i] = bytes_of(NULL, 0);
+            texts[i] = w->old == NULL && !w->null_row ? field->initial : bytes_of(NULL, 0);
         }
     }
     char rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES];

@@ -150,7 +150,8 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
     const struct transaction_write *own = write_set_find(&t->writes, row->key);
     struct key_lookup k = *transaction_lookup(t, row->key);
-    if (t->reads != NULL && row->map->needs_old_texts) {
+    const bool builds_on_row = row->map->needs_old_texts || row->map->keeps_columns;
+    if (t->reads != NULL && builds_on_row) {
         transaction_use_key(t, &row->key, false); /* a draft is checked by what it has read */
     }
     if (t->reads != NULL) {
@@ -173,7 +174,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     row->replaced =
         own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
-    if (row->map->needs_old_texts && row->old == NULL && t->reads == NULL && !row_write_is_partial(row)) {
+    if (builds_on_row && row->old == NULL && t->reads == NULL && !row_write_is_partial(row)) {
         struct transaction_value copy;
         row->blind = !transaction_find_copy(t, row->key, &copy);
         row->copy = copy.type == row->map->kind->row_type ? copy.value : NULL;

@@ -295,6 +295,16 @@ TABLES_TEST(a_bound_in_the_addition_of_an_omitted_field_is_still_repeated,
     assert_sends(f, "user:1 made name=Bo best>=9;");
 }
 
+TABLES_TEST(a_whole_value_keeps_the_fields_of_reads, {.prefix = "user:", .fields = "name2 =slug3"})
+{
+    struct call c;
+    write_whole_value(f);
+    call_begin(f, &c, "get user:1");
+    assert_false(c.done);
+    answer_load(f, "name Ann slug ann");
+    call_end(f, &c, STATUS_OK, "id=1 name=Bo slug=ann");
+}
+
 COMPUTED_TEST(a_rewind_repeats_the_null_of_a_transaction_that_has_replaced_the_row)
 {
     const uint64_t inserted = flush_second_life(f);

@@ -192,25 +192,35 @@ static bool batch_ends_parent(const struct state_batch *b)
     return false;
 }
 
+struct state_quarantine *state_next_outlived_orphan(
+    const struct state *s, const struct state_batch *b, const struct state_quarantine *after)
+{
+    if (after == NULL && (s->level < LEVEL_DROP_RECORDS || s->quarantine.n == 0 || !batch_ends_parent(b))) {
+        return NULL;
+    }
+    struct state_quarantine *found = NULL;
+    struct buf key = {0};
+    for (struct list *link = after != NULL ? after->link.next : s->quarantine.rows.next;
+        found == NULL && link != &s->quarantine.rows; link = link->next) {
+        struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
+        found =
+            strcmp(q->sqlstate, SQLSTATE_ORPHAN) == 0 && orphan_is_outlived(s, q->entry, b, &key) ? q : NULL;
+    }
+    buf_deinit(&key);
+    return found;
+}
+
 /* The copy stays, because a pending write may build on it. It has nothing to send, and its reload finds no
  * row. */
 void state_cascade_to_orphans(struct state *s, struct state_batch *b)
 {
-    if (s->level < LEVEL_DROP_RECORDS || s->quarantine.n == 0 || !batch_ends_parent(b)) {
-        return;
-    }
-    struct buf key = {0};
-    list_for_each (link, tmp, &s->quarantine.rows) {
-        struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
-        if (strcmp(q->sqlstate, SQLSTATE_ORPHAN) == 0 && orphan_is_outlived(s, q->entry, b, &key)) {
-            state_row_give_up(s, q->entry, "its parent was deleted");
-            state_row_request_reload(s, state_entry_row(q->entry), true);
-            q->refused_version = 0;
-            s->quarantine.changes++;
-            if (s->level >= LEVEL_ORPHANS_JOIN_BATCH) {
-                state_batch_push(s, b, q->entry, q->first_dirty, q->dirty_stamp_ms);
-            }
+    for (struct state_quarantine *q = NULL; (q = state_next_outlived_orphan(s, b, q)) != NULL;) {
+        state_row_give_up(s, q->entry, "its parent was deleted");
+        state_row_request_reload(s, state_entry_row(q->entry), true);
+        q->refused_version = 0;
+        s->quarantine.changes++;
+        if (s->level >= LEVEL_ORPHANS_JOIN_BATCH) {
+            state_batch_push(s, b, q->entry, q->first_dirty, q->dirty_stamp_ms);
         }
     }
-    buf_deinit(&key);
 }

@@ -157,6 +157,10 @@ static inline bool state_entry_lacks_row(const struct state_entry *e)
  * under another parent, which @is_first_row of its key rules out. */
 bool state_orphan_can_be_given_up(const struct map *map, size_t n, bool is_first_row);
 
+/* The next refused child @after another (NULL: the first) that the commit of @b gives up, or NULL. */
+struct state_quarantine *state_next_outlived_orphan(
+    const struct state *s, const struct state_batch *b, const struct state_quarantine *after);
+
 /* Is @e (may be NULL) a blind copy? */
 static inline bool state_entry_blind(const struct state_entry *e)
 {
