@@ -260,6 +260,19 @@ void oracle_others_wrote(struct table_oracle *o, const struct fake_rows *before)
     update_view(o, rows);
 }
 
+/* backup.md: the @group has never reached the database @unseen, so it cannot protect the ids that only this
+ * one has issued. */
+static void forget_owners_of_unseen_database(
+    struct table_oracle *o, uint32_t group, const struct fake_content *unseen)
+{
+    for (struct logged_statement *s = o->statements; s < o->statements + o->n; s++) {
+        if (oracle_group_of(o, s->sql.row) == group &&
+            s->owner == unseen->sequence.owners[fake_row_id(s->sql.row)] && s->sent_us >= o->replaced_us) {
+            s->owner = 0;
+        }
+    }
+}
+
 void oracle_database_replaced(struct table_oracle *o, const struct fake_content *before)
 {
     struct sim *sim = o->sim;
@@ -267,14 +280,18 @@ void oracle_database_replaced(struct table_oracle *o, const struct fake_content 
     for (uint32_t g = 0; g < SIM_GROUPS_MAX; g++) {
         const struct flush_identity id = {.group = g, .group_count = sim->n_born};
         uint64_t batch = fake_content_describing_fence(now, &id)->last_batch;
+        const bool returns = !fake_fence_has(fake_content_describing_fence(before, &id), batch);
+        if (returns && !o->has_fence[g]) {
+            forget_owners_of_unseen_database(o, g, before);
+        }
         o->has_fence[g] = false;
-        if (!fake_fence_has(fake_content_describing_fence(before, &id), batch) &&
-            batch > o->returned_batch[g]) {
+        if (returns && batch > o->returned_batch[g]) {
             o->returned_batch[g] = batch;
             o->has_returned = true;
             sim->result->databases_returned++;
         }
     }
+    o->replaced_us = sim->clock.now_us;
     bool has_drop[FAKE_ROWS] = {false};
     o->first_pending = 0;
     for_each_pending (s, o) {

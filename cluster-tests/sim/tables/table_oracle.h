@@ -55,6 +55,7 @@ struct table_oracle {
     bool has_fence[SIM_GROUPS_MAX]; /* the group has written to the database since that was replaced */
     uint64_t returned_batch[SIM_GROUPS_MAX]; /* the newest one of any abandoned database that has come back */
     bool has_returned;
+    uint64_t replaced_us; /* when the database was last replaced */
     uint32_t lives;
     uint64_t n_damaged;
     char first_damage[2 * SIM_TRACE_BYTES];

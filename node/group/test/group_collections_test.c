@@ -1,6 +1,6 @@
 /* The copies of mapped collections: their loads, writes, corrections and versions, and the preload. */
 #include "node/group/group_private.h"
-#include "node/group/test/group_tables_test_help.h"
+#include "node/group/test/row_order_test_help.h"
 #include "node/state/state_dropped.h"
 #include "proto/base/alloc.h"
 #include "proto/pb.h"
@@ -298,6 +298,23 @@ TABLES_TEST(a_refused_entry_does_not_bring_back_a_stale_member, HASHES)
     f->propose_status = STATUS_NO_SPACE;
     command_end(f, &refused, STATUS_NO_SPACE, NULL);
     load_hash(f, "9", "a=9 b=2");
+}
+
+TABLES_TEST(a_refused_member_that_goes_with_its_parent_is_corrected_at_once, {USERS},
+    {.prefix = "h{", .fields = "name2 v3", .collection = VALUE_HASH, .has_parent = true})
+{
+    struct call c;
+    f->group->context.state.level = LEVEL_ORPHANS_JOIN_BATCH;
+    load_row(f, "user:1", NULL);
+    load_row(f, "h{1}:1", NULL);
+    load_hash(f, "1", "a=1");
+    call_begin(f, &c, "set user:1 name Ann; add h{1}:1 v 5; del user:1");
+    run(f);
+    refuse_orphan(f, "h{1}:1");
+    assert_int_equal(group_state(f->group)->quarantine.n, 0);
+    assert_int_not_equal(f->group->context.changed_members.bytes, 0);
+    run(f);
+    call_end(f, &c, STATUS_OK, NULL);
 }
 
 /* ---- Versions ---- */

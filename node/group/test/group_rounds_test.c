@@ -157,23 +157,6 @@ CASCADE_TEST(a_lost_question_is_asked_again)
     pair_end_delete(&del);
 }
 
-/* The database refuses @key, the only row of the batch in flight, as an orphan. */
-static void refuse_orphan(struct fixture *f, const char *key)
-{
-    assert_int_equal(f->sent_n, 1);
-    if (!f->sent[0].isolate) {
-        fail_batch(f, FLUSH_ERROR_ROW);
-        run(f);
-        assert_true(f->sent_n == 1 && f->sent[0].isolate);
-    }
-    db_isolated(f, f->sent[0].id,
-        &(struct flush_fault){.key = bytes_from_text(key), .sqlstate = "23503", .message = "no"}, 1);
-    fixture_commit(f, UINT32_MAX);
-    db_committed(f, f->sent[0].id);
-    flush_batch_deinit(&f->sent[--f->sent_n]);
-    fixture_commit(f, UINT32_MAX);
-}
-
 TABLES_TEST(
     the_child_of_a_passing_parent_leaves_the_quarantine_with_the_delete, {USERS}, {POSTS, .not_null = true})
 {
