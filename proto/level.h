@@ -159,7 +159,7 @@ enum {
     LEVEL_REVIVED_COPIES = 8,
     /* The insert of a row compares the bound of a later write with the DEFAULT (sums.inserted). */
     LEVEL_BOUNDS_MEET_DEFAULTS = 8,
-    /* A new row gets and keeps its computed DEFAULTs, also after a delete of its key, and in a rewind. */
+    /* A new row gets and keeps its DEFAULTs, also after a delete of its key, and in a rewind. */
     LEVEL_DEFAULTS_AFTER_DELETES = 8,
     /* An increment that creates a row under an id of a sequence undeletes no row of another program. */
     LEVEL_NEW_BARE_ROWS = 8,

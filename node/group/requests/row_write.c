@@ -401,7 +401,7 @@ static bool row_complete_value(struct row_write *w)
         } else if (w->replaced != NULL && field->bit != 0 && texts[i].data == NULL) {
             texts[i] = field->initial; /* as after DEL and HSET; the mark of the delete sends all columns */
             w->changed_columns &= ~field->bit;
-        } else if ((w->old != NULL || w->is_written) && texts[i].data == NULL &&
+        } else if ((w->old != NULL || w->has_unflushed_value) && texts[i].data == NULL &&
                    (w->changed_columns & field->bit) != 0) {
             w->clears = w->clears || !(field->def->not_null || field->merge->only_inserted);
         } else if (!is_partial && field->bit == 0 &&

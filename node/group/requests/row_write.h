@@ -15,7 +15,7 @@ struct row_write {
     const struct value *replaced;            /* the value that this transaction has deleted; may be NULL */
     const struct transaction_change *change; /* NULL: value and expiry are replaced or deleted */
     bool old_fits;                           /* there is `old`, and it is not from before the mapping */
-    bool is_written;                         /* an unflushed write leaves a row, even if `old` is not known */
+    bool has_unflushed_value;                /* true also if `old` is not known */
     bool absent;                             /* the key is known not to exist; false below feature level 5 */
     bool null_row;                           /* the key is absent, but has a row, whose value is NULL */
     bool hidden;                             /* the key is absent, but has a row that is marked as deleted */

@@ -168,7 +168,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         row->null_row = k.now.null_row;
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
-    row->is_written = own != NULL ? own->value != NULL : lookup_has_unflushed_value(&k);
+    row->has_unflushed_value = own != NULL ? own->value != NULL : lookup_has_unflushed_value(&k);
     row->copy = row->old;
     row->bare_may_be_new = t->context->state.level >= LEVEL_NEW_BARE_ROWS;
     row->replaced =

@@ -217,6 +217,22 @@ CONSTANT_TEST(an_increment_awaits_the_constant_default_that_a_whole_value_may_ge
     assert_waits_for_whole_value(f, "incr user:1 rank 1", "6", "user:1 rank=6;");
 }
 
+CONSTANT_TEST(also_between_the_flush_of_a_busy_row_and_its_reload, .not_null = false)
+{
+    struct call incr;
+    write_whole_value(f);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    settle_batches(f);
+    call_update(f, &incr, "incr user:1 rank 1");
+    run(f);
+    assert_false(incr.done);
+    assert_flushes_at_once(f, "user:1 name=Cy;");
+    answer_load(f, "name Bo rank 5 visits 5"); /* the flush has overtaken this load */
+    answer_load(f, "name Cy rank 5 visits 5");
+    call_end(f, &incr, STATUS_OK, "6");
+}
+
 CONSTANT_TEST(so_does_an_addition, .not_null = false)
 {
     assert_waits_for_whole_value(f, "add user:1 visits 1", NULL, "user:1 made bare visits+=1;");
