@@ -125,6 +125,14 @@ def assert_whole_values_do_not_race_the_flush(cluster: Cluster) -> None:
     rows = ["/".join(row[1:]) for row in cluster.sql.run("TABLE card ORDER BY id")]
     assert rows == [row for _, row in cases], rows
 
+    cluster.client("flush", "pause")
+    cluster.call([("HGETALL", "card:{c}0"), ("COPY", "form{c}", "card:{c}0", "REPLACE")])
+    cluster.sql.run("DELETE FROM card WHERE id = 0")
+    cluster.client("flush", "resume")
+    cluster.flush()
+    inserted = [list(row) for row in cluster.sql.run("SELECT rank, seen FROM card WHERE id = 0")]
+    assert inserted == [["5", "7"]], inserted
+
 
 def count_skipped_waits(cluster: Cluster) -> int:
     opener = build_opener(ProxyHandler({}))

@@ -8,6 +8,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   requests/budget_wait.c requests/type_wait.c requests/watch_wait.c requests/young_id_wait.c
   requests/flush_rounds.c requests/round_work.c requests/cascade_guards.c requests/round_message.c
   requests/deleted_parents.c requests/revived_rows.c requests/row_defaults.c requests/row_order.c
+  requests/lacking_fields.c requests/omitted_fields.c
   requests/transaction_internal.c requests/transaction_read.c
   database/aside.c database/bloom.c database/change_watch.c database/database_reads.c database/expiry.c
   database/flush_driver.c database/flush_due.c database/heartbeat.c database/invalidation.c

@@ -208,6 +208,9 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
     if (e->mapped && state_entry_row(e) == NULL) {
         state_row_attach(s, e);
     }
+    if (e->mapped) {
+        state_entry_row(e)->had_value = had_value;
+    }
     if (state_entry_quarantine(e) != NULL) {
         s->quarantine.changes++; /* the value in quarantine has changed */
         if (state_entry_quarantine(e)->withheld) {

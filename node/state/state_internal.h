@@ -229,6 +229,8 @@ void state_row_give_up(struct state *s, const struct state_entry *e, const char 
 void state_cascade_to_orphans(struct state *s, struct state_batch *b);
 /* Those of the @columns of @row that its copy or last copy lacks. */
 uint64_t state_row_lacking_fields(const struct state_row *row, uint64_t columns);
+/* The write before the newest whole value of @row is due: see row_past.replaced_in. */
+void state_row_clear_omitted(struct state_row *row);
 /* Why the value of @e cannot be a row of its table, or NULL. */
 const char *state_row_misfit(const struct state_entry *e);
 /* Is the mapped @e an event from before the last rewind? Always false below level 8. */

@@ -121,7 +121,6 @@ static unsigned columns_of_outdated_copy(const struct fake_table *t, const struc
     unsigned columns = fake_table_columns(t, ROLE_ONCE, ROLE_ONCE);
     const unsigned unnamed_bounds = fake_table_columns(t, ROLE_HIGHEST, ROLE_LOWEST) & ~s->parts;
     for (unsigned c = 0; c < FAKE_COLUMNS; c++) {
-        columns |= (unsigned)(s->is_whole && s->values[c] == FAKE_NULL) << c;
         if ((unnamed_bounds >> c & 1) != 0 && t->columns[c].initial != FAKE_NULL) {
             columns |= 1U << c | fake_table_columns(t, ROLE_FOLLOWS, ROLE_FOLLOWS);
         }

@@ -1,5 +1,7 @@
 /* What a transaction can know about the DEFAULTs of a mapped row. Constant ones are in the copy at once
  * (row_write.c). PostgreSQL computes the others at the flush, and the copy lacks them until its reload. */
+#include "node/group/requests/lacking_fields.h"
+#include "node/group/requests/omitted_fields.h"
 #include "node/group/requests/revived_rows.h"
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
@@ -15,133 +17,6 @@ static bool transaction_adds_row(
            (adds_member || (own->changed_columns & CHANGED_BARE) != 0);
 }
 
-/* The @columns that @copy lacks, sorted by what they may be. */
-struct lacking {
-    uint64_t not_null;
-    uint64_t nullable; /* also the expiry */
-    uint64_t counted;  /* the copy has only the increments of a counter */
-};
-
-static struct lacking find_lacking(
-    const struct map *map, struct bytes key, const struct transaction_value *copy, uint64_t columns)
-{
-    struct lacking lacking = {.nullable = copy->expires_at_ms == 0 ? columns & CHANGED_EXPIRY : 0};
-    struct bytes texts[MAP_FIELDS_MAX];
-    map_split_value(map, key, value_bytes(copy->value), texts);
-    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        const struct map_field *field = &map->fields[i];
-        if (texts[i].data == NULL) {
-            *(field->def->not_null ? &lacking.not_null : &lacking.nullable) |= field->bit & columns;
-        } else if (field->merge->adds) {
-            lacking.counted |= field->bit & columns;
-        }
-    }
-    return lacking;
-}
-
-/* May the unflushed writes of @key build on a copy that was never reloaded? The row's request for a reload is
- * in no snapshot, and ends with its retention, even while a write is on its way through the log. */
-static bool writes_may_lack_reload(struct transaction *t, struct bytes key)
-{
-    const struct key_lookup *k = transaction_lookup(t, key);
-    const struct state_entry *e = k->entry;
-    if (!state_entry_present(e)) {
-        return k->pending != NULL;
-    }
-    if (!state_entry_dirty(e) || transaction_row_has_defaults(t, key)) {
-        return false;
-    }
-    const struct dirty_place *oldest = state_entry_batch(e) != NULL ? &e->pin->batched : &e->pin->queued;
-    return e->pin->had_no_row || (oldest->first_dirty != 0 && oldest->first_dirty <= t->context->ready_index);
-}
-
-static bool row_awaits_reload(struct transaction *t, struct bytes key)
-{
-    const struct state_entry *e = transaction_lookup(t, key)->entry;
-    return writes_may_lack_reload(t, key) ||
-           (state_entry_present(e) && state_entry_row(e) != NULL && !list_empty(&state_entry_row(e)->reload));
-}
-
-/* Those of the @added fields whose sum depends on whether it starts from NULL or from the DEFAULT. */
-static uint64_t fields_not_from_zero(const struct map *map, uint64_t added)
-{
-    added &= map->nullable_defaults;
-    for (uint32_t i = map->n_keys; added != 0 && i < map->n_fields; i++) {
-        const struct map_field *field = &map->fields[i];
-        if (merge_needs_old_text(field->merge) || bytes_equal(field->initial, bytes_from_text("0"))) {
-            added &= ~field->bit;
-        }
-    }
-    return added;
-}
-
-/* The fields that are surely NULL if the copy of @key lacks them. */
-static uint64_t find_known_nulls(struct transaction *t, const struct map *map, struct bytes key)
-{
-    const struct key_lookup *k = transaction_lookup(t, key);
-    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
-    const uint64_t newest = k->pending != NULL ? k->pending->changed_columns : 0;
-    const bool keeps_nulls = (overlay_changed_columns(&t->context->overlay, k->pending) & CHANGED_MADE) == 0;
-    return ((newest & CHANGED_CLEARS) != 0 ? newest & ~map->once_bits : 0) |
-           (row != NULL && keeps_nulls ? nulls_among(row->past.nulls, map->field_bits) : 0);
-}
-
-/* Those of the @columns that a whole value of @t has omitted, without knowing that the row of @key exists. */
-static uint64_t find_own_omitted(
-    struct transaction *t, const struct map *map, struct bytes key, uint64_t columns)
-{
-    const struct transaction_write *own = write_set_find(&t->writes, key);
-    if (own == NULL || own->value == NULL || own->type != VALUE_HASH ||
-        (own->changed_columns & (CHANGED_MADE | CHANGED_CLEARS | CHANGED_DELETES)) != CHANGED_MADE) {
-        return 0;
-    }
-    columns &= own->changed_columns & map->nullable_defaults;
-    return columns != 0
-               ? find_lacking(map, key, &(struct transaction_value){.value = own->value}, columns).nullable
-               : 0;
-}
-
-/* Refuse @row if it depends on such a field. A removal does, since its mark would clear them all. */
-static void refuse_after_whole_value(struct transaction *t, const struct row_write *row)
-{
-    const struct map *map = row->map;
-    const bool increments = row->change != NULL && row->change->increment.data != NULL;
-    const uint64_t added = row->sums->counters | (increments ? row->changed_columns : 0);
-    const uint64_t columns = row->clears && row_write_is_partial(row)
-                                 ? UINT64_MAX
-                                 : fields_not_from_zero(map, added & ~map->computed_bits);
-    if (columns != 0 && find_own_omitted(t, map, row->key, columns) != 0) {
-        transaction_refuse(t,
-            "a whole value for %s lacks a field with a DEFAULT: "
-            "delete or increment its fields after the transaction",
-            map->def->sql_table);
-    }
-}
-
-/* A nullable field that a whole value omits gets its DEFAULT in a new row, and NULL in an old one. Wait if
- * one of the @columns may be such a field. await_defaults knows more about the other computed ones. */
-static void await_omitted(struct transaction *t, const struct map *map, struct bytes key, uint64_t columns)
-{
-    columns &= map->kind->row_type == VALUE_HASH ? map->nullable_defaults : 0;
-    if (columns == 0) {
-        return;
-    }
-    const struct transaction_write *own = write_set_find(&t->writes, key);
-    const uint64_t own_marks = own != NULL ? own->changed_columns : 0;
-    const uint64_t logged = transaction_unflushed_marks(t, key);
-    columns &=
-        ((logged & CHANGED_MADE) != 0 ? logged : 0) | (row_awaits_reload(t, key) ? ~map->computed_bits : 0);
-    columns &= (own_marks & CHANGED_DELETES) == 0 ? ~own_marks & ~find_known_nulls(t, map, key) : 0;
-    struct transaction_value copy = {0};
-    if (columns != 0) {
-        transaction_find_copy(t, key, &copy);
-    }
-    if (copy.value != NULL && copy.type == VALUE_HASH &&
-        find_lacking(map, key, &copy, columns).nullable != 0) {
-        transaction_need_stored_row(t, key);
-    }
-}
-
 /* Returns those of the @columns that the row will have although its copy lacks them. */
 static uint64_t await_defaults(
     struct transaction *t, const struct map *map, struct bytes key, uint64_t columns, bool needs_values)
@@ -153,7 +28,7 @@ static uint64_t await_defaults(
     if (copy.value == NULL || copy.type != map->kind->row_type) {
         return 0;
     }
-    struct lacking lacking = find_lacking(map, key, &copy, columns & map->computed_bits);
+    struct lacking_fields lacking = find_lacking_fields(map, key, &copy, columns & map->computed_bits);
     const struct transaction_write *own = write_set_find(&t->writes, key);
     const uint64_t logged = transaction_unflushed_marks(t, key);
     const uint64_t own_marks = own != NULL ? own->changed_columns : 0;
@@ -207,7 +82,7 @@ uint32_t transaction_await_fields(struct transaction *t, struct bytes key, const
         const struct map_field *field = map_find_field(map, names[i * step]);
         columns |= field != NULL ? field->bit : 0;
     }
-    await_omitted(t, map, key, columns);
+    omitted_fields_await(t, map, key, columns);
     return (uint32_t)__builtin_popcountll(await_defaults(t, map, key, columns, needs_values));
 }
 
@@ -299,8 +174,7 @@ void transaction_await_merge(struct transaction *t, const struct row_write *row)
     if (bound_must_follow_insert(t, row) || write_may_revive_additions(t, row)) {
         transaction_need_stored_row(t, row->key);
     }
-    refuse_after_whole_value(t, row);
-    await_omitted(t, row->map, row->key, fields_not_from_zero(row->map, row->sums->counters));
+    omitted_fields_check_write(t, row);
     uint64_t compared = 0;
     for (uint32_t i = row->map->n_keys; row->map->computed_bits != 0 && i < row->map->n_fields; i++) {
         compared |=

@@ -394,6 +394,8 @@ static bool row_complete_value(struct row_write *w)
     if (w->type != VALUE_HASH && map->sum_bits == 0 && !map->rounds) {
         return row_check_texts(w, texts);
     }
+    /* SQL may delete even a cached row, so a whole value may be an insert: see row_past.replaced_in. */
+    const bool updates = is_partial || w->follows_insert || (w->changed_columns & CHANGED_MADE) == 0;
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
         if (is_partial && w->old == NULL && texts[i].data == NULL) {
@@ -401,9 +403,9 @@ static bool row_complete_value(struct row_write *w)
         } else if (w->replaced != NULL && field->bit != 0 && texts[i].data == NULL) {
             texts[i] = field->initial; /* as after DEL and HSET; the mark of the delete sends all columns */
             w->changed_columns &= ~field->bit;
-        } else if ((w->old != NULL || w->has_unflushed_value) && texts[i].data == NULL &&
-                   (w->changed_columns & field->bit) != 0) {
-            w->clears = w->clears || !(field->def->not_null || field->merge->only_inserted);
+        } else if (texts[i].data == NULL && (w->changed_columns & field->bit) != 0) {
+            w->clears = w->clears || (updates && !field->def->not_null && !field->merge->only_inserted);
+            w->omits = w->omits || (!updates && (field->bit & map->nullable_defaults) != 0);
         } else if (!is_partial && field->bit == 0 &&
                    (w->old == NULL || !fields_find(value_bytes(w->old), field->name, &texts[i]))) {
             /* Ignore a read-only field that the client sent, so that a hash can be written back as read. */

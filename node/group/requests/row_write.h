@@ -15,7 +15,7 @@ struct row_write {
     const struct value *replaced;            /* the value that this transaction has deleted; may be NULL */
     const struct transaction_change *change; /* NULL: value and expiry are replaced or deleted */
     bool old_fits;                           /* there is `old`, and it is not from before the mapping */
-    bool has_unflushed_value;                /* true also if `old` is not known */
+    bool follows_insert;                     /* an earlier write of the transaction may insert the row */
     bool absent;                             /* the key is known not to exist; false below feature level 5 */
     bool null_row;                           /* the key is absent, but has a row, whose value is NULL */
     bool hidden;                             /* the key is absent, but has a row that is marked as deleted */
@@ -27,6 +27,7 @@ struct row_write {
     struct value *value;      /* in and out: a reference, or NULL for a delete */
     uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps/maps.h) */
     bool clears;              /* out: the write removes the field of a nullable column from a row */
+    bool omits;               /* out: it is a whole value that lacks a nullable field with a DEFAULT */
     struct arena *arena;      /* for the texts in `sums` */
     struct sums *sums;        /* out: gets what the write does to merged columns */
     bool *relies_on_type;     /* out: set if a column's type rounds or refuses a value */

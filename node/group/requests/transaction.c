@@ -137,14 +137,6 @@ static bool lookup_shows_removal_by_others(const struct transaction *t, const st
            (lookup_marks(t, k) & CHANGED_DELETES) == 0;
 }
 
-static bool lookup_has_unflushed_value(const struct key_lookup *k)
-{
-    if (k->pending != NULL) {
-        return k->pending->value != NULL;
-    }
-    return state_entry_present(k->entry) && state_entry_dirty(k->entry);
-}
-
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -168,7 +160,8 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         row->null_row = k.now.null_row;
     }
     row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
-    row->has_unflushed_value = own != NULL ? own->value != NULL : lookup_has_unflushed_value(&k);
+    row->follows_insert =
+        own != NULL && own->value != NULL && (own->changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
     row->copy = row->old;
     row->bare_may_be_new = t->context->state.level >= LEVEL_NEW_BARE_ROWS;
     row->replaced =
@@ -329,6 +322,10 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
     uint64_t changed_columns = u->value != NULL ? row.changed_columns : CHANGED_DELETED;
     if (u->value == NULL && map->def->expires_by_default) {
         w->changed_columns &= ~CHANGED_EXPIRY; /* else a later write of @t would look like a PERSIST */
+    }
+    if (row.omits && t->context->state.level >= LEVEL_DEFAULTS_AFTER_DELETES) {
+        w->omits = true;
+        w->changed_columns &= ~CHANGED_CLEARS; /* an earlier HDEL of @t would miss a row that is gone */
     }
     if (row.clears && t->context->state.level >= LEVEL_INSERTED_NULLS) {
         changed_columns |= CHANGED_CLEARS;

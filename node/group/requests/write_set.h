@@ -17,6 +17,7 @@ struct transaction_write {
     bool made;         /* its first command made a mapped row of a key that was known not to exist */
     bool revives;      /* a command brought back a row that was marked as deleted */
     bool pinned;       /* no later write replaces it: a client gets its version, or a soft delete follows */
+    bool omits;        /* see row_write.omits; the state must see the key's earlier write by itself */
     bool blind;        /* see state_row.blind */
     bool revived_copy; /* see state_row.revived; set just before the write is logged */
     bool null_row;     /* only in what a draft has read: see transaction_value */

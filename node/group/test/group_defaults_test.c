@@ -255,6 +255,110 @@ CONSTANT_TEST(a_whole_value_removes_the_fields_of_a_row_that_is_not_yet_inserted
     assert_int_equal(row->past.nulls & row->map->sum_bits, row->map->sum_bits);
 }
 
+/* Would an insert of user:1 leave NULL in the fields that its copy lacks? */
+static bool insert_leaves_null(struct fixture *f)
+{
+    const struct state_row *row =
+        state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
+    return nulls_among(row->past.nulls, row->map->sum_bits) != 0;
+}
+
+CONSTANT_TEST(a_whole_value_inserts_defaults_if_sql_has_deleted_its_cached_row, .not_null = false)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann rank 1 visits 2");
+    update_now(f, "set user:1 name Cy", STATUS_OK, NULL);
+    write_whole_value(f);
+    assert_false(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(also_after_a_removal_in_its_transaction, .not_null = false)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann rank 1 visits 2");
+    update_now(f, "hdel user:1 rank -; put user:1 name Bo", STATUS_OK, NULL);
+    assert_false(insert_leaves_null(f));
+}
+
+/* Returns the batch of an addition to user:1. It is in flight, and a whole value has followed it. */
+static uint64_t replace_sent_addition(struct fixture *f)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    update_now(f, "add user:1 name Ann", STATUS_OK, NULL);
+    const uint64_t added = assert_sends(f, "user:1 made bare name=Ann;");
+    write_whole_value(f);
+    pass_through_snapshot(f);
+    assert_false(insert_leaves_null(f));
+    return added;
+}
+
+CONSTANT_TEST(but_null_if_the_batch_of_an_earlier_insert_fails, .not_null = false)
+{
+    replace_sent_addition(f);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    assert_true(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(or_if_a_rewind_undoes_that_batch, .not_null = false)
+{
+    const uint64_t added = replace_sent_addition(f);
+    settle_batches(f);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    settle_batches(f);
+    rewind_group(f, added);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    assert_false(insert_leaves_null(f));
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_true(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(also_if_the_whole_value_came_before_the_reload_of_the_inserted_row, .not_null = false)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    write_whole_value(f);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    settle_batches(f);
+    write_whole_value(f);
+    assert_false(insert_leaves_null(f));
+    rewind_group(f, 0);
+    assert_true(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(but_not_if_a_delete_comes_between, .not_null = false)
+{
+    replace_sent_addition(f);
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    write_whole_value(f);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, "user:1 made deleted name=Bo rank=NULL visits=NULL rounds 0/1;");
+    assert_false(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(two_whole_values_of_one_log_entry_leave_null, .not_null = false)
+{
+    struct call first, second;
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    call_init_update(&first, "put user:1 name Ann");
+    call_init_update(&second, "put user:1 name Bo");
+    group_submit(f->group, &first.r);
+    call_submit(f, &second);
+    call_end(f, &second, STATUS_OK, NULL);
+    assert_true(insert_leaves_null(f));
+}
+
+TABLES_TEST(but_a_highest_column_keeps_its_default,
+    {.prefix = "user:", .fields = "name2 #rank3 ^best4", .initial = "5"})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    write_whole_value(f);
+    write_whole_value(f);
+    const struct state_row *row =
+        state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
+    assert_int_equal(row->past.nulls, map_find_field(row->map, bytes_from_text("rank"))->bit);
+}
+
 CONSTANT_TEST(a_rewind_leaves_the_constant_default_of_a_whole_value, .not_null = false)
 {
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
@@ -286,6 +390,13 @@ CONSTANT_TEST(a_transaction_cannot_increment_what_its_whole_value_omits, .not_nu
     struct call c;
     call_begin(f, &c, "set user:1 name Bo; add user:1 visits 1");
     call_end(f, &c, STATUS_INVALID, "lacks a field with a DEFAULT");
+}
+
+CONSTANT_TEST(nor_remove_a_field_after_it_even_if_the_row_is_cached, .not_null = false)
+{
+    load_row(f, "user:1", "name Ann rank 1 visits 2");
+    update_now(
+        f, "put user:1 name Bo rank 3; hdel user:1 rank -", STATUS_INVALID, "lacks a field with a DEFAULT");
 }
 
 CONSTANT_TEST(after_a_delete_in_its_transaction_a_whole_value_has_the_defaults, .not_null = false)

@@ -73,6 +73,8 @@ static struct operation operation_of_step(struct call_step *step)
         op.kind = OPERATION_APPEND_ROW;
     } else if (step_is(step, "del")) {
         op.kind = OPERATION_DEL;
+    } else if (step_is(step, "hdel") || step_is(step, "put")) {
+        op.hash = step_is(step, "put") ? HASH_REPLACE : HASH_DEL;
     } else if (step_is(step, "incr")) {
         op.kind = step->words[2].data[0] == '-' ? OPERATION_INCR : OPERATION_HASH;
         op.hash = HASH_INCR;

@@ -41,7 +41,7 @@ void state_last_copy_end(struct state *s, struct state_row *row)
     }
     row_set_last_copy(s, row, NULL);
     row_copy_destroy(last);
-    row->past.nulls = 0; /* they were those of the last copy */
+    row->past.nulls = row->past.replaced_in = row->past.omitted = 0; /* they were those of the last copy */
     /* Like any delete, this one now sets the counters if the key is written again. */
     row->changed |= (row->changed & CHANGED_DELETES) != 0 ? row->map->sum_bits : 0;
     row->batched |= (row->batched & CHANGED_DELETES) != 0 ? row->map->sum_bits : 0;

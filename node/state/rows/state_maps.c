@@ -225,7 +225,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     row->changed &= CHANGED_FLAGS; /* keep the flags; the bits of fields are translated below */
     row->kept &= CHANGED_FLAGS;
     row->past.nulls &= NULLS_EXPIRY;
-    row->past.unnamed = 0;
+    row->past.unnamed = row->past.omitted = 0;
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
         const struct map_field *field = field_before(old.map, to, i);
         if (field == NULL) {
@@ -242,6 +242,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
             row->past.nulls |= to->fields[i].bit;
         }
         row->past.unnamed |= (old.past.unnamed & field->bit) != 0 ? to->fields[i].bit : 0;
+        row->past.omitted |= (old.past.omitted & field->bit) != 0 ? to->fields[i].bit : 0;
         if (field->bit != 0) {
             changes[__builtin_ctzll(field->bit)] = (struct field_change){field, &to->fields[i]};
         }

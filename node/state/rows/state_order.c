@@ -222,6 +222,8 @@ void state_order_trimmed(struct state_row *row)
             .remake = row->past.remake,
             .made_ms = row->past.made_ms,
             .nulls = row->past.nulls,
+            .replaced_in = row->past.replaced_in,
+            .omitted = row->past.omitted,
             .unnamed = row->past.unnamed};
     }
 }
@@ -285,6 +287,9 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     }
     if (past->lives.n > 0) {
         past_choose_write(s, row, batch);
+    }
+    if (past->replaced_in != 0 && !timeline_has(&s->timeline, batch, past->replaced_in)) {
+        state_row_clear_omitted(row);
     }
     if (past->expired_in != 0 && past->expired_in <= batch &&
         !timeline_has(&s->timeline, s->flush.last_batch, batch)) {

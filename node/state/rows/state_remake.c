@@ -78,6 +78,10 @@ void state_remake_leave_batch(struct state_row *row)
 {
     INVARIANT(row->past.remake.deleted == 0 || row->past.remake.batched < row->past.remake.deleted);
     const struct row_remake *r = &row->past.remake;
+    if ((row->batched & (CHANGED_MADE | CHANGED_BARE)) != 0 &&
+        row->past.replaced_in == state_entry_batch(row->entry)->id) {
+        state_row_clear_omitted(row);
+    }
     state_remake_put_back(row, row->batched);
     row->batched = 0;
     row->past.remake = (struct row_remake){

@@ -48,6 +48,9 @@ struct row_past {
     struct row_remake remake;
     uint64_t made_ms; /* only with `created`: the log timestamp of the write that may have made the row */
     uint64_t nulls;   /* the fields that are NULL if the copy lacks them: see NULLS_ALL */
+    /* The batch of the write before the newest whole value. If the database turns out to lack that batch,
+     * the earlier write inserts the row, and the `omitted` fields of the whole value are NULL. */
+    uint64_t replaced_in, omitted;
     /* The fields with a computed DEFAULT that no command has named since the key's last hard delete. */
     uint64_t unnamed;
     uint64_t expired_in; /* with PAST_EXPIRED: the first batch that has stored that delete */
@@ -64,7 +67,8 @@ struct state_row {
     /* A command has brought the row back, and no load was merged since. So the copy may lack the columns that
      * the row has kept: see node/group/requests/revived_rows.h. */
     bool revived;
-    bool missing; /* local: see state_entry_lacks_row. The key reads as absent */
+    bool had_value; /* before the write that is being applied */
+    bool missing;   /* local: see state_entry_lacks_row. The key reads as absent */
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
     /* Masks of changed columns: */

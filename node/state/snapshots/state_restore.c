@@ -177,6 +177,8 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
         .nulls = m->nulls,
         .unnamed = m->unnamed,
         .expired_in = m->expired_in,
+        .replaced_in = m->replaced_in,
+        .omitted = m->omitted,
         .remake = {.deleted = m->deleted,
             .batched = m->batched,
             .delete_round = m->delete_round,

@@ -68,7 +68,7 @@ static void fetch_value(const struct state_entry *e)
 }
 
 /* Encode wbsnap.Past, without the field's tag and length. */
-enum { PAST_FIELDS = 5, LATER_FIELDS = 11 };
+enum { PAST_FIELDS = 5, LATER_FIELDS = 13 };
 enum { PAST_BYTES_MAX = (PAST_FIELDS + ROW_LIVES_MAX + LATER_FIELDS) * (2 + VARINT_BYTES_MAX) };
 static struct bytes encode_past(const struct state_row *row, uint8_t out[PAST_BYTES_MAX])
 {
@@ -87,7 +87,7 @@ static struct bytes encode_past(const struct state_row *row, uint8_t out[PAST_BY
     const uint64_t later[LATER_FIELDS] = {p->remake.deleted, p->remake.batched, p->remake.delete_round,
         p->remake.write_round, p->remake.expired_by_ms, p->made_ms, p->nulls,
         state_row_version(row) != row->entry->version ? row->commanded : 0, p->flushed_in, p->unnamed,
-        p->expired_in};
+        p->expired_in, p->replaced_in, p->omitted};
     for (unsigned i = 0; i < LATER_FIELDS; i++) {
         if (later[i] != 0) {
             at = put_field_varint(at, PAST_FIELDS + 2 + i, later[i]);
