@@ -118,9 +118,10 @@ def assert_whole_values_do_not_race_the_flush(cluster: Cluster) -> None:
     for i, (command, _) in enumerate(cases):
         key = f"card:{{c}}{i}"
         cluster.call([("COPY", "form{c}", key), tuple(word.replace("@", key) for word in command)])
-    *_, refusal = cluster.call([("MULTI",), ("COPY", "form{c}", "card:{c}9"), ("HDEL", "card:{c}9", "bio"),
-                                ("EXEC",)])
-    assert "lacks a field with a DEFAULT" in str(refusal), refusal
+    for command, _ in cases[:3]:
+        second = tuple(word.replace("@", "card:{c}9") for word in command)
+        *_, refusal = cluster.call([("MULTI",), ("COPY", "form{c}", "card:{c}9"), second, ("EXEC",)])
+        assert "lacks a field with a DEFAULT" in str(refusal), (command, refusal)
     cluster.flush()
     rows = ["/".join(row[1:]) for row in cluster.sql.run("TABLE card ORDER BY id")]
     assert rows == [row for _, row in cases], rows

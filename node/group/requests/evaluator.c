@@ -114,7 +114,7 @@ static bool stop_if_over_budget(struct evaluator *e, struct transaction *t)
  * across the delete of a mapped row: the flush must know what came after that delete (state_remake.h). */
 static struct pending_write *find_replaced(struct transaction *t, const struct transaction_write *w)
 {
-    if (w->pinned || w->omits) {
+    if (w->pinned || w->omitted != 0) { /* the state must see whether an earlier write inserts the row */
         return NULL;
     }
     struct pending_write *newest = t->lookup_cached && transaction_is_only_key(t, w->key)

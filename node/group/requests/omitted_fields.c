@@ -26,36 +26,33 @@ static uint64_t find_known_nulls(struct transaction *t, const struct map *map, s
            (row != NULL && keeps_nulls ? nulls_among(row->past.nulls, map->field_bits) : 0);
 }
 
-/* Those of the @columns that a whole value of @t has omitted, without knowing that the row of @key exists. */
-static uint64_t find_own_omitted(
-    struct transaction *t, const struct map *map, struct bytes key, uint64_t columns)
+/* The omitted fields on which @row depends. A removal in the same write depends on all, since its mark would
+ * clear them all. */
+static uint64_t find_needed_fields(const struct row_write *row, const struct transaction_write *own)
 {
-    const struct transaction_write *own = write_set_find(&t->writes, key);
-    if (own == NULL || own->value == NULL || own->type != VALUE_HASH ||
-        (own->changed_columns & (CHANGED_MADE | CHANGED_CLEARS | CHANGED_DELETES)) != CHANGED_MADE) {
-        return 0;
+    if (row_write_is_partial(row) && row->clears) {
+        return own->pinned ? 0 : UINT64_MAX;
     }
-    columns &= own->changed_columns & map->nullable_defaults;
-    return columns != 0
-               ? find_lacking_fields(map, key, &(struct transaction_value){.value = own->value}, columns)
-                     .nullable
-               : 0;
+    if (row->change != NULL && row->change->if_absent) {
+        return row->changed_columns;
+    }
+    const bool increments = row->change != NULL && row->change->increment.data != NULL;
+    return fields_not_from_zero(row->map, row->sums->counters | (increments ? row->changed_columns : 0));
 }
 
-/* Refuse @row if it depends on such a field. A removal does, since its mark would clear them all. */
+/* Refuse @row if it depends on a field that a whole value of @t has omitted. @t cannot await its flush. */
 static void refuse_after_whole_value(struct transaction *t, const struct row_write *row)
 {
-    const struct map *map = row->map;
-    const bool increments = row->change != NULL && row->change->increment.data != NULL;
-    const uint64_t added = row->sums->counters | (increments ? row->changed_columns : 0);
-    const uint64_t columns = row->clears && row_write_is_partial(row)
-                                 ? UINT64_MAX
-                                 : fields_not_from_zero(map, added & ~map->computed_bits);
-    if (columns != 0 && find_own_omitted(t, map, row->key, columns) != 0) {
+    const struct transaction_write *own = write_set_find(&t->writes, row->key);
+    if (own == NULL || own->omitted == 0 || own->value == NULL) {
+        return;
+    }
+    const struct transaction_value copy = {.value = own->value};
+    const uint64_t needed = own->omitted & find_needed_fields(row, own);
+    if (find_lacking_fields(row->map, row->key, &copy, needed).nullable != 0) {
         transaction_refuse(t,
-            "a whole value for %s lacks a field with a DEFAULT: "
-            "delete or increment its fields after the transaction",
-            map->def->sql_table);
+            "a whole value for %s lacks a field with a DEFAULT: change its fields after the transaction",
+            row->map->def->sql_table);
     }
 }
 

@@ -405,7 +405,7 @@ static bool row_complete_value(struct row_write *w)
             w->changed_columns &= ~field->bit;
         } else if (texts[i].data == NULL && (w->changed_columns & field->bit) != 0) {
             w->clears = w->clears || (updates && !field->def->not_null && !field->merge->only_inserted);
-            w->omits = w->omits || (!updates && (field->bit & map->nullable_defaults) != 0);
+            w->omitted |= updates ? 0 : field->bit & map->nullable_defaults;
         } else if (!is_partial && field->bit == 0 &&
                    (w->old == NULL || !fields_find(value_bytes(w->old), field->name, &texts[i]))) {
             /* Ignore a read-only field that the client sent, so that a hash can be written back as read. */
@@ -469,6 +469,7 @@ bool row_write_check(struct row_write *w)
     }
     w->changed_columns |= map_marks(w->map, write);
     accepted = row_keeps_form(w) ? row_check_size(w) : row_complete_value(w);
+    w->omitted &= w->changed_columns; /* a whole value does not reset a compared column */
     if (accepted) {
         row_assert_marks(w);
     }

@@ -27,7 +27,7 @@ struct row_write {
     struct value *value;      /* in and out: a reference, or NULL for a delete */
     uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps/maps.h) */
     bool clears;              /* out: the write removes the field of a nullable column from a row */
-    bool omits;               /* out: it is a whole value that lacks a nullable field with a DEFAULT */
+    uint64_t omitted;         /* out: the fields that a whole value leaves in doubt: see omitted_fields.h */
     struct arena *arena;      /* for the texts in `sums` */
     struct sums *sums;        /* out: gets what the write does to merged columns */
     bool *relies_on_type;     /* out: set if a column's type rounds or refuses a value */

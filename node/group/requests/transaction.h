@@ -77,7 +77,8 @@ void transaction_delete(struct transaction *t, struct bytes key);
 struct transaction_change {
     bool whole; /* the value is replaced as a whole; then only `expiry` counts */
     bool string, expiry;
-    bool persists; /* with `expiry`: no expiry means none, and not the DEFAULT of the column */
+    bool if_absent; /* the fields are set only because the copy lacks them */
+    bool persists;  /* with `expiry`: no expiry means none, and not the DEFAULT of the column */
     /* The names of hash fields: fields[0], fields[step], fields[2 * step], ... */
     const struct bytes *fields;
     size_t n_fields, step;

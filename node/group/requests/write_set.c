@@ -120,11 +120,12 @@ struct transaction_write *write_set_put(
     struct transaction_write *w = write_set_find(s, key);
     if (w == NULL || w->pinned) {
         const struct bytes own_value = w != NULL ? w->own_value : bytes_of(NULL, 0);
+        const uint64_t omitted = w != NULL ? w->omitted : 0;
         if (s->n == s->cap) {
             write_set_grow(s);
         }
         w = &s->all[s->n++];
-        *w = (struct transaction_write){.key = key, .own_value = own_value};
+        *w = (struct transaction_write){.key = key, .own_value = own_value, .omitted = omitted};
         if (s->buckets != NULL) {
             write_set_link(s, s->n - 1);
         }

@@ -17,7 +17,6 @@ struct transaction_write {
     bool made;         /* its first command made a mapped row of a key that was known not to exist */
     bool revives;      /* a command brought back a row that was marked as deleted */
     bool pinned;       /* no later write replaces it: a client gets its version, or a soft delete follows */
-    bool omits;        /* see row_write.omits; the state must see the key's earlier write by itself */
     bool blind;        /* see state_row.blind */
     bool revived_copy; /* see state_row.revived; set just before the write is logged */
     bool null_row;     /* only in what a draft has read: see transaction_value */
@@ -27,6 +26,7 @@ struct transaction_write {
     struct bytes own_value; /* before revived_row_complete has changed it, or empty; in write_set.arena */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps/maps.h) */
+    uint64_t omitted;         /* see row_write.omitted; the key's later writes inherit it */
     uint32_t work;            /* only in transaction.views */
     uint32_t next;            /* in its bucket: index + 1; 0: none */
 };

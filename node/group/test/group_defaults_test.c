@@ -199,6 +199,16 @@ COMPUTED_TEST(the_field_counts_as_lost_if_a_returned_database_may_have_its_batch
 #define CONSTANT_TEST(name, ...)                                                                             \
     TABLES_TEST(name, {.prefix = "user:", .fields = "name2 #rank3 +visits4", .initial = "5", __VA_ARGS__})
 
+static const struct state_row *find_row(struct fixture *f)
+{
+    return state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
+}
+
+static uint64_t field_bit(const struct state_row *row, const char *name)
+{
+    return map_find_field(row->map, bytes_from_text(name))->bit;
+}
+
 static void assert_waits_for_whole_value(
     struct fixture *f, const char *text, const char *answer, const char *sent)
 {
@@ -250,16 +260,14 @@ CONSTANT_TEST(a_whole_value_removes_the_fields_of_a_row_that_is_not_yet_inserted
     update_now(f, "add user:1 name Ann", STATUS_OK, NULL);
     write_whole_value(f);
     update_now(f, "incr user:1 rank 1", STATUS_OK, "1");
-    const struct state_row *row =
-        state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
+    const struct state_row *row = find_row(f);
     assert_int_equal(row->past.nulls & row->map->sum_bits, row->map->sum_bits);
 }
 
 /* Would an insert of user:1 leave NULL in the fields that its copy lacks? */
 static bool insert_leaves_null(struct fixture *f)
 {
-    const struct state_row *row =
-        state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
+    const struct state_row *row = find_row(f);
     return nulls_among(row->past.nulls, row->map->sum_bits) != 0;
 }
 
@@ -274,9 +282,11 @@ CONSTANT_TEST(a_whole_value_inserts_defaults_if_sql_has_deleted_its_cached_row, 
 
 CONSTANT_TEST(also_after_a_removal_in_its_transaction, .not_null = false)
 {
+    struct call c;
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
     load_row(f, "user:1", "name Ann rank 1 visits 2");
-    update_now(f, "hdel user:1 rank -; put user:1 name Bo", STATUS_OK, NULL);
+    call_begin(f, &c, "get user:1; hdel user:1 rank -; set user:1 name Bo");
+    call_end(f, &c, STATUS_OK, NULL);
     assert_false(insert_leaves_null(f));
 }
 
@@ -295,6 +305,20 @@ static uint64_t replace_sent_addition(struct fixture *f)
 CONSTANT_TEST(but_null_if_the_batch_of_an_earlier_insert_fails, .not_null = false)
 {
     replace_sent_addition(f);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    assert_true(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(also_if_the_retention_of_the_row_ends_meanwhile, .not_null = false)
+{
+    update_now(f, "add user:1 name Al", STATUS_OK, NULL);
+    const uint64_t flushed = assert_sends(f, "user:1 made bare name=Al;");
+    settle_batches(f);
+    replace_sent_addition(f);
+    retain(f, 0, 0);
+    state_apply_trim(&f->group->context.state, flushed, 100);
+    assert_null(state_entry_flushed(find_row(f)->entry));
     fail_batch(f, FLUSH_ERROR_OUTAGE);
     assert_sends(f, WHOLE_WITH_COUNTER);
     assert_true(insert_leaves_null(f));
@@ -340,12 +364,52 @@ CONSTANT_TEST(two_whole_values_of_one_log_entry_leave_null, .not_null = false)
 {
     struct call first, second;
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
-    call_init_update(&first, "put user:1 name Ann");
-    call_init_update(&second, "put user:1 name Bo");
+    call_init_transaction(&first, "set user:1 name Ann");
     group_submit(f->group, &first.r);
-    call_submit(f, &second);
+    call_begin(f, &second, "set user:1 name Bo");
     call_end(f, &second, STATUS_OK, NULL);
     assert_true(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(so_do_two_of_one_transaction, .not_null = false)
+{
+    struct call c;
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    call_begin(f, &c, "set user:1 name Ann; set user:1 name Bo");
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_true(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(the_failed_batch_of_the_whole_value_itself_leaves_no_null, .not_null = false)
+{
+    replace_sent_addition(f);
+    settle_batches(f);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    assert_false(insert_leaves_null(f));
+}
+
+CONSTANT_TEST(a_new_mapping_keeps_the_fields_that_a_rewind_makes_null, .not_null = false)
+{
+    replace_sent_addition(f);
+    settle_batches(f);
+    assert_sends(f, WHOLE_WITH_COUNTER);
+    settle_batches(f);
+    tables_define(
+        f, (struct test_table[]){
+               {.prefix = "user:", .fields = "#first1 name2 #rank3 +visits4", .initial = "5"}, {0}});
+    tables_adopt(f);
+    rewind_group(f, 0);
+    const struct state_row *row = find_row(f);
+    assert_int_equal(row->past.nulls, field_bit(row, "rank") | field_bit(row, "visits"));
+}
+
+CONSTANT_TEST(without_creates_an_omitted_field_is_null_at_once, .without_creates = true)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann rank 1 visits 2");
+    update_now(f, "put user:1 name Bo; incr user:1 rank 1", STATUS_OK, "1");
 }
 
 TABLES_TEST(but_a_highest_column_keeps_its_default,
@@ -354,9 +418,12 @@ TABLES_TEST(but_a_highest_column_keeps_its_default,
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
     write_whole_value(f);
     write_whole_value(f);
-    const struct state_row *row =
-        state_entry_row(state_find(group_state(f->group), bytes_from_text("user:1")));
-    assert_int_equal(row->past.nulls, map_find_field(row->map, bytes_from_text("rank"))->bit);
+    const struct state_row *row = find_row(f);
+    assert_int_equal(row->past.nulls, field_bit(row, "rank"));
+    struct call c;
+    load_row(f, "user:2", "name Ann");
+    call_begin(f, &c, "set user:2 name Bo rank 3; hdel user:2 rank -");
+    call_end(f, &c, STATUS_OK, NULL);
 }
 
 CONSTANT_TEST(a_rewind_leaves_the_constant_default_of_a_whole_value, .not_null = false)
@@ -394,9 +461,25 @@ CONSTANT_TEST(a_transaction_cannot_increment_what_its_whole_value_omits, .not_nu
 
 CONSTANT_TEST(nor_remove_a_field_after_it_even_if_the_row_is_cached, .not_null = false)
 {
+    struct call c;
     load_row(f, "user:1", "name Ann rank 1 visits 2");
-    update_now(
-        f, "put user:1 name Bo rank 3; hdel user:1 rank -", STATUS_INVALID, "lacks a field with a DEFAULT");
+    call_begin(f, &c, "set user:1 name Bo rank 3; hdel user:1 rank -");
+    call_end(f, &c, STATUS_INVALID, "lacks a field with a DEFAULT");
+}
+
+CONSTANT_TEST(but_an_update_can_since_each_of_its_writes_is_logged, .not_null = false)
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann rank 1 visits 2");
+    update_now(f, "put user:1 name Bo; hdel user:1 rank -; incr user:1 rank 1", STATUS_OK, "1");
+    assert_int_equal(find_row(f)->past.nulls, field_bit(find_row(f), "rank"));
+}
+
+COMPUTED_TEST(an_update_cannot_increment_an_omitted_field_after_another_write)
+{
+    load_row(f, "user:1", NULL);
+    update_now(f, "put user:1 name Bo; set user:1 name Cy; incr user:1 rank 1", STATUS_INVALID,
+        "lacks a field with a DEFAULT");
 }
 
 CONSTANT_TEST(after_a_delete_in_its_transaction_a_whole_value_has_the_defaults, .not_null = false)

@@ -132,6 +132,12 @@ static void call_run_steps(struct call *c, struct transaction *t)
             transaction_put(t, key, VALUE_HASH, value_create(buf_bytes(&step->fields)), 0);
         } else if (step_is(step, "del")) {
             transaction_delete(t, key);
+        } else if (step_is(step, "hdel")) {
+            const struct transaction_change change = {.fields = step->words + 2, .n_fields = 1, .step = 1};
+            uint32_t removed;
+            transaction_get(t, key, &now);
+            transaction_update(
+                t, key, VALUE_HASH, value_hash_remove(now.value, change.fields, 1, &removed), 0, &change);
         } else {
             assert_true(step_is(step, "get"));
             transaction_get(t, key, &now);

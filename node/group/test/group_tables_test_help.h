@@ -29,7 +29,7 @@ enum { CALL_STEPS_MAX = 4, CALL_WORDS_MAX = 8 };
  *   add KEY NAME TEXT ...     WB.ADD               incr KEY NAME NUMBER    HINCRBY; INCRBY if NAME is "-"
  *   xadd KEY NAME TEXT ...    XADD                 set KEY NAME TEXT ...   HSET
  *   del KEY                                        get KEY                 only in a transaction
- *   hdel KEY NAME - ...       only in an update    put KEY NAME TEXT ...   a whole value; likewise */
+ *   hdel KEY NAME -           HDEL                 put KEY NAME TEXT ...   a whole value, in an update */
 struct call {
     struct group_request r;
     struct operation operations[CALL_STEPS_MAX];

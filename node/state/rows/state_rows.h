@@ -67,7 +67,7 @@ struct state_row {
     /* A command has brought the row back, and no load was merged since. So the copy may lack the columns that
      * the row has kept: see node/group/requests/revived_rows.h. */
     bool revived;
-    bool had_value; /* before the write that is being applied */
+    bool had_value; /* local: before the write that is being applied */
     bool missing;   /* local: see state_entry_lacks_row. The key reads as absent */
     struct state_entry *entry;
     const struct map *map; /* of state.maps */

@@ -25,15 +25,15 @@ bool hash_read(struct redis_call *c, struct hash *out)
 }
 
 /* Write @value and take over its reference; NULL deletes the key. The changed fields are named by args[2],
- * args[2 + @step], and so on. */
-static void hash_write(struct redis_call *c, const struct hash *before, struct value *value, uint32_t step,
-    struct bytes increment)
+ * args[2 + change.step], and so on. */
+static void hash_write(
+    struct redis_call *c, const struct hash *before, struct value *value, struct transaction_change change)
 {
     if (value_is_tree(value)) {
         transaction_add_work(c->t, (uint64_t)c->n * 4 * HASH_FIELD_WORK_BYTES);
     }
-    const struct transaction_change change = {
-        .fields = c->args + 2, .n_fields = (c->n - 2) / step, .step = step, .increment = increment};
+    change.fields = c->args + 2;
+    change.n_fields = (c->n - 2) / change.step;
     transaction_update(c->t, c->args[1], VALUE_HASH, value, before->expires_at_ms, &change);
 }
 
@@ -42,7 +42,8 @@ void hash_write_field(
 {
     const struct field field = {.name = c->args[2], .value = text};
     uint32_t added;
-    hash_write(c, before, value_hash_set(before->value, &field, 1, &added), 2, increment);
+    hash_write(c, before, value_hash_set(before->value, &field, 1, &added),
+        (struct transaction_change){.step = 2, .increment = increment, .if_absent = increment.data == NULL});
 }
 
 void hash_reply_too_long(struct redis_call *c)
@@ -84,7 +85,7 @@ static bool set_fields(struct redis_call *c, bool counts, uint32_t *added)
     struct value *value = value_hash_set(hash.value, changes, n, added);
     free(changes);
     *added -= counts ? transaction_await_fields(c->t, c->args[1], c->args + 2, n, 2, false) : 0;
-    hash_write(c, &hash, value, 2, bytes_of(NULL, 0));
+    hash_write(c, &hash, value, (struct transaction_change){.step = 2});
     return true;
 }
 
@@ -138,7 +139,7 @@ void redis_hdel(struct redis_call *c)
         (hash.value == NULL || map == NULL || maps_find_collection(map->owner, c->args[1]) != NULL)) {
         value_unref(value);
     } else {
-        hash_write(c, &hash, value, 1, bytes_of(NULL, 0));
+        hash_write(c, &hash, value, (struct transaction_change){.step = 1});
     }
     resp_integer(c->out, removed);
 }

@@ -14,7 +14,8 @@ struct hash {
 /* Read the hash at the command's key. Returns false after replying with an error if the key has another
  * type. */
 bool hash_read(struct redis_call *c, struct hash *out);
-/* Set the field that the command names to @text. @increment is that of transaction_change. */
+/* Set the field that the command names to @text. @increment is that of transaction_change; HSETNX
+ * has none. */
 void hash_write_field(
     struct redis_call *c, const struct hash *before, struct bytes text, struct bytes increment);
 
