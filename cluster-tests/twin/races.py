@@ -135,6 +135,25 @@ def assert_whole_values_do_not_race_the_flush(cluster: Cluster) -> None:
     assert inserted == [["5", "7"]], inserted
 
 
+def assert_new_rows_take_nothing_from_deleted_ones(cluster: Cluster) -> None:
+    """A command inserts a row just after DEL, or after SQL's delete of a cached row."""
+    cluster.add_mappings("""
+        CREATE TABLE score (id int PRIMARY KEY, name text, best int DEFAULT 50, first int,
+                            coins int DEFAULT abs(100));
+        INSERT INTO score SELECT generate_series(0, 20), 'old', 99, 99, 99;
+        SELECT wb.map('score:{s}<id>', 'score', fields => '{name}', highest => '{best}', once => '{first}',
+                      adds => '{coins}')""")
+    cluster.call([("HSET", "form{s}", "name", "Ann", "first", "1")])
+    cluster.call([("DEL", "score:{s}0"), ("WB.ADD", "score:{s}0", "name", "Bo", "first", "1", "coins", "2")])
+    for i in range(1, 21):
+        cluster.call([("HGETALL", f"score:{{s}}{i}")])
+        cluster.sql.run(f"DELETE FROM score WHERE id = {i}")
+        cluster.call([("COPY", "form{s}", f"score:{{s}}{i}", "REPLACE")])
+    cluster.flush()
+    rows = Counter("/".join(row[1:]) for row in cluster.sql.run("TABLE score"))
+    assert rows == {"Bo/50/1/102": 1, "Ann/50/1/100": 20}, rows
+
+
 def count_skipped_waits(cluster: Cluster) -> int:
     opener = build_opener(ProxyHandler({}))
     pages = (opener.open(f"http://{address}/metrics") for address in cluster.env["WBCACHE_HTTP"].split(","))
@@ -159,6 +178,7 @@ def count_faults(build: str, groups: int, tables: str) -> int:
         assert_undeleted_rows_are_read_whole(cluster)
         assert_read_children_go_with_their_parent(cluster)
         assert_whole_values_do_not_race_the_flush(cluster)
+        assert_new_rows_take_nothing_from_deleted_ones(cluster)
         assert_unguarded_delete_is_counted(cluster)
     wrong = Counter(f"{rows.get(doc)} for {row}" for doc, row in expected.items() if rows.get(doc) != row)
     print(f"{groups} groups: expected {Counter(expected.values())}; wrong: {wrong}; in quarantine: {held}")

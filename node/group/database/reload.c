@@ -54,6 +54,7 @@ void reload_reported_key(struct group_context *g, struct bytes key)
 /* What the writes that a loaded row lacks do to it. */
 struct unflushed {
     uint64_t changed_columns;
+    uint64_t unseen; /* if the copy is blind, the columns that it may lack although they are not NULL */
     struct sums sums;
 };
 
@@ -62,6 +63,8 @@ static void find_unflushed(const struct group_context *g, const struct state_row
     const struct pending_write *w, uint64_t last_batch, struct unflushed *out)
 {
     out->changed_columns = overlay_changed_columns(&g->overlay, w);
+    const bool blind = w != NULL ? w->blind : row != NULL && row->blind;
+    out->unseen = blind ? ~nulls_among(row != NULL ? row->past.nulls : 0, UINT64_MAX) : 0;
     sums_init(&out->sums);
     bool applied_sums_count = overlay_add_pending_sums(&g->overlay, w, &out->sums);
     if (row == NULL) {
@@ -118,7 +121,9 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
         const struct sum *sum = sums_find(&u->sums, field->bit);
         /* The copy includes the increments, also those of a column that is no counter any more. */
         bool counts = field->merge->adds || (sum != NULL && sum_adds(sum));
-        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !counts;
+        bool lacks_default = (field->bit & map->default_bounds & u->unseen & ~u->changed_columns) != 0 &&
+                             (sum != NULL || ours[i].data == NULL);
+        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !counts && !lacks_default;
         if (i < map->n_keys || from_copy) {
             texts[i] = ours[i];
         } else if (is_null || (merge_compares(field->merge) && sum != NULL && !counts &&

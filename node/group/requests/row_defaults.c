@@ -171,14 +171,19 @@ static bool bound_must_follow_insert(struct transaction *t, const struct row_wri
 
 void transaction_await_merge(struct transaction *t, const struct row_write *row)
 {
-    if (bound_must_follow_insert(t, row) || write_may_revive_additions(t, row)) {
+    const struct map *map = row->map;
+    const uint64_t computed = row->sums->counters & map->computed_bits;
+    uint64_t compared = 0, added = 0;
+    for (uint32_t i = map->n_keys; computed != 0 && i < map->n_fields; i++) {
+        compared |= merge_compares(map->fields[i].merge) ? map->fields[i].bit & computed : 0;
+        added |= map->fields[i].merge->adds ? map->fields[i].bit & computed : 0;
+    }
+    /* The flush of a delete would set such a counter from the copy, which lacks its DEFAULT. */
+    const bool adds_after_delete =
+        added != 0 && (transaction_unflushed_marks(t, row->key) & CHANGED_DELETES) != 0;
+    if (adds_after_delete || bound_must_follow_insert(t, row) || write_may_revive_additions(t, row)) {
         transaction_need_stored_row(t, row->key);
     }
     omitted_fields_check_write(t, row);
-    uint64_t compared = 0;
-    for (uint32_t i = row->map->n_keys; row->map->computed_bits != 0 && i < row->map->n_fields; i++) {
-        compared |=
-            merge_compares(row->map->fields[i].merge) ? row->map->fields[i].bit & row->sums->counters : 0;
-    }
-    await_defaults(t, row->map, row->key, compared, true);
+    await_defaults(t, map, row->key, compared, true);
 }

@@ -400,7 +400,7 @@ static bool row_complete_value(struct row_write *w)
         const struct map_field *field = &map->fields[i];
         if (is_partial && w->old == NULL && texts[i].data == NULL) {
             texts[i] = field->initial;
-        } else if (w->replaced != NULL && field->bit != 0 && texts[i].data == NULL) {
+        } else if (w->follows_delete && field->bit != 0 && texts[i].data == NULL) {
             texts[i] = field->initial; /* as after DEL and HSET; the mark of the delete sends all columns */
             w->changed_columns &= ~field->bit;
         } else if (texts[i].data == NULL && (w->changed_columns & field->bit) != 0) {

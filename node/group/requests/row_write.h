@@ -16,6 +16,7 @@ struct row_write {
     const struct transaction_change *change; /* NULL: value and expiry are replaced or deleted */
     bool old_fits;                           /* there is `old`, and it is not from before the mapping */
     bool follows_insert;                     /* an earlier write of the transaction may insert the row */
+    bool follows_delete;                     /* the transaction has deleted the key */
     bool absent;                             /* the key is known not to exist; false below feature level 5 */
     bool null_row;                           /* the key is absent, but has a row, whose value is NULL */
     bool hidden;                             /* the key is absent, but has a row that is marked as deleted */

@@ -164,8 +164,8 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         own != NULL && own->value != NULL && (own->changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
     row->copy = row->old;
     row->bare_may_be_new = t->context->state.level >= LEVEL_NEW_BARE_ROWS;
-    row->replaced =
-        own != NULL && own->value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
+    row->follows_delete = own != NULL && own->value == NULL;
+    row->replaced = row->follows_delete && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
     row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
     if (builds_on_row && row->old == NULL && t->reads == NULL && !row_write_is_partial(row)) {
         struct transaction_value copy;
@@ -178,6 +178,10 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         }
         transaction_refuse(t, "%s", row->refusal);
         return false;
+    }
+    if (row->copy != NULL && row->map->needs_old_texts && row->type == VALUE_HASH && row->value != NULL &&
+        !row_write_is_partial(row)) {
+        transaction_rely_on_copy(t, row->key); /* it would insert old columns of a row that SQL has deleted */
     }
     if (own == NULL && (row->changed_columns & CHANGED_MADE) != 0 && row_may_have_expired(t, row->map, &k) &&
         transaction_known_read(t, row->key) == NULL) {

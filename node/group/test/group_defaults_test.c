@@ -426,6 +426,73 @@ TABLES_TEST(but_a_highest_column_keeps_its_default,
     call_end(f, &c, STATUS_OK, NULL);
 }
 
+#define BEST .prefix = "user:", .fields = "name2 ^best3", .initial = "10"
+
+TABLES_TEST(a_whole_value_keeps_the_null_of_a_highest_column_in_a_new_row, {BEST})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Ann", STATUS_OK, NULL);
+    update_now(f, "hdel user:1 best -", STATUS_OK, NULL);
+    write_whole_value(f);
+    assert_true(insert_leaves_null(f));
+}
+
+TABLES_TEST(also_if_the_insert_was_sent_and_fails, {BEST})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", NULL);
+    update_now(f, "set user:1 name Ann", STATUS_OK, NULL);
+    assert_sends(f, "user:1 made name=Ann;");
+    update_now(f, "hdel user:1 best -", STATUS_OK, NULL);
+    write_whole_value(f);
+    assert_false(insert_leaves_null(f));
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, "user:1 made name=Bo best=NULL;");
+    assert_true(insert_leaves_null(f));
+}
+
+TABLES_TEST(a_whole_value_has_the_default_after_its_transaction_has_made_and_deleted_the_row, {BEST})
+{
+    struct call c;
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", NULL);
+    call_begin(f, &c, "set user:1 name Ann; del user:1; set user:1 name Bo");
+    call_end(f, &c, STATUS_OK, NULL);
+    update_now(f, "add user:1 best 1", STATUS_OK, NULL);
+    assert_row(f, "user:1", "id=1 name=Bo best=10");
+}
+
+static void assert_load_finds_no_row(struct fixture *f, const char *copy)
+{
+    struct call c;
+    call_begin(f, &c, "get user:1");
+    answer_load(f, NULL);
+    call_end(f, &c, STATUS_OK, copy);
+}
+
+TABLES_TEST(a_blind_whole_value_gets_that_default_when_a_load_finds_no_row, {BEST})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    write_whole_value(f);
+    assert_load_finds_no_row(f, "id=1 name=Bo best=10");
+}
+
+TABLES_TEST(which_then_beats_a_later_addition, {BEST})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    write_whole_value(f);
+    update_now(f, "add user:1 best 3", STATUS_OK, NULL);
+    assert_load_finds_no_row(f, "id=1 name=Bo best=10");
+}
+
+TABLES_TEST(but_not_the_value_that_inserts_the_row, {BEST})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    update_now(f, "put user:1 name Bo best 3", STATUS_OK, NULL);
+    assert_load_finds_no_row(f, "id=1 name=Bo best=3");
+}
+
 CONSTANT_TEST(a_rewind_leaves_the_constant_default_of_a_whole_value, .not_null = false)
 {
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;

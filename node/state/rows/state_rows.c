@@ -89,35 +89,35 @@ void state_row_clear_omitted(struct state_row *row)
     row->past.replaced_in = row->past.omitted = 0;
 }
 
-/* If the write with these marks is a whole value, note whether an earlier write may insert its row. Else the
- * whole value inserts a missing row itself, with DEFAULTs. */
-static void row_note_replaced(struct state_row *row, uint64_t changed_columns)
+/* A whole value with the @changed_columns has replaced a value, in which the fields @nulls were NULL. Its own
+ * insert would give the DEFAULT to all fields that it lacks. They are NULL if an earlier write inserts. */
+static void row_note_replaced(struct state_row *row, uint64_t changed_columns, uint64_t nulls)
 {
-    const uint64_t columns = changed_columns & row->map->nullable_defaults & ~row->map->once_bits;
-    if (columns == 0 || !row->had_value || !row->entry->has_value ||
-        (changed_columns & (CHANGED_MADE | CHANGED_DELETED | CHANGED_CLEARS)) != CHANGED_MADE) {
-        return;
-    }
-    const uint64_t omitted = state_row_lacking_fields(row, columns);
+    const uint64_t columns = row->map->nullable_defaults & ~row->map->once_bits;
+    const uint64_t omitted = state_row_lacking_fields(row, columns & changed_columns);
+    const uint64_t left = nulls & columns & ~changed_columns; /* of `highest` and the like */
     const struct state_batch *b = state_entry_batch(row->entry);
     const uint64_t batch = b != NULL ? b->id : row->past.flushed_in;
     if ((row->changed & (CHANGED_MADE | CHANGED_BARE)) != 0) {
-        row->past.nulls |= omitted;
-    } else if (omitted != 0 && batch != 0) { /* a clean copy has no batch, and some replicas lack it */
+        row->past.nulls |= omitted | (left & row->changed);
+    } else if ((omitted | left) != 0 && batch != 0) { /* a clean copy has no batch: some replicas lack it */
         row->past.replaced_in = batch;
-        row->past.omitted = omitted;
+        row->past.omitted = omitted | left | (row->past.omitted & ~changed_columns);
     }
 }
 
 static void row_note_nulls(const struct state *s, struct state_row *row, uint64_t changed_columns)
 {
+    const uint64_t nulls = nulls_among(row->past.nulls, row->map->field_bits);
     if ((changed_columns & BEGINS_ROW) != 0 && row->last_copy == NULL) {
         /* A SET has CHANGED_MADE, too, but keeps the expiry of an existing row. */
         row->past.nulls &= (changed_columns & (CHANGED_DELETES | CHANGED_NEW)) == 0 ? NULLS_EXPIRY : 0;
-        row->past.replaced_in = row->past.omitted = 0;
     }
-    if (s->level >= LEVEL_DEFAULTS_AFTER_DELETES) {
-        row_note_replaced(row, changed_columns);
+    if (s->level >= LEVEL_DEFAULTS_AFTER_DELETES && row->had_value && row->entry->has_value &&
+        (changed_columns & (CHANGED_MADE | CHANGED_DELETED | CHANGED_CLEARS)) == CHANGED_MADE) {
+        row_note_replaced(row, changed_columns, nulls);
+    } else if ((changed_columns & BEGINS_ROW) != 0 && row->last_copy == NULL) {
+        row->past.replaced_in = row->past.omitted = 0;
     }
     if ((changed_columns & CHANGED_CLEARS) != 0 && row->entry->has_value) {
         /* The mask also has the bits of other commands in the log entry. */
