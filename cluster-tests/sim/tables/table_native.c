@@ -106,12 +106,15 @@ static bool command_is_native(const struct table_command *c)
 }
 
 /* Turn the HSET @c into the write of a whole hash, which omits the other columns of @t. Not if one of them
- * is needed, or follows. Nor if a new row would get a DEFAULT that the model expects to be read at once. */
+ * is needed, or follows a named one. Nor if a new row would get a DEFAULT that the model expects to be read
+ * at once. */
 static void make_command_whole(const struct fake_table *t, struct table_command *c)
 {
     const unsigned all = fake_table_columns(t, ROLE_FIELDS, ROLE_NONNEGATIVE) | c->columns;
+    const unsigned followers = fake_table_columns(t, ROLE_FOLLOWS, ROLE_FOLLOWS);
+    const bool names_lead = (c->columns & fake_table_columns(t, ROLE_HIGHEST, ROLE_LOWEST)) != 0;
     bool is_possible =
-        c->verb == VERB_SET && t->kind == KIND_HASH && fake_table_columns(t, ROLE_FOLLOWS, ROLE_FOLLOWS) == 0;
+        c->verb == VERB_SET && t->kind == KIND_HASH && (!names_lead || (followers & ~c->columns) == 0);
     for (unsigned i = 0; i < FAKE_COLUMNS; i++) {
         const struct fake_column *column = &t->columns[i];
         const bool has_constant = column->initial != FAKE_NULL && !column->computed;

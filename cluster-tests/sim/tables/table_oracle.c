@@ -540,6 +540,10 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
             !wanted.rows.all[row].exists && got.rows.all[row].hidden) {
             free_parts = PART_ALL; /* map-restore.md: a missing row is inserted before its soft delete */
         }
+        if (o->rows[row].rewound && (o->rows[row].foreign_parts >> FAKE_LINK_COLUMN & 1) != 0 &&
+            !f->before->all[row].exists && got.cascaded[row] && !wanted.cascaded[row]) {
+            free_parts = PART_ALL; /* it is inserted from memory, under the parent that SQL had given it */
+        }
         /* A command is no move if the row has got its parent only later. */
         if (follows_cascade[row] &&
             (!wanted.rows.all[row].exists || o->rows[row].linked_us > oracle_pending_since_us(o, row))) {

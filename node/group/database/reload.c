@@ -110,6 +110,16 @@ static struct row_copy find_own_copy(
     return own;
 }
 
+/* Was @field of the copy @ours merged without the DEFAULT of its compared column? */
+static bool blind_copy_misses_default(
+    const struct map *map, const struct unflushed *u, const struct bytes *ours, const struct map_field *field)
+{
+    const struct map_field *compared = field->followed != NULL ? field->followed : field;
+    return (field->bit & u->unseen & ~u->changed_columns) != 0 &&
+           (compared->bit & map->default_bounds) != 0 &&
+           (sums_find(&u->sums, compared->bit) != NULL || ours[compared - map->fields].data == NULL);
+}
+
 /* Set @texts to the row that the flush will write to, if the load has found none: the row that it inserts, or
  * the one whose value is NULL. False: there will be no row. */
 static bool find_unloaded_row(const struct map *map, const struct load *load, const struct unflushed *u,
@@ -121,9 +131,8 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
         const struct sum *sum = sums_find(&u->sums, field->bit);
         /* The copy includes the increments, also those of a column that is no counter any more. */
         bool counts = field->merge->adds || (sum != NULL && sum_adds(sum));
-        bool lacks_default = (field->bit & map->default_bounds & u->unseen & ~u->changed_columns) != 0 &&
-                             (sum != NULL || ours[i].data == NULL);
-        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !counts && !lacks_default;
+        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !counts &&
+                         !blind_copy_misses_default(map, u, ours, field);
         if (i < map->n_keys || from_copy) {
             texts[i] = ours[i];
         } else if (is_null || (merge_compares(field->merge) && sum != NULL && !counts &&

@@ -106,6 +106,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         to->pinned = from->pinned;
         to->blind = from->blind;
         to->changed_columns = from->changed_columns;
+        to->omitted = from->omitted;
         if (from->own_value.len > 0) {
             to->own_value = write_set_copy_key(&t->writes, from->own_value);
         }

@@ -179,8 +179,8 @@ void transaction_await_merge(struct transaction *t, const struct row_write *row)
         added |= map->fields[i].merge->adds ? map->fields[i].bit & computed : 0;
     }
     /* The flush of a delete would set such a counter from the copy, which lacks its DEFAULT. */
-    const bool adds_after_delete =
-        added != 0 && (transaction_unflushed_marks(t, row->key) & CHANGED_DELETES) != 0;
+    const bool adds_after_delete = added != 0 && !row->follows_delete &&
+                                   (transaction_unflushed_marks(t, row->key) & CHANGED_DELETES) != 0;
     if (adds_after_delete || bound_must_follow_insert(t, row) || write_may_revive_additions(t, row)) {
         transaction_need_stored_row(t, row->key);
     }

@@ -327,7 +327,7 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
     if (u->value == NULL && map->def->expires_by_default) {
         w->changed_columns &= ~CHANGED_EXPIRY; /* else a later write of @t would look like a PERSIST */
     }
-    w->omitted = w->partial ? w->omitted & ~changed_columns : row.omitted;
+    w->omitted = w->partial && u->value != NULL ? w->omitted & ~changed_columns : row.omitted;
     if (row.omitted != 0 && t->context->state.level >= LEVEL_DEFAULTS_AFTER_DELETES) {
         w->changed_columns &= ~CHANGED_CLEARS; /* an earlier HDEL of @t would miss a row that is gone */
     }

@@ -371,6 +371,20 @@ CONSTANT_TEST(two_whole_values_of_one_log_entry_leave_null, .not_null = false)
     assert_true(insert_leaves_null(f));
 }
 
+CONSTANT_TEST(also_if_the_second_is_of_a_draft, .not_null = false)
+{
+    struct call first, second;
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann");
+    call_begin_draft(f, &second, "set user:1 name Bo");
+    call_init_transaction(&first, "set user:1 name Ann");
+    first.r.conn_id = 2;
+    group_submit(f->group, &first.r);
+    group_resume(&second.r);
+    call_end(f, &second, STATUS_OK, NULL);
+    assert_true(insert_leaves_null(f));
+}
+
 CONSTANT_TEST(so_do_two_of_one_transaction, .not_null = false)
 {
     struct call c;
@@ -484,6 +498,14 @@ TABLES_TEST(which_then_beats_a_later_addition, {BEST})
     write_whole_value(f);
     update_now(f, "add user:1 best 3", STATUS_OK, NULL);
     assert_load_finds_no_row(f, "id=1 name=Bo best=10");
+}
+
+TABLES_TEST(and_its_followers, {.prefix = "user:", .fields = "name2 ^best3 >note4", .initial = "10"})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    write_whole_value(f);
+    update_now(f, "add user:1 best 3 note x", STATUS_OK, NULL);
+    assert_load_finds_no_row(f, "id=1 name=Bo best=10 note=10");
 }
 
 TABLES_TEST(but_not_the_value_that_inserts_the_row, {BEST})

@@ -26,7 +26,7 @@ static void describe_test_field(Wbmap__Field *field, char *word, const char *ini
     field->has_number = field->has_type_oid = true;
     field->number = (uint32_t)(*number - '0');
     *number = '\0';
-    field->name = word + strspn(word, "+$=#!~^@");
+    field->name = word + strspn(word, "+$=#!~^@>");
     field->role = sign == '=' ? WBMAP__FIELD__ROLE__READ : WBMAP__FIELD__ROLE__WRITTEN;
     field->has_adds = field->adds = sign == '+' || sign == '$';
     field->has_is_unique = field->is_unique = sign == '!';
@@ -34,6 +34,10 @@ static void describe_test_field(Wbmap__Field *field, char *word, const char *ini
     if (sign == '^' || sign == '@') {
         field->has_merge = true;
         field->merge = sign == '^' ? WBMAP__FIELD__MERGE__HIGHEST : WBMAP__FIELD__MERGE__ONCE;
+    }
+    if (sign == '>') {
+        field->has_merge = true;
+        field->merge = WBMAP__FIELD__MERGE__FOLLOWS;
     }
     if (strchr("+#~^", sign) != NULL) {
         field->type_oid = MAP_TYPE_INT8;

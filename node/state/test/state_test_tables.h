@@ -9,7 +9,8 @@ struct test_table {
     const char *prefix; /* NULL ends a list of tables */
     /* Such as "title2 +views3 $cost4 =slug5": each name with the number of its column. Without a sign the
      * field is a text, and with # a bigint. + is a bigint counter, $ a numeric(9,2) counter, = a field of
-     * reads, ! a unique text, ~ a bigint with a computed DEFAULT, ^ a bigint in highest, @ a text in once. */
+     * reads, ! a unique text, ~ a bigint with a computed DEFAULT, ^ a bigint in highest, @ a text in once,
+     * > one in follows. */
     const char *fields;
     const char *initial; /* the default of all columns, or NULL */
     const char *table;   /* NULL: named like the prefix */
