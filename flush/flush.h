@@ -49,6 +49,7 @@ struct flush_table_row {
     /* The rounds of the batch (tables/table_write.h) in which the row is deleted, and written. */
     uint32_t delete_round, write_round;
     bool blind;         /* with CHANGED_BARE: the copy is a guess, and need not be compared with the row */
+    bool lacks_fields;  /* the value lacks fields of the copy, so the row is never reported as exact */
     bool marks_expiry;  /* a soft delete with CHANGED_DELETED also sets the row's expiry to the present */
     bool hides_at_once; /* the write of last_writes marks the row as deleted, so it is never live */
     bool spares_lapsed; /* with CHANGED_BARE, that write does not even bring back a row that has expired */

@@ -150,6 +150,13 @@ def assert_new_rows_take_nothing_from_deleted_ones(cluster: Cluster) -> None:
         cluster.sql.run(f"DELETE FROM score WHERE id = {i}")
         cluster.call([("COPY", "form{s}", f"score:{{s}}{i}", "REPLACE")])
     cluster.flush()
+    cluster.call([("HSET", "score:{s}1", "best", "99")])
+    cluster.flush()
+    cluster.client("flush", "pause")
+    cluster.call([("COPY", "form{s}", "score:{s}1", "REPLACE")])
+    cluster.sql.run("DELETE FROM score WHERE id = 1")
+    cluster.client("flush", "resume")
+    cluster.flush()
     rows = Counter("/".join(row[1:]) for row in cluster.sql.run("TABLE score"))
     assert rows == {"Bo/50/1/102": 1, "Ann/50/1/100": 20}, rows
 

@@ -263,9 +263,10 @@ static bool write_fill_values(
         changed_columns &= ~TABLE_WRITE_SPARES;
         changed_columns |= TABLE_WRITE_BARE | (from->spares_lapsed ? 0 : TABLE_WRITE_SPARES);
     }
-    if (withheld && bare) { /* an insert does not need these columns */
+    if ((withheld && bare) || from->lacks_fields) { /* an insert does not need these columns */
         row->elements[PARAM_PLACE] = write_number(w, from->place + PLACE_IGNORED, 4);
-    } else if (withheld) {
+    }
+    if (withheld && !bare) {
         changed_columns |= TABLE_WRITE_INCOMPLETE;
     }
     row->elements[PARAM_CONDITION] = write_number(w, changed_columns, 8);

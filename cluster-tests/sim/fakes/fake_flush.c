@@ -300,7 +300,7 @@ bool fake_flush_is_exact(const struct fake_rows *rows, const struct flush_table_
     if (w->row.deleted) {
         return w->map->def->sql_deleted != NULL ? tuple->hidden : !tuple->exists;
     }
-    return !w->map->kind->appended && fake_tuple_is_live(tuple) &&
+    return !w->map->kind->appended && !w->lacks_fields && fake_tuple_is_live(tuple) &&
            !write_withholds_copy(w, w->changed_columns) && tuple->expires_ms == w->row.expires_at_ms &&
            fake_tuple_is_spelled(tuple, w->map, w->row.key, w->row.value);
 }

@@ -375,10 +375,6 @@ static bool take_found_rows(struct table_calls *calls, const struct evaluation *
             oracle_doubt(o, row, PART_ALL); /* a collection does not tell a hidden row from a missing one */
             is_certain = false;
         }
-        /* promises.md, "During an outage": a whole value can keep the bound of a missed addition. */
-        if (e->is_away && tuple->hidden && parts == 0 && e->call->commands[0].is_whole) {
-            oracle_doubt(o, row, fake_table_columns(t, ROLE_HIGHEST, ROLE_FOLLOWS));
-        }
         /* In an outage, no command waits for a computed DEFAULT. */
         bool lacks_default = found->exists &&
                              (fake_tuples_differ(tuple, found) & parts & fake_table_computed(t)) != 0 &&

@@ -317,7 +317,9 @@ static void step_set(struct model_step *step)
     }
     if ((c->form == KIND_STRING && c->verb == VERB_SET) || c->is_whole) {
         s.is_whole = c->is_whole;
-        s.verb = step->table->creates ? SQL_UPSERT : SQL_UPDATE;
+        if (!c->is_whole || step->found) { /* else it is an insert, which spares a row with its serial id */
+            s.verb = step->table->creates ? SQL_UPSERT : SQL_UPDATE;
+        }
         s.parts |= PART_EXPIRY;
         buf_printf(&step->call->reply, "OK");
     } else {

@@ -120,7 +120,7 @@ static void make_command_whole(const struct fake_table *t, struct table_command 
         const bool has_constant = column->initial != FAKE_NULL && !column->computed;
         const bool is_needed = column->not_null && column->initial == FAKE_NULL;
         if (((all & ~c->columns) >> i & 1) != 0 &&
-            (is_needed || (has_constant && (!column->not_null || column->role == ROLE_ONCE)))) {
+            (is_needed || (has_constant && !column->not_null && column->role != ROLE_ONCE))) {
             is_possible = false;
         }
     }

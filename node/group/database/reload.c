@@ -54,7 +54,7 @@ void reload_reported_key(struct group_context *g, struct bytes key)
 /* What the writes that a loaded row lacks do to it. */
 struct unflushed {
     uint64_t changed_columns;
-    uint64_t unseen; /* if the copy is blind, the columns that it may lack although they are not NULL */
+    uint64_t stale_fields; /* see state_row_stale_fields */
     struct sums sums;
 };
 
@@ -63,8 +63,6 @@ static void find_unflushed(const struct group_context *g, const struct state_row
     const struct pending_write *w, uint64_t last_batch, struct unflushed *out)
 {
     out->changed_columns = overlay_changed_columns(&g->overlay, w);
-    const bool blind = w != NULL ? w->blind : row != NULL && row->blind;
-    out->unseen = blind ? ~nulls_among(row != NULL ? row->past.nulls : 0, UINT64_MAX) : 0;
     sums_init(&out->sums);
     bool applied_sums_count = overlay_add_pending_sums(&g->overlay, w, &out->sums);
     if (row == NULL) {
@@ -110,16 +108,6 @@ static struct row_copy find_own_copy(
     return own;
 }
 
-/* Was @field of the copy @ours merged without the DEFAULT of its compared column? */
-static bool blind_copy_misses_default(
-    const struct map *map, const struct unflushed *u, const struct bytes *ours, const struct map_field *field)
-{
-    const struct map_field *compared = field->followed != NULL ? field->followed : field;
-    return (field->bit & u->unseen & ~u->changed_columns) != 0 &&
-           (compared->bit & map->default_bounds) != 0 &&
-           (sums_find(&u->sums, compared->bit) != NULL || ours[compared - map->fields].data == NULL);
-}
-
 /* Set @texts to the row that the flush will write to, if the load has found none: the row that it inserts, or
  * the one whose value is NULL. False: there will be no row. */
 static bool find_unloaded_row(const struct map *map, const struct load *load, const struct unflushed *u,
@@ -131,8 +119,8 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
         const struct sum *sum = sums_find(&u->sums, field->bit);
         /* The copy includes the increments, also those of a column that is no counter any more. */
         bool counts = field->merge->adds || (sum != NULL && sum_adds(sum));
-        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !counts &&
-                         !blind_copy_misses_default(map, u, ours, field);
+        bool from_copy =
+            (u->changed_columns & CHANGED_MADE) != 0 && !counts && !field_is_stale(field, u->stale_fields);
         if (i < map->n_keys || from_copy) {
             texts[i] = ours[i];
         } else if (is_null || (merge_compares(field->merge) && sum != NULL && !counts &&
@@ -245,6 +233,7 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
     struct unflushed unflushed;
     find_unflushed(g, row, w, last_batch, &unflushed);
     const struct map *map = maps_find(g->state.maps, load->key);
+    unflushed.stale_fields = state_row_stale_fields(&g->state, map, row, unflushed.changed_columns);
     const struct row_copy own = find_own_copy(&g->overlay, row, w);
     if (load->row == NULL && own.value != NULL && own_copy_is_needed(map, unflushed.changed_columns)) {
         const struct row_copy inserted = own_copy_restore(
@@ -253,12 +242,15 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         now.value = inserted.value;
         now.expires_at_ms = inserted.expires_at_ms;
     }
+    const bool blind = w != NULL ? w->blind : row->blind;
+    /* A blind whole value deletes the row only if that has expired, and a load finds no such row. */
+    const bool keeps_row = blind && map->keeps_columns && load->row != NULL &&
+                           (unflushed.changed_columns & CHANGED_DELETES) == CHANGED_EXPIRED;
     if ((unflushed.changed_columns & (CHANGED_DELETES | CHANGED_UNCHECKED | CHANGED_NEW)) == 0) {
         merge_row(map, load, &unflushed, &now);
-    } else if (g->state.level >= LEVEL_REVIVED_COPIES && map_keeps_deleted_columns(map)) {
+    } else if (g->state.level >= LEVEL_REVIVED_COPIES && (keeps_row || map_keeps_deleted_columns(map))) {
         merge_kept_columns(map, load, unflushed.changed_columns, &now);
     }
-    bool blind = w != NULL ? w->blind : row->blind;
     if (blind && now.value == NULL && load->written) {
         return; /* load again: the row may have been inserted, and then added to, after it was looked for */
     }

@@ -33,6 +33,34 @@ static struct bytes copy_bytes(struct arena *arena, struct bytes from)
     return bytes_of(memcpy(arena_alloc(arena, from.len), from.data, from.len), from.len);
 }
 
+/* Remove the state_row_stale_fields of @row from the value of @r. A bare insert ignores them anyway. */
+static void withhold_stale_fields(
+    const struct state *s, const struct state_row *row, struct flush_table_row *r, struct arena *arena)
+{
+    const uint64_t written = r->last_writes != 0 ? r->last_writes : r->changed_columns;
+    const uint64_t stale =
+        state_row_stale_fields(s, r->map, row, written | (row->batched & CHANGED_UNCHECKED));
+    if (stale == 0 || (written & CHANGED_BARE) != 0) {
+        return;
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(r->map, r->row.key, r->row.value, texts);
+    for (uint32_t i = r->map->n_keys; i < r->map->n_fields; i++) {
+        const struct map_field *field = &r->map->fields[i];
+        if (field_is_stale(field, stale) && texts[i].data != NULL) {
+            r->lacks_fields =
+                r->lacks_fields || field->initial.data == NULL || !bytes_equal(texts[i], field->initial);
+            texts[i] = bytes_of(NULL, 0);
+        }
+    }
+    if (r->lacks_fields) {
+        struct buf value = {0};
+        map_join_value(r->map, texts, &value);
+        r->row.value = copy_bytes(arena, buf_bytes(&value));
+        buf_deinit(&value);
+    }
+}
+
 static struct flush_table_row describe_row(
     const struct state *s, const struct state_entry *e, struct arena *arena)
 {
@@ -77,6 +105,7 @@ static struct flush_table_row describe_row(
             out.row.expires_at_ms = own.expires_at_ms;
             value_unref(own.value);
         }
+        withhold_stale_fields(s, state_entry_row(e), &out, arena);
         if ((e->has_value || out.last_writes != 0) && out.map->sum_bits != 0) {
             struct sums sums;
             struct sums_room room;

@@ -243,6 +243,7 @@ static bool row_merge_text(struct row_write *w, const struct map_field *field, s
         *w->relies_on_type = *w->relies_on_type || text->data == (const uint8_t *)room;
     }
     if (merge->only_inserted) {
+        *text = text->data == NULL && w->copy == NULL ? field->initial : *text; /* a whole value lacks it */
         *text = w->copy != NULL && !map_insert_lacks_text(field, old) ? old : *text;
         return true;
     }

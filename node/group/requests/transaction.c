@@ -181,7 +181,7 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     if (row->copy != NULL && row->map->needs_old_texts && row->type == VALUE_HASH && row->value != NULL &&
         !row_write_is_partial(row)) {
-        transaction_rely_on_copy(t, row->key); /* it would insert old columns of a row that SQL has deleted */
+        transaction_rely_on_copy(t, row->key); /* it keeps columns of the copy, whose row may be gone */
     }
     if (own == NULL && (row->changed_columns & CHANGED_MADE) != 0 && row_may_have_expired(t, row->map, &k) &&
         transaction_known_read(t, row->key) == NULL) {

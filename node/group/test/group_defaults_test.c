@@ -450,6 +450,10 @@ TABLES_TEST(a_whole_value_keeps_the_null_of_a_highest_column_in_a_new_row, {BEST
     update_now(f, "hdel user:1 best -", STATUS_OK, NULL);
     write_whole_value(f);
     assert_true(insert_leaves_null(f));
+    struct call c;
+    call_begin(f, &c, "set user:1 name Bo; set user:1");
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_true(insert_leaves_null(f));
 }
 
 TABLES_TEST(also_if_the_insert_was_sent_and_fails, {BEST})
@@ -508,6 +512,19 @@ TABLES_TEST(and_its_followers, {.prefix = "user:", .fields = "name2 ^best3 >note
     assert_load_finds_no_row(f, "id=1 name=Bo best=10 note=10");
 }
 
+TABLES_TEST(an_insert_takes_bounds_and_reads_from_the_copy_only_after_a_rewind,
+    {.prefix = "user:", .fields = "name2 ^best3 =slug4"})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    f->prints_copies = true;
+    load_row(f, "user:1", "name Ann best 33 slug ann");
+    write_whole_value(f);
+    assert_sends(f, "user:1 made name=Bo;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "user:1 made name=Bo (best=33) (slug=ann);");
+}
+
 TABLES_TEST(but_not_the_value_that_inserts_the_row, {BEST})
 {
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
@@ -562,6 +579,14 @@ CONSTANT_TEST(but_an_update_can_since_each_of_its_writes_is_logged, .not_null = 
     load_row(f, "user:1", "name Ann rank 1 visits 2");
     update_now(f, "put user:1 name Bo; hdel user:1 rank -; incr user:1 rank 1", STATUS_OK, "1");
     assert_int_equal(find_row(f)->past.nulls, field_bit(find_row(f), "rank"));
+}
+
+TABLES_TEST(a_new_row_has_the_constant_default_of_an_omitted_once_column_at_once,
+    {.prefix = "user:", .fields = "name2 @first3", .initial = "5"})
+{
+    load_row(f, "user:1", NULL);
+    write_whole_value(f);
+    assert_row(f, "user:1", "id=1 name=Bo first=5");
 }
 
 COMPUTED_TEST(an_update_cannot_increment_an_omitted_field_after_another_write)

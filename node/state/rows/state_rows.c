@@ -94,8 +94,9 @@ void state_row_clear_omitted(struct state_row *row)
 static void row_note_replaced(struct state_row *row, uint64_t changed_columns, uint64_t nulls)
 {
     const uint64_t columns = row->map->nullable_defaults & ~row->map->once_bits;
-    const uint64_t omitted = state_row_lacking_fields(row, columns & changed_columns);
-    const uint64_t left = nulls & columns & ~changed_columns; /* of `highest` and the like */
+    const uint64_t lacking = state_row_lacking_fields(row, columns);
+    const uint64_t omitted = lacking & changed_columns;
+    const uint64_t left = lacking & nulls & ~changed_columns; /* of `highest` and the like */
     const struct state_batch *b = state_entry_batch(row->entry);
     const uint64_t batch = b != NULL ? b->id : row->past.flushed_in;
     if ((row->changed & (CHANGED_MADE | CHANGED_BARE)) != 0) {
@@ -114,7 +115,7 @@ static void row_note_nulls(const struct state *s, struct state_row *row, uint64_
         row->past.nulls &= (changed_columns & (CHANGED_DELETES | CHANGED_NEW)) == 0 ? NULLS_EXPIRY : 0;
     }
     if (s->level >= LEVEL_DEFAULTS_AFTER_DELETES && row->had_value && row->entry->has_value &&
-        (changed_columns & (CHANGED_MADE | CHANGED_DELETED | CHANGED_CLEARS)) == CHANGED_MADE) {
+        (changed_columns & (CHANGED_MADE | CHANGED_DELETED)) == CHANGED_MADE) {
         row_note_replaced(row, changed_columns, nulls);
     } else if ((changed_columns & BEGINS_ROW) != 0 && row->last_copy == NULL) {
         row->past.replaced_in = row->past.omitted = 0;
@@ -296,6 +297,23 @@ uint64_t state_row_columns_of_new_life(const struct state_entry *e)
     bool gets_default = e->pin->row->map->def->expires_by_default && state_entry_expires_at_ms(e) == 0 &&
                         (e->pin->row->past.nulls & (NULLS_ALL | NULLS_EXPIRY)) == 0;
     return gets_default ? all & ~CHANGED_EXPIRY : all;
+}
+
+uint64_t state_row_stale_fields(
+    const struct state *s, const struct map *map, const struct state_row *row, uint64_t changed_columns)
+{
+    if (!(map->needs_old_texts || map->keeps_columns) || map->kind->appended ||
+        map->kind->row_type != VALUE_HASH || s->level < LEVEL_DEFAULTS_AFTER_DELETES ||
+        (changed_columns & (CHANGED_MADE | CHANGED_UNCHECKED)) != CHANGED_MADE ||
+        (row != NULL && (row->past.flags & PAST_REWOUND) != 0)) {
+        return 0;
+    }
+    uint64_t bounds = 0;
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        bounds |= map->fields[i].merge->adds ? 0 : map->fields[i].bit & map->sum_bits;
+    }
+    return CHANGED_MADE |
+           (bounds & ~changed_columns & ~nulls_among(row != NULL ? row->past.nulls : 0, bounds));
 }
 
 bool state_row_may_insert(const struct state_row *row, uint64_t changed_columns)
@@ -551,6 +569,7 @@ void state_row_rewound(struct state *s, struct state_entry *e, bool undone)
     }
     state_own_copy_end(s, row);
     state_last_copy_end_if_hard(s, row);
+    row->past.flags |= s->level >= LEVEL_DEFAULTS_AFTER_DELETES ? PAST_REWOUND : 0;
     if (state_entry_flushed(e) == NULL && (row->changed & CHANGED_BARE) == 0) {
         row_note_complete(s, row); /* it was loaded, and then only updated */
     }

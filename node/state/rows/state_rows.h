@@ -23,6 +23,7 @@ enum {
     PAST_EXPIRED = 512,          /* only with soft deletes: its newest write is the delete by its expiry */
     PAST_COMMANDED = 1024,       /* all replicas have its `commanded`; only while a command is unflushed */
     PAST_EXPIRY_RETURNED = 2048, /* with PAST_EXPIRED: a database has come back that may have that delete */
+    PAST_REWOUND = 4096,         /* since its last flush; its copy may be all that is left of the row */
 };
 
 /* The deletes of a key that the database has not seen yet, from level 6 on: see state_remake.h. */
@@ -179,6 +180,15 @@ static inline bool state_entry_is_event(const struct state_entry *e)
 /* Replace the mappings, and convert dirty and retained entries. The reference to @maps passes to the state.
  * No batch may be in flight. */
 void state_apply_maps(struct state *s, struct maps *maps);
+/* The fields of `highest`, `lowest`, `follows` and `reads` that an insert with the @changed_columns must not
+ * take from the copy: they may be those of a row that is gone. @row may be NULL. */
+uint64_t state_row_stale_fields(
+    const struct state *s, const struct map *map, const struct state_row *row, uint64_t changed_columns);
+/* Is @field, which is no key, in that result? The fields of `reads` have no bits: they are unless it is 0. */
+static inline bool field_is_stale(const struct map_field *field, uint64_t stale_fields)
+{
+    return (stale_fields & (field->bit != 0 ? field->bit : UINT64_MAX)) != 0;
+}
 /* Add the mask @changed_columns to the changed columns of @key, which was just written. */
 void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns);
 /* @key was just written without a mask or sums: the leader has merged the loaded row into its dirty copy. */
