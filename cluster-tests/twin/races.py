@@ -161,6 +161,20 @@ def assert_new_rows_take_nothing_from_deleted_ones(cluster: Cluster) -> None:
     assert rows == {"Bo/50/1/102": 1, "Ann/50/1/100": 20}, rows
 
 
+def assert_needless_whole_value_is_stored(cluster: Cluster) -> None:
+    """A trigger skips the update, and the flush does not send the read-only field."""
+    cluster.add_mappings("""
+        CREATE TABLE tag (id int PRIMARY KEY, name text, slug text);
+        CREATE TRIGGER skip BEFORE UPDATE ON tag FOR EACH ROW
+            EXECUTE FUNCTION suppress_redundant_updates_trigger();
+        INSERT INTO tag VALUES (1, 'Ann', 'ann');
+        SELECT wb.map('tag:{t}<id>', 'tag', fields => '{name}', reads => '{slug}')""")
+    cluster.call([("HSET", "form{t}", "name", "Ann"), ("HGETALL", "tag:{t}1")])
+    cluster.call([("COPY", "form{t}", "tag:{t}1", "REPLACE")])
+    held = cluster.flush()
+    assert not held and [list(row) for row in cluster.sql.run("TABLE tag")] == [["1", "Ann", "ann"]], held
+
+
 def count_skipped_waits(cluster: Cluster) -> int:
     opener = build_opener(ProxyHandler({}))
     pages = (opener.open(f"http://{address}/metrics") for address in cluster.env["WBCACHE_HTTP"].split(","))
@@ -186,6 +200,7 @@ def count_faults(build: str, groups: int, tables: str) -> int:
         assert_read_children_go_with_their_parent(cluster)
         assert_whole_values_do_not_race_the_flush(cluster)
         assert_new_rows_take_nothing_from_deleted_ones(cluster)
+        assert_needless_whole_value_is_stored(cluster)
         assert_unguarded_delete_is_counted(cluster)
     wrong = Counter(f"{rows.get(doc)} for {row}" for doc, row in expected.items() if rows.get(doc) != row)
     print(f"{groups} groups: expected {Counter(expected.values())}; wrong: {wrong}; in quarantine: {held}")

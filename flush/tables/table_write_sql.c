@@ -329,7 +329,11 @@ static void put_keep_skipped(struct buf *out, const struct map *map, const char 
         buf_printf(out, "true");
     } else {
         buf_printf(out, "r.m & %" PRIu64 " <> 0 OR ", TABLE_WRITE_BARE);
-        table_value_is_exact(out, map, schema, EXACT_TABLE);
+        if (map->keeps_columns) { /* the fields of `reads` may not be sent */
+            table_value_is_unchanged(out, map, schema);
+        } else {
+            table_value_is_exact(out, map, schema, EXACT_TABLE);
+        }
     }
     buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
     statement_live_row_matches(out, map);

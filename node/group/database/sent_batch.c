@@ -129,7 +129,8 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
     bool inserts = (r->changed_columns & CHANGED_MADE) != 0 && list_empty(&row->undone);
     uint64_t version =
         row->commanded != 0 && row->commanded < r->row.version ? row->commanded : r->row.version;
-    map_split_value(r->map, r->row.key, r->row.value, texts);
+    map_split_value(
+        r->map, r->row.key, r->lacks_fields ? value_bytes(state_entry_value(e)) : r->row.value, texts);
     for (size_t i = 0; i < r->map->def->n_references; i++) {
         const struct group_context *owner =
             map_parent_key(r->map, i, texts, key) ? group_of_key(g, buf_bytes(key)) : NULL;

@@ -521,7 +521,9 @@ TABLES_TEST(an_insert_takes_bounds_and_reads_from_the_copy_only_after_a_rewind,
     write_whole_value(f);
     assert_sends(f, "user:1 made name=Bo;");
     settle_batches(f);
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES - 1;
     rewind_group(f, 0);
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
     assert_sends(f, "user:1 made name=Bo (best=33) (slug=ann);");
 }
 

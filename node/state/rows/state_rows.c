@@ -299,13 +299,24 @@ uint64_t state_row_columns_of_new_life(const struct state_entry *e)
     return gets_default ? all & ~CHANGED_EXPIRY : all;
 }
 
+/* Has @e had no flush since the last rewind? Its copy may then be all that is left of its row. */
+static bool entry_was_dirty_at_rewind(const struct state *s, const struct state_entry *e)
+{
+    const struct state_pin *pin = e->pin;
+    const uint64_t rewound_ms = s->rewinds.stamp_ms;
+    return (state_entry_batch(e) != NULL && pin->batched.dirty_stamp_ms <= rewound_ms) ||
+           (state_entry_queued(e) && pin->queued.dirty_stamp_ms <= rewound_ms) ||
+           (pin->aside != NULL && pin->aside->dirty_stamp_ms <= rewound_ms) ||
+           (pin->quarantine != NULL && pin->quarantine->dirty_stamp_ms <= rewound_ms);
+}
+
 uint64_t state_row_stale_fields(
     const struct state *s, const struct map *map, const struct state_row *row, uint64_t changed_columns)
 {
     if (!(map->needs_old_texts || map->keeps_columns) || map->kind->appended ||
         map->kind->row_type != VALUE_HASH || s->level < LEVEL_DEFAULTS_AFTER_DELETES ||
         (changed_columns & (CHANGED_MADE | CHANGED_UNCHECKED)) != CHANGED_MADE ||
-        (row != NULL && (row->past.flags & PAST_REWOUND) != 0)) {
+        (row != NULL && entry_was_dirty_at_rewind(s, row->entry))) {
         return 0;
     }
     uint64_t bounds = 0;
@@ -569,7 +580,6 @@ void state_row_rewound(struct state *s, struct state_entry *e, bool undone)
     }
     state_own_copy_end(s, row);
     state_last_copy_end_if_hard(s, row);
-    row->past.flags |= s->level >= LEVEL_DEFAULTS_AFTER_DELETES ? PAST_REWOUND : 0;
     if (state_entry_flushed(e) == NULL && (row->changed & CHANGED_BARE) == 0) {
         row_note_complete(s, row); /* it was loaded, and then only updated */
     }

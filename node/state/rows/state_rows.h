@@ -23,7 +23,6 @@ enum {
     PAST_EXPIRED = 512,          /* only with soft deletes: its newest write is the delete by its expiry */
     PAST_COMMANDED = 1024,       /* all replicas have its `commanded`; only while a command is unflushed */
     PAST_EXPIRY_RETURNED = 2048, /* with PAST_EXPIRED: a database has come back that may have that delete */
-    PAST_REWOUND = 4096,         /* since its last flush; its copy may be all that is left of the row */
 };
 
 /* The deletes of a key that the database has not seen yet, from level 6 on: see state_remake.h. */
