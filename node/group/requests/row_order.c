@@ -207,6 +207,9 @@ bool row_order_wait_after_function(struct flush_rounds *f, struct transaction *t
             "name only other fields, or try again later");
         return true;
     }
+    if (t->unread_table != NULL) { /* the table may have been away when a draft asked for its columns */
+        t->request->progress.loads_without_flush = true;
+    }
     if (wait_for_held_writes(f, t)) {
         return true;
     }
