@@ -540,9 +540,15 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
             !wanted.rows.all[row].exists && got.rows.all[row].hidden) {
             free_parts = PART_ALL; /* map-restore.md: a missing row is inserted before its soft delete */
         }
-        if (o->rows[row].rewound && (o->rows[row].foreign_parts >> FAKE_LINK_COLUMN & 1) != 0 &&
-            !f->before->all[row].exists && got.cascaded[row] && !wanted.cascaded[row]) {
+        const bool is_linked_by_sql = (o->rows[row].foreign_parts >> FAKE_LINK_COLUMN & 1) != 0;
+        if (is_linked_by_sql && o->rows[row].rewound && !f->before->all[row].exists && got.cascaded[row] &&
+            !wanted.cascaded[row]) {
             free_parts = PART_ALL; /* it is inserted from memory, under the parent that SQL had given it */
+        }
+        /* flush.md, "When the wait ends early": the delete overtakes a write that knows of no parent. */
+        if (is_linked_by_sql && o->sim->has_skipped_waits && f->cascaded[row] && ends[row] == UINT64_MAX &&
+            got.rows.all[row].exists && fake_row_parent(o->schema, row, &got.rows.all[row]) < 0) {
+            free_parts = PART_ALL;
         }
         /* A command is no move if the row has got its parent only later. */
         if (follows_cascade[row] &&
