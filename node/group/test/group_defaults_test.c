@@ -621,6 +621,26 @@ TABLES_TEST(a_bound_in_the_addition_of_an_omitted_field_is_still_repeated,
     assert_sends(f, "user:1 made name=Bo best>=9;");
 }
 
+TABLES_TEST(a_field_is_still_known_as_omitted_after_a_long_outage_has_joined_its_addition,
+    {.prefix = "user:", .fields = "name2 ~rank3 ^best4"})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann best 1");
+    update_now(f, "set user:1 best 9", STATUS_OK, NULL);
+    uint64_t aborted = 0, sent = assert_sends(f, "user:1 best>=9;");
+    write_whole_value(f);
+    for (unsigned i = 0; i <= STATE_UNSTORED_MAX; i++) {
+        update_now(f, "add user:1 best 9", STATUS_OK, NULL);
+        fail_batch(f, FLUSH_ERROR_OUTAGE);
+        aborted = sent;
+        sent = assert_sends(f, "user:1 made name=Bo rank=NULL best>=9;");
+    }
+    settle_batches(f);
+    rewind_group(f, aborted);
+    assert_sends(f, "user:1 made name=Bo best>=9;");
+    assert_int_equal(group_state(f->group)->lost.rows, 1);
+}
+
 TABLES_TEST(a_whole_value_keeps_the_fields_of_reads, {.prefix = "user:", .fields = "name2 =slug3"})
 {
     struct call c;

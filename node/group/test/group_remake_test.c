@@ -282,6 +282,22 @@ TABLES_TEST(a_child_waits_for_a_parent_of_a_later_batch, {USERS}, {OWNED})
     assert_string_equal(f->sent_rows, "post:1 made user=1 waits;");
 }
 
+TABLES_TEST(also_if_its_reference_is_only_read_and_so_not_sent, {USERS},
+    {.prefix = "post:", .fields = "=user2 title3", .has_parent = true, .restricts = true})
+{
+    struct call put;
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "post:1", "user 1 title a");
+    update_now(f, "set post:1 title b", STATUS_OK, NULL);
+    remake_user(f);
+    call_begin(f, &put, "set post:1 title c");
+    call_end(f, &put, STATUS_OK, NULL);
+    f->group->context.config.flush.batch_rows = 1;
+    fixture_pass(f, 100);
+    fixture_commit(f, 1);
+    assert_string_equal(f->sent_rows, "post:1 made title=c waits;");
+}
+
 static void assert_child_waits_for_other_group(
     struct fixture *f, const struct test_table *tables, void (*change_user)(struct fixture *f))
 {

@@ -329,11 +329,19 @@ void pass_through_snapshot(struct fixture *f)
     state_check_invariants(group_state(f->group));
 }
 
+static void await_reconnect(struct fixture *f)
+{
+    for (int i = 0; i < 1000 && f->db_call == DB_NONE; i++) { /* the pause grows with each failure */
+        fixture_pass(f, 10);
+    }
+}
+
 void fail_batch(struct fixture *f, enum flush_error_class class)
 {
     flush_batch_deinit(&f->sent[--f->sent_n]);
     db_failed(f, class, "failed");
     fixture_pass(f, 20);
+    await_reconnect(f);
     db_taken(f, group_state(f->group)->flush.last_batch);
 }
 
@@ -353,9 +361,7 @@ uint64_t assert_sends(struct fixture *f, const char *rows)
 void rewind_group(struct fixture *f, uint64_t batch)
 {
     db_failed(f, FLUSH_ERROR_OUTAGE, "connection refused");
-    for (int i = 0; i < 10 && f->db_call == DB_NONE; i++) { /* the pause grows with each failure */
-        fixture_pass(f, 10);
-    }
+    await_reconnect(f);
     db_taken(f, batch);
     fixture_commit(f, 1);
     assert_int_equal(group_state(f->group)->flush.last_batch, batch);
