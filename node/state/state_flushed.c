@@ -426,15 +426,34 @@ static bool records_rewind_ancestors(struct state *s, uint64_t batch)
     return is_ancestor;
 }
 
-/* Put an empty record for @batch before the oldest record, which has merged that batch with later ones. */
-static struct retained_batch *records_add_first(struct state *s, uint64_t batch)
+/* Put an empty record for @batch before the record that has @merged that batch with later ones. */
+static struct retained_batch *records_add_before(
+    struct state *s, struct retained_batch *merged, uint64_t batch)
 {
-    const struct retained_batch *merged = record_of(s->retained.batches.next);
-    s->retained.trimming =
+    struct retained_batch *f =
         state_flushed_add(s, batch, merged->first_dirty, merged->dirty_stamp_ms, merged->stamp_ms);
-    list_remove(&s->retained.trimming->link);
-    list_push_front(&s->retained.batches, &s->retained.trimming->link);
-    return s->retained.trimming;
+    list_remove(&f->link);
+    list_insert_before(&f->link, &merged->link);
+    s->retained.trimming = record_of(s->retained.batches.next);
+    return f;
+}
+
+/* A rewind may have undone a merged record whose earlier additions stay stored, or are stored again. They
+ * need a record that is not undone, to be counted in when they are trimmed. */
+static void records_cover_additions(struct state *s)
+{
+    if (s->retained.n_additions == 0) {
+        return;
+    }
+    const uint64_t newest = list_entry(s->retained.additions.prev, struct state_addition, stored)->stored_in;
+    const uint64_t from = s->level >= LEVEL_RECOUNTED_LOSSES ? newest : 0;
+    struct list *link = s->retained.batches.next;
+    while (link->next != &s->retained.batches && record_of(link)->id < from) {
+        link = link->next;
+    }
+    if (record_of(link)->id > s->flush.last_batch) {
+        records_add_before(s, record_of(link), s->flush.last_batch);
+    }
 }
 
 /* Decide the additions of all dirty rows, after rows_rewind. */
@@ -456,11 +475,7 @@ static void additions_rewind(struct state *s)
     if (!is_ancestor && s->level >= LEVEL_ADDITIONS_FOLLOW_FORKS) {
         state_additions_sort(s); /* some may be stored again */
     }
-    /* The rewind may have undone a merged record whose earlier additions stay stored. They need a record that
-     * is not undone, to be counted in when they are trimmed. */
-    if (s->retained.n_additions > 0 && record_of(s->retained.batches.next)->id > s->flush.last_batch) {
-        records_add_first(s, s->flush.last_batch);
-    }
+    records_cover_additions(s);
 }
 
 /* The oldest record may have merged batches that are long past with batches after @batch. Its trimmed rows
@@ -474,7 +489,7 @@ static void records_spare_old_rows(struct state *s, struct retained_batch *merge
     if (!has_all && !may_have_some) {
         return;
     }
-    struct retained_batch *past = records_add_first(s, batch);
+    struct retained_batch *past = records_add_before(s, merged, batch);
     past->trimmed = merged->trimmed;
     past->trimmed_causes = merged->trimmed_causes;
     past->trimmed_until = merged->trimmed_until < batch ? merged->trimmed_until : 0;
@@ -493,7 +508,7 @@ static void records_spare_stored_rows(struct state *s, struct retained_batch *me
         const uint64_t flushed_in = state_entry_row(e) != NULL ? e->pin->row->past.flushed_in : 0;
         if (flushed_in != 0 && timeline_surely_has(&s->timeline, batch, flushed_in)) {
             struct retained_batch *first = record_of(s->retained.batches.next);
-            e->pin->flushed = first != merged ? first : records_add_first(s, batch);
+            e->pin->flushed = first != merged ? first : records_add_before(s, merged, batch);
             list_remove(link);
             list_push_back(&e->pin->flushed->places, link);
         }

@@ -88,6 +88,20 @@ BENCH_TEST(additions_that_stay_in_an_undone_merged_record_count_when_they_are_tr
     assert_in_range(b->s->lost.rows, 5, 10);
 }
 
+BENCH_TEST(so_do_those_that_return_with_a_later_database)
+{
+    set_level(b, LEVEL_RECOUNTED_LOSSES);
+    for (int i = 0; i < STATE_FLUSHED_MAX + 20; i++) {
+        add_and_flush(b, 1);
+    }
+    bench_restore_database(b, 10);
+    bench_restore_database(b, 15);
+    bench_retain(b, UINT64_MAX, 0, UINT32_MAX);
+    const uint64_t lost = b->s->lost.rows;
+    bench_restore_database(b, 10);
+    assert_int_equal(b->s->lost.rows, lost + 5);
+}
+
 BENCH_TEST(a_merged_record_is_an_ancestor_only_if_its_newest_batch_is)
 {
     size_t standby = add_and_flush(b, 0), primary = add_and_flush(b, 1);
