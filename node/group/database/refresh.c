@@ -98,13 +98,14 @@ static bool key_is_in_batch(const struct group_context *g, struct bytes key)
 }
 
 /* Will a read load @key anyway? Not so for a blind member: a collection that is loaded takes its value. And
- * the load of a read would not bring the columns that a batch has set. */
+ * the load of a read would not bring the columns that a batch has set. After the batch, an addition would
+ * take the copy of a deleted row for a stored one: see addition_wants_key. */
 static bool read_loads_anyway(const struct group_context *g, const struct map *map, struct bytes key)
 {
     const struct pending_write *w = overlay_find(&g->overlay, key);
     const struct state_entry *e = state_find(&g->state, key);
     const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
-    if (row != NULL && (row->batched & ~(CHANGED_BARE | map->once_bits)) != 0) {
+    if (row != NULL && (row->batched & ~(map->insert_differs ? 0 : CHANGED_BARE)) != 0) {
         return false;
     }
     return !map_allows(map, MAP_USE_MEMBERS) && (w != NULL ? w->blind : state_entry_blind(e));

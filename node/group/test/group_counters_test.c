@@ -546,6 +546,20 @@ TABLES_TEST(a_change_of_a_blind_row_stays_in_the_lag_while_a_batch_sets_its_colu
     assert_true(refreshes_heard_ms(&g->refreshes) == UINT64_MAX);
 }
 
+TABLES_TEST(also_while_a_batch_only_adds_to_it_if_a_later_insert_would_take_once_from_the_copy,
+    {.prefix = "page:", .fields = "@first2 +views3"})
+{
+    struct group_context *g = &f->group->context;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views+=1;");
+    refreshes_add(g, bytes_from_text("page:7"), 7);
+    fixture_pass(f, 10);
+    assert_int_equal(refreshes_heard_ms(&g->refreshes), 7);
+    settle_batches(f);
+    fixture_pass(f, 10);
+    assert_true(page(f)->maybe_changed);
+}
+
 /* ---- Strings ---- */
 
 TABLES_TEST(a_new_string_counts_from_its_default, {HITS, .initial = "10"})
