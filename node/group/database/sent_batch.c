@@ -38,8 +38,9 @@ static void withhold_stale_fields(
     const struct state *s, const struct state_row *row, struct flush_table_row *r, struct arena *arena)
 {
     const uint64_t written = r->last_writes != 0 ? r->last_writes : r->changed_columns;
+    const uint64_t nulls = nulls_among(row->past.nulls, r->map->field_bits);
     const uint64_t stale =
-        state_row_stale_fields(s, r->map, row, written | (row->batched & CHANGED_UNCHECKED));
+        state_row_stale_fields(s, r->map, row, written | nulls | (row->batched & CHANGED_UNCHECKED));
     if (stale == 0 || (written & CHANGED_BARE) != 0) {
         return;
     }

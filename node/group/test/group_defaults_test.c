@@ -489,6 +489,25 @@ static void assert_load_finds_no_row(struct fixture *f, const char *copy)
     call_end(f, &c, STATUS_OK, copy);
 }
 
+TABLES_TEST(a_load_that_finds_no_row_gives_that_default_to_a_whole_value_that_is_still_pending, {BEST})
+{
+    struct call put;
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    load_row(f, "user:1", "name Ann best 33");
+    update_now(f, "set user:1 name Al", STATUS_OK, NULL);
+    assert_sends(f, "user:1 name=Al;");
+    settle_batches(f);
+    run(f);
+    answer_load(f, "name Al best 33");
+    call_begin(f, &put, "set user:1 name Bo");
+    loads_start(&f->group->context.loads, bytes_from_text("user:1"));
+    fixture_pass(f, 5);
+    assert_true(insert_leaves_null(f)); /* of the row before the whole value */
+    loader_answer_row(f, NULL, group_state(f->group)->flush.last_batch);
+    call_end(f, &put, STATUS_OK, NULL);
+    assert_row(f, "user:1", "id=1 name=Bo best=10");
+}
+
 TABLES_TEST(a_blind_whole_value_gets_that_default_when_a_load_finds_no_row, {BEST})
 {
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;

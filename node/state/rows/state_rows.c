@@ -323,8 +323,7 @@ uint64_t state_row_stale_fields(
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         bounds |= map->fields[i].merge->adds ? 0 : map->fields[i].bit & map->sum_bits;
     }
-    return CHANGED_MADE |
-           (bounds & ~changed_columns & ~nulls_among(row != NULL ? row->past.nulls : 0, bounds));
+    return CHANGED_MADE | (bounds & ~changed_columns);
 }
 
 bool state_row_may_insert(const struct state_row *row, uint64_t changed_columns)

@@ -180,7 +180,8 @@ static inline bool state_entry_is_event(const struct state_entry *e)
  * No batch may be in flight. */
 void state_apply_maps(struct state *s, struct maps *maps);
 /* The fields of `highest`, `lowest`, `follows` and `reads` that an insert with the @changed_columns must not
- * take from the copy: they may be those of a row that is gone. @row may be NULL. */
+ * take from the copy: they may be those of a row that is gone. @changed_columns includes the fields that the
+ * insert leaves NULL. @row may be NULL. */
 uint64_t state_row_stale_fields(
     const struct state *s, const struct map *map, const struct state_row *row, uint64_t changed_columns);
 /* Is @field, which is no key, in that result? The fields of `reads` have no bits: they are unless it is 0. */
