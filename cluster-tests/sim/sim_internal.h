@@ -244,7 +244,8 @@ struct sim_servers {
     bool parked_is_up;
     /* What a group has abandoned may be restored, or be put back with the same id or by an operator. */
     bool abandoned_return;
-    bool overruled;                             /* an operator has chosen a server */
+    bool overruled; /* an operator has chosen a server */
+    bool unlogged;  /* the last batch came before LEVEL_SERVERS, so no log may name its server */
     bool reached[SIM_SERVERS_MAX];              /* some node has connected, so its groups may have rewound */
     bool used[SIM_SERVERS_MAX];                 /* some group has written to it */
     unsigned written[SIM_GROUPS_MAX];           /* the server of each group's last batch */

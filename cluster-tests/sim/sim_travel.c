@@ -175,7 +175,7 @@ static bool servers_are_remembered(const struct sim *sim)
             return false;
         }
     }
-    return true;
+    return !sim->servers.unlogged;
 }
 
 void sim_travel_check_commit(struct sim *sim, uint32_t group)
@@ -186,6 +186,7 @@ void sim_travel_check_commit(struct sim *sim, uint32_t group)
             &sim->history, "group %u writes to server %u, which it has left", group, s->answering);
     }
     s->used[s->answering] = true;
+    s->unlogged = sim->levels[group] < LEVEL_SERVERS;
     if (s->written[group] != s->answering) {
         s->left[group][s->written[group]] = s->used[s->written[group]];
         s->written[group] = s->answering;
