@@ -136,13 +136,15 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
     return is_null || (u->changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
 }
 
-/* Before the other sums, which change the followed column. */
-static void apply_following_sums(const struct map *map, const struct sums *sums, struct bytes *texts)
+/* Before the other sums, which change the followed column. @is_new: the flush inserts the row. */
+static void apply_following_sums(
+    const struct map *map, const struct sums *sums, bool is_new, struct bytes *texts)
 {
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
         const struct sum *sum = field->followed != NULL ? sums_find(sums, field->bit) : NULL;
-        if (sum != NULL && sum_wins(field, sum, texts[field->followed - map->fields])) {
+        if (sum != NULL && !(is_new && sums_insert_default(sums, field)) &&
+            sum_wins(field, sum, texts[field->followed - map->fields])) {
             texts[i] = sum->text;
         }
     }
@@ -169,7 +171,7 @@ static void merge_row(
         return;
     }
     if (now->value != NULL) {
-        apply_following_sums(map, &u->sums, theirs);
+        apply_following_sums(map, &u->sums, row == NULL && !load->null_row, theirs);
     }
     char rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES];
     for (uint32_t i = 0, used = 0; now->value != NULL && i < map->n_fields; i++) {

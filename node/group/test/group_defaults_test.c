@@ -935,6 +935,16 @@ TABLES_TEST(the_default_also_beats_the_value_of_a_draft_whose_absent_key_is_evic
     assert_sends(f, "score:1 made bare name=Ann best>=3|DEFAULT;");
 }
 
+TABLES_TEST(a_load_that_finds_no_row_ignores_a_follower_that_has_lost_to_the_default,
+    {.prefix = "user:", .fields = "name2 ^best3 >note4", .initial = "10"})
+{
+    f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
+    update_now(f, "add user:1 name Ann", STATUS_OK, NULL);
+    update_now(f, "add user:1 best 3 note lost", STATUS_OK, NULL);
+    update_now(f, "add user:1 best 20", STATUS_OK, NULL);
+    assert_load_finds_no_row(f, "id=1 name=Ann best=20 note=10");
+}
+
 TABLES_TEST(a_load_that_finds_no_row_keeps_the_default_that_has_won, {SCORES})
 {
     struct call c;
