@@ -78,6 +78,13 @@ static void check_last_record(struct table_oracle *o, const struct fake_record *
     }
 }
 
+/* The other records are of events, or of a whole collection that was written before its mapping. */
+static bool record_is_of_row(const struct fake_schema *schema, const struct fake_record *record)
+{
+    return record->row >= 0 && fake_row_is_possible(schema, (unsigned)record->row) &&
+           bytes_equal(bytes_from_text(record->key), fake_row_key(schema, (unsigned)record->row));
+}
+
 void table_records_check(
     struct table_oracle *o, struct table_events *events, const Wblog__Entry *entry, const struct state *state)
 {
@@ -97,7 +104,7 @@ void table_records_check(
             sim_history_fail(&o->sim->history, "%s: it is given up as %s, but its mapping has no discards",
                 record.key, record.reason);
         }
-        if (record.row >= 0 && fake_row_is_possible(o->schema, (unsigned)record.row)) {
+        if (record_is_of_row(o->schema, &record)) {
             if (last.row >= 0 && last.row != record.row) {
                 check_last_record(o, &last, state->applied_index);
             }
