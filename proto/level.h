@@ -136,6 +136,8 @@ enum {
     LEVEL_ORPHANS_JOIN_BATCH = 8,
     /* An expired row whose expiry is unflushed gets the record of a delete when it is given up. */
     LEVEL_EXPIRY_RECORDS = 8,
+    /* A delete in doubt gets a record, also if it only cancels an insert that the database lacks. */
+    LEVEL_CANCELLED_DELETE_RECORDS = 8,
     /* Events that were set aside keep their order through a rewind or an aborted batch. */
     LEVEL_EVENT_ORDER = 8,
     /* A delete on which no other row depends does not wait for the locked rows of its slot. */

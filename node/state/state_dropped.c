@@ -155,6 +155,10 @@ static bool select_changes(const struct state *s, const struct state_row *row, e
             s->level >= LEVEL_EXPIRY_RECORDS) {
             changed |= CHANGED_DELETED;
         }
+        /* This database lacks the insert that the delete cancels, but the old primary may have it. */
+        if (w->reason == DROP_IN_DOUBT && s->level >= LEVEL_CANCELLED_DELETE_RECORDS) {
+            changed &= ~CHANGED_NEW;
+        }
         w->changed_columns = changed & (columns | CHANGED_NEW);
         return (w->changed_columns & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED;
     }

@@ -1,4 +1,5 @@
 /* Tests what a retained row remembers, and what is sent for it after the database went back in time. */
+#include "node/state/rows/state_doubt.h"
 #include "node/state/test/state_test_help.h"
 #include "proto/fields.h"
 #include "proto/test/maps_create.h"
@@ -16,6 +17,8 @@ static void map_orders(struct state *s, bool listed)
     Wbmap__Field fields[] = {WBMAP__FIELD__INIT, WBMAP__FIELD__INIT}, *list[] = {&fields[0], &fields[1]};
     fields[0].name = id;
     fields[0].role = WBMAP__FIELD__ROLE__KEY;
+    fields[0].has_sequence = true;
+    fields[0].sequence = 1;
     fields[1].name = note;
     fields[1].role = WBMAP__FIELD__ROLE__WRITTEN;
     Wbmap__Map def = WBMAP__MAP__INIT, *all = &def;
@@ -156,6 +159,43 @@ TEST(a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further)
     go_back(&s, batches[1]);
     flush_as(&s, CHANGED_DELETED);
     state_deinit(&s);
+}
+
+static void count_key(void *data, struct bytes key)
+{
+    assert_true(bytes_equal(key, bytes_from_text(KEY)));
+    ++*(int *)data;
+}
+
+/* The key is forgotten, so only the record tells of the row that the old primary has. */
+TEST(a_delete_in_doubt_is_recorded_although_the_database_lacks_the_insert)
+{
+    enum { INSERT_UNANSWERED, INSERT_FLUSHED, DELETE_FLUSHED };
+    for (int stage = INSERT_UNANSWERED; stage <= DELETE_FLUSHED; stage++) {
+        struct state s;
+        int given_up = 0;
+        init(&s);
+        s.level = LEVEL_CANCELLED_DELETE_RECORDS;
+        write_key(&s, INSERT);
+        if (stage == INSERT_UNANSWERED) {
+            state_apply_flush_abort(&s, begin(&s, s.applied_index + 1)->id);
+        } else {
+            flush_as(&s, INSERT);
+        }
+        write_key(&s, CHANGED_DELETED);
+        if (stage == DELETE_FLUSHED) {
+            flush_as(&s, CHANGED_DELETED);
+        }
+        if (stage != INSERT_UNANSWERED) {
+            go_back(&s, 0);
+        }
+        state_apply_doubt(&s, ID_DOUBT_NEW_ROWS, count_key, &given_up);
+        assert_int_equal(given_up, 1);
+        assert_int_equal(s.records_made, 1);
+        struct bytes record = value_bytes(state_entry_value(state_queue_entry(s.flush.queue.next)));
+        assert_non_null(memmem(record.data, record.len, "\"deleted\":true", strlen("\"deleted\":true")));
+        state_deinit(&s);
+    }
 }
 
 TEST(an_abandoned_database_has_only_its_own_batches)
