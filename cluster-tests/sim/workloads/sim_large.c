@@ -194,14 +194,19 @@ const char *sim_large_find_unsettled(struct sim *sim)
     return NULL;
 }
 
-/* The sweep spares a copy for a minute, unless its tree is evicted. */
-static void await_sweep(struct sim *sim)
+static void evict_trees_of_leaders(struct sim *sim)
 {
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         struct sim_replica *s = sim_ready_leader(sim, g);
         group_evict_collections(s->group, UINT64_MAX);
         sim_node_schedule_turn(s->node);
     }
+}
+
+/* The sweep spares a copy for a minute, unless its tree is evicted. */
+static void await_sweep(struct sim *sim)
+{
+    evict_trees_of_leaders(sim);
     const uint64_t end_us = sim->clock.now_us + SWEEP_MAX_US;
     while (sim_large_find_orphan(sim->large) != NULL && sim->clock.now_us < end_us &&
            sim_run_until(sim, sim->clock.now_us + 10 * TICK_MAX_US)) {
@@ -216,6 +221,10 @@ static void await_sweep(struct sim *sim)
 void sim_large_compare(struct sim *sim)
 {
     struct sim_large *l = sim->large;
+    /* A leader may still have the whole tree of a head whose backup lacks parts. Only a load notices that. */
+    if (l != NULL && l->lost != 0 && l->whole.was_torn && sim_settle(sim)) {
+        evict_trees_of_leaders(sim);
+    }
     for (unsigned key = 0; l != NULL && key < LARGE_KEYS; key++) {
         const struct fake_row *row = fake_db_find(&sim->db, large_key(key));
         const uint8_t type = row != NULL ? value_type_seen(row->type) : VALUE_STRING;
