@@ -453,10 +453,18 @@ static void apply_reload(struct group_context *g, const Wblog__Reload *reload)
 {
     for (size_t i = 0; i < reload->n_rows; i++) {
         const Wblog__ReloadedRow *row = reload->rows[i];
-        state_apply_reload(&g->state, pb_bytes(row->key), row->old_version,
-            row->has_value ? value_create(pb_bytes(row->value)) : NULL, row->version, row->expires_at_ms);
-        loads_key_written(&g->loads, pb_bytes(row->key));
-        changed_members_add(&g->changed_members, g->state.maps, pb_bytes(row->key));
+        const struct bytes key = pb_bytes(row->key);
+        const struct state_entry *e = state_find(&g->state, key);
+        struct value *value = row->has_value ? value_create(pb_bytes(row->value)) : NULL;
+        /* A follower corrects no members, and the row may have left its memory when it becomes leader. */
+        if (!g->leader_ready && e != NULL && state_entry_row(e) != NULL && !state_entry_dirty(e) &&
+            e->version == row->old_version) {
+            const uint8_t type = state_entry_row(e)->map->kind->row_type;
+            collections_on_row_applied(&g->collections, g->state.maps, key, value, type, false);
+        }
+        state_apply_reload(&g->state, key, row->old_version, value, row->version, row->expires_at_ms);
+        loads_key_written(&g->loads, key);
+        changed_members_add(&g->changed_members, g->state.maps, key);
     }
 }
 

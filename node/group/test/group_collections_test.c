@@ -631,6 +631,33 @@ TABLES_TEST(a_preloaded_copy_keeps_what_others_wrote_after_a_flush, HASHES)
     assert_hash(f, "a=9");
 }
 
+/* Else the next leader would show an older member than the last one, until it has loaded the row. */
+TABLES_TEST(a_preloaded_copy_takes_the_rows_that_the_leader_reloads, HASHES)
+{
+    const struct bytes key = bytes_from_text("h{1}:a");
+    fixture_depose(f);
+    follow_preload(f, THIS_NODE, "h{1}");
+    answer_member(f, "0", 0);
+    follow_write(f, "h{1}:a", "1");
+    follow_flush(f, 1);
+    struct value *stored = member_make_row(maps_find(f->db_maps, key), key, NULL, bytes_from_text("9"));
+    Wblog__ReloadedRow row = WBLOG__RELOADED_ROW__INIT, *list = &row;
+    row.key = pb_borrow(key);
+    row.has_value = true;
+    row.value = pb_borrow(value_bytes(stored));
+    Wblog__Reload reload = WBLOG__RELOAD__INIT;
+    reload.n_rows = 1;
+    reload.rows = &list;
+    for (int is_current = 0; is_current <= 1; is_current++) {
+        char seen[TEST_HASH_TEXT_BYTES];
+        row.version = row.old_version = is_current ? state_find(group_state(f->group), key)->version : 1;
+        fixture_apply(f, LOG_COMMAND(RELOAD, reload, &reload));
+        test_hash_print(value_bytes(copy_of(f, "h{1}")->value), seen);
+        assert_string_equal(seen, is_current ? "a=9" : "a=1");
+    }
+    value_unref(stored);
+}
+
 TABLES_TEST(a_member_that_a_new_leader_must_correct_is_in_the_lag, HASHES)
 {
     struct group_context *g = &f->group->context;
