@@ -40,7 +40,7 @@ struct sim_tables {
     unsigned changes[TABLE_CHANGES]; /* their weights */
     unsigned preload_permille, evict_permille;
     uint64_t refused_until_us[FAKE_ROWS];
-    uint64_t replaced_us; /* when the database last was */
+    uint64_t refusals_us; /* when the database was last replaced, or deletes stopped waiting for a child */
     uint64_t lost;        /* all that groups have ever counted */
     char unsettled[SIM_TRACE_BYTES];
 };
@@ -267,6 +267,9 @@ void sim_tables_applied(const struct sim_replica *s, const Wblog__Entry *entry)
     }
     if (state->lost.rows > sim->history.groups[s->index].lost) {
         t->lost += state->lost.rows - sim->history.groups[s->index].lost;
+        if (entry->command_case == WBLOG__ENTRY__COMMAND_QUARANTINE && t->refusals_us != 0) {
+            t->refusals_us = sim->clock.now_us; /* a child that has waited behind it gets its attempts now */
+        }
     }
     if (maps_have_sequence(state->maps) && state->id_marks.incarnation == 0) {
         sim_history_fail(
@@ -314,7 +317,7 @@ void sim_tables_database_replaced(struct sim *sim, const struct fake_content *be
     }
     c->last_ended = c->last_id =
         sim_between(&sim->clock, c->last_id / 2, c->last_id); /* ids are used again */
-    t->replaced_us = sim->clock.now_us;
+    t->refusals_us = sim->clock.now_us;
     oracle_database_replaced(&t->oracle, before);
     bool is_outdated = sim->db.content.schema.generation == 0;
     for (unsigned table = 0; table < FAKE_TABLES; table++) {
@@ -357,10 +360,10 @@ void sim_tables_check_progress(struct sim *sim)
 bool sim_tables_deletes_may_wait(const struct sim *sim)
 {
     const struct sim_tables *t = sim->tables;
-    for (size_t i = 0; t != NULL && t->replaced_us != 0 && i < sim->db.content.n_quarantine; i++) {
+    for (size_t i = 0; t != NULL && t->refusals_us != 0 && i < sim->db.content.n_quarantine; i++) {
         int row = fake_row_of_key(buf_bytes(&sim->db.content.quarantine[i].key));
         if (row >= 0 && fake_table_of(&t->schema, (unsigned)row)->link != LINK_NONE) {
-            return sim->clock.now_us < t->replaced_us + REFUSED_CHILD_US;
+            return sim->clock.now_us < t->refusals_us + REFUSED_CHILD_US;
         }
     }
     return false;

@@ -197,9 +197,12 @@ void oracle_row_dropped(struct table_oracle *o, unsigned row, uint64_t index, co
     struct oracle_row *r = &o->rows[row];
     const struct fake_tuple before = o->view.rows.all[row];
     bool lacks_row = strcmp(reason, "deleted") == 0 || strcmp(reason, "missing") == 0;
+    bool has_last_copy = before.hidden; /* which a new mapping may give up: see state_last_copy.h */
     sim_trace(o->sim, "%s: at %" PRIu64 " recorded in wb.dropped: %s", oracle_key(o, row), index, reason);
     for (struct logged_statement *s = o->statements; s < o->statements + o->n; s++) {
         if (s->sql.row == row && s->index < index && s->dropped_index == 0) {
+            has_last_copy =
+                has_last_copy || (s->sql.verb == SQL_DELETE_IF_EXPIRED && statement_is_pending(o, s));
             s->dropped_index = index;
             lacks_row =
                 lacks_row && (s->sql.verb <= SQL_INSERT || !statement_is_pending(o, s)); /* a delete stays */
@@ -207,7 +210,7 @@ void oracle_row_dropped(struct table_oracle *o, unsigned row, uint64_t index, co
     }
     update_view(o, &o->sim->db.content.tuples);
     bool has_cause = r->unmodelled || r->rewound || r->troubled || r->refused_index != 0 ||
-                     (r->foreign_parts & PART_LIFE) != 0 || (before.hidden && strcmp(reason, "mapping") == 0);
+                     (r->foreign_parts & PART_LIFE) != 0 || (has_last_copy && strcmp(reason, "mapping") == 0);
     if (!has_cause && fake_tuples_differ(&before, &o->view.rows.all[row]) != 0) {
         oracle_fail(o, row, "its writes are given up as %s, without a cause", reason);
     }
