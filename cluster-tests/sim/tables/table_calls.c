@@ -446,6 +446,11 @@ static void add_statements(struct table_calls *calls, const struct evaluation *e
         if (sql->verb == SQL_INSERT && e->found_null[sql->row % FAKE_FAMILY]) {
             s.sql.verb = SQL_UPSERT; /* a condition guards only the insert of a row, not a column */
         }
+        if (sql->verb == SQL_INSERT && sql->is_whole && e->is_away &&
+            e->found_parts[sql->row % FAKE_FAMILY] == 0) {
+            s.sql.verb =
+                SQL_UPSERT; /* without its row, a whole value cannot know that its serial id is new */
+        }
         s.owner = fake_row_table(sql->row) == 0 ? e->owner : 0;
         s.has_own_record = writes_record_row(e, writes, sql->row);
         if (sql->finds_no_row && s.has_own_record) {
