@@ -6,8 +6,15 @@ add_test(NAME frameworks_long_test COMMAND ${command} --rounds 5 --compiled)
 set_tests_properties(frameworks_test frameworks_long_test PROPERTIES LABELS cluster COST 30)
 wb_long(frameworks_long_test)
 
-foreach(guide django rails nodejs)
+foreach(guide django rails nodejs spring go)
     add_test(NAME ${guide}_guide_test
              COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/guides.py ${CMAKE_BINARY_DIR} ${guide})
     set_tests_properties(${guide}_guide_test PROPERTIES LABELS cluster COST 20)
 endforeach()
+wb_long(go_guide_test) # Debian's Go is too old for it
+
+add_test(NAME guide_faults_long_test
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/guide_faults.py ${CMAKE_BINARY_DIR})
+set_tests_properties(guide_faults_long_test PROPERTIES LABELS cluster COST 40)
+wb_long(guide_faults_long_test)
+wb_timed(guide_faults_long_test)

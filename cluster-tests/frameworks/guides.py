@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Follows the guide to Django, Rails or Node.js in a new project: see README.md."""
+"""Follows the guide to Django, Rails, Node.js, Spring or Go in a new project: see README.md."""
 
 import argparse
 import contextlib
@@ -12,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from typing import Callable, NamedTuple
 from urllib.parse import urlsplit
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "redis-clients"))
@@ -21,13 +22,6 @@ from run import install_node_packages, require  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
 PATIENCE_S = 600
-
-# Each guide's generator, and how its runner reports the number of tests.
-GUIDES = {
-    "django": ("django-admin", r"^Ran (\d+) tests"),
-    "rails": ("rails", r"^(\d+) runs"),
-    "nodejs": ("npm", r"^. pass (\d+)"),
-}
 
 # The guides' commands that would download packages, and what runs in their place.
 OFFLINE = {
@@ -41,6 +35,13 @@ task(:dump_structure) do
   ActiveRecord::Tasks::DatabaseTasks.dump_schema(ActiveRecord::Base.connection_db_config, :sql)
 end
 """
+
+STRICT_JAVAC = """<plugin><artifactId>maven-compiler-plugin</artifactId><configuration>
+  <compilerArgs><arg>-Xlint:all</arg><arg>-Werror</arg></compilerArgs>
+</configuration></plugin>"""
+
+# For a guide whose way back has no commands, neither its own nor in deploying.md.
+UNMAP = [("sh", "wbclient flush\npsql -c \"SELECT wb.unmap('article:<id>')\"")]
 
 
 class Project:
@@ -71,13 +72,16 @@ class Project:
                 with contextlib.suppress(ProcessLookupError):
                     os.killpg(shell.pid, signal.SIGKILL)
                 log.seek(0)
-                output = log.read()
+                output = re.sub(r"\x1b\[[\d;]*m", "", log.read())  # Maven always writes colors
                 print("$ %s\n%s" % (script.strip(), output))
         assert shell.returncode == 0, "this has failed:\n" + script
         return output
 
     def write(self, code):
-        name, appends = re.match(r"(?:#|//|--) ([^\s,]+)(, at the end)?\n", code).groups()
+        name, appends = re.match(r"(?:#|//|--|<!--) ([^\s,]+)(, at the end\n)?", code).groups()
+        if name == "pom.xml":
+            code = code.replace("</plugins>", STRICT_JAVAC + "</plugins>")
+            assert STRICT_JAVAC in code
         file = self.folder / name
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(file.read_text() + code if appends else code)
@@ -91,6 +95,56 @@ class Project:
             else:
                 self.write(code)
         return output
+
+
+def use_node_modules(project, build):
+    project.env["NODE_MODULES"] = install_node_packages(build)
+
+
+def pass_on(project, *prefixes):
+    """Downloads need the user's proxies and certificates."""
+    project.env.update({name: value for name, value in os.environ.items()
+                        if name.startswith(("SSL_CERT_", *prefixes)) or name.lower().endswith("_proxy")})
+
+
+def use_maven(project, build):
+    """Java finds the user's ~/.m2 without HOME. Without the optimizing compiler, short runs cost less."""
+    pass_on(project, "JAVA_HOME", "MAVEN_")
+    project.env["JAVA_TOOL_OPTIONS"] = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+
+
+def go_is_too_old():
+    """Debian 12 has Go 1.19."""
+    needed = int(re.search(r"You need Go 1\.(\d+)", (manual.DOCS / "go.md").read_text())[1])
+    found = int(re.search(r"go1\.(\d+)", subprocess.check_output(["go", "version"], text=True))[1])
+    if found < needed:
+        print("skipped: the guide needs Go 1.%d" % needed)
+    return found < needed
+
+
+def use_go(project, build):
+    """The user's own Go, with its settings and caches."""
+    pass_on(project, "GO")
+    project.env.update(json.loads(subprocess.check_output(
+        ["go", "env", "-json", "GOROOT", "GOENV", "GOPATH", "GOMODCACHE", "GOCACHE"])))
+    project.env["PATH"] = "%s/bin:%s" % (project.env["GOROOT"], project.env["PATH"])
+
+
+class Guide(NamedTuple):
+    program: str  # must be installed
+    tests_run: str  # how the runner reports the number of tests
+    tests_min: int  # with those of reuse/
+    prepare: Callable = lambda project, build: None
+    lint: str = ""
+
+
+GUIDES = {
+    "django": Guide("django-admin", r"^Ran (\d+) tests", 21),
+    "rails": Guide("rails", r"^(\d+) runs", 21),
+    "nodejs": Guide("npm", r"^. pass (\d+)", 21, use_node_modules),
+    "spring": Guide("mvn", r"Tests run: (\d+)", 2, use_maven),
+    "go": Guide("go", r"^--- PASS: ", 1, use_go, lint="go vet && ! gofmt -d . | grep ."),
+}
 
 
 @contextlib.contextmanager
@@ -118,10 +172,16 @@ def check_schema_files(project):
 def check_tests(project, guide, blocks, rounds):
     *files, commands = blocks
     project.follow(files)
-    shutil.copytree(HERE / "reuse" / guide, project.folder, dirs_exist_ok=True)
+    if (HERE / "reuse" / guide).exists():
+        shutil.copytree(HERE / "reuse" / guide, project.folder, dirs_exist_ok=True)
     for _ in range(rounds):
-        counts = re.findall(GUIDES[guide][1], project.follow([commands]), re.M)
-        assert counts and max(map(int, counts)) > 20, "the runner has not found all tests: %s" % counts
+        if "createdb" in commands[1]:
+            project.run("dropdb --if-exists blog_test")
+        reports = re.findall(GUIDES[guide].tests_run, project.follow([commands]), re.M)
+        found = max((int(report) if report.isdigit() else 1 for report in reports), default=0)
+        assert found >= GUIDES[guide].tests_min, "the runner has not found all tests: %s" % reports
+    if GUIDES[guide].lint:
+        project.run(GUIDES[guide].lint)
 
 
 def check_deployment(project, cluster, count_once, deploy, way_back):
@@ -130,25 +190,34 @@ def check_deployment(project, cluster, count_once, deploy, way_back):
                        PGDATABASE=urlsplit(cluster["DATABASE_URL"]).path[1:], RAILS_ENV="production")
     project.follow(deploy)
     project.run("until psql -Atc 'SELECT acquired FROM wb.maps' | grep -qx t; do sleep 0.2; done")
-    assert "views: 1\n" in project.run(count_once, REDIS_URL=cluster["REDIS_URL"])
+    project.run(count_once, REDIS_URL=cluster["REDIS_URL"], WBCACHE_URL=cluster["WBCACHE_URL"])
+    commands = project.run("redis-cli -u %s INFO commandstats" % cluster["REDIS_URL"])
+    assert re.search(r"cmdstat_(wb\.add|hincrby):", commands), "the view was not counted in the cache"
     table = project.run("psql -Atc \"SELECT tablename FROM pg_tables WHERE tablename ~ '^articles'\"").strip()
     project.follow(way_back)
     left = project.run("psql -At -c 'SELECT views FROM %s' -c 'TABLE wb.maps' -c 'TABLE wb.entry'" % table)
     assert left == "1\n", left
 
 
+def under_wbdev(blocks):
+    """Return the command that the last block runs with wbdev, if any. It can have several lines."""
+    language, code = blocks[-1]
+    return code.partition(" -- ")[2] if language == "sh" else ""
+
+
 def follow_guide(project, cluster, guide, rounds):
     sections = manual.sections(guide)
     project.follow(sections.pop(""))
-    count = sections.pop("Count")
-    assert "views: 1\n" in project.follow(count)
+    count, test = sections.pop("Count"), sections.pop("Test")
+    output = project.follow(count)
+    assert "views: 1\n" in output or not under_wbdev(count)
     if guide == "rails":
         project.follow(sections.pop("Keep the cache out of the schema file"))
         check_schema_files(project)
-    check_tests(project, guide, sections.pop("Test"), rounds)
-    _, under_wbdev = count[-1]
-    count_once = under_wbdev.partition(" -- ")[2]
-    check_deployment(project, cluster, count_once, sections.pop("Deploy"), sections.pop("The way back"))
+    check_tests(project, guide, test, rounds)
+    count_once = under_wbdev(count) or under_wbdev(test).splitlines()[0]
+    way_back = sections.pop("The way back", None) or manual.sections("deploying").get("The way back") or UNMAP
+    check_deployment(project, cluster, count_once, sections.pop("Deploy"), way_back)
     assert not any(sections.values()), "these blocks were not run: %s" % sections
 
 
@@ -160,14 +229,15 @@ def main():
     arguments = parser.parse_args()
     sys.stdout.reconfigure(line_buffering=True)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    require(GUIDES[arguments.guide][0])
+    require(GUIDES[arguments.guide].program)
+    if arguments.guide == "go" and go_is_too_old():
+        return
     build = arguments.build.resolve()
     folder = Path(tempfile.mkdtemp(prefix="wb-guide-"))
     print("the project stays in %s if the test fails" % folder)
     with production(build) as cluster:
         project = Project(folder, build, cluster["DATABASE_URL"])
-        if arguments.guide == "nodejs":
-            project.env["NODE_MODULES"] = install_node_packages(build)
+        GUIDES[arguments.guide].prepare(project, build)
         follow_guide(project, cluster, arguments.guide, arguments.rounds)
     shutil.rmtree(folder)
 
