@@ -1,4 +1,7 @@
 -- Version 10: the functions of release 0.6.
+DROP FUNCTION wb.map_words, wb.map_guess_is_moment, wb.map_guess_columns, wb.map_guess_followers,
+    wb.map_guess_shapes, wb.map_guess_roles, wb.map_guess_objection, wb.map_suggestion,
+    wb.map_suggestion_notes;
 DO $$
 BEGIN
     PERFORM set_config('wbcache.old_objects', array_agg((classid, objid)::text)::text, true) FROM pg_depend
@@ -10,8 +13,8 @@ ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE updat
 \ir current/functions.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
--- functions are granted one by one, the roles that may flush, map or check get the new ones, except for
--- those that run with the owner's rights.
+-- functions are granted one by one, the roles that may flush, map, check or suggest get the new ones, except
+-- for those that run with the owner's rights.
 DO $$
 DECLARE
     home record;
@@ -28,7 +31,8 @@ BEGIN
             SELECT 'function', 'EXECUTE ON FUNCTION', a.grantee
               FROM pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) AS a
              WHERE pronamespace = home.relnamespace
-               AND proname IN ('flush_advance', 'map_encode', 'map', 'check_maps')
+               AND (proname IN ('flush_advance', 'map_encode', 'map', 'check_maps')
+                    OR proname = 'suggest' AND pronargs = 1)
             UNION
             SELECT r.*, a.grantee FROM pg_class, aclexplode(relacl) AS a,
                    (VALUES ('table', 'SELECT, INSERT, UPDATE, DELETE ON'), ('view', 'SELECT ON')) AS r

@@ -6,149 +6,151 @@
 
 #include "flush/pg/test/catalog_probe.h"
 #include "flush/pg/test/test_database.h"
+#include "proto/base/buf.h"
 #include "proto/test/test.h"
 
-#define SUGGEST(table) "SELECT string_agg(line, E'\\n') FROM wb.suggest(" table ") AS line"
-#define NEWEST         "(SELECT max(oid) FROM pg_class WHERE relkind IN ('r', 'p', 'v'))"
-#define STAMPS         "created_at timestamp NOT NULL, updated_at timestamp NOT NULL"
+#define SUGGEST(arguments) "SELECT string_agg(line, E'\\n') FROM wb.suggest(" arguments ") AS line"
+#define NEWEST             "(SELECT max(oid) FROM pg_class WHERE relkind IN ('r', 'p', 'v'))"
+#define STAMPS             "created_at timestamp NOT NULL, updated_at timestamp NOT NULL"
 
-/* What follows CREATE TABLE, and a part of the first suggestion. */
-static const char *const shapes[][2] = {
-    {"t (id int PRIMARY KEY, name text, lock_version int, " STAMPS ")",
-        "-- 1. Rows as hashes; a write inserts a missing row\n"
-        "--    lock_version: each write, even a count, makes an editor's save fail\n"
-        "SELECT wb.map('t:<id>', 'public.t', fields => '{name}', created => 'created_at',"
-        " bumps => '{lock_version,updated_at}', deletes => false);\n"
-        "-- Try: HSET t:7 name x"},
-    {"t (id serial PRIMARY KEY, views int, deleted_at timestamptz, " STAMPS ")",
-        "adds => '{views}', deletes => 'deleted_at', creates => false);\n-- Try: WB.ADD t:7 views 1"},
-    {"t (id int PRIMARY KEY, message text NOT NULL, times int, last_seen timestamp, \"firstSeen\" date)",
-        "adds => '{times}', highest => '{last_seen}', lowest => '{firstSeen}', creates => false"},
-    {"t (id serial PRIMARY KEY, url text, usr int REFERENCES users, hits int DEFAULT 1, UNIQUE (url, usr))",
-        "'t:<usr>:<url>', 'public.t', adds => '{hits}', from_zero => '{hits}', deletes => false,"
-        " discards => '{orphans}');"},
-    {"t (k int PRIMARY KEY, tokens numeric DEFAULT 100, width int CHECK (width >= 0), mode int DEFAULT 0)",
-        "adds => '{tokens}', from_zero => '{}', deletes => false);"},
-    {"t (id text PRIMARY KEY, usr int, day date, total_tokens int, referrer text, UNIQUE (usr, day))",
-        "'t:<usr>:<day>', 'public.t', adds => '{total_tokens}', once => '{id,referrer}', deletes => false);"},
-    {"page_view (id serial, usr int REFERENCES users, event uuid UNIQUE, at timestamptz)",
-        "appends => '{usr,event}', stamps => 'at', discards => '{orphans,duplicates}');\n-- Try: XADD"},
-    {"readings (sensor int, at timestamptz, celsius real, PRIMARY KEY (sensor, at))",
-        "appends => '{sensor,at,celsius}', discards => '{duplicates}');"},
-    {"t (user_id int, post int, liked_at timestamptz NOT NULL, PRIMARY KEY (user_id, post))",
-        "'t:<post>', 'public.t', members => 'user_id', created => 'liked_at');\n-- Try: SADD t:7 7"},
-    {"t (player text, game int, points int NOT NULL, best_lap int, PRIMARY KEY (player, game))",
-        "score => 'points', adds => '{points}', lowest => '{best_lap}');\n-- Try: ZINCRBY t:7 5 x"},
-    {"t (item text, user_id int, quantity int, price numeric NOT NULL, PRIMARY KEY (item, user_id))",
-        "value => 'quantity', fields => '{price}');\n-- Try: HSET {t:7}:x quantity 7 price 7"},
-    {"sessions (id text PRIMARY KEY, data jsonb, expires_at timestamp)",
-        "fields => '{data}', expires => 'expires_at', time_zone => 'UTC');"},
-    {"t (id int PRIMARY KEY, name text, \"passwordHash\" text NOT NULL, api_token text UNIQUE, salt bytea)",
-        "'t:<id>', 'public.t', fields => '{name}', creates => false, deletes => false);"},
-    {"t (id int PRIMARY KEY, m money, c \"char\", g int GENERATED ALWAYS AS (id) STORED, gone int, x text);"
-     "ALTER TABLE t DROP gone",
-        "fields => '{x}', reads => '{g}', deletes => false);"},
-    {"t (a numeric UNIQUE, b int UNIQUE, UNIQUE (b) DEFERRABLE, c int, d text, views int);"
+/* What follows CREATE TABLE, the arguments of wb.suggest after the table, and all the calls that it prints,
+ * each without "SELECT wb.map(" and ");". */
+struct shape {
+    const char *table, *arguments, *calls;
+};
+
+#define EXISTING "creates => false, deletes => false\n"
+#define COUNT    "int NOT NULL DEFAULT 0"
+
+static const struct shape unnamed[] = {
+    /* Names decide nothing: os_android is no id, and report_expired is no time. */
+    {"t (link int PRIMARY KEY, os_android " COUNT ", report_expired " COUNT ")", "",
+        "'t:<link>', 'public.t', adds => '{os_android,report_expired}', " EXISTING},
+    {"payments (id int PRIMARY KEY, views int, password bigint DEFAULT 0::bigint)", "",
+        "'payments:<id>', 'public.payments', adds => '{password}', " EXISTING},
+
+    /* Only counters and times become writable. */
+    {"t (id serial PRIMARY KEY, name text NOT NULL, is_admin bool NOT NULL DEFAULT false, twofa_key text,"
+     " loggedin_at timestamptz)",
+        "", "'t:<id>', 'public.t', highest => '{loggedin_at}', " EXISTING},
+    {"t (id serial PRIMARY KEY, permitted inet[] NOT NULL DEFAULT '{}', uses " COUNT ", used_at timestamp)",
+        "", "'t:<id>', 'public.t', adds => '{uses}', highest => '{used_at}', " EXISTING},
+    {"t (id int PRIMARY KEY, n " COUNT " CHECK (n >= 0), usr bigint DEFAULT 0 REFERENCES users, pin int,"
+     " place " COUNT " UNIQUE, no serial, role smallint DEFAULT 0, state " COUNT " CHECK (state IN (0, 1)),"
+     " balance numeric DEFAULT 0, version int DEFAULT 1, g int GENERATED ALWAYS AS (0) STORED, born date,"
+     " deleted_at timestamp, " STAMPS "); CREATE UNIQUE INDEX ON t (pin) WHERE deleted_at IS NULL",
+        "", "'t:<id>', 'public.t', adds => '{n}', " EXISTING},
+    {"t (id int PRIMARY KEY, ping timestamptz NOT NULL)", "",
+        "'t:<id>', 'public.t', highest => '{ping}', " EXISTING},
+    {"t (id uuid PRIMARY KEY, usr int, created_at timestamp DEFAULT now(), expires_at timestamp NOT NULL)",
+        "", ""},
+    {"t (usr int, role int, PRIMARY KEY (usr, role))", "", ""},
+
+    /* Keys. */
+    {"t (id serial PRIMARY KEY, usr int, day date, n " COUNT ", UNIQUE (usr, day))", "", ""},
+    {"t (id serial PRIMARY KEY, usr int UNIQUE REFERENCES users, n " COUNT ")", "",
+        "'t:<usr>', 'public.t', adds => '{n}', " EXISTING},
+    {"t (id serial PRIMARY KEY, token text NOT NULL UNIQUE, n " COUNT ")", "",
+        "'t:<id>', 'public.t', adds => '{n}', " EXISTING},
+    {"t (host text, src inet, url text, no int, n " COUNT ", PRIMARY KEY (host, src, url, no))", "",
+        "'t:<src>|<no>:<host>|<url>', 'public.t', adds => '{n}', " EXISTING},
+    {"t (a numeric UNIQUE, b int UNIQUE, UNIQUE (b) DEFERRABLE, c int, d text, \"e<\" int UNIQUE,"
+     " n " COUNT ");"
      "CREATE UNIQUE INDEX ON t (c) WHERE c > 0; CREATE UNIQUE INDEX ON t (d COLLATE \"POSIX\");"
      "CREATE UNIQUE INDEX ON t (c, lower(d))",
-        "appends => '{a,b,c,d,views}'"},
-    {"t (id int PRIMARY KEY, views int);" REPEAT(60, "ALTER TABLE t ADD c%s text"), "adds => '{views}'"},
-    {"\"Users\" (id int PRIMARY KEY, x text); SELECT wb.map('users:<id>', 'users', '{}')", "'users_:<id>'"},
-    {"\"It's <a>\n{b}\" (\"K\n'=\" int PRIMARY KEY, \"a=b\" text, \"*\" int DEFAULT 0, \"hit\ncount\" int"
-     " DEFAULT 1, \"\\\"\",\" text NOT NULL, \"NULL\" int, \"a<b\" int UNIQUE)",
-        "-- Try: WB.ADD it_s_a_b_:7 \"hit\\ncount\" 1"},
-    {"t (a int, \"b<\nDROP\" int, PRIMARY KEY (a, \"b<\nDROP\"))", "members => E'b<\\nDROP'"},
-    {"t (usr int, post int, created_ms bigint, PRIMARY KEY (usr, post))", "A set of"},
-    {"t (id serial PRIMARY KEY, a int, b int, n int, UNIQUE (a, b));" REPEAT(
-         4, "ALTER TABLE t ADD c%s text NOT NULL"),
-        "'t:<id>', 'public.t', adds => '{n}', creates => false"},
-    {"t (id int PRIMARY KEY, time_read int DEFAULT 0, uses int)", "adds => '{time_read,uses}'"},
-    {"members (room int, usr int, n int, PRIMARY KEY (room, usr))", "adds => '{n}', creates => false"},
-    {"t (a int, b int, body text NOT NULL, n int, PRIMARY KEY (a, b))", "adds => '{n}', creates => false"},
-    {"t (player int PRIMARY KEY, elo int NOT NULL)", "score => 'elo', deletes => false);"},
-    {"stat_minutely (probe int, ts int, ping real NOT NULL, up int NOT NULL, PRIMARY KEY (probe, ts))",
-        "ping: WB.ADD sets it; name it in adds if it is a counter\n"
-        "SELECT wb.map('stat_minutely:<probe>:<ts>', 'public.stat_minutely', fields => '{ping}',"
-        " adds => '{up}'"},
-    {"history_int (item int, clock int, value int, PRIMARY KEY (item, clock))", "Events"},
-    {"t (id serial PRIMARY KEY, boss int, name text, pid int NOT NULL, last_seen date, UNIQUE (boss, name))",
-        "'t:<id>'"},
-    {"votes (post int, usr int, score int NOT NULL, PRIMARY KEY (post, usr))", "Try: ZADD"},
-    {"t (bus int PRIMARY KEY, name text, ts timestamp)", "fields => '{name,ts}'"},
-    {"t (host int PRIMARY KEY, disk_space_available real DEFAULT 0)", "fields => '{disk_space_available}'"},
-    {"t (id serial PRIMARY KEY, views int, " STAMPS ")", "updated_at: stays as it is"},
-    {"counter (id int PRIMARY KEY, timestamp bigint DEFAULT 0, total int)", "--    total: WB.ADD adds to it"},
-    {"station_status (id int PRIMARY KEY, num_available int)", "fields => '{num_available}'"},
-    {"kv_latest (k int PRIMARY KEY, ts bigint, v text)", "highest => '{ts}', follows => '{v}'"},
-    {"t (key text PRIMARY KEY, points int NOT NULL)", "'t:<key>', 'public.t', adds => '{points}'"},
+        "", ""},
+    {"\"Users\" (id int PRIMARY KEY, n " COUNT "); SELECT wb.map('users:<id>', 'users', '{}')", "",
+        "'users_:<id>', 'public.\"Users\"', adds => '{n}', " EXISTING},
 
-    /* The keys say more than the names of the other columns. */
-    {"t (id serial PRIMARY KEY, user_id int NOT NULL UNIQUE, data json)", "'t:<user_id>'"},
-    {"site_stats (site int PRIMARY KEY, images int, active_users int)", "adds => '{images}', deletes"},
-    {"t (id serial PRIMARY KEY, username text, reply text, authdate timestamptz)", "Events"},
-    {"t (node text PRIMARY KEY, load int NOT NULL, last_checkin_time bigint)",
-        "fields => '{load}', highest => '{last_checkin_time}', deletes => false);"},
-    {"sessions (id text PRIMARY KEY, payload text NOT NULL, last_activity int)",
-        "fields => '{payload}', highest => '{last_activity}');"},
-    {"t (nic int, date timestamp, rx bigint, UNIQUE (nic, date))", "adds => '{rx}'"},
-    {"t (id serial PRIMARY KEY, time timestamp, retries int DEFAULT 0)", "Events"},
-    {"t (id serial PRIMARY KEY, name text, battery int, last_seen date, last_job int)",
-        "fields => '{battery,last_job}', highest => '{last_seen}', creates => false"},
-    {"reactions (user_id int, note int, emoji text NOT NULL, UNIQUE (user_id, note))", "A set of user_id"},
-    {"t (src inet, dst inet, day date, bytes int, PRIMARY KEY (src, dst, day))",
-        "'t:<src>|<dst>|<day>', 'public.t', adds => '{bytes}'"},
+    /* Logs. */
+    {"t (id uuid PRIMARY KEY, time timestamptz NOT NULL, device text NOT NULL, f_cnt bigint NOT NULL)", "",
+        "'t:<id>', 'public.t', highest => '{time}', " EXISTING
+        "'t', 'public.t', appends => '{device,f_cnt,id,time}'\n"},
+    {"t (id serial PRIMARY KEY, path text, seen bool DEFAULT false, m money, at timestamptz DEFAULT now())",
+        "",
+        "'t', 'public.t', appends => '{path}', stamps => 'at'\n"
+        "'t:<id>', 'public.t', highest => '{at}', " EXISTING},
+    {"t (sensor int, at timestamptz DEFAULT now(), celsius real, PRIMARY KEY (sensor, at))", "",
+        "'t', 'public.t', appends => '{at,celsius,sensor}'\n"},
+    {"t (id serial, at timestamptz DEFAULT now(), x text, PRIMARY KEY (id, at)) PARTITION BY RANGE (at)", "",
+        "'t', 'public.t', appends => '{x}', stamps => 'at'\n"},
+    {"t (at timestamptz NOT NULL, stored timestamptz DEFAULT CURRENT_TIMESTAMP, x text)", "",
+        "'t', 'public.t', appends => '{at,x}', stamps => 'stored'\n"},
 
-    /* Money and stock are never cut off at 0, created or deleted. */
-    {"t (id int PRIMARY KEY, balance int CHECK (balance >= 0))",
-        "adds => '{balance}', creates => false, deletes => false);\n-- Try: HGET t:7 balance"},
-    {"t (shop int, sku text, on_hand int, PRIMARY KEY (shop, sku))", "on_hand: an increment can overdraw"},
-    {"stocks (shop int, sku text, quantity int, PRIMARY KEY (shop, sku))",
-        "'public.stocks', adds => '{quantity}', creates => false, deletes => false);"},
-    {"t (shop int, sku text, bestand int, PRIMARY KEY (shop, sku))", "Rows as hashes"},
+    /* No logs. */
+    {"t (id serial PRIMARY KEY, title text, " STAMPS ")", "", ""},
+    {"t (usr uuid, role uuid, at timestamptz DEFAULT now(), PRIMARY KEY (usr, role))", "",
+        "'t:<usr>:<role>', 'public.t', highest => '{at}', " EXISTING},
+    {"t (id serial PRIMARY KEY, email text, at timestamp NOT NULL); CREATE UNIQUE INDEX ON t (lower(email))",
+        "", "'t:<id>', 'public.t', highest => '{at}', " EXISTING},
+    {"t (id serial PRIMARY KEY, at timestamp NOT NULL); ALTER TABLE line ADD FOREIGN KEY (no) REFERENCES t",
+        "", "'t:<id>', 'public.t', highest => '{at}', " EXISTING},
+    {"t (site int, hour timestamptz, n " COUNT ", PRIMARY KEY (site, hour))", "", ""},
+    {"t (at timestamptz NOT NULL, price money NOT NULL)", "", ""},
 
-    /* Every row of a rollup or a log is new. */
-    {"t (site int, minute timestamptz, region text NOT NULL, hits int, PRIMARY KEY (site, minute))",
-        "fields => '{region}', adds => '{hits}', deletes => false);"},
-    {"t (id serial PRIMARY KEY, minute bigint UNIQUE, note text, hits int)",
-        "'t:<minute>', 'public.t', fields => '{note}', adds => '{hits}', deletes => false);"},
-    {"t (id serial PRIMARY KEY, model text NOT NULL, tokens int DEFAULT 0, created_at timestamptz)",
-        "appends => '{model,tokens}', stamps => 'created_at');"},
-    {"t (id serial PRIMARY KEY, op int, created_ms bigint)", "appends => '{op,created_ms}');"},
-    {"t (a int, ts int, x text NOT NULL, n int, PRIMARY KEY (a, ts))", "adds => '{n}', deletes => false);"},
-    {"log_entries (id serial PRIMARY KEY, ip_hash text NOT NULL, n int)", "appends => '{ip_hash,n}');"},
-    {"events (id serial PRIMARY KEY, title text, views int DEFAULT 0)", "adds => '{views}'"},
+    /* Names stay text. */
+    {"\"It's <a>\n{b}\" (\"K\n'=\" int PRIMARY KEY, \"a=b\" " COUNT ", \"*\" " COUNT ", \"NULL\" " COUNT ","
+     " \"\\\"\",%s\x7f\" " COUNT ", \"x\nDROP\" " COUNT " CONSTRAINT \"c\nDROP\" CHECK (\"x\nDROP\" >= 0))",
+        "",
+        "E'it_s_a_b_:<K\\n''=>', E'public.\\\"It''s <a>\\n{b}\\\"', adds => E'{*=*,\\\"NULL\\\","
+        "\\\"\\\\\\\\\\\\\\\",%s\x7f\\\",a=b,\\\"x\\nDROP\\\"}', " EXISTING},
+};
 
-    /* Positions are no counts, and counts are no edits. */
-    {"t (usr int, room int, read_seq int DEFAULT 0, last_page int DEFAULT 0, PRIMARY KEY (usr, room))",
-        "read_seq: a lower value is ignored\n"
-        "SELECT wb.map('t:<usr>:<room>', 'public.t', fields => '{last_page}', highest => '{read_seq}',"
-        " deletes => false);"},
-    {"t (id int PRIMARY KEY, views int, lock_version int)", "adds => '{views}', deletes => false);"},
+static const struct shape named[] = {
+    {"t (link int, day date, os_android " COUNT ", report_expired " COUNT ", PRIMARY KEY (link, day))",
+        ", '{os_android, report_expired}', creates => true",
+        "'t:<link>:<day>', 'public.t', adds => '{os_android,report_expired}', deletes => false\n"},
+    {"t (id serial PRIMARY KEY, email text UNIQUE, ip inet, seen timestamp NOT NULL, visits int, other " COUNT
+     ", usr int REFERENCES users)",
+        ", '{seen, visits, ip, usr}'",
+        "'t:<id>', 'public.t', adds => '{visits}', fields => '{ip,usr}', highest => '{seen}', " EXISTING},
+    {"t (id serial PRIMARY KEY, site int, day date, cost numeric, UNIQUE (site, day))",
+        ", '{cost}', creates => true", "'t:<site>:<day>', 'public.t', adds => '{cost}', deletes => false\n"},
+    {"t (id text PRIMARY KEY, usr int, day date, n int, UNIQUE (usr, day))", ", '{id, n}', creates => true",
+        "'t:<usr>:<day>', 'public.t', adds => '{n}', once => '{id}', deletes => false\n"},
+    {"t (id int PRIMARY KEY, seen timestamp UNIQUE)", ", '{seen}'",
+        "'t:<id>', 'public.t', fields => '{seen}', " EXISTING},
+    {"t (id serial PRIMARY KEY, name text, secret text, clock bigint)", ", '{name, clock}', creates => true",
+        "'t', 'public.t', appends => '{clock,name}'\n"},
+    {"t (id serial PRIMARY KEY, path text, at timestamptz DEFAULT now())", ", '{path}'",
+        "'t', 'public.t', appends => '{path}', stamps => 'at'\n"
+        "'t:<id>', 'public.t', fields => '{path}', " EXISTING},
+};
 
-    /* What belongs to a latest or best value follows it. */
-    {"latest_readings (device int PRIMARY KEY, at timestamptz NOT NULL, value real NOT NULL, unit text)",
-        "highest => '{at}', follows => '{value,unit}', deletes => false);"},
-    {"t (id serial PRIMARY KEY, last_name text, bio text, last_seen timestamptz, last_ip inet)",
-        "highest => '{last_seen}', follows => '{last_ip}', creates => false"},
-    {"high_scores (game int, player int, score int NOT NULL, replay text, PRIMARY KEY (game, player))",
-        "score => 'score', highest => '{score}', follows => '{replay}');\n"
-        "-- Try: HSET {high_scores:7}:7 score 7 replay x"},
-    {"t (id int PRIMARY KEY, first_seen date, last_seen date, last_ip inet)",
-        "lowest => '{first_seen}', deletes => false);"},
-
-    /* What differs from SQL is said. */
-    {"t (url text, host text, day date, hits int, PRIMARY KEY (url, host, day))",
-        "host must not contain |\n"
-        "--    hits: WB.ADD adds to it; a reading or a time belongs in fields\n"
-        "SELECT wb.map('t:<day>:<host>|<url>'"},
-    {"t (id int PRIMARY KEY, likes int CHECK (likes >= 0))", "CHECK t_likes_check: tested only at the flush"},
-    {"t (id int PRIMARY KEY, email text UNIQUE, bio text)", "email: a duplicate is acknowledged"},
-    {"t (a int, b int, PRIMARY KEY (a, b)); ALTER TABLE line ADD a int, ADD b int,"
-     " ADD FOREIGN KEY (a, b) REFERENCES t ON DELETE CASCADE",
-        "DEL deletes all rows of the key\n--    public.line: a delete cascades"},
-    {"t (id int PRIMARY KEY, views int); CREATE TRIGGER g BEFORE UPDATE ON t FOR EACH ROW"
+/* What follows CREATE TABLE, the arguments after the table, and a part of the answer or the error. */
+static const char *const answers[][3] = {
+    {"t (id int PRIMARY KEY, n " COUNT ")", "",
+        "-- 1. Existing rows: none is inserted or deleted; a WB.ADD without a row is dropped\n"
+        "--    Clients can read these columns, set them (HSET) and clear them (HDEL): remove any that they"
+        " must not\n"
+        "--    n: WB.ADD adds to it, even below 0; a number that is no counter belongs in fields\n"
+        "SELECT wb.map('t:<id>', 'public.t', adds => '{n}', creates => false, deletes => false);\n"
+        "-- Write: WB.ADD \"t:<id>\" n <value>\n"
+        "-- Try: HGETALL t:7\n\n"
+        "-- For more, name the columns that the application writes often: wb.suggest('public.t', '{a, b}')\n"
+        "-- For new rows, as of daily totals or a log: wb.suggest('public.t', '{a, b}', creates => true)"},
+    {"t (day date PRIMARY KEY, n " COUNT ")", "", "-- public.t has a date in its key, so counts would be"},
+    {"t (at timestamptz NOT NULL)", "", "-- 1. Events, only if this is a log: clients can insert any rows"},
+    {"t (id int PRIMARY KEY, x text)", "", "-- public.t has no column that is clearly a counter or a time\n"},
+    {"t (id int PRIMARY KEY, n " COUNT " CHECK (n >= 0))", "", "t_n_check: tested only at the flush"},
+    {"t (id int PRIMARY KEY, email text UNIQUE)", ", '{email}'", "t_email_key: tested only at the flush"},
+    {"t (id int PRIMARY KEY, n " COUNT "); CREATE TRIGGER g BEFORE UPDATE ON t FOR EACH ROW"
      " EXECUTE FUNCTION suppress_redundant_updates_trigger()",
-        "trigger g: runs at the flush, as the nodes' role, and once for many writes"},
+        "", "trigger g: runs at the flush"},
+    {"t (id int PRIMARY KEY, n " COUNT "); ALTER TABLE t ENABLE ROW LEVEL SECURITY", "",
+        "row-level security: does not hold"},
+    {"t (id int PRIMARY KEY, n " COUNT "); ALTER TABLE line ADD id int NOT NULL, ADD n " COUNT ", INHERIT t",
+        "", "-- public.t has children by INHERITS\n"},
+
+    {"t (id int PRIMARY KEY, n int)", ", '{m}'", "22023 public.t has no column \"m\": its columns are id, n"},
+    {"t (id int PRIMARY KEY, n int)", ", '{NULL}'", "22023 public.t has no column \"\""},
+    {"t (id int PRIMARY KEY, n int)", ", '{}', creates => true", "22023 name 1 to 56 columns"},
+    {"t (id serial PRIMARY KEY)", ", '{id}'", "22023 public.t.id is generated, or has a type"},
+    {"t (id int PRIMARY KEY, m money)", ", '{m}'", "that clients cannot write: leave it out"},
+    {"t (id int PRIMARY KEY, n int)", ", '{id}'", "22023 public.t has these columns in its key: name others"},
+    {"t (n int)", ", '{n}'", "22023 public.t has no key that a client could give: put a unique index"},
+    {"t (id int PRIMARY KEY, n int, x text NOT NULL)", ", '{n}', creates => true",
+        "22023 public.t needs x in a new row: name each such column, or give it a DEFAULT"},
 };
 
 /* SQL, and all that is said of the last table that it creates. */
@@ -156,61 +158,82 @@ static const char *const refusals[][2] = {
     {"CREATE VIEW \"v\n\" AS SELECT 1", "-- public.\"v \" is a view: map its table"},
     {"CREATE TABLE p (k int) PARTITION BY LIST (k); CREATE TABLE t PARTITION OF p DEFAULT",
         "-- public.t is a partition: map the partitioned table"},
-    {"CREATE TABLE t (x int, password text NOT NULL)",
-        "-- public.t has no unique key with a column to write, and no event could fill it: "
-        "secrets are left out"},
     {"CREATE TABLE t (x int); SELECT wb.map('t', 't', appends => '{x}')",
         "-- public.t is mapped already: see wb.maps"},
-    {"CREATE TABLE log (id serial PRIMARY KEY, token text NOT NULL, n int)",
-        "-- public.log seems to be a log, but no event could fill it: secrets are left out"},
-    {"CREATE TABLE t (id serial PRIMARY KEY, minute timestamptz, hits int)",
-        "-- public.t seems to hold a rollup: give it a unique index on the plain columns that name a row, "
-        "and ask again"},
-    {"CREATE TABLE payments (id int PRIMARY KEY, total numeric)",
-        "-- public.payments seems to hold records of money, which belong in the application's transaction: "
-        "leave it to SQL"},
-    {"CREATE TABLE jobs (id int PRIMARY KEY, attempts int DEFAULT 0)",
-        "-- public.jobs seems to hold work, locks or ids that programs claim in transactions: "
-        "leave it to SQL"},
-    {"CREATE TABLE ids (kind text PRIMARY KEY, next_value int)",
-        "-- public.ids seems to hold work, locks or ids that programs claim in transactions: "
-        "leave it to SQL"},
-    {"CREATE TABLE user_roles (usr int, role int, PRIMARY KEY (usr, role))",
-        "-- public.user_roles seems to hold access rights, which every client of the cache could then "
-        "change: leave it to SQL"},
 };
 
-/* Each line is empty, a comment, or a call that wb.map accepts and that can fill a new row. */
-static void check_lines(char *lines)
+/* Begin a transaction, create @table, and return what wb.suggest says of it, as catalog_try does. */
+static const char *suggest(const char *table, const char *arguments)
 {
+    char sql[1024];
+    snprintf(sql, sizeof sql, "BEGIN; CREATE TABLE %s", table);
+    catalog_run(sql);
+    snprintf(sql, sizeof sql, SUGGEST(NEWEST "%s"), arguments);
+    return catalog_try(sql);
+}
+
+/* Check that each line is empty, a comment, or a call that wb.map accepts and that can fill a new row, and
+ * that each command to try only reads. Appends the calls to @calls. */
+static void check_lines(const char *answer, struct buf *calls)
+{
+    static const char call[] = "SELECT wb.map(";
+    char *lines = strdup(answer);
     for (char *rest, *line = strtok_r(lines, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
         if (strncmp(line, "-- ", 3) == 0) {
+            assert_true(strstr(line, "-- Try: ") != line || strstr(line, "-- Try: HGETALL ") == line);
             continue;
         }
-        catalog_run("SAVEPOINT unmapped");
-        const char *said = catalog_run(line);
-        if (strstr(said, "without a default") != NULL || strstr(said, "say from_zero") != NULL ||
-            strstr(said, "say discards") != NULL) {
-            fail_msg("%s: %s", line, said);
+        if (strstr(line, call) != line) {
+            fail_msg("neither a comment nor a call: %s", line);
         }
+        catalog_run("SAVEPOINT unmapped");
+        assert_null(strstr(catalog_run(line), "without a default"));
         catalog_run("ROLLBACK TO unmapped");
+        buf_printf(calls, "%.*s\n", (int)(strlen(line) - strlen(call) - strlen(");")), line + strlen(call));
+    }
+    buf_append_u8(calls, '\0');
+    free(lines);
+}
+
+static void check_shapes(const struct shape *shapes, size_t n)
+{
+    catalog_run("ALTER DEFAULT PRIVILEGES GRANT USAGE ON SEQUENCES TO nodes");
+    for (const struct shape *shape = shapes; shape < shapes + n; shape++) {
+        struct buf calls = {0};
+        check_lines(suggest(shape->table, shape->arguments), &calls);
+        if (strcmp((const char *)calls.data, shape->calls) != 0) {
+            fail_msg("%s:\n%s", shape->table, calls.data);
+        }
+        buf_deinit(&calls);
+        catalog_run("ROLLBACK");
     }
 }
 
-TEST_WITH(the_likely_call_comes_first_and_each_call_is_accepted, catalog_reset, NULL)
+TEST_WITH(without_columns_it_offers_only_counters_times_and_events, catalog_reset, NULL)
 {
-    catalog_run("ALTER DEFAULT PRIVILEGES GRANT USAGE ON SEQUENCES TO nodes");
-    for (size_t i = 0; i < sizeof shapes / sizeof *shapes; i++) {
-        char sql[1024];
-        snprintf(sql, sizeof sql, "BEGIN; SET LOCAL TimeZone = 'Asia/Tokyo'; CREATE TABLE %s", shapes[i][0]);
-        catalog_run(sql);
-        char *lines = strdup(catalog_run(SUGGEST(NEWEST)));
-        const char *found = strstr(lines, shapes[i][1]), *second = strstr(lines, "\n\n");
-        if (found == NULL || (second != NULL && found > second)) {
-            fail_msg("%s: %s", shapes[i][0], lines);
+    check_shapes(unnamed, sizeof unnamed / sizeof *unnamed);
+}
+
+TEST_WITH(it_maps_only_the_named_columns, catalog_reset, NULL)
+{
+    check_shapes(named, sizeof named / sizeof *named);
+}
+
+TEST_WITH(a_call_has_no_more_columns_than_a_mapping_can_write, catalog_reset, NULL)
+{
+    struct buf calls = {0};
+    check_lines(suggest("t (id int PRIMARY KEY);" REPEAT(60, "ALTER TABLE t ADD c%s " COUNT), ""), &calls);
+    assert_non_null(strstr((const char *)calls.data, "c56"));
+    buf_deinit(&calls);
+}
+
+TEST_WITH(comments_and_errors_say_what_a_call_allows_and_how_to_go_on, catalog_reset, NULL)
+{
+    for (size_t i = 0; i < sizeof answers / sizeof *answers; i++) {
+        const char *said = suggest(answers[i][0], answers[i][1]);
+        if (strstr(said, answers[i][2]) == NULL) {
+            fail_msg("%s: %s", answers[i][0], said);
         }
-        check_lines(lines);
-        free(lines);
         catalog_run("ROLLBACK");
     }
 }

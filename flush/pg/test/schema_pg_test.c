@@ -202,6 +202,20 @@ TEST_WITH(a_role_that_was_granted_each_function_can_call_each_after_version_8, c
         "{entry_bucket,entry_escape,entry_is_part,entry_member_rows,entry_text_rows}");
 }
 
+TEST_WITH(a_view_and_a_role_that_called_suggest_still_can_after_version_9, create_roles, drop_roles)
+{
+    execute("ALTER DEFAULT PRIVILEGES FOR ROLE nodes REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC");
+    create_released_schema(9);
+    execute_as("nodes", "CREATE TABLE t (id int PRIMARY KEY, n int DEFAULT 0);"
+                        "CREATE VIEW advice AS SELECT line FROM wb.suggest(\"table\" => 't') AS line;"
+                        "GRANT SELECT ON advice TO app; GRANT USAGE ON SCHEMA wb TO app;"
+                        "GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA wb TO app;"
+                        "REVOKE EXECUTE ON FUNCTION wb.flush_advance, wb.map_encode, wb.map, wb.check_maps"
+                        " FROM app");
+    migrate_as("nodes", 9);
+    assert_text("SET ROLE app; SELECT count(*) FROM advice WHERE line ~ 'adds => ''{n}'', creates'", "1");
+}
+
 TEST_WITH(a_role_that_may_flush_gets_the_tables_of_version_9, create_roles, drop_roles)
 {
     create_released_schema(8);
