@@ -116,6 +116,18 @@ SELECT coalesce(jsonb_agg(s), '[]') AS statements FROM (
     WHERE a.n > coalesce(b.n, 0) AND a.calls > coalesce(b.calls, 0) AND target IS NOT NULL
     ORDER BY n DESC LIMIT 200) s \gset
 
+-- A mapped table has the cache's trigger, which every role can see. Tables of events and those mapped with
+-- watch => false have none: only table mapping, in a schema of the cache, names them.
+SELECT concat($$SELECT tgrelid FROM pg_trigger WHERE tgname = 'wbcache_changed'$$, string_agg(format($$
+            UNION SELECT c.oid FROM %s JOIN pg_namespace n ON nspname = table_schema
+                JOIN pg_class c ON relnamespace = n.oid AND relname = table_name$$, oid::regclass), '')
+        FILTER (WHERE readable)) AS read_mapped,
+    concat(string_agg(oid::regclass::text, ', ') FILTER (WHERE NOT readable)) AS unread_mappings
+FROM pg_class, LATERAL (SELECT has_schema_privilege(relnamespace, 'USAGE')
+        AND has_table_privilege(oid, 'SELECT') AND NOT relrowsecurity) rights (readable)
+WHERE relname = 'mapping' AND relkind = 'r'
+    AND relnamespace IN (SELECT relnamespace FROM pg_class WHERE relname = 'meta_has_one_row') \gset
+
 -- ---- Sample ----
 
 -- Transaction ids serve as the clock: the newest recent_xids of them stand for the last flush age.
@@ -192,7 +204,7 @@ WITH samples AS ( -- rows as shares of the writes; step - 1 allows for rows that
     GROUP BY root
 ), facts AS (
     SELECT root::regclass::text AS name, writes / :seconds AS rate, thinned AND upd > 0 AS rough, key_columns,
-        relpersistence = 'u' AS unlogged,
+        relpersistence = 'u' AS unlogged, root IN (:read_mapped) AS mapped,
         -- Deleted rows cannot be seen, so each insert and each delete counts as a row.
         least(greatest(recent, changed, ins / writes) + del / writes, 1) AS flushed_share,
         least(greatest(changed, ins / writes), 1) AS loaded_share,
@@ -229,7 +241,7 @@ WITH samples AS ( -- rows as shares of the writes; step - 1 allows for rows that
         rate / per_commit * :transaction_us + rate * :row_us - rate * flushed_share * :flushed_row_us
             - least(rate / per_commit, 1 / :flush_age_s) * :batch_us END AS saved_us,
         CASE WHEN kind <> 'appends' THEN rate * loaded_share * :load_us END AS loads_us
-    FROM facts
+    FROM facts WHERE NOT mapped -- the writes to a mapped table are mostly the cache's flush
 ), total AS (
     SELECT coalesce(sum(saved_us) FILTER (WHERE saved_us > 0), max(saved_us)) - :group_us AS net_us,
         count(problem) > 0 OR (:unlisted > 0 AND min(rate) * :transaction_us > :batch_us / :flush_age_s)
@@ -250,15 +262,21 @@ WITH samples AS ( -- rows as shares of the writes; step - 1 allows for rows that
             WHEN per_commit >= 5 THEN 'not worth it: already in batches'
             ELSE 'not worth it: too few writes' END AS verdict
     FROM savings, total
+    UNION ALL
+    SELECT name, round(rate, 1), NULL, NULL, NULL, NULL, 'mapped already' FROM facts WHERE mapped
 )
 SELECT (SELECT coalesce(jsonb_agg(report), '[]') FROM report) AS report, concat_ws(E'\n',
     CASE WHEN :'tables' = '[]' THEN 'No writes were counted. Run this at a busy time.'
+        WHEN (SELECT bool_and(mapped) FROM facts) THEN 'The listed tables are mapped already.'
         WHEN net_us IS NULL THEN 'No table could be judged.'
         ELSE format('Saved on the judged tables, less the cache''s own %s: %s ms/s, or %s %% of a core. %s',
             :group_us / 1000, round(net_us / 1000, 1), round(net_us / 10000, 1),
             CASE WHEN net_us >= :group_us THEN 'It pays.' WHEN incomplete THEN 'Others are unknown.'
                 ELSE 'Not worth it.' END) END,
-    nullif(:unlisted, 0) || ' tables with fewer writes were not judged.') AS summary
+    nullif(:unlisted, 0) || ' tables with fewer writes were not judged.',
+    'Without SELECT on ' || nullif(:'unread_mappings', '') || ', some mapped tables look unmapped.',
+    CASE WHEN net_us >= :group_us THEN 'The mapping is only a hint. With the cache installed, '
+        'wb.suggest(''table'', ''{columns}'') proposes a call.' END) AS summary
 FROM total \gset
 COMMIT;
 
