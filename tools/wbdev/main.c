@@ -48,8 +48,8 @@ static const char help[] =
     "  -h, --help             print this help\n"
     "\n"
     "With a COMMAND, wbdev runs it when the cluster is ready, and stops when it ends. Its environment has\n"
-    "REDIS_URL, DATABASE_URL, WBCACHE_CLUSTER, WBCACHE_DATABASE, WBCACHE_REDIS_PLAIN, WBCACHE_REDIS and\n"
-    "WBCACHE_HTTP. See docs/start/development.md.\n"
+    "WBCACHE_URL, REDIS_URL, DATABASE_URL, WBCACHE_CLUSTER, WBCACHE_DATABASE, WBCACHE_REDIS_PLAIN,\n"
+    "WBCACHE_REDIS and WBCACHE_HTTP. See docs/start/development.md.\n"
     "Exit status: 0 stopped cleanly, 1 could not run or could not flush, 2 wrong usage; or that of a\n"
     "COMMAND that fails.\n";
 
@@ -310,6 +310,7 @@ static json_t *client_variables(const struct dev_server *s)
 {
     const unsigned *ports = s->settings.ports;
     json_t *variables = json_object();
+    add_address_variable(variables, "WBCACHE_URL", "redis://", ports[PORT_PLAIN]);
     add_address_variable(variables, "REDIS_URL", "redis://", ports[PORT_PLAIN]);
     add_address_variable(variables, "WBCACHE_REDIS_PLAIN", "", ports[PORT_PLAIN]);
     add_address_variable(variables, "WBCACHE_REDIS", "", ports[PORT_CLUSTER]);
