@@ -15,18 +15,20 @@ from pathlib import Path
 from typing import Callable, NamedTuple
 from urllib.parse import urlsplit
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "redis-clients"))
+sys.path += [str(Path(__file__).resolve().parents[1] / name) for name in ("redis-clients", "packages")]
 
+import install  # noqa: E402
 import manual  # noqa: E402
-from run import install_node_packages, require  # noqa: E402
+from run import require  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
 PATIENCE_S = 600
 
-# The guides' commands that would download packages, and what runs in their place.
-OFFLINE = {
+# The guides' commands that would change the machine, or take any version, and what runs in their place.
+REPLACED = {
     "bundle add redis": "printf 'gem \"%s\"\\n' rails pg redis listen >Gemfile",
-    "npm install knex pg redis": 'ln -s "$NODE_MODULES" node_modules',
+    "npm install knex pg": "npm install knex@3.3.0 pg@8.23.1",
+    "pip install": 'python3 -m pip install --no-deps --target "$PYTHONPATH"',
 }
 
 # What db:migrate calls with schema_format = :sql. A task saves another start of Rails.
@@ -40,9 +42,6 @@ STRICT_JAVAC = """<plugin><artifactId>maven-compiler-plugin</artifactId><configu
   <compilerArgs><arg>-Xlint:all</arg><arg>-Werror</arg></compilerArgs>
 </configuration></plugin>"""
 
-# For a guide whose way back has no commands, neither its own nor in deploying.md.
-UNMAP = [("sh", "wbclient flush\npsql -c \"SELECT wb.unmap('article:<id>')\"")]
-
 
 class Project:
     """The folder `blog`, and the shell of a developer who has only the PostgreSQL of `database_url`."""
@@ -53,8 +52,7 @@ class Project:
         self.env = {
             # Debian's own python3 comes first, because Debian's Django works with no other.
             "PATH": "%s:/usr/bin:%s" % (build, os.environ["PATH"]),
-            "HOME": str(parent), "LANG": "C.UTF-8", "npm_config_offline": "true",
-            "npm_config_update_notifier": "false",
+            "HOME": str(parent), "LANG": "C.UTF-8",
             "PGHOST": server.hostname, "PGPORT": str(server.port),
             "PGUSER": server.username, "PGPASSWORD": server.password,
             **{name: value for name, value in os.environ.items() if name.endswith(("SAN_OPTIONS", "TMPDIR"))},
@@ -91,20 +89,32 @@ class Project:
         output = ""
         for language, code in blocks:
             if language == "sh":
-                output += self.run("\n".join(OFFLINE.get(line, line) for line in code.splitlines()))
+                for command, replacement in REPLACED.items():
+                    code = code.replace(command, replacement)
+                output += self.run(code)
             else:
                 self.write(code)
         return output
-
-
-def use_node_modules(project, build):
-    project.env["NODE_MODULES"] = install_node_packages(build)
 
 
 def pass_on(project, *prefixes):
     """Downloads need the user's proxies and certificates."""
     project.env.update({name: value for name, value in os.environ.items()
                         if name.startswith(("SSL_CERT_", *prefixes)) or name.lower().endswith("_proxy")})
+
+
+def use_pip(project, build):
+    pass_on(project, "PIP_", "REQUESTS_")
+    project.env.update(HOME=os.environ["HOME"], WBCACHE_SOURCE=str(install.RPC.parent),
+                       PYTHONPATH=str(project.folder.parent / "packages"))
+
+
+def use_npm(project, build):
+    """npm compiles the package where it is, so the project gets a copy."""
+    pass_on(project, "NODE_", "npm_config_", "NPM_CONFIG_")
+    source = project.folder.parent / "wbcache"
+    install.copy_node_package(source / "rpc/nodejs")
+    project.env.update(HOME=os.environ["HOME"], WBCACHE_SOURCE=str(source), npm_config_prefer_offline="true")
 
 
 def use_maven(project, build):
@@ -139,9 +149,9 @@ class Guide(NamedTuple):
 
 
 GUIDES = {
-    "django": Guide("django-admin", r"^Ran (\d+) tests", 21),
+    "django": Guide("django-admin", r"^Ran (\d+) tests", 21, use_pip),
     "rails": Guide("rails", r"^(\d+) runs", 21),
-    "nodejs": Guide("npm", r"^. pass (\d+)", 21, use_node_modules),
+    "nodejs": Guide("npm", r"^. pass (\d+)", 21, use_npm),
     "spring": Guide("mvn", r"Tests run: (\d+)", 2, use_maven),
     "go": Guide("go", r"^--- PASS: ", 1, use_go, lint="go vet && ! gofmt -d . | grep ."),
 }
@@ -184,17 +194,19 @@ def check_tests(project, guide, blocks, rounds):
         project.run(GUIDES[guide].lint)
 
 
-def check_deployment(project, cluster, count_once, deploy, way_back):
+def check_deployment(project, cluster, count_once, deploy):
     """A view that is counted in the cache is in the table after the way back."""
     project.env.update(DATABASE_URL=cluster["DATABASE_URL"], WBCACHE_CLUSTER=cluster["WBCACHE_CLUSTER"],
                        PGDATABASE=urlsplit(cluster["DATABASE_URL"]).path[1:], RAILS_ENV="production")
     project.follow(deploy)
     project.run("until psql -Atc 'SELECT acquired FROM wb.maps' | grep -qx t; do sleep 0.2; done")
-    project.run(count_once, REDIS_URL=cluster["REDIS_URL"], WBCACHE_URL=cluster["WBCACHE_URL"])
+    project.run(count_once, WBCACHE_URL=cluster["WBCACHE_URL"])
     commands = project.run("redis-cli -u %s INFO commandstats" % cluster["REDIS_URL"])
     assert re.search(r"cmdstat_(wb\.add|hincrby):", commands), "the view was not counted in the cache"
     table = project.run("psql -Atc \"SELECT tablename FROM pg_tables WHERE tablename ~ '^articles'\"").strip()
-    project.follow(way_back)
+    [pattern] = project.run("psql -Atc 'SELECT pattern FROM wb.maps'").split()
+    way_back = manual.sections("deploying")["The way back"]
+    project.follow((language, code.replace("article:<id>", pattern)) for language, code in way_back)
     left = project.run("psql -At -c 'SELECT views FROM %s' -c 'TABLE wb.maps' -c 'TABLE wb.entry'" % table)
     assert left == "1\n", left
 
@@ -216,14 +228,13 @@ def follow_guide(project, cluster, guide, rounds):
         check_schema_files(project)
     check_tests(project, guide, test, rounds)
     count_once = under_wbdev(count) or under_wbdev(test).splitlines()[0]
-    way_back = sections.pop("The way back", None) or manual.sections("deploying").get("The way back") or UNMAP
-    check_deployment(project, cluster, count_once, sections.pop("Deploy"), way_back)
+    check_deployment(project, cluster, count_once, sections.pop("Deploy"))
     assert not any(sections.values()), "these blocks were not run: %s" % sections
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("build", type=Path, help="the folder with wbdev; npm packages are installed there")
+    parser.add_argument("build", type=Path, help="the folder with wbdev")
     parser.add_argument("guide", choices=GUIDES)
     parser.add_argument("--rounds", type=int, default=1, help="how often the project's tests run")
     arguments = parser.parse_args()

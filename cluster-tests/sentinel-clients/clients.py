@@ -1,17 +1,19 @@
-"""Installs the six clients, builds the manual's lines for them, and runs them."""
+"""Installs the clients, builds the manual's lines for them, and runs them."""
 
+import os
 import shutil
 import subprocess
 import threading
 import time
 from pathlib import Path
+from urllib.parse import quote
 
+import install
 import manual
 
 HERE = Path(__file__).resolve().parent
-REDIS_PY = "redis==8.2.1"
 GO_MODULE = """module count
-go 1.24
+go 1.26
 require github.com/redis/go-redis/v9 v9.24.1
 """
 COPY_JARS = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies"
@@ -24,13 +26,17 @@ CLIENTS = {
     "go-redis": ("go", ["./count"]),
     "jedis": ("java", JAVA),
     "lettuce": ("java", JAVA),
+    "python": ("python", ["env", "PYTHONPATH=python", "/usr/bin/python3", "-B", "package.py"]),
+    "asyncio": ("python", ["env", "PYTHONPATH=python", "/usr/bin/python3", "-B", "package.py"]),
+    "nodejs": ("node", ["node", "package.mjs"]),
+    "rails": ("ruby", ["ruby", "count.rb"]),
 }
 
 
 def without_too_new(names):
     """Debian 12 has Go 1.19."""
-    if "go-redis" in names and int(subprocess.check_output(["go", "env", "GOVERSION"]).split(b".")[1]) < 24:
-        print("skipped: go-redis needs Go 1.24")
+    if "go-redis" in names and int(subprocess.check_output(["go", "env", "GOVERSION"]).split(b".")[1]) < 26:
+        print("skipped: go-redis needs Go 1.26")
         return [name for name in names if name != "go-redis"]
     return names
 
@@ -38,8 +44,10 @@ def without_too_new(names):
 def build_commands(language, folder):
     return {
         "python": [["/usr/bin/python3", "-m", "pip", "install", "--upgrade", "--no-deps",
-                    "--target", "python", REDIS_PY]],
-        "node": [["npm", "install", "--no-package-lock", "--no-audit", "--no-fund", "--ignore-scripts"]],
+                    "--target", "python", install.NEWEST_REDIS_PY, install.RPC / "python"]],
+        "node": [["npm", "install", "--no-package-lock", "--no-audit", "--no-fund", "--ignore-scripts",
+                  "./wbcache.tgz"]],
+        "ruby": [["ruby", "-c", "wbcache.rb"]],
         "go": [["go", "get", "count"], ["go", "vet", "count"], ["go", "build", "count"]],
         "java": [["mvn", "--batch-mode", COPY_JARS, "-DoutputDirectory=jars"],
                  ["javac", "-Xlint:all,-path", "-Werror", "-cp", "jars/*", *folder.glob("*.java")]],
@@ -49,8 +57,13 @@ def build_commands(language, folder):
 def build(names, folder, addresses):
     """`addresses` take the places of cache-1 to cache-3."""
     folder.mkdir(exist_ok=True)
-    for source in "count.py", "count.mjs", "count.go", "Count.java", "package.json", "pom.xml":
-        shutil.copy(HERE / source, folder)
+    for source in [*HERE.glob("[Cc]ount.*"), *HERE.glob("package.*"), HERE / "pom.xml"]:
+        shutil.copy(source, folder)
+    shutil.copy(install.packed_node_package(folder.parent), folder / "wbcache.tgz")
+    [rails] = [code for _, code in manual.blocks("rails") if "class Wbcache" in code]
+    (folder / "wbcache.rb").write_text(rails)
+    password = quote(os.environ["CACHE_PASSWORD"])
+    os.environ["WBCACHE_URL"] = "redis://app:%s@%s" % (password, ",".join(addresses))
     (folder / "go.mod").write_text(GO_MODULE)
     for _, code in manual.sections("frameworks")["Three addresses"]:
         (folder / manual.file_name(code)).write_text(manual.with_nodes(code, addresses))

@@ -12,7 +12,7 @@ from contextlib import ExitStack, closing
 from pathlib import Path
 
 sys.path += [str(Path(__file__).resolve().parents[1] / name)
-             for name in ("redis-clients", "plain-port", "frameworks")]
+             for name in ("redis-clients", "plain-port", "frameworks", "packages")]
 
 import clients  # noqa: E402
 from cluster import TIMED  # noqa: E402

@@ -1,22 +1,23 @@
 """Twenty tests use the same ids, and each leaves copies and unflushed counts behind."""
 
 from django.test import TestCase
+from wbcache.django import refresh_counts
+from wbcache.django.testing import CacheTestCase
 
 from articles.models import Article
-from blog.cache_case import CacheTestCase
 
 
 class ReuseTest(CacheTestCase):
     def check(self, number):
         article = Article.objects.create(pk=1 + number % 2, title="Hello", views=100 * number)
-        absent = Article(pk=2 - number % 2)
-        article.count_view()
-        self.assertEqual(article.current_views(), 100 * number + 1)
-        self.assertEqual(absent.current_views(), 0)
-        self.wait_for_flush()
+        absent = Article.objects.create(pk=2 - number % 2, title="Deleted")
+        Article.objects.filter(pk=absent.pk).delete()
+        article.add(views=1)
+        self.assertEqual([a.views for a in refresh_counts([article, absent])], [100 * number + 1, 0])
+        self.wbdev.flush()
         self.assertEqual(Article.objects.get().views, 100 * number + 1)
-        article.count_view()
-        absent.count_view()
+        article.add(views=1)
+        absent.add(views=1)
 
 
 for number in range(20):
@@ -26,5 +27,5 @@ for number in range(20):
 class RolledBackTest(TestCase):
     def test_counts_in_sql(self):
         article = Article.objects.create(pk=1, title="Hello")
-        article.count_view()
-        self.assertEqual(article.current_views(), 1)
+        article.add(views=1)
+        self.assertEqual(refresh_counts([article])[0].views, 1)

@@ -1,0 +1,86 @@
+const assert = require('node:assert/strict');
+const { execFileSync } = require('node:child_process');
+const { randomUUID } = require('node:crypto');
+const { writeFileSync } = require('node:fs');
+const { after, afterEach, before, describe, it } = require('node:test');
+const pg = require('pg');
+const { DevServer, day, key, uuid } = require('wbcache');
+
+const WIDE = 'w:<n>:<u>:<d>:<b>:<t>|<z>';
+const MAPS = `
+  CREATE TABLE wide (n bigint, u uuid, d date, b bytea, t text, z timestamptz, views int,
+    PRIMARY KEY (n, u, d, b, t, z));
+  SELECT wb.map('${WIDE}', 'wide', adds => '{views}');
+  CREATE TABLE tally (id int PRIMARY KEY, n bigint, f float8, name text DEFAULT 'Ann');
+  SELECT wb.map('tally:<id>', 'tally', adds => '{n, f}', reads => '{name}');
+  CREATE TABLE log (yes bool, doc jsonb, at timestamptz, n numeric, f float8, b bytea, t text DEFAULT '-');
+  SELECT wb.map('log', 'log', appends => '{*}');`;
+
+describe('the package', () => {
+  const db = new pg.Pool({ database: 'package' });
+  const query = async (...args) => (await db.query(...args)).rows;
+  let wbdev;
+  before(async () => {
+    execFileSync('createdb', ['package']);
+    writeFileSync('maps.sql', MAPS);
+    wbdev = await DevServer.start('dbname=package', 'maps.sql');
+  });
+  afterEach(() => wbdev.reset());
+  after(() => Promise.all([db.end(), wbdev?.stop()]));
+
+  it('spells keys as PostgreSQL does', async () => {
+    for (const fraction of ['000', '250', '001']) {
+      const z = new Date(`2026-05-01T00:10:00.${fraction}+02:00`);
+      const u = randomUUID().toUpperCase();
+      const row = { n: -(2n ** 63n), u: uuid(u), d: day(z, 'Europe/Rome'), b: Buffer.of(0, 255), t: '$&', z };
+      await wbdev.cache.add(key(WIDE, row), { views: 1 });
+      await wbdev.flush();
+      const found = await query('SELECT views FROM wide WHERE (n, u, d, b, t, z) = ($1, $2, $3, $4, $5, $6)',
+        [row.n, u, '2026-05-01', row.b, row.t, z]);
+      assert.deepEqual(found, [{ views: 1 }]);
+      assert.equal(day(z), '2026-04-30');
+    }
+  });
+
+  it('refuses a key that could mean another row', () => {
+    for (const id of [undefined, null, true, 1.5, 2 ** 53, {}]) {
+      assert.throws(() => key('page:<id>', { id }), /<id> in page:<id>/);
+    }
+    assert.throws(() => key('p:<x>:<y>', { x: 'a:b', y: 'c' }), /separator/);
+    assert.throws(() => key('p:<x>::<y>', { x: 'a:', y: 'c' }), /separator/);
+    assert.equal(key('{p:<x>}:<y>', { x: 'a:<y>', y: 'b}:c' }), '{p:a:<y>}:b}:c');
+    assert.throws(() => uuid('z'.repeat(32)), /not a uuid/);
+  });
+
+  it('stores values unchanged', async () => {
+    const event = { yes: false, doc: { a: [null, 'é'] }, at: new Date(1), f: 1e-9, b: Buffer.from('\0\\') };
+    await wbdev.cache.event('log', { ...event, n: { toJSON: () => '0.10' }, t: null });
+    await wbdev.flush();
+    assert.deepEqual(await query('TABLE log'), [{ ...event, n: '0.10', t: '-' }]);
+    for (const n of [null, undefined, NaN, [1], new Map()]) {
+      await assert.rejects(wbdev.cache.add('tally:1', { n }), /the field n cannot be/);
+    }
+  });
+
+  it('returns no count that is not exact', async () => {
+    await wbdev.cache.add('tally:2', { n: 2n ** 62n + 1n, f: 1e-9 });
+    await wbdev.reset();
+    assert.deepEqual(await wbdev.cache.counts(['tally:2'], ['f']), [{ f: 1e-9 }]);
+    await assert.rejects(wbdev.cache.counts(['tally:2'], ['n']), /no number holds/);
+    await assert.rejects(wbdev.cache.counts(['tally:2'], ['name']), /no number holds/);
+  });
+
+  it('waits at the end for calls that were not awaited', async () => {
+    void wbdev.cache.add('tally:3', { n: 1 });
+    await wbdev.flush();
+    assert.deepEqual(await query('SELECT n FROM tally WHERE id = 3'), [{ n: '1' }]);
+  });
+
+  it('says why wbdev has not started', async (test) => {
+    await assert.rejects(DevServer.start('dbname=missing', 'maps.sql'), /has not started/);
+    const { PATH } = process.env;
+    test.after(() => Object.assign(process.env, { PATH }));
+    process.env.PATH = '/missing';
+    await assert.rejects(DevServer.start('', 'maps.sql'), /not on the PATH/);
+  });
+});

@@ -1,0 +1,182 @@
+import copy
+import io
+import pickle
+import uuid
+from decimal import Decimal
+from unittest import mock
+
+from django.conf import settings
+from django.core import mail, serializers
+from django.core.management import call_command
+from django.db import IntegrityError, connection, transaction
+from django.db.models import F
+from django.test import TestCase, override_settings
+
+import wbcache
+from shop.models import Article, Draft, Link, Review
+from wbcache.django import cache, refresh_counts
+from wbcache.django.testing import CacheTestCase
+
+
+def views(article):
+    return Article.objects.get(pk=article.pk).views
+
+
+class SaveTest(TestCase):
+    """The article is stale: it was loaded with 3 views, and its row has 20."""
+
+    def setUp(self):
+        self.created = Article.objects.create(title="Hello", views=3)
+        self.article = Article.objects.get()
+        Article.objects.update(views=20)
+
+    def test_a_stale_object_keeps_the_count(self):
+        self.article.full_clean()
+        copies = copy.copy(self.article), pickle.loads(pickle.dumps(self.article))
+        for stale in self.created, self.article, *copies:
+            stale.title += "!"
+            stale.save()
+            self.assertEqual(Article.objects.values_list("title", "views").get(), (stale.title, 20))
+
+    def test_deferred_refreshed_and_bulk_created_objects_keep_the_count(self):
+        partial, deferred = Article.objects.only("views").get(), Article.objects.defer("views").get()
+        self.assertEqual(deferred.views, 20)
+        self.article.refresh_from_db()
+        [fresh], [link] = refresh_counts([self.created]), Link.objects.bulk_create([Link()])
+        Article.objects.update(views=30)
+        Link.objects.update(clicks=30)
+        for stale in partial, deferred, self.article, fresh, link:
+            stale.save()
+        self.assertEqual((views(self.article), Link.objects.get().clicks), (30, 30))
+
+    def test_an_expression_is_written(self):
+        self.article.views = F("views") + 1
+        self.article.save()
+        self.assertEqual(views(self.article), 21)
+
+    def test_an_assigned_count_is_written_once(self):
+        self.article.views = 0
+        self.article.save(update_fields=["title"])
+        self.article.refresh_from_db(fields=["title"])
+        with self.captureOnCommitCallbacks(execute=True):
+            self.article.save()
+        self.assertEqual(views(self.article), 0)
+        self.article.add(views=1)
+        self.article.save()
+        self.assertEqual(views(self.article), 1)
+
+    def test_an_assigned_count_is_written_again_after_a_rollback(self):
+        self.article.views = 0
+        with self.captureOnCommitCallbacks(execute=True), transaction.atomic():
+            self.article.save()
+            transaction.set_rollback(True)
+        self.article.save()
+        self.assertEqual(views(self.article), 0)
+
+    def test_a_named_counter_is_written(self):
+        self.article.save(update_fields=iter(["views"]))
+        self.assertEqual(views(self.article), 3)
+
+    def test_copies_and_fixtures_get_the_count(self):
+        [fixture] = serializers.deserialize("json", serializers.serialize("json", [self.article]))
+        fixture.save()
+        self.assertEqual(views(self.article), 3)
+        self.article.pk = None
+        self.article.save()
+        self.assertEqual([article.views for article in Article.objects.all()], [3, 3])
+
+    def test_the_model_and_its_table_are_unchanged(self):
+        self.assertEqual(Article._meta.ordering, ["title"])
+        self.assertEqual(Article._meta.get_field("views").deconstruct()[1],
+                         "django.db.models.PositiveIntegerField")
+        with self.assertRaises(IntegrityError):
+            Article.objects.update(views=-1)
+
+    def test_an_ordinary_test_counts_in_sql_although_a_cache_is_configured(self):
+        self.assertFalse(cache().is_configured)
+        self.article.add(views=1, cost=0.25)
+        refresh_counts([self.article])
+        self.assertEqual((self.article.views, self.article.cost), (21, Decimal("0.25")))
+
+    def test_a_view_ends_although_the_only_node_is_frozen(self):
+        with override_settings(WBCACHE_OPTIONS={"timeout": 0.2}), mock.patch.dict(vars(mail)):
+            del mail.outbox  # as outside of tests
+            with self.assertLogs("wbcache") as logs, self.captureOnCommitCallbacks(execute=True):
+                self.article.add(views=1)
+            self.assertEqual(refresh_counts([self.article])[0].views, 21)
+        self.assertIn(settings.WBCACHE_URL.removeprefix("redis://"), logs.output[0])
+
+    def test_mistakes_are_refused(self):
+        for wrong in {}, {"title": 1}, {"views": None}:
+            self.assertRaisesRegex(TypeError, "views, cost", self.article.add, **wrong)
+        self.assertRaisesRegex(ValueError, "save this object", Link().add, clicks=1)
+        self.assertRaisesRegex(TypeError, "one model", refresh_counts, [self.article, Link()])
+
+    def test_the_command_prints_one_call_for_each_table(self):
+        call_command("wbcache_maps", stdout=(output := io.StringIO()))
+        self.assertEqual([line for line in output.getvalue().splitlines() if line.startswith("SELECT")], [
+            """SELECT wb.map('shop.article:<id>', '"shop_article"', adds => ARRAY['views', 'Cost''s'],""",
+            """SELECT wb.map('link:<id>', '"Short Link"', adds => ARRAY['clicks'],"""])
+        self.assertEqual(output.getvalue().count("creates => false, deletes => false"), 2)
+
+
+class CacheTest(CacheTestCase):
+    databases = {"default", "other"}
+
+    def test_adds_and_fresh_counts_need_no_sql(self):
+        articles = [Article.objects.create(), Draft.objects.create()]
+        with self.assertNumQueries(0):
+            for number, article in enumerate(articles):
+                article.add(views=number + 1, cost=Decimal("0.25"))
+            refresh_counts(articles)
+        self.assertEqual([(a.views, a.cost) for a in articles], [(1, Decimal("0.25")), (2, Decimal("0.25"))])
+        self.wbdev.flush()
+        self.assertEqual([views(article) for article in articles], [1, 2])
+
+    def test_a_null_counter_is_refreshed(self):
+        article = Article.objects.create(cost=1)
+        Article.objects.update(cost=None)
+        self.assertIsNone(refresh_counts([article])[0].cost)
+
+    def test_a_child_and_a_uuid_find_their_rows(self):
+        review, link = Review.objects.create(), Link.objects.create(id=uuid.uuid4().hex.upper())
+        review.add(views=1)
+        link.add(clicks=2)
+        self.wbdev.flush()
+        review.save()
+        link.save()
+        self.assertEqual((views(review), Link.objects.get().clicks), (1, 2))
+
+    def test_only_a_commit_counts(self):
+        with transaction.atomic():
+            article = Article.objects.create(views=5)
+            article.add(views=1)
+            self.assertEqual(refresh_counts([article])[0].views, 5)
+            with transaction.atomic():
+                article.add(views=10)
+                transaction.set_rollback(True)
+        self.wbdev.flush()
+        self.assertEqual(views(article), 6)
+
+    def test_a_row_of_another_database_is_counted_there(self):
+        here, there = (Article.objects.using(name).create(pk=1) for name in ("default", "other"))
+        there.add(views=1)
+        self.assertEqual([refresh_counts([article])[0].views for article in (here, there)], [0, 1])
+
+    def test_a_long_list_is_refreshed(self):
+        Link.objects.bulk_create(Link(clicks=7) for _ in range(10_001))
+        self.assertEqual({link.clicks for link in refresh_counts(Link.objects.defer("clicks"))}, {7})
+
+    def test_sql_does_not_hide_a_wrong_mapping(self):
+        with mock.patch.object(Link, "key_pattern", "wrong:<id>"), self.assertRaises(wbcache.Refused):
+            Link.objects.create().add(clicks=1)
+
+    async def test_async_views_add(self):
+        article = await Article.objects.acreate()
+        await article.aadd(views=1)
+        self.assertEqual(cache().counts([f"shop.article:{article.pk}"], ["views"]), [{"views": 1}])
+
+    def tearDown(self):
+        with connection.cursor() as cursor:
+            cursor.execute("TABLE wb.dropped")
+            self.assertEqual(cursor.fetchall(), [])

@@ -1,0 +1,119 @@
+"""The package without its Django part. Django only provides the database."""
+
+import asyncio
+import enum
+import os
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from datetime import date, datetime, timedelta, timezone
+from decimal import Decimal
+from unittest import mock
+
+from django.db import connection
+
+import wbcache
+from wbcache import key
+from wbcache.django.testing import CacheTestCase
+from wbcache.testing import DevServer
+
+WIDE = "w:<n>:<u>:<d>:<b>:<t>|<z>|<l>"
+EAST = timezone(timedelta(hours=2))
+
+
+class Tier(str, enum.Enum):
+    GOLD = "gold"
+
+
+def query(statement, *values):
+    with connection.cursor() as cursor:
+        cursor.execute(statement, values or None)
+        return cursor.fetchall()
+
+
+class PackageTest(CacheTestCase):
+    more_maps = f"""
+        CREATE TABLE wide (n bigint, u uuid, d date, b bytea, t text, z timestamptz, l timestamp, views int,
+            PRIMARY KEY (n, u, d, b, t, z, l));
+        SELECT wb.map('{WIDE}', 'wide', adds => '{{views}}');
+        CREATE TABLE tally (id int PRIMARY KEY, n bigint, f float8, name text DEFAULT 'Ann');
+        SELECT wb.map('tally:<id>', 'tally', adds => '{{n, f}}', reads => '{{name}}');
+        CREATE TABLE log (yes bool, doc jsonb, at timestamptz, n numeric, f float8, b bytea,
+            t text DEFAULT '-');
+        SELECT wb.map('log', 'log', appends => '{{*}}');"""
+
+    def test_keys_are_spelled_as_postgresql_does(self):
+        for microsecond in 0, 250_000, 1:
+            moment = datetime(2026, 5, 1, 0, 10, 0, microsecond)
+            row = dict(n=-2**63, u=uuid.uuid4(), d=date(2026, 5, 1), b=b"\0\xff", t=Tier.GOLD,
+                       z=moment.replace(tzinfo=EAST), l=moment)
+            self.wbdev.cache.add(key(WIDE, **row), {"views": 1})
+            self.wbdev.flush()
+            found = query("SELECT views FROM wide WHERE (n, u, d, b, t, z, l) = (%s, %s, %s, %s, %s, %s, %s)",
+                          *(row | {"t": "gold"}).values())
+            self.assertEqual(found, [(1,)])
+
+    def test_a_key_that_could_mean_another_row_is_refused(self):
+        for wrong in None, True, 1.0, object():
+            self.assertRaisesRegex(TypeError, "<id> in page:<id>", key, "page:<id>", id=wrong)
+        self.assertRaisesRegex(ValueError, "separator", key, "p:<x>:<y>", x="a:b", y="c")
+        self.assertRaisesRegex(ValueError, "separator", key, "p:<x>::<y>", x="a:", y="c")
+        self.assertEqual(key("{p:<x>}:<y>", x="a:<y>", y="b}:c"), "{p:a:<y>}:b}:c")
+
+    def test_values_arrive_unchanged(self):
+        event = dict(yes=False, doc={"a": [None, "é"]}, at=datetime(2026, 5, 1, 8, 0, 0, 1, EAST),
+                     n=Decimal("1E+30"), f=1e-9, b=b"\0\\", t=None)
+        self.wbdev.cache.event("log", event)
+        self.wbdev.flush()
+        found = query("SELECT yes, doc::text, at, n, f, encode(b, 'hex'), t FROM log")
+        self.assertEqual(found, [(False, '{"a": [null, "é"]}', event["at"], 10**30, 1e-9, "005c", "-")])
+        for wrong in None, float("nan"), [1]:
+            self.assertRaisesRegex(TypeError, "field n", self.wbdev.cache.add, "tally:1", {"n": wrong})
+        self.assertRaises(TypeError, self.wbdev.cache.call, "GET", None)
+
+    def test_counts_are_exact(self):
+        self.wbdev.cache.add("tally:2", {"n": 2**62 + 1, "f": 1e-9})
+        for _ in "before the flush", "after it":
+            self.assertEqual(self.wbdev.cache.counts(["tally:2"], ["n", "f"]),
+                             [{"n": 2**62 + 1, "f": Decimal("1e-9")}])
+            self.wbdev.reset()
+        self.assertRaisesRegex(ValueError, "not a count", self.wbdev.cache.counts, ["tally:2"], ["name"])
+
+    def test_threads_and_forks_share_a_cache(self):
+        def count(id):
+            replies = [self.wbdev.cache.call("HINCRBY", f"tally:{id}", "n", id) for _ in range(50)]
+            return replies == list(range(id, 51 * id, id))
+
+        self.assertTrue(count(10))
+        if (child := os.fork()) == 0:
+            try:
+                os._exit(0 if count(11) else 1)
+            finally:
+                os._exit(2)
+        with ThreadPoolExecutor(8) as threads:
+            self.assertTrue(all(threads.map(count, range(12, 20))))
+        self.assertEqual(os.waitpid(child, 0)[1], 0)
+
+    def test_an_async_cache_outlives_its_loop_and_a_cancelled_call(self):
+        cache = wbcache.AsyncCache(self.wbdev.url)
+
+        async def use():
+            await cache.add("tally:3", {"n": 1})
+            cancelled = asyncio.create_task(cache.counts(["tally:4"] * 1000, ["n"]))
+            await asyncio.sleep(0)
+            cancelled.cancel()
+            await asyncio.wait([cancelled])
+            return await cache.counts(["tally:3"], ["n"])
+
+        self.assertEqual([asyncio.run(use()), asyncio.run(use())], [[{"n": 1}], [{"n": 2}]])
+
+    def test_sql_that_nothing_would_await_is_refused(self):
+        async def sql():
+            pass
+
+        for wrong in sql, lambda: sql():
+            self.assertRaisesRegex(TypeError, "AsyncCache", wbcache.Cache(None).add, "k", {"n": 1}, sql=wrong)
+
+    def test_the_fixture_says_why_it_has_not_started(self):
+        self.assertRaisesRegex(wbcache.Error, "has not started", DevServer, "dbname=missing", os.devnull)
+        with mock.patch.dict(os.environ, PATH=""):
+            self.assertRaisesRegex(wbcache.Error, "not on the PATH", DevServer, "", os.devnull)

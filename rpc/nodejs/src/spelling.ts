@@ -1,0 +1,64 @@
+// JavaScript's values, as the text that the cache wants in a key or in a column.
+import { inspect } from 'node:util';
+
+/** A plain object is stored as JSON. */
+export type Value = string | number | bigint | boolean | Date | Buffer | Record<string, unknown>;
+
+/** Fill in a mapping's pattern: key('article:<id>', article). A Date means a timestamptz, not a day. */
+export function key(pattern: string, values: object): string {
+  return pattern.replace(/<([^<>]+)>([^<]*)/g, (part, name: string, separator: string, at: number) => {
+    const value: unknown = Reflect.get(values, name);
+    const text = spellKeyPart(value);
+    if (text === undefined) {
+      throw new TypeError(`<${name}> in ${pattern} needs an id, a text or a Date, not ${inspect(value)}`);
+    }
+    // In the cache, a text ends at the first separator, so this key would mean another row.
+    const isLast = at + part.length === pattern.length;
+    if (typeof value === 'string' && !isLast && (text + separator).indexOf(separator) < text.length) {
+      throw new RangeError(`<${name}> in ${pattern} cannot contain its separator: ${inspect(text)}`);
+    }
+    return text + separator;
+  });
+}
+
+function spellKeyPart(value: unknown): string | undefined {
+  if (value instanceof Date) return value.toISOString().replace('T', ' ').replace(/\.?0*Z$/, '+00');
+  if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
+  const isExact = typeof value === 'string' || typeof value === 'bigint' || Number.isSafeInteger(value);
+  return isExact ? String(value) : undefined;
+}
+
+/** The date of a moment in a time zone, such as 2026-05-01. */
+export function day(moment: Date, timeZone = 'UTC'): string {
+  if (timeZone === 'UTC') return moment.toISOString().slice(0, 10);
+  const digits = { year: 'numeric', month: '2-digit', day: '2-digit' } as const;
+  const format = new Intl.DateTimeFormat('en', { timeZone, ...digits });
+  const parts = Object.fromEntries(format.formatToParts(moment).map(({ type, value }) => [type, value]));
+  return `${parts.year}-${parts.month}-${parts.day}`;
+}
+
+/** A uuid in lower case with dashes, however it was written. */
+export function uuid(text: string): string {
+  const parts = /^(.{8})(.{4})(.{4})(.{4})(.{12})$/.exec(text.toLowerCase().replace(/[-{}]/g, ''));
+  if (!parts || /[^0-9a-f]/.test(parts[0])) throw new RangeError(`${inspect(text)} is not a uuid`);
+  return parts.slice(1).join('-');
+}
+
+export function spellValue(field: string, value: unknown): string | Buffer {
+  if (typeof value === 'string' || Buffer.isBuffer(value)) return value;
+  if (typeof value === 'bigint' || typeof value === 'boolean' || Number.isFinite(value)) return String(value);
+  if (value instanceof Date) return value.toISOString();
+  if (Object.prototype.toString.call(value) === '[object Object]') {
+    const { toJSON } = value as { toJSON?: () => unknown };
+    return toJSON ? spellValue(field, toJSON.call(value)) : JSON.stringify(value); // as for a Decimal
+  }
+  throw new TypeError(`${field} cannot be ${inspect(value)}: pass the text that PostgreSQL reads`);
+}
+
+export function parseCount(field: string, text: string): number {
+  const count = Number(text);
+  if (text.trim() === '' || !(Math.abs(count) <= Number.MAX_SAFE_INTEGER)) {
+    throw new RangeError(`${field} is ${inspect(text)}, which no number holds exactly: read it with call()`);
+  }
+  return count;
+}

@@ -1,0 +1,28 @@
+"""The calls of wb.map for the models with counters."""
+
+from django.apps import apps
+from django.core.exceptions import ImproperlyConfigured
+from django.db import connections, router
+
+from .counters import Counters, cached_database, counter_fields, pattern_of
+
+
+def _literal(text: str) -> str:
+    return "'" + text.replace("'", "''") + "'"
+
+
+def maps_sql() -> str:
+    calls: dict[str, str] = {}
+    for model in apps.get_models():
+        if not issubclass(model, Counters) or not model.counters:
+            continue
+        fields = counter_fields(model)
+        if not router.allow_migrate_model(cached_database(), fields[0].model):
+            continue
+        table = connections[cached_database()].ops.quote_name(fields[0].model._meta.db_table)
+        columns = ", ".join(_literal(field.column) for field in fields)
+        call = (f"SELECT wb.map({_literal(pattern_of(model))}, {_literal(table)}, adds => ARRAY[{columns}],\n"
+                "    creates => false, deletes => false, replaces => true);\n")
+        if calls.setdefault(table, call) != call:  # a proxy or a child of another model
+            raise ImproperlyConfigured(f"the models of the table {table} differ in counters or key_pattern")
+    return "".join(calls.values())
