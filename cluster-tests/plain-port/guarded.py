@@ -4,16 +4,19 @@ import re
 import socket
 import ssl
 import subprocess
+import time
 from contextlib import suppress
 from pathlib import Path
 
 from cluster import ROOT
 from failover import pause
 from load import Counters
-from plain import PASSWORD, PATIENCE_S, Client, is_error, refused, same
+from plain import PASSWORD, PATIENCE_S, Client, fresh, frozen, is_error, refused, same
 from proxy import DOWN
+from retries import GIVING_UP_S
 
 SECRET = 'secret = "%s"' % ("0123456789" * 4)
+TLS_UNREAD_S = 2  # see server_conn_is_given_up
 VERDICT, ACCEPTED, PROOF = slice(10, 12), b"\0\0", b"\0\x0d"  # in an ack: see raft/peer/handshake.h
 
 
@@ -122,3 +125,23 @@ def counters_are_exact_with_tls(site):
         load.advance_at(followers)
         end()
         load.advance()
+
+
+def a_command_is_not_begun_long_after_its_tls_client_has_said_goodbye(site):
+    """Ruby and Go send close_notify when they give up."""
+    for node in site.leader(), site.followers()[0]:
+        key, impatient = fresh("impatient"), site.client(node)
+        same(impatient.ask("PING"), "PONG")
+        with frozen([site.pid(node)]):
+            impatient.send(["INCRBY", key, 100])
+            time.sleep(GIVING_UP_S)
+            impatient.socket.setblocking(False)
+            with suppress(ssl.SSLWantReadError):
+                impatient.socket.unwrap()
+            impatient.socket.shutdown(socket.SHUT_WR)
+            time.sleep(TLS_UNREAD_S + GIVING_UP_S)
+        impatient.socket.settimeout(PATIENCE_S)
+        with suppress(ConnectionResetError):
+            while impatient.socket.recv(4096):
+                pass
+        same(site.client(node).ask(["INCR", key]), 1)

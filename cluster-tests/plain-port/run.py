@@ -144,7 +144,8 @@ SUITES = {
         guarded.a_stranger_cannot_open_a_relay_connection,
         guarded.prefixes_hold_while_the_leader_has_no_users_yet,
         guarded.rights_and_prefixes_hold_at_every_node,
-        guarded.counters_are_exact_with_tls]),
+        guarded.counters_are_exact_with_tls,
+        guarded.a_command_is_not_begun_long_after_its_tls_client_has_said_goodbye]),
     "upgrade": (1, [], [
         upgrade.the_plain_port_works_once_the_leader_is_upgraded]),
 }

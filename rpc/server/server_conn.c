@@ -10,7 +10,7 @@
 #include "proto/base/clock.h"
 #include "rpc/server/server_private.h"
 
-enum { WORDS_BYTES = 256, GIVEN_UP_MS = 500 };
+enum { WORDS_BYTES = 256, GIVEN_UP_MS = 500, TLS_UNREAD_MS = 2000 };
 
 static void server_conn_on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *buf);
 static void server_conn_on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf);
@@ -397,7 +397,13 @@ static bool server_conn_is_given_up(const struct server_conn *conn, bool is_unre
     if (is_unread && info.tcpi_last_data_recv > waited_ms) {
         waited_ms = info.tcpi_last_data_recv;
     }
-    const uint64_t least_ms = GIVEN_UP_MS + (has_fin ? (uint64_t)info.tcpi_last_ack_recv : 0);
+    uint64_t closed_ms = has_fin ? info.tcpi_last_ack_recv : 0;
+    /* A TLS client may send close_notify just before it closes, which hides how long it has waited. Its input
+     * must not run so late that the ids of its writes are forgotten. */
+    if (is_unread && conn->transport == TRANSPORT_TLS && closed_ms > TLS_UNREAD_MS) {
+        closed_ms = TLS_UNREAD_MS;
+    }
+    const uint64_t least_ms = GIVEN_UP_MS + closed_ms;
     return waited_ms >= least_ms && info.tcpi_last_data_sent >= least_ms && server_conn_unsent(conn) == 0;
 }
 
