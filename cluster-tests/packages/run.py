@@ -91,7 +91,8 @@ def main():
         (folder / "password").write_text(PASSWORD + "\n")
         os.environ.update(WBCACHE_USER="app", WBCACHE_PASSWORD=PASSWORD)
         site = Site(arguments.build, "user.app.password_file=%s/password" % folder, "allow_flushdb=true",
-                    "user.app.rights=read,write,admin", groups=1, old_release=False)
+                    "user.app.rights=read,write,admin", "redis.request_timeout_ms=50000", groups=1,
+                    old_release=False)
         site.user = "app"
         try:
             site.start_nodes()
