@@ -130,6 +130,8 @@ static const char *const answers[][3] = {
         "-- For more, name the columns that the application writes often: wb.suggest('public.t', '{a, b}')\n"
         "-- For new rows, as of daily totals or a log: wb.suggest('public.t', '{a, b}', creates => true)"},
     {"t (day date PRIMARY KEY, n " COUNT ")", "", "-- public.t has a date in its key, so counts would be"},
+    {"t (id int PRIMARY KEY, n " COUNT ", seen date NOT NULL)", ", '{n, seen}', creates => true",
+        "-- Write: WB.ADD \"t:<id>\" n <value> seen <value>\n"},
     {"t (at timestamptz NOT NULL)", "", "-- 1. Events, only if this is a log: clients can insert any rows"},
     {"t (id int PRIMARY KEY, x text)", "", "-- public.t has no column that is clearly a counter or a time\n"},
     {"t (id int PRIMARY KEY, n " COUNT " CHECK (n >= 0))", "", "t_n_check: tested only at the flush"},

@@ -90,7 +90,7 @@ SELECT CASE WHEN pattern IS NULL OR octet_length(convert_to(pattern, 'UTF8')) > 
             WHEN roles IS NULL AND p_named = '{}' THEN 'has no column that is clearly a counter or a time'
             WHEN roles IS NULL THEN 'has these columns in its key: name others, or map a set with members'
             WHEN p_named = '{}' AND 'D' IN (SELECT category FROM parts)
-                THEN 'has a date in its key, so counts would be lost unless they insert rows: ask for that'
+                THEN 'has a date in its key, so counts would be lost without creates => true: see below'
        END, pattern, roles, example
   FROM (SELECT p_prefix || string_agg(separator || '<' || name || '>', '' ORDER BY place) AS pattern,
                p_prefix || string_agg(separator || sample, '' ORDER BY place) AS example FROM parts) AS k,
@@ -167,7 +167,8 @@ LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE WHEN line ^@ '--' THEN regexp_replace(line, '[[:cntrl:]]', ' ', 'g') ELSE line END
   FROM (SELECT string_agg(role || ' => ' || wb.map_quote_literal(CASE role WHEN 'stamps' THEN names[1]
                    ELSE array_replace(names, '*', '*=*')::text END), ', ' ORDER BY role) AS arguments,
-               (array_agg(wb.map_quote_word(names[1]) ORDER BY role))[1] AS field
+               (SELECT string_agg(wb.map_quote_word(key) || ' <value>', ' ' ORDER BY key)
+                  FROM jsonb_each_text(p_roles) WHERE value <> 'stamps') AS fields
           FROM (SELECT value AS role, array_agg(key ORDER BY key) AS names FROM jsonb_each_text(p_roles)
                  GROUP BY value) AS roles) AS a,
        unnest(ARRAY[format('-- %s. %s', p_number, CASE
@@ -181,8 +182,8 @@ SELECT CASE WHEN line ^@ '--' THEN regexp_replace(line, '[[:cntrl:]]', ' ', 'g')
                   wb.map_quote_literal(p_table::text), arguments,
                   CASE WHEN p_example_key IS NOT NULL AND NOT p_creates THEN ', creates => false' END,
                   CASE WHEN p_example_key IS NOT NULL THEN ', deletes => false' END),
-              format(CASE WHEN p_example_key IS NULL THEN '-- Write: XADD %s * %s <value> ...'
-                          ELSE '-- Write: WB.ADD %s %s <value>' END, wb.map_quote_word(p_pattern), field),
+              format(CASE WHEN p_example_key IS NULL THEN '-- Write: XADD %s * %s'
+                          ELSE '-- Write: WB.ADD %s %s' END, wb.map_quote_word(p_pattern), fields),
               '-- Try: HGETALL ' || wb.map_quote_word(p_example_key), '']) AS line WHERE line IS NOT NULL
 $$;
 
