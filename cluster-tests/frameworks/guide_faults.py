@@ -9,6 +9,7 @@ import shutil
 import signal
 import sys
 import tempfile
+import time
 from pathlib import Path
 from urllib.parse import quote
 
@@ -47,7 +48,20 @@ def follower_is_frozen(run, master):
     sentinel.own_node_is_frozen(run, master % 3 + 1)
 
 
-FAULTS = [*sentinel.FAULTS[:-1], (follower_is_killed, 3), (follower_is_frozen, 3)]
+def majority_is_killed(run, master):
+    """For so long that the last node names no master."""
+    victims = master, master % 3 + 1
+    for node in victims:
+        run.kill(node)
+    time.sleep(sentinel.STALL_S)
+    for node in victims:
+        run.start(node, "--no-wait")
+    for node in victims:
+        run.await_ready(node)
+
+
+FAULTS = [*sentinel.FAULTS[:-1], (follower_is_killed, 3), (follower_is_frozen, 3),
+          (majority_is_killed, sentinel.STALL_S + 10)]
 
 
 def build(guide, run, folder):
