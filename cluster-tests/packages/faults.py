@@ -123,7 +123,7 @@ class Faults(unittest.TestCase):
     def test_a_write_in_doubt_never_uses_sql(self):
         for first, later in itertools.product([Relay.CUT, "UNKNOWN no answer"],
                                               ["CLUSTERDOWN no leader", "OOM no room", "NOPERM no right"]):
-            self.connect(["127.0.0.1:%d" % self.relays[0].port], patience=1)
+            self.connect(["127.0.0.1:%d" % self.relays[0].port], patience=2)
             self.relays[0].faults = []
             until("a connection", lambda: self.ask("counts", [self.key], ["views"]).get("result"))
             self.relays[0].faults = [first] + [later] * 100
@@ -180,6 +180,12 @@ class Faults(unittest.TestCase):
             self.assertEqual(self.add(sql=True), SQL)
             self.assert_fails(self.add(), "Unavailable", str(self.relays[0].port))
         self.assertEqual(self.relays[0].writes, 0)
+
+    def test_most_of_a_burst_uses_sql_if_the_node_freezes(self):
+        self.connect(["127.0.0.1:%d" % self.relays[0].port], timeout=1, patience=0.5)
+        until("a connection", lambda: self.ask("counts", [self.key], ["views"]).get("result"))
+        with frozen([self.site.pid(1)]):
+            self.assertGreater(self.add(times=2000, sql=True)["sql"], 1700)
 
     def test_a_node_that_wakes_after_the_id_is_forgotten_does_not_count_again(self):
         self.connect([self.site.setting(node, "redis_plain_listen") for node in self.site.members], timeout=2)

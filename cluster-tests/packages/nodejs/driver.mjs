@@ -20,8 +20,9 @@ for await (const line of createInterface({ input: process.stdin })) {
     if (method === 'connect') {
       cache = connect(...args, options);
     } else {
-      const results = await Promise.all(Array.from({ length: times }, () => cache[method](...args, options)));
-      outcome.result = results[0] ?? null;
+      const calls = Array.from({ length: times }, () => cache[method](...args, options));
+      await Promise.allSettled(calls);
+      outcome.result = (await Promise.all(calls))[0] ?? null;
     }
   } catch (error) {
     Object.assign(outcome, { error: error.name, message: error.message });

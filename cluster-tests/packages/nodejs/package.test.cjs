@@ -4,7 +4,9 @@ const { randomUUID } = require('node:crypto');
 const { writeFileSync } = require('node:fs');
 const { after, afterEach, before, describe, it } = require('node:test');
 const pg = require('pg');
-const { DevServer, day, key, uuid } = require('wbcache');
+const { Cache, DevServer, day, key, uuid } = require('wbcache');
+
+process.env.TZ = 'America/St_Johns';
 
 const WIDE = 'w:<n>:<u>:<d>:<b>:<t>|<z>';
 const MAPS = `
@@ -14,7 +16,9 @@ const MAPS = `
   CREATE TABLE tally (id int PRIMARY KEY, n bigint, f float8, name text DEFAULT 'Ann');
   SELECT wb.map('tally:<id>', 'tally', adds => '{n, f}', reads => '{name}');
   CREATE TABLE log (yes bool, doc jsonb, at timestamptz, n numeric, f float8, b bytea, t text DEFAULT '-');
-  SELECT wb.map('log', 'log', appends => '{*}');`;
+  SELECT wb.map('log', 'log', appends => '{*}');
+  CREATE TABLE times (d date, l timestamp, z timestamptz);
+  SELECT wb.map('times', 'times', appends => '{*}');`;
 
 describe('the package', () => {
   const db = new pg.Pool({ database: 'package' });
@@ -23,7 +27,7 @@ describe('the package', () => {
   before(async () => {
     execFileSync('createdb', ['package']);
     writeFileSync('maps.sql', MAPS);
-    wbdev = await DevServer.start('dbname=package', 'maps.sql');
+    wbdev = await DevServer.start('dbname=package', 'maps.sql', { dates: 'local' });
   });
   afterEach(() => wbdev.reset());
   after(() => Promise.all([db.end(), wbdev?.stop()]));
@@ -74,6 +78,29 @@ describe('the package', () => {
     void wbdev.cache.add('tally:3', { n: 1 });
     await wbdev.flush();
     assert.deepEqual(await query('SELECT n FROM tally WHERE id = 3'), [{ n: '1' }]);
+  });
+
+  it('stores a Date as the ORM does, and does not guess how', async () => {
+    const date = new Date('2027-01-05T01:00:00Z');
+    const event = { d: date, l: date, z: date };
+    await assert.rejects(new Cache(wbdev.url).event('times', event), /option dates/);
+    await wbdev.cache.event('times', event);
+    await query('INSERT INTO times VALUES ($1, $2, $3)', [date, date, date]);
+    await new Cache(wbdev.url, { dates: 'utc' }).event('times', event);
+    await wbdev.flush();
+    assert.deepEqual(await query('SELECT d::text, l::text, z FROM times ORDER BY l'), [
+      ...Array(2).fill({ d: '2027-01-04', l: '2027-01-04 21:30:00', z: date }),
+      { d: '2027-01-05', l: '2027-01-05 01:00:00', z: date }]);
+  });
+
+  it('reports a refused write', async () => {
+    await wbdev.cache.event('log', { at: 'no time' });
+    await assert.rejects(wbdev.flush(), /no time/);
+  });
+
+  it('refuses wrong arguments at once', async () => {
+    assert.throws(() => new Cache(wbdev.url, { patienceMs: '15000' }), /positive numbers/);
+    await assert.rejects(wbdev.cache.call('GET', 'a'), /takes an array/);
   });
 
   it('says why wbdev has not started', async (test) => {

@@ -33,8 +33,9 @@ async def serve():
                 continue
             times = options.pop("times", 1)
             options |= {"sql": sql} if "sql" in options else {}
-            results = await asyncio.gather(*(call(cache, method, arguments, options) for _ in range(times)))
-            outcome["result"] = results[0]
+            calls = [asyncio.create_task(call(cache, method, arguments, options)) for _ in range(times)]
+            await asyncio.wait(calls)
+            outcome["result"] = (await asyncio.gather(*calls))[0]
         except Exception as error:
             outcome |= {"error": type(error).__name__, "message": str(error)}
         finally:

@@ -5,7 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ErrorReply } from '@redis/client';
 import { Connection, type Command, type SocketOptions } from './connection';
 import { InDoubt, Refused, Unavailable } from './errors';
-import { parseCount, spellValue, type Value } from './spelling';
+import { parseCount, spellValue, type Dates, type Value } from './spelling';
+import { Turns } from './turns';
 
 // The words of docs/reference/errors.md. Another node may do better after the first ones; time, after all.
 const NODE_FAULTS = ['CLUSTERDOWN', 'UNKNOWN'];
@@ -13,6 +14,7 @@ const PASSING_FAULTS = [...NODE_FAULTS, 'DATABASEDOWN', 'NOSPACE', 'OOM', 'TIMEO
 const PAUSE_MS = 100; // between two tries
 const SKIP_MS = 5000; // for which calls with SQL skip the cache after all nodes have failed
 const KEYS_MAX = 10_000; // in one call of counts
+const CALLS_MAX = 256; // on the connection at once. Only so many are in doubt if it fails
 
 export interface Options {
   /** For one reply. Default: 5000. */
@@ -21,6 +23,8 @@ export interface Options {
   patienceMs?: number;
   /** A fault of the cache is an error even if the call has SQL. */
   strict?: boolean;
+  /** Needed for a Date in a field, unless the process is in UTC. */
+  dates?: Dates;
   /** For net.connect or tls.connect, such as `ca`. */
   socket?: SocketOptions;
   /** Is told why a call uses SQL. Default: console.warn. */
@@ -34,7 +38,8 @@ export type Counts<Field extends string> = Partial<Record<Field, number>>;
 function splitUrl(url: string): string[] {
   const [, login, addresses] = /^(rediss?:\/\/(?:[^/?]*@)?)([^/?@]+)(?:\/0?)?$/.exec(url) ?? [];
   if (!addresses?.split(',').every((address) => /^([\w.-]+|\[.+\])(:\d+)?$/.test(address))) {
-    throw new TypeError('the URL of wbcache must be redis[s]://[USER:PASSWORD@]HOST[:PORT][,HOST...]');
+    throw new TypeError('the URL of wbcache must be redis[s]://[USER:PASSWORD@]HOST[:PORT][,HOST...], '
+      + 'without blanks, and with the password percent-encoded');
   }
   return addresses.split(',').map((address) => login + address);
 }
@@ -45,21 +50,26 @@ export class Cache {
   private current = 0;
   private connection?: Connection; // to the current node
   private skipUntil?: number;
+  private readonly turns = new Turns(CALLS_MAX);
   private readonly running = new Set<Promise<unknown>>();
 
   /** Without a URL, each call uses its SQL. The first call connects. */
   constructor(url: string | null | undefined, private readonly options: Options = {}) {
     this.urls = url ? splitUrl(url) : [];
     this.isConfigured = Boolean(url);
+    if (![options.timeoutMs ?? 1, options.patienceMs ?? 1].every((ms) => Number.isFinite(ms) && ms > 0)) {
+      throw new TypeError('timeoutMs and patienceMs must be positive numbers');
+    }
   }
 
   /** Add to the counters of a row, and set its other `fields`. Or call `sql`, but never both. */
-  async add(key: string, fields: Record<string, Value>, options: WriteOptions = {}): Promise<void> {
+  async add<Row extends Record<keyof Row, Value>>(key: string, fields: Row,
+    options: WriteOptions = {}): Promise<void> {
     await this.write(['WB.ADD', key], Object.entries(fields), options);
   }
 
   /** Insert a row, in which a null or undefined field gets its DEFAULT. Or call `sql`, but never both. */
-  async event(stream: string, fields: Record<string, Value | null | undefined>,
+  async event<Row extends Partial<Record<keyof Row, Value | null>>>(stream: string, fields: Row,
     options: WriteOptions = {}): Promise<void> {
     const given = Object.entries(fields).filter(([, value]) => value !== null && value !== undefined);
     await this.write(['XADD', stream, '*'], given, options);
@@ -79,6 +89,7 @@ export class Cache {
 
   /** Run any command on keys once, and return its reply. */
   async call(command: readonly Value[], { id }: { id?: string } = {}): Promise<unknown> {
+    if (!Array.isArray(command)) throw new TypeError("call takes an array, such as ['INCR', key]");
     return this.write(command, [], { id });
   }
 
@@ -92,8 +103,9 @@ export class Cache {
     if (id !== undefined && sql) {
       throw new TypeError('pass id or sql, not both: SQL cannot know if a write with this id has run before');
     }
-    const command = ['WB.ONCE', id ?? randomUUID(), ...words].map((word) => spellValue('an argument', word));
-    for (const [name, value] of fields) command.push(name, spellValue(`the field ${name}`, value));
+    const spell = (what: string, value: unknown) => spellValue(what, value, this.options.dates);
+    const command = ['WB.ONCE', id ?? randomUUID(), ...words].map((word) => spell('an argument', word));
+    for (const [name, value] of fields) command.push(name, spell(`the field ${name}`, value));
     return this.run([command], true, sql, ([reply]) => reply);
   }
 
@@ -119,10 +131,12 @@ export class Cache {
     let reason = 'the call has waited too long for a connection';
     let isInDoubt = false;
     let Kind: typeof Refused | typeof Unavailable = Unavailable;
-    while (performance.now() <= deadline) {
+    for (;;) {
+      await this.turns.take();
       const node = this.current;
       let isSent = false;
       try {
+        if (performance.now() > deadline) break;
         const connection = this.connect();
         await connection.ready;
         if (performance.now() > deadline) break; // the cache forgets ids, so a late repeat could run again
@@ -148,6 +162,8 @@ export class Cache {
         const haveAllFailed = failedNodes.size === this.urls.length;
         if (isNodeFault && haveAllFailed) this.skipUntil = performance.now() + SKIP_MS;
         if (hasSql && !isInDoubt && (haveAllFailed || (isSent && !isNodeFault))) break;
+      } finally {
+        this.turns.give();
       }
       await sleep(PAUSE_MS);
     }

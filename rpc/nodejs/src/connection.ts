@@ -15,10 +15,11 @@ export class Connection {
   private isRetired = false;
 
   constructor(url: string, socket: SocketOptions, private readonly timeoutMs: number) {
+    const connectTimeout = Math.max(timeoutMs / 5, 1000);
     const fixed = { reconnectStrategy: false, signal: this.abort.signal };
     this.client = createClient({
       url, RESP: 2, disableOfflineQueue: true, commandOptions: { timeout: 0 },
-      socket: { connectTimeout: 1000, ...socket, ...fixed } as RedisClientOptions['socket'],
+      socket: { connectTimeout, ...socket, ...fixed } as RedisClientOptions['socket'],
     });
     this.client.on('error', (error: Error) => this.destroy(error));
     this.client.unref(); // the watchdog keeps the process alive while a reply is missing

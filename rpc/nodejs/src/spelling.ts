@@ -1,8 +1,10 @@
 // JavaScript's values, as the text that the cache wants in a key or in a column.
-import { inspect } from 'node:util';
+import { inspect, types } from 'node:util';
 
-/** A plain object is stored as JSON. */
-export type Value = string | number | bigint | boolean | Date | Buffer | Record<string, unknown>;
+/** An object is a Date, a Buffer, or is stored as JSON. */
+export type Value = string | number | bigint | boolean | object;
+/** How the application's ORM stores a Date in a column without a time zone. */
+export type Dates = 'utc' | 'local';
 
 /** Fill in a mapping's pattern: key('article:<id>', article). A Date means a timestamptz, not a day. */
 export function key(pattern: string, values: object): string {
@@ -22,8 +24,8 @@ export function key(pattern: string, values: object): string {
 }
 
 function spellKeyPart(value: unknown): string | undefined {
-  if (value instanceof Date) return value.toISOString().replace('T', ' ').replace(/\.?0*Z$/, '+00');
-  if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
+  if (types.isDate(value)) return value.toISOString().replace('T', ' ').replace(/\.?0*Z$/, '+00');
+  if (types.isUint8Array(value)) return Buffer.from(value).toString('hex');
   const isExact = typeof value === 'string' || typeof value === 'bigint' || Number.isSafeInteger(value);
   return isExact ? String(value) : undefined;
 }
@@ -44,13 +46,25 @@ export function uuid(text: string): string {
   return parts.slice(1).join('-');
 }
 
-export function spellValue(field: string, value: unknown): string | Buffer {
+// A column of the type date or timestamp ignores the offset, and ORMs differ in the one that they send.
+function spellDate(field: string, date: Date, dates?: Dates): string {
+  const east = -date.getTimezoneOffset();
+  if (east === 0 || dates === 'utc') return date.toISOString();
+  if (dates !== 'local') {
+    throw new TypeError(`${field} is a Date, and this process is not in UTC. Give the Cache the option `
+      + "dates: 'local' as pg and Knex store them, or 'utc' as Prisma and Drizzle do");
+  }
+  const offset = (east < 0 ? '-' : '+') + new Date(Math.abs(east) * 60_000).toISOString().slice(11, 19);
+  return new Date(date.getTime() + east * 60_000).toISOString().replace('Z', offset);
+}
+
+export function spellValue(field: string, value: unknown, dates?: Dates): string | Buffer {
   if (typeof value === 'string' || Buffer.isBuffer(value)) return value;
   if (typeof value === 'bigint' || typeof value === 'boolean' || Number.isFinite(value)) return String(value);
-  if (value instanceof Date) return value.toISOString();
+  if (types.isDate(value)) return spellDate(field, value, dates);
   if (Object.prototype.toString.call(value) === '[object Object]') {
     const { toJSON } = value as { toJSON?: () => unknown };
-    return toJSON ? spellValue(field, toJSON.call(value)) : JSON.stringify(value); // as for a Decimal
+    return toJSON ? spellValue(field, toJSON.call(value), dates) : JSON.stringify(value); // as for a Decimal
   }
   throw new TypeError(`${field} cannot be ${inspect(value)}: pass the text that PostgreSQL reads`);
 }

@@ -1,29 +1,34 @@
 // A cache for tests: docs/guides/testing.md.
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { Cache } from './cache';
+import { Cache, type Options } from './cache';
 import { Connection } from './connection';
 import { CacheError } from './errors';
+
+interface Variables { WBCACHE_URL: string; WBCACHE_CLUSTER: string }
 
 export class DevServer {
   /** Strict, so that SQL does not hide a wrong key or mapping. */
   readonly cache: Cache;
+  readonly url: string;
 
-  private constructor(readonly url: string, private readonly end: () => Promise<unknown>) {
-    this.cache = new Cache(url, { strict: true });
+  private constructor(private readonly variables: Variables, options: Options,
+    private readonly end: () => Promise<unknown>) {
+    this.url = variables.WBCACHE_URL;
+    this.cache = new Cache(this.url, { strict: true, ...options });
   }
 
   /** Run wbdev on a migrated database. `database` is a URL or a libpq string, `maps` a file of mappings. */
-  static async start(database: string, maps: string): Promise<DevServer> {
-    const options = ['--free-ports', '--json', '--until-stdin-closes', '--database', database];
-    const child = spawn('wbdev', [...options, '--maps', maps], { stdio: ['pipe', 'pipe', 'inherit'] });
+  static async start(database: string, maps: string, options: Options = {}): Promise<DevServer> {
+    const flags = ['--free-ports', '--json', '--until-stdin-closes', '--database', database];
+    const child = spawn('wbdev', [...flags, '--maps', maps], { stdio: ['pipe', 'pipe', 'inherit'] });
     await once(child, 'spawn').catch((cause: unknown) => {
       throw new CacheError('wbdev is not on the PATH: see docs/start/development.md', { cause });
     });
     const ended = once(child, 'exit');
     for await (const line of createInterface({ input: child.stdout })) {
-      return new DevServer((JSON.parse(line) as { WBCACHE_URL: string }).WBCACHE_URL, () => {
+      return new DevServer(JSON.parse(line) as Variables, options, () => {
         child.stdin.end();
         return ended;
       });
@@ -32,10 +37,15 @@ export class DevServer {
     throw new CacheError('wbdev has not started: see its message above');
   }
 
-  /** Wait until PostgreSQL has all writes that it does not refuse. */
+  /** Wait until PostgreSQL has all writes. Rejects if it refuses one. */
   async flush(): Promise<void> {
     if (await this.ask('WB.WAITFLUSH', 'any', '30000') !== 1) {
       throw new CacheError('the flush has not ended in 30 s: does an open transaction lock a row?');
+    }
+    const lag = await this.ask('WB.LAG', 'any') as unknown[];
+    if (lag[lag.indexOf('quarantined') + 1] !== 0) {
+      const list = spawnSync('wbclient', ['--cluster', this.variables.WBCACHE_CLUSTER, 'quarantine', 'list']);
+      throw new CacheError(`PostgreSQL has not taken a write: ${list.stdout ?? 'wbclient would say why'}`);
     }
   }
 

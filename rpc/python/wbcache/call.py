@@ -49,7 +49,8 @@ class Nodes:
             return
         parts = re.fullmatch(r"(rediss?://(?:[^/?]*@)?)([^/?@]+)(?:/0?)?(\?.*)?", url)
         if not parts or not all(re.fullmatch(r"([\w.-]+|\[.+\])(:\d+)?", at) for at in parts[2].split(",")):
-            raise ValueError("the URL of wbcache must be redis[s]://[USER:PASSWORD@]HOST[:PORT][,HOST...]")
+            raise ValueError("the URL of wbcache must be redis[s]://[USER:PASSWORD@]HOST[:PORT][,HOST...], "
+                             "without blanks, and with the password percent-encoded")
         self.urls = [parts[1] + address + (parts[3] or "") for address in parts[2].split(",")]
 
 

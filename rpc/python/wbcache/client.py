@@ -30,7 +30,7 @@ def _write(command: Sequence[Word], fields: Fields, write_id: str | None, sql: o
     if write_id is not None and sql is not None:
         raise TypeError("pass id or sql, not both: SQL cannot know if a write with this id has run before")
     pairs = [word for name, value in fields.items() for word in (name, spell_value(name, value))]
-    return [("WB.ONCE", uuid.uuid4().hex if write_id is None else write_id, *command, *pairs)]
+    return [("WB.ONCE", uuid.uuid4().hex if write_id is None else str(write_id), *command, *pairs)]
 
 
 def _without_none(fields: Fields) -> Fields:
@@ -74,10 +74,11 @@ class _Client:
         With `strict`, a fault of the cache raises an Error even if the call has SQL."""
         self._nodes = Nodes(url)
         self.is_configured = bool(url)
-        self._timeout, self._patience, self._is_strict = timeout, patience, strict and self.is_configured
+        self._timeout, self._patience, self.is_strict = timeout, patience, strict and self.is_configured
         self._idle: list[list[Any]] = []  # the open connections to each node
         self._owner: object = None  # the process or event loop that may use those connections
         self._turns: Any = nullcontext()
+        self._tls: Any = None
 
     def _claim(self, owner: object, turns: Any) -> None:
         if self._owner != owner:
@@ -85,7 +86,7 @@ class _Client:
 
     async def _send(self, commands: Commands, writes: bool, has_sql: bool) -> list[Any] | None:
         """Returns the replies, or None if the caller must use its SQL."""
-        has_sql = has_sql and not self._is_strict
+        has_sql = has_sql and not self.is_strict
         try:
             call = Call(self._nodes, self._patience, writes=writes, has_sql=has_sql)
             while True:
@@ -122,12 +123,16 @@ class _Client:
         return replies
 
     def _new_connection(self, node: int) -> Any:
-        options = {"socket_timeout": self._timeout, "socket_connect_timeout": 1, "decode_responses": True}
+        options = {"socket_timeout": self._timeout, "socket_connect_timeout": max(self._timeout / 5, 1),
+                   "decode_responses": True}
         if self._nodes.urls[node].startswith("rediss:"):
             options["ssl_check_hostname"] = True  # off by default before redis-py 6
         options |= self._connections.parse_url(self._nodes.urls[node])
         make: Any = options.pop("connection_class", self._connections.Connection)
-        return make(**options)
+        connection = make(**options)
+        if hasattr(connection, "ssl_context"):  # each new one would block an event loop for 50 ms
+            connection.ssl_context = self._tls = self._tls or connection.ssl_context
+        return connection
 
     def _take_idle(self, *nodes: int) -> Iterator[Any]:
         for node in nodes:

@@ -42,12 +42,14 @@ def _spell_key_part(value: object) -> str | None:
 def spell_value(field: str, value: object) -> str | bytes:
     if isinstance(value, Enum):
         value = value.value
-    if isinstance(value, (str, bytes)):
-        return value
+    if isinstance(value, (str, bytes, bytearray, memoryview)):
+        return value if isinstance(value, str) else bytes(value)
     if isinstance(value, (bool, dict)):
         return json.dumps(value, allow_nan=False)
     if isinstance(value, (float, Decimal)) and Decimal(value).is_finite():
         return format(Decimal(str(value)), "f")
+    if isinstance(value, datetime) and value.utcoffset() is not None:
+        value = value.astimezone(timezone.utc)  # a column without a zone would just drop the offset
     if isinstance(value, (int, UUID, date, time)):
         return str(value)
     raise TypeError(f"the field {field} cannot be {value!r}: pass the text that PostgreSQL reads")

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 import subprocess
 from collections.abc import Mapping
 from typing import Any
@@ -30,13 +31,17 @@ class DevServer:
         if not ready:
             self._process.communicate()
             raise Error("wbdev has not started: see its message above")
-        self.url: str = json.loads(ready)["WBCACHE_URL"]
+        self._variables = json.loads(ready)
+        self.url: str = self._variables["WBCACHE_URL"]
         self.cache = Cache(self.url, strict=True)
 
     def flush(self) -> None:
-        """Wait until PostgreSQL has all writes that it does not refuse."""
+        """Wait until PostgreSQL has all writes. Raises an Error if it refuses one."""
         if self._ask("WB.WAITFLUSH", "any", 30_000) != 1:
             raise Error("the flush has not ended in 30 s: does an open transaction lock a row?")
+        lag = self._ask("WB.LAG", "any")  # a dict with RESP3
+        if (lag if isinstance(lag, dict) else dict(zip(lag[::2], lag[1::2])))[b"quarantined"]:
+            raise Error(f"PostgreSQL has not taken a write: {self._list_quarantine()}")
 
     def reset(self) -> None:
         """Flush, and then forget all rows and ids. Call this before you empty the tables."""
@@ -53,6 +58,10 @@ class DevServer:
 
     def __exit__(self, *_: object) -> None:
         self.stop()
+
+    def _list_quarantine(self) -> str:
+        address = self._variables["WBCACHE_CLUSTER"]
+        return subprocess.getoutput(f"wbclient --cluster {shlex.quote(address)} quarantine list")
 
     def _ask(self, *command: str | int) -> Any:
         client: Any = redis.Redis.from_url(self.url, socket_timeout=60)

@@ -6,15 +6,17 @@ from decimal import Decimal
 from unittest import mock
 
 from django.conf import settings
-from django.core import mail, serializers
+from django.core import serializers
 from django.core.management import call_command
-from django.db import IntegrityError, connection, transaction
+from django.db import IntegrityError, connection, models, transaction
 from django.db.models import F
 from django.test import TestCase, override_settings
+from django.test.utils import isolate_apps
+from django.utils.functional import SimpleLazyObject
 
 import wbcache
 from shop.models import Article, Draft, Link, Review
-from wbcache.django import cache, refresh_counts
+from wbcache.django import Counters, cache, prefetch_counts
 from wbcache.django.testing import CacheTestCase
 
 
@@ -25,6 +27,8 @@ def views(article):
 class SaveTest(TestCase):
     """The article is stale: it was loaded with 3 views, and its row has 20."""
 
+    databases = {"default", "other"}
+
     def setUp(self):
         self.created = Article.objects.create(title="Hello", views=3)
         self.article = Article.objects.get()
@@ -32,7 +36,9 @@ class SaveTest(TestCase):
 
     def test_a_stale_object_keeps_the_count(self):
         self.article.full_clean()
-        copies = copy.copy(self.article), pickle.loads(pickle.dumps(self.article))
+        before_the_mixin = copy.copy(self.article)
+        del before_the_mixin._loaded
+        copies = copy.copy(self.article), *pickle.loads(pickle.dumps([self.article, before_the_mixin]))
         for stale in self.created, self.article, *copies:
             stale.title += "!"
             stale.save()
@@ -42,10 +48,10 @@ class SaveTest(TestCase):
         partial, deferred = Article.objects.only("views").get(), Article.objects.defer("views").get()
         self.assertEqual(deferred.views, 20)
         self.article.refresh_from_db()
-        [fresh], [link] = refresh_counts([self.created]), Link.objects.bulk_create([Link()])
+        [link] = Link.objects.bulk_create([Link()])
         Article.objects.update(views=30)
         Link.objects.update(clicks=30)
-        for stale in partial, deferred, self.article, fresh, link:
+        for stale in partial, deferred, self.article, link:
             stale.save()
         self.assertEqual((views(self.article), Link.objects.get().clicks), (30, 30))
 
@@ -73,7 +79,9 @@ class SaveTest(TestCase):
         self.article.save()
         self.assertEqual(views(self.article), 0)
 
-    def test_a_named_counter_is_written(self):
+    def test_a_counter_that_is_named_alone_is_written(self):
+        self.article.save(update_fields=["title", "views", "cost"])  # as django-mptt does
+        self.assertEqual(views(self.article), 20)
         self.article.save(update_fields=iter(["views"]))
         self.assertEqual(views(self.article), 3)
 
@@ -85,6 +93,39 @@ class SaveTest(TestCase):
         self.article.save()
         self.assertEqual([article.views for article in Article.objects.all()], [3, 3])
 
+    def test_a_copy_onto_another_row_gets_the_count(self):
+        other = Article.objects.using("other").create(pk=self.article.pk)
+        copy.copy(self.article).save(using="other")
+        self.assertEqual(other.fresh_counts["views"], 3)
+        self.article.pk = Article.objects.create().pk
+        self.article.save()
+        self.assertEqual(views(self.article), 3)
+        self.article.add(views=1)
+        self.article.save()
+        self.assertEqual(views(self.article), 4)
+
+    @isolate_apps("shop")
+    def test_the_check_refuses_models_that_could_lose_counts(self):
+        def model(base, name, proxy=False, **members):
+            meta = type("Meta", (), {"app_label": "shop", "proxy": proxy})
+            return type(name, base, {"__module__": __name__, "Meta": meta, **members})
+
+        plain = model((models.Model,), "Plain", n=models.IntegerField())
+        good = model((Counters,), "Good", n=models.IntegerField(), counters=["n"])
+        cases = {
+            model((good,), "Heir", m=models.IntegerField()): None,
+            model((Counters, plain), "OnlyHeir", m=models.IntegerField(), counters=["m"]): None,
+            model((good,), "Replaces", m=models.IntegerField(), counters=["m"]): "would undo",
+            model((good,), "Extends", m=models.IntegerField(), counters=["n", "m"]): "would undo",
+            model((good,), "Empties", proxy=True, counters=[]): "numeric fields",
+            model((Counters, plain), "Wraps", proxy=True, counters=["n"]): "would undo",
+            model((Counters,), "Typo", n=models.IntegerField(), counters=["m"]): "numeric fields",
+            model((Counters,), "Slug", n=models.IntegerField(), counters=["n"], key_pattern="<n>"): "primary",
+        }
+        for case, words in cases.items():
+            errors = [error.msg for error in case.check() if error.id == "wbcache.E001"]
+            self.assertEqual([words in error for error in errors], [True] if words else [], case)
+
     def test_the_model_and_its_table_are_unchanged(self):
         self.assertEqual(Article._meta.ordering, ["title"])
         self.assertEqual(Article._meta.get_field("views").deconstruct()[1],
@@ -95,22 +136,22 @@ class SaveTest(TestCase):
     def test_an_ordinary_test_counts_in_sql_although_a_cache_is_configured(self):
         self.assertFalse(cache().is_configured)
         self.article.add(views=1, cost=0.25)
-        refresh_counts([self.article])
-        self.assertEqual((self.article.views, self.article.cost), (21, Decimal("0.25")))
+        self.assertEqual(self.article.fresh_counts, {"views": 21, "cost": Decimal("0.25")})
+        self.article.add(views=1)
+        self.assertEqual(self.article.fresh_counts["views"], 22)
 
     def test_a_view_ends_although_the_only_node_is_frozen(self):
-        with override_settings(WBCACHE_OPTIONS={"timeout": 0.2}), mock.patch.dict(vars(mail)):
-            del mail.outbox  # as outside of tests
+        as_in_production = mock.patch("django.test.utils._TestState", object())
+        with override_settings(WBCACHE_OPTIONS={"timeout": 0.2}), as_in_production:
             with self.assertLogs("wbcache") as logs, self.captureOnCommitCallbacks(execute=True):
                 self.article.add(views=1)
-            self.assertEqual(refresh_counts([self.article])[0].views, 21)
+            self.assertEqual(self.article.fresh_counts["views"], 21)
         self.assertIn(settings.WBCACHE_URL.removeprefix("redis://"), logs.output[0])
 
     def test_mistakes_are_refused(self):
         for wrong in {}, {"title": 1}, {"views": None}:
             self.assertRaisesRegex(TypeError, "views, cost", self.article.add, **wrong)
         self.assertRaisesRegex(ValueError, "save this object", Link().add, clicks=1)
-        self.assertRaisesRegex(TypeError, "one model", refresh_counts, [self.article, Link()])
 
     def test_the_command_prints_one_call_for_each_table(self):
         call_command("wbcache_maps", stdout=(output := io.StringIO()))
@@ -128,15 +169,38 @@ class CacheTest(CacheTestCase):
         with self.assertNumQueries(0):
             for number, article in enumerate(articles):
                 article.add(views=number + 1, cost=Decimal("0.25"))
-            refresh_counts(articles)
-        self.assertEqual([(a.views, a.cost) for a in articles], [(1, Decimal("0.25")), (2, Decimal("0.25"))])
+            prefetch_counts(SimpleLazyObject(lambda article=article: article) for article in articles)
+        self.assertEqual([article.fresh_counts for article in articles],
+                         [{"views": views, "cost": Decimal("0.25")} for views in (1, 2)])
         self.wbdev.flush()
         self.assertEqual([views(article) for article in articles], [1, 2])
+
+    def test_a_write_after_a_fresh_read_does_not_count_again(self):
+        article = Article.objects.create()
+        article.add(views=3)
+        self.assertEqual((article.fresh_counts["views"], article.views), (3, 0))
+        article.save(update_fields=["title", "views"])
+        self.wbdev.flush()
+        self.assertEqual(views(article), 3)
+
+    def test_add_needs_no_connection_to_postgresql(self):
+        article = Article.objects.create()
+        connection.close()
+        article.add(views=1)
+        self.assertIsNone(connection.connection)
+
+    def test_an_error_after_the_commit_skips_no_other_add(self):
+        lenient = wbcache.Cache(self.wbdev.url)
+        with (override_settings(WBCACHE_OF_TEST=lenient), self.assertLogs("django.db.backends.base", "ERROR"),
+              mock.patch.object(lenient, "add", side_effect=wbcache.InDoubt) as add, transaction.atomic()):
+            Article.objects.create().add(views=1)
+            Article.objects.create().add(views=1)
+        self.assertEqual(add.call_count, 2)
 
     def test_a_null_counter_is_refreshed(self):
         article = Article.objects.create(cost=1)
         Article.objects.update(cost=None)
-        self.assertIsNone(refresh_counts([article])[0].cost)
+        self.assertIsNone(article.fresh_counts["cost"])
 
     def test_a_child_and_a_uuid_find_their_rows(self):
         review, link = Review.objects.create(), Link.objects.create(id=uuid.uuid4().hex.upper())
@@ -151,7 +215,7 @@ class CacheTest(CacheTestCase):
         with transaction.atomic():
             article = Article.objects.create(views=5)
             article.add(views=1)
-            self.assertEqual(refresh_counts([article])[0].views, 5)
+            self.assertEqual(article.fresh_counts["views"], 5)
             with transaction.atomic():
                 article.add(views=10)
                 transaction.set_rollback(True)
@@ -161,11 +225,13 @@ class CacheTest(CacheTestCase):
     def test_a_row_of_another_database_is_counted_there(self):
         here, there = (Article.objects.using(name).create(pk=1) for name in ("default", "other"))
         there.add(views=1)
-        self.assertEqual([refresh_counts([article])[0].views for article in (here, there)], [0, 1])
+        self.assertEqual([row.fresh_counts["views"] for row in prefetch_counts([here, there])], [0, 1])
 
     def test_a_long_list_is_refreshed(self):
         Link.objects.bulk_create(Link(clicks=7) for _ in range(10_001))
-        self.assertEqual({link.clicks for link in refresh_counts(Link.objects.defer("clicks"))}, {7})
+        with self.assertNumQueries(1):
+            links = prefetch_counts(Link.objects.defer("clicks"))
+            self.assertEqual({link.fresh_counts["clicks"] for link in links}, {7})
 
     def test_sql_does_not_hide_a_wrong_mapping(self):
         with mock.patch.object(Link, "key_pattern", "wrong:<id>"), self.assertRaises(wbcache.Refused):

@@ -113,6 +113,19 @@ class PackageTest(CacheTestCase):
         for wrong in sql, lambda: sql():
             self.assertRaisesRegex(TypeError, "AsyncCache", wbcache.Cache(None).add, "k", {"n": 1}, sql=wrong)
 
+    def test_the_fixture_reports_a_refused_write(self):
+        self.wbdev.cache.event("log", {"at": "no time"})
+        self.assertRaisesRegex(wbcache.Error, "no time", self.wbdev.flush)
+
+    def test_a_column_without_a_zone_gets_utc(self):
+        self.wbdev.cache.event("log", {"t": datetime(2026, 5, 1, 1, tzinfo=EAST)}, id=uuid.uuid4())
+        self.wbdev.flush()
+        self.assertEqual(query("DELETE FROM log RETURNING t::timestamp"), [(datetime(2026, 4, 30, 23),)])
+
+    def test_connections_share_their_tls_context(self):
+        cache = wbcache.AsyncCache("rediss://one,two")
+        self.assertIs(cache._new_connection(0).ssl_context, cache._new_connection(1).ssl_context)
+
     def test_the_fixture_says_why_it_has_not_started(self):
         self.assertRaisesRegex(wbcache.Error, "has not started", DevServer, "dbname=missing", os.devnull)
         with mock.patch.dict(os.environ, PATH=""):

@@ -1,5 +1,5 @@
 """Counters of Django models: docs/guides/django.md."""
 
-from .counters import Counters, cache, refresh_counts
+from .counters import Counters, cache, prefetch_counts
 
-__all__ = ["Counters", "cache", "refresh_counts"]
+__all__ = ["Counters", "cache", "prefetch_counts"]

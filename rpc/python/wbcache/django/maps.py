@@ -1,7 +1,6 @@
 """The calls of wb.map for the models with counters."""
 
 from django.apps import apps
-from django.core.exceptions import ImproperlyConfigured
 from django.db import connections, router
 
 from .counters import Counters, cached_database, counter_fields, pattern_of
@@ -23,6 +22,5 @@ def maps_sql() -> str:
         columns = ", ".join(_literal(field.column) for field in fields)
         call = (f"SELECT wb.map({_literal(pattern_of(model))}, {_literal(table)}, adds => ARRAY[{columns}],\n"
                 "    creates => false, deletes => false, replaces => true);\n")
-        if calls.setdefault(table, call) != call:  # a proxy or a child of another model
-            raise ImproperlyConfigured(f"the models of the table {table} differ in counters or key_pattern")
+        calls.setdefault(table, call)  # proxies and children share their parent's table
     return "".join(calls.values())

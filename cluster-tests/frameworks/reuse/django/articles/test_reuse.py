@@ -1,7 +1,6 @@
 """Twenty tests use the same ids, and each leaves copies and unflushed counts behind."""
 
 from django.test import TestCase
-from wbcache.django import refresh_counts
 from wbcache.django.testing import CacheTestCase
 
 from articles.models import Article
@@ -13,7 +12,7 @@ class ReuseTest(CacheTestCase):
         absent = Article.objects.create(pk=2 - number % 2, title="Deleted")
         Article.objects.filter(pk=absent.pk).delete()
         article.add(views=1)
-        self.assertEqual([a.views for a in refresh_counts([article, absent])], [100 * number + 1, 0])
+        self.assertEqual([a.fresh_counts["views"] for a in (article, absent)], [100 * number + 1, 0])
         self.wbdev.flush()
         self.assertEqual(Article.objects.get().views, 100 * number + 1)
         article.add(views=1)
@@ -28,4 +27,4 @@ class RolledBackTest(TestCase):
     def test_counts_in_sql(self):
         article = Article.objects.create(pk=1, title="Hello")
         article.add(views=1)
-        self.assertEqual(refresh_counts([article])[0].views, 1)
+        self.assertEqual(article.fresh_counts["views"], 1)
