@@ -36,9 +36,8 @@ class SaveTest(TestCase):
 
     def test_a_stale_object_keeps_the_count(self):
         self.article.full_clean()
-        before_the_mixin = copy.copy(self.article)
-        del before_the_mixin._loaded
-        copies = copy.copy(self.article), *pickle.loads(pickle.dumps([self.article, before_the_mixin]))
+        self.article.pk = str(self.article.pk)
+        copies = copy.copy(self.article), pickle.loads(pickle.dumps(self.article))
         for stale in self.created, self.article, *copies:
             stale.title += "!"
             stale.save()
@@ -48,10 +47,13 @@ class SaveTest(TestCase):
         partial, deferred = Article.objects.only("views").get(), Article.objects.defer("views").get()
         self.assertEqual(deferred.views, 20)
         self.article.refresh_from_db()
-        [link] = Link.objects.bulk_create([Link()])
+        named, link = Article(pk=self.article.pk), Link()
+        named.refresh_from_db()
+        link.clicks = 3
+        Link.objects.bulk_create([link])
         Article.objects.update(views=30)
         Link.objects.update(clicks=30)
-        for stale in partial, deferred, self.article, link:
+        for stale in partial, deferred, self.article, named, link:
             stale.save()
         self.assertEqual((views(self.article), Link.objects.get().clicks), (30, 30))
 
@@ -64,8 +66,7 @@ class SaveTest(TestCase):
         self.article.views = 0
         self.article.save(update_fields=["title"])
         self.article.refresh_from_db(fields=["title"])
-        with self.captureOnCommitCallbacks(execute=True):
-            self.article.save()
+        self.article.save()
         self.assertEqual(views(self.article), 0)
         self.article.add(views=1)
         self.article.save()
@@ -73,15 +74,23 @@ class SaveTest(TestCase):
 
     def test_an_assigned_count_is_written_again_after_a_rollback(self):
         self.article.views = 0
-        with self.captureOnCommitCallbacks(execute=True), transaction.atomic():
+        with transaction.atomic():
             self.article.save()
             transaction.set_rollback(True)
         self.article.save()
         self.assertEqual(views(self.article), 0)
 
-    def test_a_counter_that_is_named_alone_is_written(self):
+    def test_each_assignment_is_written(self):
+        for count in 3, 4, 3:
+            self.article.views = count
+            self.article.full_clean(exclude=["title"])
+            self.article.save()
+            self.assertEqual(views(self.article), count)
+
+    def test_a_named_counter_is_written_only_if_assigned(self):
         self.article.save(update_fields=["title", "views", "cost"])  # as django-mptt does
         self.assertEqual(views(self.article), 20)
+        self.article.views = 3
         self.article.save(update_fields=iter(["views"]))
         self.assertEqual(views(self.article), 3)
 
@@ -151,6 +160,7 @@ class SaveTest(TestCase):
     def test_mistakes_are_refused(self):
         for wrong in {}, {"title": 1}, {"views": None}:
             self.assertRaisesRegex(TypeError, "views, cost", self.article.add, **wrong)
+        self.assertRaisesRegex(TypeError, "no fraction", self.article.add, views=1.5)
         self.assertRaisesRegex(ValueError, "save this object", Link().add, clicks=1)
 
     def test_the_command_prints_one_call_for_each_table(self):
@@ -182,6 +192,18 @@ class CacheTest(CacheTestCase):
         article.save(update_fields=["title", "views"])
         self.wbdev.flush()
         self.assertEqual(views(article), 3)
+
+    def test_a_committed_assignment_is_not_written_again(self):
+        article = Article.objects.create()
+        with transaction.atomic():
+            article.views = F("views") + 1
+            article.save()
+            article.refresh_from_db()
+            article.add(views=5)
+            self.assertEqual(article.fresh_counts["views"], 0)
+        self.wbdev.flush()
+        article.save()
+        self.assertEqual((views(article), article.fresh_counts["views"]), (6, 6))
 
     def test_add_needs_no_connection_to_postgresql(self):
         article = Article.objects.create()

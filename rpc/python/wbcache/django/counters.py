@@ -3,7 +3,8 @@
 import functools
 import re
 import sys
-from collections.abc import Iterable, Sequence
+import weakref
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, ClassVar, TypeVar
 
 from asgiref.sync import sync_to_async
@@ -36,12 +37,23 @@ def _cache_of(database: str) -> Cache:
     return cache() if database == cached_database() else _connect(None)
 
 
+def _on_rollback(action: Callable[[], None], database: str) -> None:
+    """Django has no such hook, but a rollback drops the hooks for the commit."""
+    def hook() -> None:
+        finalizer.detach()
+
+    finalizer = weakref.finalize(hook, action)
+    transaction.on_commit(hook, database)
+
+
 class Counters(models.Model):
     """A model whose fields in `counters` are incremented through the cache. It needs no migration."""
 
     counters: ClassVar[Sequence[str]] = ()
     key_pattern: ClassVar[str | None] = None  # the default is like "articles.article:<id>"
-    _loaded: dict[str, Any] = {}  # counts and "pk". Never changed in place: copies of an object share it
+    _assigned: dict[str, bool] = {}  # never changed in place, because copies of an object share it
+    _is_loading = False
+    _prefetched_counts: dict[str, Any] | None = None
 
     class Meta:
         abstract = True
@@ -54,10 +66,12 @@ class Counters(models.Model):
         if self._state.adding:
             raise ValueError("save this object before you add to its counters")
         amounts = {fields[name]: fields[name].to_python(n) for name, n in increments.items()}
+        if any(isinstance(amounts[fields[name]], int) and float(n) % 1 for name, n in increments.items()):
+            raise TypeError(f"an integer counter takes no fraction: {increments}")
         columns = {field.column: spell_value(field.name, n) for field, n in amounts.items()}
         database = router.db_for_write(type(self), instance=self)
         row = type(self)._base_manager.using(database).filter(pk=self.pk)
-        self.__dict__.pop("fresh_counts", None)
+        self._prefetched_counts = None
 
         def sql() -> None:
             row.update(**{f.name: Coalesce(f.name, 0, output_field=f) + n for f, n in amounts.items()})
@@ -74,10 +88,11 @@ class Counters(models.Model):
     async def aadd(self, **increments: Any) -> None:
         await sync_to_async(self.add)(**increments)
 
-    @functools.cached_property
+    @property
     def fresh_counts(self) -> dict[str, Any]:
         """With the unflushed increments. Not in the fields, where a write would count those again."""
-        return prefetch_counts([self])[0].fresh_counts
+        database = router.db_for_write(type(self), instance=self)
+        return self._prefetched_counts or _read_counts(type(self), database, [self])[0]
 
     @classmethod
     def check(cls, **kwargs: Any) -> list[Any]:
@@ -89,67 +104,64 @@ class Counters(models.Model):
             errors.append(checks.Error(str(error), obj=cls, id="wbcache.E001"))
         return errors
 
-    # ---- save() leaves out a counter that the application has not changed, because its value is stale ----
+    # ---- An UPDATE leaves out a counter that the application has not assigned: its value is stale ----
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self._remember(self._held_counts())
+    def __setattr__(self, name: str, value: Any) -> None:
+        if name in self.counters:
+            if self._is_loading or name in self._assigned or not self._state.adding:
+                self._mark([name], not self._is_loading)
+        elif name == self._meta.pk.attname and value is not None and not self._is_loading:
+            if str(self.__dict__.get(name) or value) != str(value) and not self._state.adding:
+                self._mark(self.counters, True)  # a copy onto another row
+        super().__setattr__(name, value)
 
-    def __setstate__(self, state: dict[str, Any]) -> None:
-        super().__setstate__(state)
-        if "_loaded" not in state:  # pickled before the model had this mixin
-            self._remember(self._held_counts())
+    def refresh_from_db(self, *args: Any, **kwargs: Any) -> None:
+        was_loading, self._is_loading = self._is_loading, True
+        try:
+            super().refresh_from_db(*args, **kwargs)
+        finally:
+            self._is_loading = was_loading
+        if not args and not kwargs:
+            self._prefetched_counts = None
+
+    def clean_fields(self, *args: Any, **kwargs: Any) -> None:
+        """Django assigns each field its cleaned value."""
+        before = self._assigned
+        try:
+            super().clean_fields(*args, **kwargs)
+        finally:
+            self._assigned = before
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         named = kwargs.get("update_fields")
         if named is not None:
             named = kwargs["update_fields"] = list(named)
-            if set(named) <= set(self.counters):  # with other fields, a library may just have named them all
-                self._loaded = {name: n for name, n in self._loaded.items() if name not in named}
-        is_new, held = self._state.adding, self._held_counts(named)
-        changed = [name for name, n in held.items() if not self._is_loaded_count(name, n)]
+        saved = [name for name in self.counters if named is None or name in named]
+        assigned = [name for name in saved if self._assigned.get(name)]
         super().save(*args, **kwargs)
-        if is_new or self._loaded.get("pk") not in (None, self.pk):
-            self._remember(self._held_counts())
-        elif saved := self._held_counts(changed):  # after a rollback, the next save must write them again
-            transaction.on_commit(lambda: self._remember(saved), self._state.db)
+        self._mark(saved, False)
+        self._prefetched_counts = None
+        if assigned and connections[self._state.db].in_atomic_block:
+            _on_rollback(lambda: self._mark(assigned, True), self._state.db)
+
+    save.alters_data = add.alters_data = aadd.alters_data = True  # type: ignore[attr-defined]
 
     def _do_update(self, base_qs: Any, using: Any, pk_val: Any, values: Any, *more: Any, **named: Any) -> Any:
-        is_own_database = using in (self._state.db, cached_database())  # it may come from a replica
-        if not self._state.adding and is_own_database and self._loaded.get("pk") in (None, self.pk):
-            values = [value for value in values if not self._is_loaded_count(value[0].name, value[2])]
+        if using in (self._state.db, cached_database()):  # else this is a copy to another database
+            stale = {name for name in self.counters if not self._assigned.get(name, self._state.adding)}
+            values = [(field, model, value) for field, model, value in values
+                      if field.name not in stale or hasattr(value, "resolve_expression")]
         return super()._do_update(base_qs, using, pk_val, values, *more, **named)
 
-    def refresh_from_db(self, using: Any = None, fields: Any = None, *more: Any, **named: Any) -> None:
-        fields = None if fields is None else list(fields)
-        super().refresh_from_db(using, fields, *more, **named)
-        self._remember(self._held_counts(fields))
-        if fields is None:
-            self.__dict__.pop("fresh_counts", None)
-
-    def _held_counts(self, names: Sequence[str] | None = None) -> dict[str, Any]:
-        """Without deferred counters, which an access would load."""
-        return {name: vars(self)[name] for name in self.counters
-                if name in vars(self) and (names is None or name in names)}
-
-    def _remember(self, counts: dict[str, Any]) -> None:
-        pk = vars(self).get(self._meta.pk.attname)  # None if composite, or if PostgreSQL will choose it
-        self._loaded = self._loaded | counts | {"pk": None if hasattr(pk, "resolve_expression") else pk}
-
-    def _is_loaded_count(self, name: str, value: Any) -> bool:
-        if name not in self.counters or name not in self._loaded or hasattr(value, "resolve_expression"):
-            return False
-        loaded = self._loaded[name]
-        if type(loaded).__name__ == "DatabaseDefault":  # bulk_create has replaced it, and has not told us
-            loaded = getattr(loaded.expression, "value", value)
-        return bool(loaded == value)
+    def _mark(self, names: Iterable[str], is_assigned: bool) -> None:
+        self._assigned = self._assigned | dict.fromkeys(names, is_assigned)
 
 
 del Counters.Meta  # so that a model inherits the Meta of its other parents
 
 
 def prefetch_counts(objects: Iterable[Row]) -> list[Row]:
-    """Read `fresh_counts` anew, in one round trip for 10,000 objects of a model. Returns them as a list."""
+    """Read and keep `fresh_counts`, in one round trip for 10,000 objects of a model. Returns a list."""
     objects = list(objects)
     groups: dict[tuple[Any, str], list[Row]] = {}
     for obj in objects:
@@ -157,11 +169,13 @@ def prefetch_counts(objects: Iterable[Row]) -> list[Row]:
         groups.setdefault((model, router.db_for_write(model, instance=obj)), []).append(obj)
     for (model, database), group in groups.items():
         for start in range(0, len(group), KEYS_MAX):
-            _prefetch_batch(model, database, group[start:start + KEYS_MAX])
+            batch = group[start:start + KEYS_MAX]
+            for obj, counts in zip(batch, _read_counts(model, database, batch)):
+                obj._prefetched_counts = counts
     return objects
 
 
-def _prefetch_batch(model: Any, database: str, objects: Sequence[Counters]) -> None:
+def _read_counts(model: Any, database: str, objects: Sequence[Counters]) -> list[dict[str, Any]]:
     fields, client = counter_fields(model), _cache_of(database)
     unknown: Sequence[dict[str, Any]] = [{}] * len(objects)
     keys = _keys_of(model, objects) if client.is_configured else []
@@ -171,8 +185,9 @@ def _prefetch_batch(model: Any, database: str, objects: Sequence[Counters]) -> N
     missing = [obj.pk for obj, counts in zip(objects, fresh) if len(counts) < len(fields)]
     query = model._base_manager.using(database).filter(pk__in=missing).values("pk", *model.counters)
     stored = {row.pop("pk"): row for row in query}
-    for obj, counts in zip(objects, fresh):
-        obj.fresh_counts = obj._held_counts() | stored.get(model._meta.pk.to_python(obj.pk), {}) | counts
+    return [{name: obj.__dict__.get(name) for name in model.counters}  # if the row is gone
+            | stored.get(model._meta.pk.to_python(obj.pk), {}) | counts
+            for obj, counts in zip(objects, fresh)]
 
 
 def counter_fields(model: type[Counters]) -> list[Any]:
