@@ -10,6 +10,7 @@ from django.core import serializers
 from django.core.management import call_command
 from django.db import IntegrityError, connection, models, transaction
 from django.db.models import F
+from django.db.models.signals import post_save
 from django.test import TestCase, override_settings
 from django.test.utils import isolate_apps
 from django.utils.functional import SimpleLazyObject
@@ -86,6 +87,23 @@ class SaveTest(TestCase):
             self.article.full_clean(exclude=["title"])
             self.article.save()
             self.assertEqual(views(self.article), count)
+
+    def test_an_assignment_in_post_save_is_written_by_the_next_save(self):
+        def assign(instance, **_):
+            instance.views = 42
+
+        post_save.connect(assign, Article)
+        self.addCleanup(post_save.disconnect, assign, Article)
+        self.article.save()
+        self.article.save()
+        self.assertEqual(views(self.article), 42)
+
+    def test_an_ignored_insert_and_a_respelled_id_keep_the_count(self):
+        link = Link(id=Link.objects.create(clicks=9).id.hex)
+        Link.objects.bulk_create([link], ignore_conflicts=True)
+        link.id = uuid.UUID(link.id)
+        link.save()
+        self.assertEqual(Link.objects.get().clicks, 9)
 
     def test_a_named_counter_is_written_only_if_assigned(self):
         self.article.save(update_fields=["title", "views", "cost"])  # as django-mptt does

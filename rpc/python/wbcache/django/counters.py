@@ -46,6 +46,11 @@ def _on_rollback(action: Callable[[], None], database: str) -> None:
     transaction.on_commit(hook, database)
 
 
+def _is_formula(value: Any) -> bool:
+    """Before Django 6, each save() applies an F() again. bulk_create can leave a db_default in its field."""
+    return hasattr(value, "resolve_expression") and type(value).__name__ != "DatabaseDefault"
+
+
 class Counters(models.Model):
     """A model whose fields in `counters` are incremented through the cache. It needs no migration."""
 
@@ -88,6 +93,8 @@ class Counters(models.Model):
     async def aadd(self, **increments: Any) -> None:
         await sync_to_async(self.add)(**increments)
 
+    add.alters_data = aadd.alters_data = True  # type: ignore[attr-defined]
+
     @property
     def fresh_counts(self) -> dict[str, Any]:
         """With the unflushed increments. Not in the fields, where a write would count those again."""
@@ -110,8 +117,9 @@ class Counters(models.Model):
         if name in self.counters:
             if self._is_loading or name in self._assigned or not self._state.adding:
                 self._mark([name], not self._is_loading)
-        elif name == self._meta.pk.attname and value is not None and not self._is_loading:
-            if str(self.__dict__.get(name) or value) != str(value) and not self._state.adding:
+        elif name == self._meta.pk.attname and not self._state.adding and not self._is_loading:
+            ids = self.__dict__.get(name), value
+            if None not in ids and len({self._meta.pk.to_python(id) for id in ids}) > 1:
                 self._mark(self.counters, True)  # a copy onto another row
         super().__setattr__(name, value)
 
@@ -132,25 +140,24 @@ class Counters(models.Model):
         finally:
             self._assigned = before
 
-    def save(self, *args: Any, **kwargs: Any) -> None:
-        named = kwargs.get("update_fields")
-        if named is not None:
-            named = kwargs["update_fields"] = list(named)
-        saved = [name for name in self.counters if named is None or name in named]
+    def _save_table(self, raw: bool = False, cls: Any = None, force_insert: Any = False,
+                    force_update: bool = False, using: Any = None, update_fields: Any = None) -> Any:
+        """Django calls this for each table of a save(), between the signals."""
+        saved = [field.name for field in cls._meta.local_concrete_fields
+                 if field.name in self.counters and (update_fields is None or field.name in update_fields)]
         assigned = [name for name in saved if self._assigned.get(name)]
-        super().save(*args, **kwargs)
+        result = super()._save_table(raw, cls, force_insert, force_update, using, update_fields)
         self._mark(saved, False)
         self._prefetched_counts = None
-        if assigned and connections[self._state.db].in_atomic_block:
-            _on_rollback(lambda: self._mark(assigned, True), self._state.db)
-
-    save.alters_data = add.alters_data = aadd.alters_data = True  # type: ignore[attr-defined]
+        if assigned and connections[using].in_atomic_block:
+            _on_rollback(lambda: self._mark(assigned, True), using)
+        return result
 
     def _do_update(self, base_qs: Any, using: Any, pk_val: Any, values: Any, *more: Any, **named: Any) -> Any:
         if using in (self._state.db, cached_database()):  # else this is a copy to another database
             stale = {name for name in self.counters if not self._assigned.get(name, self._state.adding)}
             values = [(field, model, value) for field, model, value in values
-                      if field.name not in stale or hasattr(value, "resolve_expression")]
+                      if field.name not in stale or _is_formula(value)]
         return super()._do_update(base_qs, using, pk_val, values, *more, **named)
 
     def _mark(self, names: Iterable[str], is_assigned: bool) -> None:
