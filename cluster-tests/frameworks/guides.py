@@ -146,6 +146,7 @@ class Guide(NamedTuple):
     tests_min: int  # with those of reuse/
     prepare: Callable = lambda project, build: None
     lint: str = ""
+    prints: str = "views: 1\n"  # when its example has counted one view
 
 
 GUIDES = {
@@ -153,7 +154,7 @@ GUIDES = {
     "rails": Guide("rails", r"^(\d+) runs", 21),
     "nodejs": Guide("npm", r"^. pass (\d+)", 21, use_npm),
     "spring": Guide("mvn", r"Tests run: (\d+)", 2, use_maven),
-    "go": Guide("go", r"^--- PASS: ", 1, use_go, lint="go vet && ! gofmt -d . | grep ."),
+    "go": Guide("go", r"^--- PASS: ", 1, use_go, lint="go vet && ! gofmt -d . | grep .", prints="PASS\n"),
 }
 
 
@@ -194,13 +195,13 @@ def check_tests(project, guide, blocks, rounds):
         project.run(GUIDES[guide].lint)
 
 
-def check_deployment(project, cluster, count_once, deploy):
+def check_deployment(project, cluster, count_once, prints, deploy):
     """A view that is counted in the cache is in the table after the way back."""
     project.env.update(DATABASE_URL=cluster["DATABASE_URL"], WBCACHE_CLUSTER=cluster["WBCACHE_CLUSTER"],
                        PGDATABASE=urlsplit(cluster["DATABASE_URL"]).path[1:], RAILS_ENV="production")
     project.follow(deploy)
     project.run("until psql -Atc 'SELECT acquired FROM wb.maps' | grep -qx t; do sleep 0.2; done")
-    project.run(count_once, WBCACHE_URL=cluster["WBCACHE_URL"])
+    assert prints in project.run(count_once, WBCACHE_URL=cluster["WBCACHE_URL"])
     commands = project.run("redis-cli -u %s INFO commandstats" % cluster["REDIS_URL"])
     assert re.search(r"cmdstat_(wb\.add|hincrby):", commands), "the view was not counted in the cache"
     table = project.run("psql -Atc \"SELECT tablename FROM pg_tables WHERE tablename ~ '^articles'\"").strip()
@@ -221,14 +222,15 @@ def follow_guide(project, cluster, guide, rounds):
     sections = manual.sections(guide)
     project.follow(sections.pop(""))
     count, test = sections.pop("Count"), sections.pop("Test")
+    prints = GUIDES[guide].prints
     output = project.follow(count)
-    assert "views: 1\n" in output or not under_wbdev(count)
+    assert prints in output or not under_wbdev(count)
     if guide == "rails":
         project.follow(sections.pop("Keep the cache out of the schema file"))
         check_schema_files(project)
     check_tests(project, guide, test, rounds)
     count_once = under_wbdev(count) or under_wbdev(test).splitlines()[0]
-    check_deployment(project, cluster, count_once, sections.pop("Deploy"))
+    check_deployment(project, cluster, count_once, prints, sections.pop("Deploy"))
     assert not any(sections.values()), "these blocks were not run: %s" % sections
 
 

@@ -8,7 +8,7 @@ import { InDoubt, Refused, Unavailable } from './errors';
 import { parseCount, spellValue, type Dates, type Value } from './spelling';
 import { Turns } from './turns';
 
-// The words of docs/reference/errors.md. Another node may do better after the first ones; time, after all.
+// The words of docs/reference/errors.md. NODE_FAULTS need another node; the others may pass with time.
 const NODE_FAULTS = ['CLUSTERDOWN', 'UNKNOWN'];
 const PASSING_FAULTS = [...NODE_FAULTS, 'DATABASEDOWN', 'NOSPACE', 'OOM', 'TIMEOUT', 'TRYAGAIN'];
 const PAUSE_MS = 100; // between two tries

@@ -12,7 +12,7 @@ import redis
 
 log = logging.getLogger("wbcache")
 
-# The words of docs/reference/errors.md. Another node may do better after the first ones; time, after all.
+# The words of docs/reference/errors.md. NODE_FAULTS need another node; the others may pass with time.
 NODE_FAULTS = ("CLUSTERDOWN", "UNKNOWN")
 PASSING_FAULTS = (*NODE_FAULTS, "DATABASEDOWN", "NOSPACE", "OOM", "TIMEOUT", "TRYAGAIN")
 # Some versions of redis-py turn these words into classes, and remove them from the message.

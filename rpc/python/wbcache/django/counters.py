@@ -1,7 +1,6 @@
 """The mixin for models with counters, and the cache of the settings."""
 
 import functools
-import re
 import sys
 import weakref
 from collections.abc import Callable, Iterable, Sequence
@@ -15,7 +14,8 @@ from django.db import DEFAULT_DB_ALIAS, connections, models, router, transaction
 from django.db.models.functions import Coalesce
 
 from ..client import KEYS_MAX, Cache
-from ..spelling import key, spell_value
+from ..spelling import spell_value
+from .keys import counter_fields, keys_of
 
 _connect = functools.cache(Cache)
 Row = TypeVar("Row", bound="Counters")
@@ -84,7 +84,7 @@ class Counters(models.Model):
         client, connection = _cache_of(database), connections[database]
         if not client.is_configured:
             return sql()
-        [row_key] = _keys_of(type(self), [self])
+        [row_key] = keys_of(type(self), [self])
         if connection.autocommit if connection.connection else connection.settings_dict["AUTOCOMMIT"]:
             return client.add(row_key, columns, sql=sql)  # on_commit would connect, also in an outage
         # An exception would skip the later hooks, and report a committed transaction as failed.
@@ -185,7 +185,7 @@ def prefetch_counts(objects: Iterable[Row]) -> list[Row]:
 def _read_counts(model: Any, database: str, objects: Sequence[Counters]) -> list[dict[str, Any]]:
     fields, client = counter_fields(model), _cache_of(database)
     unknown: Sequence[dict[str, Any]] = [{}] * len(objects)
-    keys = _keys_of(model, objects) if client.is_configured else []
+    keys = keys_of(model, objects) if client.is_configured else []
     rows = client.counts(keys, [field.column for field in fields], sql=lambda: unknown)
     fresh = [{f.name: f.to_python(row[f.column]) for f in fields if f.column in row} for row in rows]
     # The cache has no NULL, no row that this transaction has inserted, and no column that is not mapped yet.
@@ -195,40 +195,3 @@ def _read_counts(model: Any, database: str, objects: Sequence[Counters]) -> list
     return [{name: obj.__dict__.get(name) for name in model.counters}  # if the row is gone
             | stored.get(model._meta.pk.to_python(obj.pk), {}) | counts
             for obj, counts in zip(objects, fresh)]
-
-
-def counter_fields(model: type[Counters]) -> list[Any]:
-    """Refuses a model whose counts some class could still overwrite, or whose keys cannot be spelled."""
-    numbers = (models.IntegerField, models.DecimalField, models.FloatField)
-    found = {f.name: f for f in model._meta.concrete_fields if isinstance(f, numbers) and not f.primary_key}
-    fields, label = [found[name] for name in model.counters if name in found], model._meta.label
-    if not fields or len(fields) != len(model.counters):
-        raise ImproperlyConfigured(f"{label}.counters must be a list of its numeric fields: {list(found)}")
-    for owner in {field.model for field in fields} | set(model._meta.get_parent_list()):
-        theirs = set(getattr(owner, "counters", ())), getattr(owner, "key_pattern", None)
-        is_involved = theirs[0] or any(field.model is owner for field in fields)
-        if is_involved and theirs != (set(model.counters), model.key_pattern):
-            raise ImproperlyConfigured(
-                f"{label} and {owner._meta.label} differ in counters or key_pattern, so save() would undo "
-                "counts. Declare both only in the model that has the fields, and keep those in one table")
-    columns = sorted(field.column for field in _key_fields(fields))
-    if model.key_pattern and sorted(re.findall(r"<([^<>]+)>", model.key_pattern)) != columns:
-        raise ImproperlyConfigured(f"{label}.key_pattern must name the primary key and no more: {columns}")
-    return fields
-
-
-def _key_fields(counters: list[Any]) -> list[Any]:
-    table = counters[0].model._meta
-    return getattr(table, "pk_fields", [table.pk])
-
-
-def pattern_of(model: type[Counters]) -> str:
-    fields = counter_fields(model)
-    placeholders = "".join(f":<{field.column}>" for field in _key_fields(fields))
-    return model.key_pattern or fields[0].model._meta.label_lower + placeholders
-
-
-def _keys_of(model: type[Counters], objects: Sequence[Counters]) -> list[str]:
-    pattern, fields = pattern_of(model), _key_fields(counter_fields(model))
-    return [key(pattern, **{f.column: f.to_python(getattr(obj, f.attname)) for f in fields})
-            for obj in objects]

@@ -3,7 +3,8 @@
 from django.apps import apps
 from django.db import connections, router
 
-from .counters import Counters, cached_database, counter_fields, pattern_of
+from .counters import Counters, cached_database
+from .keys import counter_fields, pattern_of
 
 
 def _literal(text: str) -> str:

@@ -20,6 +20,14 @@ class ReuseTest < ActiveSupport::TestCase
 end
 
 class RolledBackTest < ActiveSupport::TestCase
+  test "a save of all columns keeps the count" do
+    stale = articles(:popular)
+    stale.count_view
+    stale.views_will_change! # as without partial updates
+    stale.update!(title: "Goodbye")
+    assert_equal 41, stale.reload.views
+  end
+
   test "counts in SQL" do
     articles(:popular).count_view
     assert_equal 41, articles(:popular).current_views
