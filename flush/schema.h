@@ -66,6 +66,7 @@ enum schema_sql {
     /* statements/identify.sql */
     SCHEMA_IDENTIFY_SERVER,
     SCHEMA_FETCH_SERVER,
+    SCHEMA_PROBE_STUCK,
     /* statements/load.sql */
     SCHEMA_LOAD_SETUP,
     SCHEMA_LOAD_FENCE,

@@ -3,7 +3,7 @@ wb_shell(flush_shell flush/pg_fence.c flush/pg_fence_acquire.c flush/pg_fence_su
   flush/pg_flusher.c flush/pg_migrator.c flush/pg_statements.c flush/pg_tables.c
   load/pg_load_answer.c load/pg_load_members.c load/pg_load_request.c load/pg_load_table.c load/pg_loader.c
   load/pg_loader_tables.c load/pg_watcher.c pg_client.c pg_connect_error.c pg_connection.c pg_dial.c pg_dsn.c
-  pg_identify.c
+  pg_identify.c pg_link.c
   pg_pooler_check.c pg_result.c pg_server_check.c)
 target_link_libraries(flush_shell PUBLIC flush_core proto_shell PkgConfig::UV PkgConfig::PQ PkgConfig::SSL
                       proto_name_lookup)

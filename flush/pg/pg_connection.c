@@ -13,6 +13,7 @@
 #include "flush/pg/pg_connection_internal.h"
 #include "flush/pg/pg_dial.h"
 #include "flush/pg/pg_identify.h"
+#include "flush/pg/pg_link.h"
 #include "flush/pg/pg_result.h"
 #include "flush/sql_qualify.h"
 #include "proto/base/alloc.h"
@@ -44,6 +45,11 @@ struct question {
  * exists. */
 #define CLIENT_CHECK_MS "2000"
 
+enum {
+    LINK_CHECK_MS = 1000, /* between two looks at the link while an answer is due */
+    SILENCE_MS = 3000,    /* a longer wait for an answer is a reason to look for another server */
+};
+
 struct pg_connection {
     struct pg_connection_config config; /* its texts are owned; no limit is 0 */
     const struct pg_connection_events *events;
@@ -52,14 +58,18 @@ struct pg_connection {
     struct pg_dial *dial; /* NULL unless connecting */
     struct pg_pooler_check *pooler_check;
     struct pg_server_check *server_check;
-    struct list site_link; /* in pg_site.pooled, or in no list */
+    struct list site_link; /* in pg_site.connections, or in no list */
     struct list questions; /* oldest first */
     PGconn *conn;
     struct flush_server server;
+    bool read_only;
+    bool pooled;
+    unsigned link_timeout_ms; /* for pg_link_is_dead */
+    uint64_t quiet_since_ms;  /* while an answer is due: when the wait began, by the loop's clock */
     /* NULL if the socket is not polled; on the heap, as each descriptor needs a new handle. */
     uv_poll_t *poll;
     int poll_events; /* what `poll` waits for */
-    /* The deadline for the next answer. Also started with a delay of 0, to fire `lost` or to call
+    /* Runs while an answer is due. Also started with a delay of 0, to fire `lost` or to call
      * connection_process() from the loop. */
     uv_timer_t timer;
     bool process_due;         /* the timer calls connection_process() */
@@ -101,7 +111,7 @@ void pg_connection_config_free(struct pg_connection_config *copy)
 void pg_site_init(struct pg_site *site, const char *dsn)
 {
     *site = (struct pg_site){.dsn = xstrdup(dsn)};
-    list_init(&site->pooled);
+    list_init(&site->connections);
 }
 
 void pg_site_deinit(struct pg_site *site)
@@ -111,7 +121,12 @@ void pg_site_deinit(struct pg_site *site)
 
 bool pg_site_uses_pooler(const struct pg_site *site)
 {
-    return !list_empty(&site->pooled);
+    list_for_each (it, next, &site->connections) {
+        if (list_entry(it, struct pg_connection, site_link)->pooled) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void pg_site_leave_pooler(struct pg_site *site)
@@ -119,8 +134,58 @@ void pg_site_leave_pooler(struct pg_site *site)
     struct flush_error error;
     flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL,
         "the pooler gives out no new sessions, as during its PAUSE, so this session was ended");
-    list_for_each (it, next, &site->pooled) {
-        pg_connection_fail(list_entry(it, struct pg_connection, site_link), &error);
+    list_for_each (it, next, &site->connections) {
+        struct pg_connection *c = list_entry(it, struct pg_connection, site_link);
+        if (c->pooled) {
+            pg_connection_fail(c, &error);
+        }
+    }
+}
+
+static bool connection_is_silent(const struct pg_connection *c)
+{
+    return c->state == CONNECTION_READY && c->expected.len > 0 && c->config.memory != NULL &&
+           uv_now(c->config.loop) >= c->quiet_since_ms + SILENCE_MS;
+}
+
+bool pg_site_find_silent(const struct pg_site *site, struct pg_dial_memory *start)
+{
+    list_for_each (it, next, &site->connections) {
+        const struct pg_connection *c = list_entry(it, struct pg_connection, site_link);
+        if (connection_is_silent(c)) {
+            if (start != NULL) {
+                pg_dial_begin_at(start, c->config.memory, uv_now(c->config.loop));
+            }
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the writable server @found can have taken the place of @old: it is a promoted standby, or has
+ * started from the same files. A server with another system identifier is no sign of a failover. */
+static bool server_replaces(struct flush_server found, struct flush_server old)
+{
+    if (server_id_is_start(found.id) || server_id_is_start(old.id)) {
+        return found.started_s != old.started_s;
+    }
+    return found.id.system == old.id.system &&
+           (found.id.timeline != old.id.timeline || found.started_s != old.started_s);
+}
+
+void pg_site_leave_silent(struct pg_site *site, const struct pg_connection *probe)
+{
+    uint64_t now_ms = uv_now(probe->config.loop);
+    list_for_each (it, next, &site->connections) {
+        struct pg_connection *c = list_entry(it, struct pg_connection, site_link);
+        if (connection_is_silent(c) && !probe->read_only && server_replaces(probe->server, c->server)) {
+            struct flush_error error;
+            flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL,
+                "the database has not answered for %" PRIu64 " ms, and another server is the primary now",
+                now_ms - c->quiet_since_ms);
+            pg_connection_fail(c, &error);
+            pg_dial_begin_at(c->config.memory, probe->config.memory, now_ms);
+        }
     }
 }
 
@@ -291,13 +356,28 @@ static void connection_flush(struct pg_connection *c)
     }
 }
 
+/* Set the timer for the next look at the link, or for the deadline of the answer if that comes first. Returns
+ * false if the deadline has passed. */
+static bool connection_wait_for_answer(struct pg_connection *c)
+{
+    const struct pg_limits *limits = &c->config.limits;
+    unsigned limit_ms = c->state == CONNECTION_READY ? limits->answer_timeout_ms : limits->connect_timeout_ms;
+    uint64_t waited_ms = uv_now(c->config.loop) - c->quiet_since_ms;
+    if (waited_ms >= limit_ms) {
+        return false;
+    }
+    uint64_t left_ms = limit_ms - waited_ms;
+    uv_timer_start(&c->timer, connection_on_timer, left_ms < LINK_CHECK_MS ? left_ms : LINK_CHECK_MS, 0);
+    return true;
+}
+
 /* Call when something has arrived, or the first answer becomes due. */
 static void connection_restart_answer_timer(struct pg_connection *c)
 {
     if (c->expected.len > 0) {
-        bool ready = c->state == CONNECTION_READY;
-        connection_set_timer(
-            c, ready ? c->config.limits.answer_timeout_ms : c->config.limits.connect_timeout_ms);
+        uv_update_time(c->config.loop);
+        c->quiet_since_ms = uv_now(c->config.loop);
+        connection_wait_for_answer(c);
     } else {
         uv_timer_stop(&c->timer);
     }
@@ -307,8 +387,9 @@ static void connection_restart_answer_timer(struct pg_connection *c)
 
 void pg_connection_set_up(struct pg_connection *c, bool pooled)
 {
-    if (pooled && c->config.site != NULL) {
-        list_push_back(&c->config.site->pooled, &c->site_link);
+    c->pooled = pooled;
+    if (c->config.site != NULL) {
+        list_push_back(&c->config.site->connections, &c->site_link);
     }
     if (c->config.checks.group_count > 0) {
         c->server_check = pg_server_check_start(c, &c->config);
@@ -368,6 +449,8 @@ static void connection_on_dialed(void *data, const struct pg_dial_result *result
     c->dial = NULL;
     c->conn = result->conn;
     c->server = result->server;
+    c->read_only = result->read_only;
+    c->link_timeout_ms = pg_link_take_timeout(PQsocket(c->conn));
     if (c->conn == NULL) {
         pg_connection_fail(c, &result->error);
     } else if (PQsetnonblocking(c->conn, 1) != 0 || PQenterPipelineMode(c->conn) != 1) {
@@ -606,7 +689,13 @@ static void connection_on_timer(uv_timer_t *timer)
         return;
     }
     struct flush_error error;
-    if (c->state == CONNECTION_READY) {
+    if (pg_link_is_dead(PQsocket(c->conn), c->link_timeout_ms)) {
+        flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL,
+            "lost the connection to the database: its host has acknowledged nothing for %u ms",
+            c->link_timeout_ms);
+    } else if (connection_wait_for_answer(c)) {
+        return;
+    } else if (c->state == CONNECTION_READY) {
         flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL, "the database has not answered for %u ms",
             c->config.limits.answer_timeout_ms);
     } else {

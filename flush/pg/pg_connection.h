@@ -19,6 +19,7 @@
 #include "proto/maps/table_counts.h"
 
 struct pg_connection;
+struct pg_dial_memory;
 
 /* Time limits of a session, in milliseconds. 0 means the default. */
 struct pg_limits {
@@ -35,7 +36,8 @@ struct pg_limits {
      * Default: 5,000 more than the statement timeout, so that the server reports a slow statement first, but
      * at least 45,000. */
     unsigned answer_timeout_ms;
-    /* The connection is lost if the network acknowledges nothing for this long. Default 10,000. */
+    /* The connection is lost if the network acknowledges nothing for this long (pg_link.h). The DSN's
+     * tcp_user_timeout overrides it. Default 10,000. */
     unsigned tcp_user_timeout_ms;
     /* The longest time between two checks of a pooler or the server. Default 5,000. */
     unsigned check_interval_ms;
@@ -84,7 +86,7 @@ struct pg_site {
     struct pg_counts counts;
     struct table_counts *tables; /* borrowed; may be NULL */
     struct id_marks young_ids;   /* read with the counts, but valid during an outage, too */
-    struct list pooled;          /* private: the open connections that lead through a pooler */
+    struct list connections;     /* private: those that have passed the check for a pooler */
 };
 /* @dsn is copied. */
 void pg_site_init(struct pg_site *site, const char *dsn);
@@ -92,6 +94,12 @@ void pg_site_deinit(struct pg_site *site);
 bool pg_site_uses_pooler(const struct pg_site *site);
 /* Fail each connection that leads through a pooler, so that its owner closes it. */
 void pg_site_leave_pooler(struct pg_site *site);
+/* Whether a connection has waited for an answer for some seconds. If so, and @start is not NULL, a dial with
+ * the memory @start begins at that connection's address. */
+bool pg_site_find_silent(const struct pg_site *site, struct pg_dial_memory *start);
+/* Fail each such connection whose server was replaced by the server of @probe, which is ready and has a
+ * memory. The owner's next dial begins at the address of @probe. */
+void pg_site_leave_silent(struct pg_site *site, const struct pg_connection *probe);
 
 /* The servers that a connection may use. Other servers are passed over like those that do not answer. */
 struct pg_server_rule {

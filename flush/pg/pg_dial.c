@@ -108,8 +108,10 @@ static void dial_finish(struct pg_dial *d)
 {
     struct pg_dial_result result = {.conn = d->conn, .dsn = d->dsn, .server = d->server};
     if (d->conn == NULL && d->fallback.conn != NULL) {
-        result = (struct pg_dial_result){
-            .conn = d->fallback.conn, .dsn = d->fallback.dsn, .server = d->fallback.server};
+        result = (struct pg_dial_result){.conn = d->fallback.conn,
+            .dsn = d->fallback.dsn,
+            .server = d->fallback.server,
+            .read_only = true};
         d->fallback.conn = NULL;
     }
     flush_error_set(
@@ -139,6 +141,13 @@ void pg_dial_avoid_last(const struct pg_connection_config *config)
         config->memory->avoid = true;
         config->memory->until_ms = uv_now(config->loop) + MEMORY_MS;
     }
+}
+
+void pg_dial_begin_at(struct pg_dial_memory *memory, const struct pg_dial_memory *from, uint64_t now_ms)
+{
+    *memory = *from;
+    memory->avoid = false;
+    memory->until_ms = now_ms + MEMORY_MS;
 }
 
 /* ---- one address ---- */

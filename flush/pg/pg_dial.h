@@ -26,6 +26,7 @@ struct pg_dial_result {
     PGconn *conn;               /* the callback takes it over; NULL if no server accepts */
     const char *dsn;            /* if conn is set: a DSN that names only the connected address; borrowed */
     struct flush_server server; /* if conn is set */
+    bool read_only;             /* likewise */
     struct flush_error error;   /* if conn is NULL */
 };
 
@@ -39,5 +40,7 @@ void pg_dial_cancel(struct pg_dial *d);
 /* Call if the last dial's server accepted the connection, but connection setup failed. The dials of the next
  * minute try the other addresses first. */
 void pg_dial_avoid_last(const struct pg_connection_config *config);
+/* Let the dials of the next minute with @memory begin at the last address of @from. */
+void pg_dial_begin_at(struct pg_dial_memory *memory, const struct pg_dial_memory *from, uint64_t now_ms);
 
 #endif

@@ -7,6 +7,10 @@
  * A probe also looks at the server's sessions: for a COMMIT that waits for a standby, and for free
  * connections.
  *
+ * While a connection waits long for an answer, the node probes, too, beginning at that connection's address.
+ * A server that is only busy answers the probe, and nothing happens. If the server is frozen or cannot
+ * commit, the probe asks the other hosts. If one of them has become the primary, the connection is given up.
+ *
  * A pooler's PAUSE waits until all sessions have ended, and tells them nothing; only new sessions hang. So a
  * node behind a pooler probes while the flush is paused, and ends its sessions when a probe fails.
  *
@@ -148,6 +152,7 @@ static void probe_send(struct node *n, enum schema_sql which)
 static void probe_on_ready(void *data)
 {
     probe_send(data, SCHEMA_PROBE_SESSIONS);
+    probe_send(data, SCHEMA_PROBE_STUCK);
     probe_send(data, SCHEMA_IN_RECOVERY);
 }
 
@@ -167,26 +172,34 @@ static void probe_on_sessions(struct node *n, const PGresult *result)
             "detail=\"a COMMIT waits for a synchronous standby: see pg_stat_replication\"");
     }
     p->commit_waits = waits;
-    p->sessions_read = true;
 }
 
-static void probe_on_result(void *data, PGresult *result)
+static void probe_on_recovery(struct node *n, const PGresult *result)
 {
-    struct node *n = data;
-    if (!n->probe.sessions_read) {
-        probe_on_sessions(n, result);
-        PQclear(result);
-        return;
-    }
     struct flush_error error;
     bool in_recovery = true;
     if (!pg_result_ok(result)) {
         pg_result_error(result, "probe", &error);
     } else if (!pg_result_bool(result, 0, 0, &in_recovery) || in_recovery) {
         flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL, "the server is a standby or still recovering");
+    } else {
+        pg_site_leave_silent(&n->site, n->probe.connection);
+    }
+    end_probe(n, in_recovery ? &error : NULL);
+}
+
+static void probe_on_result(void *data, PGresult *result)
+{
+    struct node *n = data;
+    n->probe.answers++;
+    if (n->probe.answers == 1) {
+        probe_on_sessions(n, result);
+    } else if (n->probe.answers == 2) {
+        pg_result_bool(result, 0, 0, &n->probe.stuck);
+    } else {
+        probe_on_recovery(n, result);
     }
     PQclear(result);
-    end_probe(n, in_recovery ? &error : NULL);
 }
 
 static void probe_on_lost(void *data, const struct flush_error *error)
@@ -209,7 +222,11 @@ static void begin_probe(struct node *n, uint64_t now_ms)
         .limits = node_database_limits(n->config)};
     config.limits.answer_timeout_ms = config.limits.connect_timeout_ms;
     n->probe.wanted = false;
-    n->probe.sessions_read = false;
+    if (pg_site_find_silent(&n->site, &n->probe.memory) && n->probe.stuck) {
+        pg_dial_avoid_last(&config);
+    }
+    n->probe.stuck = false;
+    n->probe.answers = 0;
     n->probe.began_ms = now_ms;
     n->probe.connection = pg_connection_open(&config, &events, n);
 }
@@ -316,6 +333,7 @@ void node_probe_database(struct node *n, uint64_t now_ms)
     follow_placement(n);
     look_at_flushes(n, now_ms);
     bool wanted = p->wanted || p->commit_waits || roster_wants_probe(raft_host_roster(n->raft), now_ms) ||
+                  pg_site_find_silent(&n->site, NULL) ||
                   (pg_site_uses_pooler(&n->site) && flush_is_paused(n));
     if (p->began_ms == 0 || p->room_asked || (wanted && now_ms >= p->began_ms + PROBE_MS)) {
         begin_probe(n, now_ms);

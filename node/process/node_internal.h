@@ -93,7 +93,8 @@ struct node_probe {
     uint64_t look_ms;                 /* when to check next whether a probe is needed */
     int64_t fresh_us;                 /* the newest fresh_as_of of the groups that this node leads */
     uint64_t stall_ms;                /* when an unchanged fresh_us will count as a stall */
-    bool sessions_read;               /* the probe under way has answered SCHEMA_PROBE_SESSIONS */
+    unsigned answers;                 /* how many statements of the probe under way are answered */
+    bool stuck;                       /* the last probe's answer to SCHEMA_PROBE_STUCK */
     bool commit_waits;                /* by the last probe, a COMMIT waits for a synchronous standby */
     bool room_asked;                  /* an operator waits for `room` */
     uint32_t room;                    /* StatusReply.database_room */

@@ -1,6 +1,7 @@
 /* Test the way to a server: several hosts, names, TLS. The linker gives our code the resolver below; libpq
  * keeps the system's, which does not know these names. */
 #include <arpa/inet.h>
+#include <linux/filter.h>
 #include <netdb.h>
 #include <semaphore.h>
 #include <signal.h>
@@ -181,6 +182,87 @@ TEST(large_tls_records_are_read_to_their_end)
     }
     client_close(&c);
     tls_proxy_stop(proxy);
+}
+
+/* Connect by TCP with a timeout of 500 ms for the link. */
+static void open_impatiently(struct client *c, const struct pg_proxy *proxy)
+{
+    char dsn[256];
+    snprintf(
+        dsn, sizeof dsn, "%s host=127.0.0.1 port=%u tcp_user_timeout=500", server.dsn, pg_proxy_port(proxy));
+    client_open_ready(c, dsn);
+}
+
+/* Send @sql, and behind it more bytes than the sockets hold. */
+static void send_with_backlog(struct client *c, const char *sql)
+{
+    enum { BYTES = 16 << 20 };
+    uint8_t *zeros = calloc(BYTES, 1);
+    struct pg_params ps = {.n = 0};
+    pg_params_bytes(&ps, PG_OID_BYTEA, bytes_of(zeros, BYTES / 64));
+    pg_connection_query(c->conn, sql, NULL);
+    for (int i = 0; i < 64; i++) {
+        pg_connection_query(c->conn, "SELECT pg_catalog.length($1)", &ps);
+    }
+    pg_connection_sync(c->conn);
+    free(zeros);
+}
+
+TEST(a_busy_server_that_reads_nothing_is_not_taken_for_dead)
+{
+    struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
+    struct client c;
+    open_impatiently(&c, proxy);
+    send_with_backlog(&c, "SELECT pg_catalog.pg_sleep(4)");
+    while (c.synced == 0 && !c.lost) {
+        client_turn(&c);
+    }
+    assert_string_equal(c.error.message, "");
+    client_close(&c);
+    pg_proxy_stop(proxy);
+}
+
+/* For uv_walk: let the connection's socket drop all packets that arrive. */
+static void cut_link(uv_handle_t *handle, void *data)
+{
+    struct sock_filter drop = BPF_STMT(BPF_RET | BPF_K, 0);
+    const struct sock_fprog program = {.len = 1, .filter = &drop};
+    int fd;
+    (void)data;
+    if (handle->type == UV_POLL && uv_fileno(handle, &fd) == 0) {
+        assert_int_equal(setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program), 0);
+    }
+}
+
+static void stop_loop(uv_timer_t *timer)
+{
+    uv_stop(timer->loop);
+}
+
+TEST(a_cut_link_is_noticed_whether_the_window_is_open_or_closed)
+{
+    for (int closed = 0; closed < 2; closed++) {
+        struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
+        struct client c;
+        uv_timer_t filled;
+        open_impatiently(&c, proxy);
+        if (closed) {
+            pg_proxy_arm(proxy, &(struct pg_fault){.place = PG_FAULT_AFTER_MESSAGE,
+                                    .from = PG_CLIENT,
+                                    .position = 1,
+                                    .ignore_client = true});
+            send_with_backlog(&c, "SELECT 1");
+            uv_timer_init(&c.loop, &filled);
+            uv_timer_start(&filled, stop_loop, 300, 0);
+            client_turn(&c);
+            uv_close((uv_handle_t *)&filled, NULL);
+        }
+        uv_walk(&c.loop, cut_link, NULL);
+        pg_connection_query(c.conn, "SELECT 1", NULL);
+        pg_connection_sync(c.conn);
+        client_assert_lost(&c, FLUSH_ERROR_OUTAGE, "acknowledged nothing for 500 ms");
+        pg_proxy_stop(proxy);
+    }
 }
 
 int main(void)

@@ -1,5 +1,5 @@
--- Find out which server a new connection has reached (pg/pg_identify.c). Both statements are one transaction,
--- and leave no trace in the session.
+-- Find out which server a new connection has reached (pg/pg_identify.c), and whether it can still commit. The
+-- first two statements are one transaction, and leave no trace in the session.
 
 -- SCHEMA_IDENTIFY_SERVER
 -- Every role may call these functions, unless that right was revoked; some managed servers lack them. The
@@ -40,3 +40,13 @@ $$;
 -- -> system_identifier int8 (0: not known), timeline int8, mark int4 (0: none),
 --    the server's start in microseconds int8, read_only int4
 FETCH wb_server;
+
+-- SCHEMA_PROBE_STUCK
+-- Whether a COMMIT of the cluster has waited for seconds, for a synchronous standby or for the disk. The
+-- names of the WAL's wait events differ in case between versions.
+-- -> bool
+SELECT EXISTS (SELECT FROM pg_catalog.pg_stat_activity
+                WHERE usename = session_user AND datname = current_database()
+                  AND application_name ~ '^wbcache node=' AND query = 'COMMIT'
+                  AND wait_event ~* '^(SyncRep|WALWrite|WALSync)$'
+                  AND query_start < (clock_timestamp() - '2 s'::interval));
