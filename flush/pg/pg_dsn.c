@@ -2,6 +2,7 @@
  * password. So libpq decides whether a DSN is valid, but this file writes the messages. */
 #include "flush/pg/pg_dsn.h"
 
+#include <ctype.h>
 #include <libpq-fe.h>
 #include <limits.h>
 #include <netdb.h>
@@ -71,15 +72,17 @@ static void explain_syntax(const char *dsn, const char *libpq_message, char *err
     }
 }
 
-/* Whether @value has swallowed a password, as in "user= password=x" or "host=a;pwd=x", or is a whole URI. */
+/* Whether @value has swallowed a password, as in "user= password=x" or "host=a;pwd=x", or is a whole URI.
+ * Words such as "compass" end in "pass", and a path may have colons, as in "/cloudsql/ski-pass:eu:db". */
 static bool holds_password(const char *value)
 {
     static const char *const words[] = {"password", "passwd", "pass", "pwd"};
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         for (const char *at = value; (at = strcasestr(at, words[i])) != NULL;) {
+            bool ends_a_word = strcmp(words[i], "pass") == 0 && at > value && isalpha((unsigned char)at[-1]);
             at += strlen(words[i]);
             at += strspn(at, BLANKS);
-            if (*at == '=' || *at == ':') {
+            if (!ends_a_word && (*at == '=' || (*at == ':' && value[0] != '/'))) {
                 return true;
             }
         }

@@ -64,7 +64,7 @@ services:
     environment:
       POSTGRES_USER: postgres
       POSTGRES_DB: wbcache
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?see docs/start/containers.md}
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:-${DATABASE_PASSWORD}} # an .env of 0.4 has only the second
       DATABASE_PASSWORD: ${DATABASE_PASSWORD:?see docs/start/containers.md}
     volumes:
       - postgres:/var/lib/postgresql/data

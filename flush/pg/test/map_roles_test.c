@@ -178,6 +178,51 @@ TEST(a_schema_and_a_login_of_any_name_are_installed)
     assert_text("SELECT nodes FROM \"S'$$ %s\".map_home()", "\"N'$$ \\wb\"");
 }
 
+/* Run @before, and install @schema for @login in a session of its own. Returns the error, or "". */
+static const char *install(const char *before, const char *schema, const char *login)
+{
+    static char error[512];
+    char *sql = schema_install_sql(schema, login);
+    PGconn *conn = PQconnectdb(server.dsn);
+    PGresult *result = PQexec(conn, before);
+    assert_int_equal(PQresultStatus(result), PGRES_COMMAND_OK);
+    PQclear(result);
+    PQclear(PQexec(conn, sql));
+    snprintf(error, sizeof error, "%s", PQerrorMessage(conn));
+    PQfinish(conn);
+    assert_null(strstr(sql, "TO CURRENT_USER"));
+    free(sql);
+    return error;
+}
+
+TEST(a_poolers_login_is_installed_for_its_role)
+{
+    assert_string_equal(install("CREATE ROLE \"a.b\"; CREATE ROLE a", "exact", "a.b"), "");
+    assert_text("SELECT nodes FROM exact.map_home()", "\"a.b\"");
+    assert_string_equal(install("RESET ROLE", "pooled", "a.b.tenant"), "");
+    assert_text("SELECT nodes FROM pooled.map_home()", "\"a.b\"");
+    assert_non_null(strstr(install("RESET ROLE", "unknown", "nobody.tenant"), "create it first"));
+}
+
+/* Before PostgreSQL 16 there is no createrole_self_grant, and all rounds are alike. */
+TEST(an_administrator_installs_whatever_it_gets_of_the_roles_that_it_creates)
+{
+    static const char *const self_grants[] = {"", "inherit", "set", "set, inherit"};
+    execute("CREATE ROLE \"The admin\" CREATEROLE; GRANT CREATE ON DATABASE postgres TO \"The admin\"");
+    for (size_t i = 0; i < sizeof self_grants / sizeof *self_grants; i++) {
+        char before[256], schema[16];
+        snprintf(before, sizeof before,
+            "SET ROLE \"The admin\"; DO $$ BEGIN PERFORM set_config(name, '%s', false) FROM pg_settings"
+            " WHERE name = 'createrole_self_grant'; END $$",
+            self_grants[i]);
+        snprintf(schema, sizeof schema, "granted_%zu", i);
+        assert_string_equal(install(before, schema, "nodes"), "");
+    }
+    assert_text("SELECT count(*) FROM pg_roles"
+                " WHERE rolname ~ '^granted_' AND pg_has_role('The admin', oid, 'USAGE')",
+        "4");
+}
+
 int main(void)
 {
     return test_run_all(setup, catalog_stop);

@@ -9,7 +9,9 @@ TEST(accepts_what_libpq_can_use)
     static const char *const good[] = {"", "shop", "host=db1.invalid,::1,/run/postgresql port=5432,,5433",
         "host=a,b hostaddr=10.0.0.1, port=1 sslmode=verify-full", "user=me@server password='a b=\\' pwd=:@'",
         "postgresql://u:a%40b@[::1]:5432,db2/shop?sslmode=require", "postgres://db/shop?user=me@server",
-        "postgresql:///shop?host=/tmp", "options='-c search_path=a,b' passfile=/etc/pgpass keepalives=0"};
+        "postgresql:///shop?host=/tmp", "options='-c search_path=a,b' passfile=/etc/pgpass keepalives=0",
+        "host=/cloudsql/compass:europe-west1:db", "postgresql:///shop?host=/cloudsql/ski-pass:eu:db",
+        "host=/cloudsql/my-password:eu:db", "options='-c app.bypass=on' application_name=compass:web"};
     for (size_t i = 0; i < sizeof good / sizeof *good; i++) {
         char message[256];
         if (!pg_dsn_check(good[i], message, sizeof message)) {
@@ -32,6 +34,8 @@ TEST(names_the_mistake_and_never_the_password)
         {"user= password=zq", "value of user"},
         {"dbname=shoppassword=zq", "value of dbname"},
         {"host=a;Pwd=zq", "value of host"},
+        {"host=/run/a;pass=zq", "value of host"},
+        {"user=a,pass:zq", "value of user"},
         {"dbname=postgres://u:zq@h/db", "value of dbname"},
         {"postgress://u:zq@h/db", "malformed"},
         {"jdbc:postgresql://u:zq@h/db?ssl=true", "postgresql://..."},

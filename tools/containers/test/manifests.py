@@ -31,6 +31,7 @@ def image():
 
 def compose_services(dot_env):
     text = (FOLDER / "compose.yaml").read_text()
+    text = re.sub(r"\$\{(\w+):-\$\{(\w+)\}\}", lambda m: dot_env.get(m[1]) or dot_env[m[2]], text)
     return yaml.safe_load(re.sub(r"\$\{(\w+):\?[^}]*\}", lambda m: dot_env[m[1]], text))["services"]
 
 

@@ -21,6 +21,8 @@ DOT_ENV = {name: secrets.token_hex(16) for name in
            ("DATABASE_PASSWORD", "POSTGRES_PASSWORD", "PEER_SECRET", "APP_PASSWORD", "ADMIN_PASSWORD")}
 SERVICES = manifests.compose_services(DOT_ENV)
 POSTGRES = SERVICES["postgres"]["environment"]
+# An .env of release 0.4 is enough.
+assert manifests.compose_services({name: DOT_ENV[name] for name in DOT_ENV.keys() - {"POSTGRES_PASSWORD"}})
 POSTGRES_BIN = Path(os.environ.get("WBCACHE_PG_BINDIR") or max(Path("/usr/lib/postgresql").glob("*/bin")))
 
 
