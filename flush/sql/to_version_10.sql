@@ -2,6 +2,7 @@
 DROP FUNCTION wb.map_words, wb.map_guess_is_moment, wb.map_guess_columns, wb.map_guess_followers,
     wb.map_guess_shapes, wb.map_guess_roles, wb.map_guess_objection, wb.map_suggestion,
     wb.map_suggestion_notes;
+DROP FUNCTION wb.map_entry_columns, wb.map_move_sql, wb.map_refuse_moved_counts;
 DO $$
 BEGIN
     PERFORM set_config('wbcache.old_objects', array_agg((classid, objid)::text)::text, true) FROM pg_depend
@@ -10,7 +11,9 @@ END
 $$;
 ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE updates_cascade boolean,
     ADD ATTRIBUTE unique_columns int2[], ADD ATTRIBUTE cascaded_columns name[];
+\ir current/move_types.sql
 \ir current/functions.sql
+\ir current/move_triggers.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
 -- functions are granted one by one, the roles that may flush, map, check or suggest get the new ones, except

@@ -29,6 +29,7 @@ struct pg_fence {
     struct flush_inspected expected; /* claim */
     uint64_t term;                   /* acquire */
     bool end_holders;   /* acquire: first terminate the group's backends that keep the fence row locked */
+    bool spares_entry;  /* acquire: prepare no statement on table entry, which others may have locked */
     int wanted_version; /* migrate: apply one step if the schema is older */
     /* The outcome: `inspected` or `row`, or else `error`. */
     struct flush_inspected inspected;

@@ -90,8 +90,11 @@ static void acquire_prepare_statements(struct pg_fence *f, struct pg_connection 
             12},
     };
     for (size_t i = 0; i < sizeof statements / sizeof statements[0]; i++) {
-        pg_connection_prepare(
-            c, statements[i].name, f->sql[statements[i].sql], statements[i].types, statements[i].n);
+        const enum schema_sql sql = statements[i].sql;
+        bool locks_entry = sql == SCHEMA_UPSERT || sql == SCHEMA_UPSERT_HASHES || sql == SCHEMA_DELETE;
+        if (!locks_entry || !f->spares_entry) {
+            pg_connection_prepare(c, statements[i].name, f->sql[sql], statements[i].types, statements[i].n);
+        }
     }
 }
 

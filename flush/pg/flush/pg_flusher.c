@@ -154,6 +154,7 @@ static bool is_wait_timeout(const struct flush_error *error)
 static void flusher_fail(struct pg_flusher *f, const struct flush_error *error)
 {
     struct flush_error copy = *error;
+    f->fence.spares_entry = is_wait_timeout(&copy);
     if (f->fence.operation == PG_FENCE_ACQUIRE) {
         flusher_log_ended_backends(f);
         f->end_holders = is_wait_timeout(&copy);
@@ -430,7 +431,8 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
             .epoch = ended.row.epoch,
             .lock = pg_fence_lock(f->fence.schema, &ended.id),
             .advance_sql = f->fence.sql[SCHEMA_ADVANCE_BATCH],
-            .insert_sql = f->fence.sql[SCHEMA_INSERT_NEW]};
+            .insert_sql = f->fence.sql[SCHEMA_INSERT_NEW],
+            .unprepared = ended.spares_entry ? f->fence.sql : NULL};
         if (ended.row.schema_version >= SCHEMA_VERSION_SUMS) {
             flusher_use_version_7(f);
         }

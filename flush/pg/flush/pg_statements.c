@@ -40,14 +40,29 @@ static void add_upserts(struct pg_params *ps, const struct flush_batch *b)
     pg_params_bytes(ps, PG_OID_TIMESTAMPTZ_ARRAY, buf_bytes(&b->expires));
 }
 
+static void send_on_entry(struct pg_connection *c, const struct pg_holder *holder, const char *name,
+    enum schema_sql sql, const struct pg_params *ps)
+{
+    if (holder->unprepared != NULL) {
+        pg_connection_query(c, holder->unprepared[sql], ps);
+    } else {
+        pg_connection_execute(c, name, ps);
+    }
+}
+
+void pg_send_delete(struct pg_connection *c, const struct pg_holder *holder, const struct pg_params *ps)
+{
+    send_on_entry(c, holder, PG_STATEMENT_DELETE, SCHEMA_DELETE, ps);
+}
+
 void pg_send_upsert(struct pg_connection *c, const struct pg_holder *holder, const struct pg_params *ps)
 {
     if (ps->n == 4) { /* only strings: a simpler statement, which costs less */
-        pg_connection_execute(c, PG_STATEMENT_UPSERT, ps);
+        send_on_entry(c, holder, PG_STATEMENT_UPSERT, SCHEMA_UPSERT, ps);
     } else if (ps->n == 6) {
         pg_connection_query(c, holder->insert_sql, ps);
     } else if (holder->typed_sql == NULL) {
-        pg_connection_execute(c, PG_STATEMENT_UPSERT_HASHES, ps);
+        send_on_entry(c, holder, PG_STATEMENT_UPSERT_HASHES, SCHEMA_UPSERT_HASHES, ps);
     } else { /* not prepared, because an acquire prepares before it knows the schema's version */
         pg_connection_query(c, holder->typed_sql, ps);
     }
@@ -71,7 +86,7 @@ int pg_send_rows(struct pg_connection *c, const struct pg_holder *holder, const 
     if (b->deletes > 0) {
         struct pg_params ps = {.n = 0};
         pg_params_bytes(&ps, PG_OID_BYTEA_ARRAY, buf_bytes(&b->deleted));
-        pg_connection_execute(c, PG_STATEMENT_DELETE, &ps);
+        pg_send_delete(c, holder, &ps);
         n++;
     }
     return n;

@@ -15,6 +15,7 @@ struct pg_holder {
     const char *typed_sql; /* SCHEMA_UPSERT_TYPED, likewise */
     const char *advance_sql; /* SCHEMA_ADVANCE_BATCH, borrowed */
     const char *insert_sql;  /* SCHEMA_INSERT_NEW, borrowed */
+    char *const *unprepared; /* pg_fence.sql if the acquire has spared table entry; else NULL */
 };
 
 /* Check that @holder holds the fence and that the last batch is @predecessor; then store @batch and
@@ -25,6 +26,8 @@ void pg_send_advance(struct pg_connection *c, const struct pg_holder *holder, ui
 /* Upsert the rows in @ps, which has the parameters of SCHEMA_UPSERT, SCHEMA_UPSERT_TYPED or
  * SCHEMA_INSERT_NEW. Sends one statement. */
 void pg_send_upsert(struct pg_connection *c, const struct pg_holder *holder, const struct pg_params *ps);
+/* Likewise for SCHEMA_DELETE. */
+void pg_send_delete(struct pg_connection *c, const struct pg_holder *holder, const struct pg_params *ps);
 /* Upsert and delete the rows of @b. Returns the number of statements. */
 int pg_send_rows(struct pg_connection *c, const struct pg_holder *holder, const struct flush_batch *b);
 /* Like pg_send_rows, but the server skips the rows that it refuses with a SQLSTATE matching @refusals

@@ -367,7 +367,7 @@ static void batch_send_part(struct pg_table_batch *b, const uint32_t *rows, uint
     if (part->map == NULL) {
         pg_connection_request_results(b->tables->conn);
         if (part->deletes) {
-            pg_connection_execute(b->tables->conn, PG_STATEMENT_DELETE, &ps);
+            pg_send_delete(b->tables->conn, b->tables->holder, &ps);
         } else {
             pg_send_upsert(b->tables->conn, b->tables->holder, &ps);
         }

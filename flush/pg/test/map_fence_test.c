@@ -392,6 +392,49 @@ TEST_WITH(mappings_survive_dump_and_restore, catalog_reset, NULL)
     assert_false(catalog_acquire()->all[0].def->fields[1]->has_number); /* 3 is another column now */
 }
 
+TEST_WITH(a_table_that_was_cloned_by_a_dump_gets_triggers_of_its_own, catalog_reset, NULL)
+{
+    catalog_run("CREATE SCHEMA one; CREATE TABLE one.t (id int PRIMARY KEY) PARTITION BY RANGE (id);"
+                "CREATE TABLE one.part PARTITION OF one.t DEFAULT; GRANT USAGE ON SCHEMA one TO nodes;"
+                "GRANT ALL ON one.t TO nodes; SELECT wb.map('a:<id>', 'one.t', '{}')");
+    run_program((const char *[]){"pg_dump", "-Fc", "--no-sync", "-n", "one", "-f", "dump", server.dsn, NULL});
+    catalog_run("ALTER SCHEMA one RENAME TO two");
+    catalog_expect("SELECT wb.map('b:<id>', 'two.t', '{}')", "triggers of another mapping");
+    run_program((const char *[]){"pg_restore", "-1", "-d", server.dsn, "dump", NULL});
+    catalog_run("SELECT wb.map('b:<id>', 'two.t', '{}')");
+    catalog_reported();
+    catalog_run("INSERT INTO one.t VALUES (1); INSERT INTO two.t VALUES (2)");
+    assert_string_equal(catalog_reported(), "a:1 b:2 ");
+    catalog_run("DROP SCHEMA one, two CASCADE");
+}
+
+/* The batch has passed the fence before unmap commits, and gets the table afterwards. */
+TEST_WITH(the_check_of_a_table_without_triggers_notices_unmap, catalog_reset, NULL)
+{
+    catalog_run("SELECT wb.map('u:<id>', 'users', '{*}', watch => false)");
+    const struct map *users = &catalog_acquire()->all[0];
+    catalog_run(check_altered_sql(users, users->def->facts, false));
+    catalog_run("SELECT wb.unmap('u:<id>')");
+    catalog_expect(check_altered_sql(users, users->def->facts, false), "WB004");
+}
+
+TEST_WITH(a_move_takes_the_value_that_a_running_batch_writes, catalog_reset, NULL)
+{
+    PGconn *admin = PQconnectdb(server.dsn);
+    catalog_run("INSERT INTO wb.entry VALUES ('u:1', 'old', 1), ('u:2', 'old', 1);"
+                "ALTER FUNCTION wb.map RESET lock_timeout");
+    catalog_run("BEGIN; UPDATE wb.entry SET value = 'new'; DELETE FROM wb.entry WHERE key = 'u:2'");
+    assert_true(PQsendQuery(admin, "SELECT wb.map('u:<id>', 'users', value => 'name', moves => true)"));
+    probe_run_until_blocked(&catalog_flusher, 1);
+    catalog_run("COMMIT");
+    for (PGresult *result; (result = PQgetResult(admin)) != NULL; PQclear(result)) {
+        assert_string_equal(PQresultErrorMessage(result), "");
+    }
+    PQfinish(admin);
+    catalog_run("ALTER FUNCTION wb.map SET lock_timeout = '2s'");
+    assert_text("SELECT string_agg(id || name, ' ') FROM users", "1new");
+}
+
 #define ODD        "W\"'%s\\ $$ $body$"
 #define ODD_QUOTED "\"W\"\"'%s\\ $$ $body$\""
 
@@ -408,7 +451,7 @@ TEST_WITH(odd_names_stay_names, catalog_reset, NULL)
                 " \"select\" int, \"a=b\" int, \"*\" int, \"NULL\" int, \"{,\\\"\" }\" int);"
                 "INSERT INTO " ODD_QUOTED ".entry VALUES ('%s''k''', NULL, 1, NULL, '{\"select\":1}');"
                 "SELECT " ODD_QUOTED ".map($q$%s'<" ODD ">$q$, $q$" ODD_QUOTED "$q$, '{*}', moves => true)");
-    assert_string_equal(catalog_reported(), "* %s'k' ");
+    assert_string_equal(catalog_reported(), "%s'k' * ");
     catalog_run("UPDATE " ODD_QUOTED " SET \"select\" = 1; SELECT " ODD_QUOTED ".check_maps()");
     assert_string_equal(catalog_reported(), "");
     probe_acquire(&p, &id, 1);

@@ -57,6 +57,10 @@ TEST(an_owner_maps_replaces_forgets_and_unmaps_its_table)
         "(0)");
     says(AS_APP MAP("") "ALTER TABLE ours RENAME TO renamed; SELECT wb.unmap('o:<id>')", "ordinary keys");
     says(AS_APP MAP("") "DROP TABLE ours; SELECT wb.unmap('o:<id>')", "ordinary keys");
+    says("CREATE SCHEMA s AUTHORIZATION app; GRANT USAGE ON SCHEMA s TO nodes;" AS_APP
+         "ALTER TABLE ours SET SCHEMA s; SELECT wb.map('o:<id>', 's.ours', value => 'v');"
+         "DROP SCHEMA s CASCADE; SELECT wb.unmap('o:<id>')",
+        "ordinary keys");
     says(AS_APP "SELECT wb.map('e', 'ours', appends => '{id, v}'); SET CONSTRAINTS ALL IMMEDIATE;"
                 "SELECT ROW(readable_from) FROM wb.meta",
         "(7)");
@@ -73,6 +77,17 @@ TEST(a_mapper_hides_no_entries_and_moves_them_only_with_rights_on_them)
     says(ENTRY "GRANT SELECT, DELETE ON wb.entry TO app;" AS_APP MAP(", moves => true"), "1 keys moved");
 }
 
+#define MOVER        "GRANT SELECT, DELETE ON wb.entry TO app;" AS_APP MAP(", moves => true")
+#define LATE_ENTRY   "RESET ROLE;" ENTRY
+#define AS_IF_COMMIT "SET CONSTRAINTS ALL IMMEDIATE;"
+
+TEST(only_the_caller_of_map_moves_the_keys_that_arrive_before_its_commit)
+{
+    says(MOVER LATE_ENTRY AS_APP AS_IF_COMMIT "SELECT v FROM ours", "stored");
+    says(MOVER LATE_ENTRY AS_IF_COMMIT, "written before the mapping was committed");
+    says(MOVER "SET ROLE pg_monitor;" AS_IF_COMMIT "SELECT 'committed'", "committed");
+}
+
 TEST(a_mapper_has_no_right_on_the_table_or_mapping_of_another)
 {
     says(AS_APP "SELECT array_agg(relname ORDER BY relname) FROM pg_class"
@@ -81,6 +96,7 @@ TEST(a_mapper_has_no_right_on_the_table_or_mapping_of_another)
         "{mapping,meta,ours}");
     says(AS_APP "SELECT wb.unmap('t:<id>')", NOT_OWNER);
     says("ALTER TABLE theirs RENAME TO renamed;" AS_APP "SELECT wb.unmap('t:<id>')", NOT_OWNER);
+    says("ALTER SCHEMA public RENAME TO renamed;" AS_APP "SELECT wb.unmap('t:<id>')", NOT_OWNER);
     says(AS_APP "SELECT wb.forget('t:<id>')", NOT_OWNER);
     says(AS_APP "SELECT wb.map('t:<id>', 'ours', value => 'v', replaces => true)", NOT_OWNER);
     says(AS_APP "DELETE FROM wb.mapping", NOT_OWNER);

@@ -235,7 +235,7 @@ TEST_WITH(mappings_triggers_and_the_objects_of_users_survive_the_last_step, crea
         /* without the hash of the facts */
         "SELECT (overlay(e PLACING '' FROM position('\\x9901' IN e) FOR 10),"
         " ARRAY(SELECT r FROM report AS r), wb.map_triggers_state(m),"
-        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname !~ 'wbcache_(guard|parts|commit)'"
+        " ARRAY(SELECT (oid, xmin) FROM pg_trigger WHERE tgname !~ 'wbcache_(guard|parts|commit|arrivals)'"
         " ORDER BY oid),"
         " 'calls'::regclass, has_table_privilege('app', 'wb.maps', 'SELECT')) FROM wb.mapping AS m,"
         " wb.map_encode_all() AS all_maps, substr(all_maps, position('t:<id>' IN all_maps)) AS e";

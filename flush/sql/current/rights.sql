@@ -75,9 +75,10 @@ BEGIN
         RETURN m;
     END IF;
     SELECT pg_has_role(relowner, 'USAGE') INTO is_owner FROM pg_class WHERE oid = wb.map_table_oid(m);
-    IF NOT FOUND AND TG_OP = 'DELETE' THEN -- the table was renamed or dropped
+    IF NOT FOUND AND TG_OP = 'DELETE' THEN -- renamed or dropped; without its schema, it is nobody's
         is_owner := coalesce((SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = m.numbers_of),
-            (SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace WHERE nspname = m.table_schema));
+            (SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace WHERE nspname = m.table_schema),
+            true);
     END IF;
     IF is_owner IS NOT TRUE THEN
         RAISE insufficient_privilege USING MESSAGE = format(
@@ -111,9 +112,14 @@ BEGIN
 END
 $$;
 
+-- Any batch may put keys of a new mapping into table entry, so all must wait until the transaction ends. For
+-- a mapping that was removed, the lock on its table is enough.
 CREATE OR REPLACE FUNCTION wb.map_announce(p_id bigint) RETURNS void
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
+    IF EXISTS (SELECT FROM wb.mapping WHERE id = p_id) THEN
+        LOCK TABLE wb.flush_state IN SHARE ROW EXCLUSIVE MODE;
+    END IF;
     PERFORM wb.map_next_generation();
     PERFORM wb.map_keep_older_nodes_out(m) FROM wb.mapping AS m WHERE id = p_id;
 END
@@ -128,8 +134,8 @@ SELECT EXISTS (
      WHERE m.id = p_id)
 $$;
 
--- The new generation stops all batches until the transaction ends, so it comes at COMMIT. Until then, batches
--- may put keys of the pattern into table entry.
+-- A new mapping stops all batches until the transaction ends, so it is announced at COMMIT. Until then,
+-- batches may put keys of the pattern into table entry.
 CREATE OR REPLACE FUNCTION wb.map_commit() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '2s' SET jit = off
 AS $$

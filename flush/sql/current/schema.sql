@@ -3,8 +3,10 @@
 \ir change_tables.sql
 \ir dropped_tables.sql
 \ir fact_types.sql
+\ir move_types.sql
 \ir functions.sql
 \ir entry_triggers.sql
 \ir part_triggers.sql
 \ir rights_triggers.sql
+\ir move_triggers.sql
 DO $$ BEGIN PERFORM wb.begin_if_empty(); END $$;

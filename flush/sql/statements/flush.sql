@@ -43,7 +43,7 @@ SELECT place, pg_catalog.pg_postmaster_start_time(), pg_catalog.pg_try_advisory_
 -- Write strings. No condition on the version: the fence puts the transactions in order.
 -- $1 bytea[]: keys, $2 bytea[]: values, $3 int8[]: versions, $4 timestamptz[]: expires_at
 INSERT INTO wb.entry AS e (key, value, version, expires_at)
-SELECT * FROM UNNEST($1, $2, $3, $4)
+SELECT * FROM UNNEST($1::bytea[], $2::bytea[], $3::int8[], $4::timestamptz[])
 ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
     expires_at = excluded.expires_at, fields = NULL;
 
@@ -55,7 +55,7 @@ ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.versi
 -- $5 bytea[]: fields, a hash's JSON text in UTF-8, NULL for a string
 INSERT INTO wb.entry AS e (key, value, version, expires_at, fields)
 SELECT u.k, u.v, u.n, u.e, pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.jsonb
-  FROM UNNEST($1, $2, $3, $4, $5) AS u (k, v, n, e, f)
+  FROM UNNEST($1::bytea[], $2::bytea[], $3::int8[], $4::timestamptz[], $5::bytea[]) AS u (k, v, n, e, f)
 ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
     expires_at = excluded.expires_at, fields = excluded.fields;
 

@@ -46,7 +46,8 @@ END
 $$;
 
 -- check_unchanged costs as much as 100 rows for each table. So the session remembers the versions of each
--- table's rows in the catalog, and checks only tables whose versions differ, or whose oid is given as 0.
+-- table's rows in the catalog, and checks only tables whose versions differ, or whose oid is given as 0. The
+-- generation counts as a version: wb.unmap may have committed while the batch waited for the table.
 --
 -- Only heartbeats (p_widely) look at types, partitions and rights. Row-level security cannot wait for them:
 -- a write to a hidden row would be dropped. Built-in types have oids below 16384.
@@ -59,7 +60,7 @@ DECLARE
 BEGIN
     FOR t IN
         SELECT i, concat('wbcache.checked_', p_widely, p_ids[i]) AS setting, (
-            SELECT concat(c.oid::regclass, c.xmin,
+            SELECT concat(c.oid::regclass, c.xmin, (SELECT maps FROM wb.meta),
                 ARRAY(SELECT CASE WHEN p_widely AND atttypid >= 16384
                                   THEN xmin || wb.map_type_versions(atttypid) ELSE xmin::text END
                         FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0),
@@ -96,14 +97,12 @@ BEGIN
 END
 $$;
 
--- Wait for running batches, and make later ones fail until they have acquired the fence again. The caller
--- has locked the application's tables: a batch, too, locks them before the fence row.
+-- Make the batches that begin after this transaction fail until they have acquired the fence again.
 --
 -- The check is a trigger behind flush_advance, so a database that never had a mapping does not pay for it.
 CREATE OR REPLACE FUNCTION wb.map_next_generation() RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
-    LOCK TABLE wb.flush_state IN SHARE ROW EXCLUSIVE MODE;
     IF NOT EXISTS (SELECT FROM pg_trigger WHERE tgname = 'wbcache_maps'
                       AND tgrelid = format('%s.flush_state', (wb.map_home()).schema)::regclass) THEN
         CREATE TRIGGER wbcache_maps AFTER UPDATE OF last_batch ON wb.flush_state FOR EACH ROW

@@ -22,7 +22,7 @@ BEGIN
        FROM pg_trigger WHERE tgrelid = 'wb.mapping'::regclass AND tgname = 'wbcache_commit'
         AND tgenabled <> 'A'
         AND (tgenabled <> 'O' OR current_setting('session_replication_role') = 'replica');
-    SET CONSTRAINTS wb.wbcache_commit DEFERRED;
+    SET CONSTRAINTS wb.wbcache_arrivals, wb.wbcache_commit DEFERRED;
     PERFORM set_config('wbcache.mapping', 'on', true);
 END
 $$;
@@ -188,7 +188,6 @@ BEGIN
     PERFORM wb.map_warn_of_dropped_adds(m) WHERE replaces;
     m := wb.map_store(m, replaces);
     PERFORM wb.map_check_key_forms(m);
-    PERFORM wb.map_announce(m.id) WHERE moves; -- no batch may write the keys that are being moved
     IF NOT pg_catalog.has_table_privilege('wb.entry', 'SELECT') THEN
         PERFORM wb.map_refuse('keys of %s are in %s.entry: delete them; moves => true needs SELECT and '
             'DELETE on that table', pattern, (wb.map_home()).schema::pg_catalog.text)
@@ -196,12 +195,13 @@ BEGIN
         RETURN wb.map_summary(m, 0);
     END IF;
     PERFORM wb.map_refuse_stored_keys(m);
+    PERFORM pg_catalog.set_config(pg_catalog.concat('wbcache.mover_', m.id), current_user, true) WHERE moves;
     -- Only expired collections are left, which this deletes.
     PERFORM wb.map_move_entries(wb.map_as_written(m), false, pg_catalog.current_setting('search_path'))
       WHERE members IS NOT NULL;
     RETURN wb.map_summary(m, wb.map_move_entries(m, moves, pg_catalog.current_setting('search_path')));
 EXCEPTION WHEN lock_not_available THEN
-    RAISE EXCEPTION 'a transaction has held %, the mappings or the fence rows for 2 s: nothing was changed; '
+    RAISE EXCEPTION 'a transaction has held %, its keys or the mappings for 2 s: nothing was changed; '
         'try again', "table" USING ERRCODE = SQLSTATE;
 END
 $$;
@@ -230,12 +230,17 @@ DECLARE
 BEGIN
     PERFORM wb.map_begin_change();
     m := wb.map_find(pattern);
+    PERFORM set_config('wbcache.mapping', '', true); -- a pending trigger would make DROP SCHEMA fail
     DELETE FROM wb.mapping WHERE id = m.id;
     PERFORM wb.map_drop_triggers(m);
-    SET CONSTRAINTS wb.wbcache_commit IMMEDIATE; -- a pending trigger would make DROP SCHEMA fail
+    IF (SELECT has_table_privilege(oid, 'UPDATE') AND has_schema_privilege(relnamespace, 'USAGE')
+          FROM pg_class WHERE oid = wb.map_table_oid(m) AND relkind IN ('r', 'p')) THEN
+        EXECUTE format('LOCK TABLE %s IN SHARE MODE', wb.map_table_name(m)); -- it may have had no triggers
+    END IF;
+    PERFORM wb.map_announce(m.id);
     RETURN format('%s are ordinary keys; the rows of %s stay', pattern, wb.map_table_name(m));
 EXCEPTION WHEN lock_not_available THEN
-    RAISE EXCEPTION 'a transaction has held the table of % or the fence rows for 2 s: nothing was changed; '
+    RAISE EXCEPTION 'a transaction has held the table of % or the mappings for 2 s: nothing was changed; '
         'try again', pattern USING ERRCODE = SQLSTATE;
 END
 $$;

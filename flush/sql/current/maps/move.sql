@@ -37,17 +37,15 @@ SELECT CASE WHEN p_text ~ E'^\\\\x([0-9a-fA-F]{2})*$' THEN p_text::bytea ELSE co
 $$;
 
 -- The columns that an entry sets, with their values as SQL.
-CREATE OR REPLACE FUNCTION wb.map_entry_columns(m wb.mapping, t wb.map_table, p_key bytea)
+CREATE OR REPLACE FUNCTION wb.map_entry_columns(m wb.mapping, t wb.map_table, e wb.map_entry)
 RETURNS TABLE (name text, role text, literal text)
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-    parts bytea[] := wb.map_split_key(m, p_key);
+    parts bytea[] := wb.map_split_key(m, e.key);
     texts bytea[] := parts;
-    e record;
     f record;
     i int;
 BEGIN
-    SELECT * INTO e FROM wb.entry WHERE key = p_key;
     IF m.is_string <> (e.fields IS NULL) THEN
         PERFORM wb.map_refuse('it is a %s', CASE WHEN m.is_string THEN 'hash' ELSE 'string' END);
     ELSIF octet_length(e.value) > 1048576 THEN
@@ -124,19 +122,18 @@ END
 $$;
 
 -- The statements that write an entry to its row.
-CREATE OR REPLACE FUNCTION wb.map_move_sql(m wb.mapping, t wb.map_table, p_key bytea,
+CREATE OR REPLACE FUNCTION wb.map_move_sql(m wb.mapping, t wb.map_table, e wb.map_entry,
     OUT updates text, OUT inserts text)
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     target text := wb.map_table_name(m);
 BEGIN
-    PERFORM wb.map_refuse('it is a %s', e.type) FROM wb.entry AS e
-      WHERE e.key = p_key AND e.fields IS NOT NULL AND e.type <> 'hash';
+    PERFORM wb.map_refuse('it is a %s', e.type) WHERE e.fields IS NOT NULL AND e.type <> 'hash';
     PERFORM wb.map_refuse('follows does not go with moves: write it with SQL, and delete the key')
       WHERE wb.map_has_follows(m);
     IF 'citext' = ANY (m.key_types) THEN
         PERFORM wb.map_refuse('a citext in a key must be in lower case: rename or delete the key')
-           FROM unnest(m.key_types, wb.map_split_key(m, p_key)) AS k (type, bytes),
+           FROM unnest(m.key_types, wb.map_split_key(m, e.key)) AS k (type, bytes),
                 convert_from(bytes, 'UTF8') AS part
           WHERE type = 'citext' AND lower(part COLLATE "default") <> part;
     END IF;
@@ -148,9 +145,9 @@ BEGIN
                string_agg(inserted, ', '))
       INTO updates, inserts
       FROM unnest(t.columns) AS c
-      LEFT JOIN wb.map_entry_columns(m, t, p_key) AS e ON quote_ident(c.name) = e.name AND c.role = e.role,
-           wb.map_move_column(m, c, e.literal)
-     WHERE e.name IS NOT NULL OR c.role = 'expires' AND c.not_null AND c.sql_default IS NULL;
+      LEFT JOIN wb.map_entry_columns(m, t, e) AS w ON quote_ident(c.name) = w.name AND c.role = w.role,
+           wb.map_move_column(m, c, w.literal)
+     WHERE w.name IS NOT NULL OR c.role = 'expires' AND c.not_null AND c.sql_default IS NULL;
 END
 $$;
 
@@ -171,18 +168,19 @@ $$;
 
 -- A stored number may be a total, or only the increments that a program has buffered. So it must neither
 -- replace a count nor be added to one.
-CREATE OR REPLACE FUNCTION wb.map_refuse_moved_counts(m wb.mapping, t wb.map_table, p_key bytea, p_path text)
-RETURNS void LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+CREATE OR REPLACE FUNCTION wb.map_refuse_moved_counts(m wb.mapping, t wb.map_table, e wb.map_entry,
+    p_path text) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     matches text;
     counted text;
 BEGIN
     SELECT string_agg(moved.matches, ' AND '),
-           string_agg(e.name || ' OPERATOR(pg_catalog.<>) 0', ' OR ') FILTER (WHERE c.name = ANY (m.adds))
+           string_agg(w.name || ' OPERATOR(pg_catalog.<>) 0', ' OR ') FILTER (WHERE c.name = ANY (m.adds))
       INTO matches, counted
       FROM unnest(t.columns) AS c
-      JOIN wb.map_entry_columns(m, t, p_key) AS e ON quote_ident(c.name) = e.name AND c.role = e.role,
-           wb.map_move_column(m, c, e.literal) AS moved;
+      JOIN wb.map_entry_columns(m, t, e) AS w ON quote_ident(c.name) = w.name AND c.role = w.role,
+           wb.map_move_column(m, c, w.literal) AS moved;
     IF counted IS NOT NULL AND wb.map_execute(
         format('SELECT FROM %s WHERE %s AND (%s)', wb.map_table_name(m), matches, counted), p_path) > 0 THEN
         PERFORM wb.map_refuse('its row has a count already, which the key would replace: if the keys are '
@@ -192,8 +190,19 @@ BEGIN
 END
 $$;
 
--- Move the entries or refuse, and return their number. Expired entries are deleted. The flush and the table's
--- writers wait meanwhile, so the number is limited. p_path is the search_path for the application's triggers.
+-- Delete an entry, and return it; NULLs if it is gone. Batches are running, so an entry that was only read
+-- could change. From now on they set its key aside, like any locked row.
+CREATE OR REPLACE FUNCTION wb.map_take_entry(p_key bytea, p_path text, OUT e wb.map_entry)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    PERFORM pg_catalog.set_config('search_path', p_path, true);
+    DELETE FROM wb.entry WHERE key OPERATOR(pg_catalog.=) p_key
+    RETURNING key, value, version, expires_at, fields, type INTO e;
+END
+$$;
+
+-- Move the entries or refuse, and return their number. Expired entries are deleted. The table's writers wait
+-- meanwhile, so the number is limited. p_path is the search_path for the application's triggers.
 CREATE OR REPLACE FUNCTION wb.map_move_entries(m wb.mapping, p_moves boolean, p_path text) RETURNS bigint
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp
 SET TimeZone = 'UTC' SET DateStyle = ISO SET bytea_output = hex
@@ -202,7 +211,8 @@ DECLARE
     t wb.map_table := wb.map_facts(m, (wb.map_home()).nodes);
     n bigint;
     total bigint;
-    e record;
+    next_key bytea;
+    e wb.map_entry;
     statements record;
     written bigint;
 BEGIN
@@ -215,27 +225,45 @@ BEGIN
             'moves => true, which needs writes, and overwrites the rows. Buffered increments must be added '
             'with SQL instead', n::text, m.pattern, (wb.map_home()).schema::text, wb.map_table_name(m));
     END IF;
-    SELECT NULL::bytea AS key, false AS expired INTO e;
+    n := 0;
     BEGIN
-        FOR e IN SELECT * FROM wb.map_entries(m, total::int) LOOP
-            IF NOT e.expired THEN
-                statements := wb.map_move_sql(m, t, e.key);
-                PERFORM wb.map_refuse_moved_counts(m, t, e.key, p_path) WHERE m.adds <> '{}';
-                written := wb.map_execute(statements.updates, p_path, m.time_zone);
-                IF written = 0 AND m.creates THEN
-                    written := wb.map_execute(statements.inserts, p_path, m.time_zone);
-                END IF;
-                IF written = 0 THEN
-                    PERFORM wb.map_refuse('it has no row, and creates => false or a trigger forbids one');
-                END IF;
+        FOR next_key IN SELECT key FROM wb.map_entries(m, total::int) LOOP
+            e := wb.map_take_entry(next_key, p_path);
+            CONTINUE WHEN e.key IS NULL OR e.expires_at <= now();
+            PERFORM wb.map_refuse('it was written just now') WHERE (p_moves AND m.writes) IS NOT TRUE;
+            statements := wb.map_move_sql(m, t, e);
+            PERFORM wb.map_refuse_moved_counts(m, t, e, p_path) WHERE m.adds <> '{}';
+            written := wb.map_execute(statements.updates, p_path, m.time_zone);
+            IF written = 0 AND m.creates THEN
+                written := wb.map_execute(statements.inserts, p_path, m.time_zone);
             END IF;
-            PERFORM wb.map_execute(format('DELETE FROM %s.entry WHERE key OPERATOR(pg_catalog.=) %L',
-                (wb.map_home()).schema, e.key), p_path);
+            IF written = 0 THEN
+                PERFORM wb.map_refuse('it has no row, and creates => false or a trigger forbids one');
+            END IF;
+            n := n + 1;
         END LOOP;
     EXCEPTION WHEN OTHERS THEN
-        RAISE EXCEPTION 'key % cannot be moved to %: %', pg_catalog.encode(e.key, 'escape'),
+        RAISE EXCEPTION 'key % cannot be moved to %: %', pg_catalog.encode(next_key, 'escape'),
             wb.map_table_name(m), SQLERRM USING ERRCODE = SQLSTATE;
     END;
     RETURN n;
+END
+$$;
+
+-- At COMMIT: stop the batches, and move the keys that they have stored since wb.map. That takes the rights
+-- and the search_path of its caller. If the role has changed, wb.map_commit refuses such keys.
+CREATE OR REPLACE FUNCTION wb.map_move_arrivals() RETURNS trigger
+LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
+BEGIN
+    IF pg_catalog.texteq(current_user,
+           pg_catalog.current_setting(pg_catalog.concat('wbcache.mover_', NEW.id), true)) THEN
+        PERFORM wb.map_announce(NEW.id);
+        PERFORM wb.map_move_entries(m, true, pg_catalog.current_setting('search_path'))
+           FROM wb.mapping AS m WHERE m.id OPERATOR(pg_catalog.=) NEW.id;
+    END IF;
+    RETURN NULL;
+EXCEPTION WHEN lock_not_available THEN
+    RAISE EXCEPTION 'a transaction has held the fence rows or keys of % for 2 s: nothing was changed; '
+        'try again', NEW.pattern USING ERRCODE = SQLSTATE;
 END
 $$;

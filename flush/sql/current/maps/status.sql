@@ -65,7 +65,7 @@ COMMENT ON COLUMN wb.maps.watch IS 'watched, or UNWATCHED: what others change in
     'its key is in memory. NULL with appends.';
 COMMENT ON COLUMN wb.maps.broken IS 'Why the mapping no longer fits its table; NULL if it does.';
 COMMENT ON COLUMN wb.maps.acquired IS
-    'Every group has acquired its fence, and so has read the mappings, since the last map() or unmap().';
+    'Every group has acquired its fence, and so has read the mappings, since the last call of map().';
 COMMENT ON COLUMN wb.maps.call IS 'Creates this mapping again.';
 COMMENT ON COLUMN wb.maps.adds IS 'The fields that are counters.';
 COMMENT ON COLUMN wb.maps.appends IS 'The keys are streams, and each of their events is a new row.';

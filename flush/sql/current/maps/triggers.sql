@@ -104,12 +104,30 @@ BEGIN
 END
 $$;
 
+-- A table that was cloned by a dump has copies of the triggers of its original. A renamed table has the
+-- triggers themselves: then the table that their mapping names lacks them.
+CREATE OR REPLACE FUNCTION wb.map_drop_copied_triggers(m wb.mapping) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    copied name;
+BEGIN
+    FOR copied IN
+        SELECT tgname FROM wb.mapping AS o, pg_trigger AS t JOIN pg_trigger AS original USING (tgfoid, tgname)
+         WHERE t.tgrelid = wb.map_table_oid(m) AND t.tgparentid = 0 AND o.id <> m.id
+           AND tgfoid = to_regprocedure(wb.map_trigger_function(o)) AND original.tgrelid = wb.map_table_oid(o)
+    LOOP
+        EXECUTE format('DROP TRIGGER %I ON %s', copied, wb.map_table_name(m));
+    END LOOP;
+END
+$$;
+
 -- The flush's own writes are not reported, but what they set off is: cascades run inside triggers. The WHEN
 -- clause costs each statement about as much as it saves in ten rows of a flush, so a table that the flush
 -- never writes has none.
 CREATE OR REPLACE FUNCTION wb.map_create_triggers(m wb.mapping) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
+    PERFORM wb.map_drop_copied_triggers(m);
     IF NOT m.watch THEN
         RETURN;
     ELSIF pg_has_role(wb.map_owner(), 'USAGE') THEN
@@ -127,7 +145,8 @@ BEGIN
         END);
 EXCEPTION WHEN duplicate_object THEN
     PERFORM wb.map_refuse('%s has the triggers of another mapping, under its former name or of another '
-        'cluster: unmap that first', wb.map_table_name(m));
+        'cluster: unmap that first. If the table is a copy, drop its triggers wbcache_changed and '
+        'wbcache_truncated', wb.map_table_name(m));
 END
 $$;
 
