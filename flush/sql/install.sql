@@ -11,8 +11,8 @@ BEGIN
     SELECT rolname INTO nodes FROM pg_roles WHERE rolname IN (login, regexp_replace(login, '[.@][^.@]*$', ''))
      ORDER BY length(rolname) DESC LIMIT 1;
     IF NOT FOUND THEN
-        RAISE undefined_object USING MESSAGE = format('the nodes'' role %I does not exist: create it first, or '
-            'correct the user in the setting database', login);
+        RAISE undefined_object USING MESSAGE = format('the nodes'' role %I does not exist: create it first, '
+            'or correct the user in the setting database', login);
     ELSIF nodes <> login THEN
         RAISE NOTICE 'there is no role %: the rights of that login go to role %', login, nodes;
     END IF;

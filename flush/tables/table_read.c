@@ -231,13 +231,18 @@ static uint32_t first_in_index(const struct map *map, uint32_t n)
     return first;
 }
 
-/* Append a WHERE clause: the first @n key columns of row t are those of key k. */
-static void sql_add_where_key(struct buf *sql, const struct map *map, uint32_t n)
+/* Append a WHERE clause: the first @n key columns of row t are those of key k. With @single, that key is read
+ * from the arrays that begin at parameter @param. */
+static void sql_add_where_key(struct buf *sql, const struct map *map, uint32_t param, uint32_t n, bool single)
 {
     buf_printf(sql, " WHERE true");
     for (uint32_t i = 0; i < n; i++) {
         char text[16];
-        snprintf(text, sizeof text, "k.c%u", i);
+        if (single) {
+            snprintf(text, sizeof text, "$%u[1]", param + i);
+        } else {
+            snprintf(text, sizeof text, "k.c%u", i);
+        }
         buf_printf(sql, " AND ");
         table_sql_key_matches(sql, map->fields[i].def, text, i == first_in_index(map, n));
     }
@@ -248,9 +253,9 @@ static void sql_add_where_key(struct buf *sql, const struct map *map, uint32_t n
  *   - ORDER BY the index's first column rules out other indexes, because sorting is turned off. Otherwise the
  *     planner might scan a whole other index of a table that it believes small.
  *   - That column is compared with = ANY, since with a plain = the planner would drop the ORDER BY. */
-static void sql_add_look_up(struct buf *sql, const struct map *map)
+static void sql_add_look_up(struct buf *sql, const struct map *map, bool single)
 {
-    sql_add_where_key(sql, map, map->n_keys);
+    sql_add_where_key(sql, map, 5, map->n_keys, single);
     buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first_in_index(map, map->n_keys)));
 }
 
@@ -318,7 +323,7 @@ char *table_read_flat_load_sql(const struct map *map, const char *fence)
 
 /* The test for deleted rows is outside the look-up, so that the planner is not tempted by a partial index on
  * that condition. */
-char *table_read_load_sql(const struct map *map, const char *fence)
+char *table_read_load_sql(const struct map *map, const char *fence, bool single)
 {
     struct buf sql = {0};
     buf_printf(&sql, "SELECT f.*, k.n, r.version, r.expires, r.fits");
@@ -334,7 +339,7 @@ char *table_read_load_sql(const struct map *map, const char *fence)
     buf_printf(&sql, " AS live FROM %s AS t LEFT JOIN LATERAL (", map->def->sql_table);
     sql_add_bounded_texts(&sql, map);
     buf_printf(&sql, ") AS v ON true");
-    sql_add_look_up(&sql, map);
+    sql_add_look_up(&sql, map, single);
     buf_printf(&sql, ") AS r ON true) ON true");
     return (char *)sql.data;
 }
@@ -421,12 +426,12 @@ char *table_read_expired_sql(const struct map *map, bool after, bool reads_ctid)
 /* Append the clauses from FROM on, for a page of the collection k. As in sql_add_look_up, "= ANY" and the
  * order leave the planner only the key's index: not one on the member alone, which would read all
  * collections. If the key's index does not end with the member, each page sorts the collection's rows. */
-static void sql_add_page(struct buf *sql, const struct map *map, bool after)
+static void sql_add_page(struct buf *sql, const struct map *map, bool after, bool single)
 {
     uint32_t member = map->n_keys - 1;
     const Wbmap__Field *def = map->fields[member].def;
     buf_printf(sql, " FROM %s AS t", map->def->sql_table);
-    sql_add_where_key(sql, map, member);
+    sql_add_where_key(sql, map, 6, member, single);
     if (after) {
         char text[16];
         snprintf(text, sizeof text, "$%u", 6 + table_read_members_arrays(map));
@@ -472,7 +477,7 @@ static void sql_add_member_text(struct buf *sql, const struct map *map)
 
 /* Append the condition that the values in the page of a hash have at most $5 bytes. The length of a text is
  * known without fetching it. Other types must be converted, so their stored size is tested first. */
-static void sql_add_page_fits(struct buf *sql, const struct map *map, bool after)
+static void sql_add_page_fits(struct buf *sql, const struct map *map, bool after, bool single)
 {
     uint32_t type = map->fields[map->n_keys].def->type_oid;
     buf_printf(sql, "CASE");
@@ -481,18 +486,18 @@ static void sql_add_page_fits(struct buf *sql, const struct map *map, bool after
         buf_printf(sql, " WHEN (SELECT pg_catalog.sum(n) FROM (SELECT CASE WHEN ");
         sql_add_exists(sql, map);
         buf_printf(sql, " THEN pg_catalog.pg_column_size(t.%s) END AS n", column_name(map, map->n_keys));
-        sql_add_page(sql, map, after);
+        sql_add_page(sql, map, after, single);
         buf_printf(sql, ") AS p) > ($5 * %d) THEN false", STORED_BYTES_MAX / LIMIT_VALUE_BYTES);
     }
     buf_printf(sql, " WHEN (SELECT pg_catalog.sum(n) FROM (SELECT pg_catalog.octet_length(");
     sql_add_member_text(sql, map);
     buf_printf(sql, ") AS n");
-    sql_add_page(sql, map, after);
+    sql_add_page(sql, map, after, single);
     buf_printf(sql, ") AS p) > $5 THEN false ELSE true END");
 }
 
 /* An element of an array costs both sides less than a row of the result would. */
-char *table_read_members_sql(const struct map *map, const char *fence, bool after)
+char *table_read_members_sql(const struct map *map, const char *fence, bool after, bool single)
 {
     struct buf sql = {0};
     bool texts = map->kind->columns != MAP_COLUMNS_NONE || map->def->sql_deleted != NULL;
@@ -501,7 +506,7 @@ char *table_read_members_sql(const struct map *map, const char *fence, bool afte
     sql_add_fence_and_keys(&sql, fence, 6, table_read_members_arrays(map));
     buf_printf(&sql, " CROSS JOIN LATERAL (SELECT ");
     if (map->kind->key_type == VALUE_HASH) {
-        sql_add_page_fits(&sql, map, after);
+        sql_add_page_fits(&sql, map, after, single);
     } else {
         buf_printf(&sql, "true");
     }
@@ -512,7 +517,7 @@ char *table_read_members_sql(const struct map *map, const char *fence, bool afte
     buf_printf(&sql, " AS name, ");
     sql_add_member_text(&sql, map);
     buf_printf(&sql, " AS text");
-    sql_add_page(&sql, map, after);
+    sql_add_page(&sql, map, after, single);
     buf_printf(&sql, ") AS p WHERE s.fits) AS r) ON true");
     return (char *)sql.data;
 }

@@ -3,7 +3,10 @@
  * Each statement is malloc'd for the caller. @map is not broken. @fence is the text of SCHEMA_LOAD_FENCE,
  * which takes the parameters $1 to $3 and gives the first three columns of each result row. If the table has
  * no matching row, the result is one row whose other columns are NULL. The types and collations of all
- * columns are fixed, so that a prepared statement survives ALTER TABLE. */
+ * columns are fixed, so that a prepared statement survives ALTER TABLE.
+ *
+ * With @single, the arrays of keys have at most one element. PostgreSQL then knows the key when the statement
+ * starts, and opens only the partition of that key. Otherwise it opens all partitions for each execution. */
 #ifndef WB_FLUSH_TABLE_READ_H
 #define WB_FLUSH_TABLE_READ_H
 
@@ -21,7 +24,7 @@ enum {
 
 /* Load rows by key. The last column says whether the row is marked as deleted; its texts are then NULL.
  * $4 int4: the most bytes of a row's texts; then a text[] for each column of the key. */
-char *table_read_load_sql(const struct map *map, const char *fence);
+char *table_read_load_sql(const struct map *map, const char *fence, bool single);
 /* A cheaper form of that, for mappings with simple types. It has the key's text as one more column, and no
  * position in TABLE_READ_NUMBER. Not for a partitioned table: each partition is searched for each key. */
 bool table_read_has_flat_load(const struct map *map);
@@ -46,7 +49,7 @@ enum {
  * the most bytes of the values in one page of a hash; then a text[] for each placeholder, or without one a
  * text[] with any text for the one collection; then, if @after, a text: the member to continue after. Members
  * that are longer than LIMIT_KEY_BYTES are skipped; all other rows count towards rows_max. */
-char *table_read_members_sql(const struct map *map, const char *fence, bool after);
+char *table_read_members_sql(const struct map *map, const char *fence, bool after, bool single);
 /* The number of those arrays. */
 static inline uint32_t table_read_members_arrays(const struct map *map)
 {

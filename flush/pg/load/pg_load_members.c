@@ -30,15 +30,15 @@ void pg_load_members_prepare(
     if (pg_load_members_continues(r)) {
         types[n++] = PG_OID_TEXT;
     }
-    char *sql = table_read_members_sql(r->map, fence, pg_load_members_continues(r));
+    char *sql = table_read_members_sql(r->map, fence, pg_load_members_continues(r), r->single);
     pg_connection_prepare(c, name, sql, types, n);
     free(sql);
 }
 
 void pg_load_members_send(struct pg_load_request *r, struct pg_connection *c, const char *name)
 {
-    pg_load_request_ask_for(r, r->n);
-    uint32_t n = r->unreadable ? 0 : r->n, n_arrays = table_read_members_arrays(r->map);
+    pg_load_request_ask_for(r, r->single ? 1 : r->n);
+    uint32_t n = r->unreadable ? 0 : r->asked, n_arrays = table_read_members_arrays(r->map);
     struct buf arrays[MAP_KEY_FIELDS_MAX] = {0};
     struct pg_params ps = {.n = 0};
     pg_load_request_add_identity(r, &ps);
@@ -128,7 +128,7 @@ static bool members_read_page(struct pg_load_answer *a, const struct pg_load_req
 
 bool pg_load_members_read(struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result)
 {
-    int n = r->unreadable ? 0 : (int)r->n;
+    int n = r->unreadable ? 0 : (int)r->asked;
     size_t n_members = 0;
     *a = (struct pg_load_answer){0};
     pg_load_answer_reserve(a, r->n, 0);

@@ -67,6 +67,7 @@ struct pg_load_request {
     struct loader_table *table; /* set by the loader */
     unsigned results_due;       /* results that the loader still expects */
     bool flat;                  /* it is sent as table_read_flat_load_sql; set by the loader */
+    bool single;                /* only its first key is sent (table_read.h); set by the loader */
     bool unreadable;            /* the first key has failed when loaded alone, and will be reported as bad */
 };
 

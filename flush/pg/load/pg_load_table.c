@@ -19,7 +19,8 @@ void pg_load_table_prepare(
     for (uint32_t i = 0; i < r->map->n_keys; i++) {
         types[n++] = PG_OID_TEXT_ARRAY;
     }
-    char *sql = r->flat ? table_read_flat_load_sql(r->map, fence) : table_read_load_sql(r->map, fence);
+    char *sql =
+        r->flat ? table_read_flat_load_sql(r->map, fence) : table_read_load_sql(r->map, fence, r->single);
     pg_connection_prepare(c, name, sql, types, n);
     free(sql);
 }

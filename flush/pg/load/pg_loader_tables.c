@@ -24,12 +24,22 @@
 enum {
     TABLE_SENT_MAX = 16, /* requests in the pipeline for one table; bounds the delay that a new lock causes */
     LOCK_RETRY_MS = 100,
-    SEARCH_REST_MS = 30000, /* the pause in searching a table after a search has timed out */
-    TABLE_LOG_MS = 10000,   /* the shortest time between two warnings about one table */
+    SEARCH_REST_MS = 30000,   /* the pause in searching a table after a search has timed out */
+    TABLE_LOG_MS = 10000,     /* the shortest time between two warnings about one table */
+    PARTITIONS_PER_LOAD = 32, /* opening this many partitions costs about as much as a load of one key */
 };
 
 /* The statements that are prepared for a table, each before its first use. */
-enum table_statement { TABLE_LOAD, TABLE_FLAT_LOAD, TABLE_FIRST_PAGES, TABLE_NEXT_PAGE, TABLE_STATEMENTS };
+enum table_statement {
+    TABLE_LOAD,
+    TABLE_FLAT_LOAD,
+    TABLE_SINGLE_LOAD,
+    TABLE_FIRST_PAGES,
+    TABLE_SINGLE_FIRST_PAGE,
+    TABLE_NEXT_PAGE,
+    TABLE_SINGLE_NEXT_PAGE,
+    TABLE_STATEMENTS,
+};
 
 /* This connection's state for one mapping. A changed mapping has another hash, and gets a new struct. */
 struct loader_table {
@@ -37,7 +47,9 @@ struct loader_table {
     uint64_t hash;
     char statements[TABLE_STATEMENTS][40]; /* their names */
     bool prepared[TABLE_STATEMENTS];
-    bool flat;         /* loads can be flat */
+    bool kind_asked;
+    bool plain; /* the table is known to be an ordinary one, without partitions */
+    uint32_t partitions;
     bool searching;    /* a search for expired rows is in the pipeline */
     uint32_t requests; /* held or sent */
     uint32_t sent;
@@ -128,10 +140,16 @@ static bool table_may_log(struct loader_table *t)
 /* The statement of @r, which is a load of keys or of members. */
 static enum table_statement table_statement_of(const struct pg_load_request *r)
 {
+    if (r->kind == PG_LOAD_KEYS && r->single) {
+        return TABLE_SINGLE_LOAD;
+    }
     if (r->kind == PG_LOAD_KEYS) {
         return r->flat ? TABLE_FLAT_LOAD : TABLE_LOAD;
     }
-    return pg_load_members_continues(r) ? TABLE_NEXT_PAGE : TABLE_FIRST_PAGES;
+    if (pg_load_members_continues(r)) {
+        return r->single ? TABLE_SINGLE_NEXT_PAGE : TABLE_NEXT_PAGE;
+    }
+    return r->single ? TABLE_SINGLE_FIRST_PAGE : TABLE_FIRST_PAGES;
 }
 
 static bool table_must_prepare(const struct pg_load_request *r)
@@ -164,16 +182,24 @@ static void table_on_kind(void *data, const PGresult *result)
 {
     struct loader_table *t = data;
     struct bytes kind;
-    t->flat = pg_result_bytes(result, 0, 0, &kind) && bytes_equal(kind, bytes_from_text("r"));
+    int32_t partitions;
+    t->plain = pg_result_bytes(result, 0, 0, &kind) && bytes_equal(kind, bytes_from_text("r"));
+    if (!t->plain && pg_result_int4(result, 0, 1, &partitions)) {
+        t->partitions = (uint32_t)partitions;
+    }
 }
 
-/* Learn whether later loads can be flat. The answer comes before that of @r, which keeps its table alive. */
+/* Learn which statements suit later loads. The answer comes before that of @r, which keeps its table alive.
+ * Unlike pg_partition_tree, the query waits for no lock. */
 static void loader_ask_table_kind(struct pg_loader *l, const struct pg_load_request *r)
 {
-    char sql[128];
+    char sql[384];
     snprintf(sql, sizeof sql,
-        "SELECT relkind FROM pg_catalog.pg_class WHERE oid OPERATOR(pg_catalog.=) '%" PRIu32 "'",
+        "SELECT relkind, (WITH RECURSIVE tree (id) AS (SELECT c.oid UNION ALL"
+        " SELECT inhrelid FROM pg_catalog.pg_inherits, tree WHERE inhparent = id)"
+        " SELECT count(*)::int4 - 1 FROM tree) FROM pg_catalog.pg_class AS c WHERE oid = '%" PRIu32 "'",
         r->map->def->table_oid);
+    r->table->kind_asked = true;
     pg_connection_ask(l->client.conn, sql, NULL, table_on_kind, r->table);
 }
 
@@ -186,6 +212,9 @@ static void loader_send_table_request(struct pg_loader *l, struct pg_load_reques
     t->sent++;
     r->refused = false;
     r->results_due = 2;
+    if (!t->kind_asked) {
+        loader_ask_table_kind(l, r);
+    }
     if (r->kind == PG_LOAD_EXPIRED) {
         t->searching = true;
         loader_begin_table_read(l, r, PG_LOADER_TABLE_FIND_TIMEOUT_MS);
@@ -203,9 +232,6 @@ static void loader_send_table_request(struct pg_loader *l, struct pg_load_reques
         pg_load_members_send(r, l->client.conn, name);
     } else {
         const char *name = t->statements[table_statement_of(r)];
-        if (table_must_prepare(r) && !r->flat && table_read_has_flat_load(r->map)) {
-            loader_ask_table_kind(l, r);
-        }
         loader_begin_table_read(l, r, 0);
         if (table_must_prepare(r)) {
             r->results_due++;
@@ -213,7 +239,7 @@ static void loader_send_table_request(struct pg_loader *l, struct pg_load_reques
         }
         uint32_t keys_max =
             r->keys_max == 0 || r->keys_max > t->keys_per_load ? t->keys_per_load : r->keys_max;
-        pg_load_table_send_keys(r, l->client.conn, name, keys_max);
+        pg_load_table_send_keys(r, l->client.conn, name, r->single ? 1 : keys_max);
     }
     pg_connection_sync(l->client.conn);
 }
@@ -227,7 +253,9 @@ static void loader_send_if_due(struct pg_loader *l, struct pg_load_request *r, u
 {
     const struct loader_table *t = r->table;
     bool search = r->kind == PG_LOAD_EXPIRED, locked = t->locked_since_ms != 0;
-    r->flat = t->flat;
+    r->flat = t->plain && r->kind == PG_LOAD_KEYS && table_read_has_flat_load(r->map);
+    /* A few keys cost less one by one than all partitions do. The answer leaves the other keys for later. */
+    r->single = t->partitions > 0 && (r->n == 1 || r->n <= t->partitions / PARTITIONS_PER_LOAD);
     bool alone = locked || table_must_prepare(r);
     if (search && now_ms < t->next_search_ms) {
         loader_fail_table_request(l, r, &r->error);
@@ -338,8 +366,8 @@ static void loader_on_table_error(struct pg_loader *l, struct pg_load_request *r
         loader_hold(l, r);
         return;
     }
-    uint32_t keys_min = r->kind == PG_LOAD_MEMBERS ? 2 : 1;
-    if (r->error.class == FLUSH_ERROR_ROW && r->asked >= keys_min && !r->unreadable) {
+    bool has_suspects = r->kind == PG_LOAD_MEMBERS ? r->n > 1 : r->asked > 0;
+    if (r->error.class == FLUSH_ERROR_ROW && has_suspects && !r->unreadable) {
         loader_on_table_row_error(l, r);
         return;
     }
@@ -386,7 +414,9 @@ static void loader_finish_table_request(
     if (r->kind == PG_LOAD_EXPIRED) {
         l->events->expired_found(l->data, r->token, a->later, a->result.in_recovery ? 0 : a->result.later_n);
     } else {
-        pg_load_request_add_unsent(r, a);
+        if (r->kind != PG_LOAD_MEMBERS) { /* an unsent collection has a page that says so */
+            pg_load_request_add_unsent(r, a);
+        }
         l->events->loaded(l->data, r->token, &a->result);
     }
     pg_load_request_free(r);

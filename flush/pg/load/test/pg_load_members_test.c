@@ -92,7 +92,7 @@ TEST_WITH(several_collections_come_with_one_fence_row, set_up, tear_down)
     assert_string_equal(first_pages("b:1", 1), "maps 42703");
 }
 
-TEST_WITH(every_type_of_key_can_be_a_placeholder_and_a_member, set_up, tear_down)
+static void check_every_type_of_key(bool partitioned)
 {
     /* A type, and two of its values in their order, spelled as in a key. */
     static const char *const types[][3] = {{"int2", "9", "10"}, {"int4", "-2", "-1"}, {"int8", "9", "10"},
@@ -108,12 +108,18 @@ TEST_WITH(every_type_of_key_can_be_a_placeholder_and_a_member, set_up, tear_down
                      "CREATE DOMAIN a_kind AS kind;");
     for (int i = 0; i < TYPES; i++) {
         const char *hex = strcmp(types[i][0], "bytea") == 0 ? "\\x" : "";
+        buf_printf(&sql, "CREATE TABLE t%d (g %s, p %s, PRIMARY KEY (g, p))", i, types[i][0], types[i][0]);
+        if (partitioned) {
+            buf_printf(&sql,
+                " PARTITION BY LIST (g); CREATE TABLE t%d_1 PARTITION OF t%d FOR VALUES IN ('%s%s');"
+                "CREATE TABLE t%d_2 PARTITION OF t%d DEFAULT",
+                i, i, hex, types[i][2], i, i);
+        }
         buf_printf(&sql,
-            "CREATE TABLE t%d (g %s, p %s, PRIMARY KEY (g, p));"
+            ";"
             "WITH v (v) AS (VALUES ('%s%s'::%s), ('%s%s'::%s)) INSERT INTO t%d SELECT * FROM v, v AS w;"
             "SELECT wb.map('t%d:<g>', 't%d', members => 'p');",
-            i, types[i][0], types[i][0], hex, types[i][2], types[i][0], hex, types[i][1], types[i][0], i, i,
-            i);
+            hex, types[i][2], types[i][0], hex, types[i][1], types[i][0], i, i, i);
     }
     table_load_map(&t, (const char *)sql.data);
     buf_deinit(&sql);
@@ -122,9 +128,40 @@ TEST_WITH(every_type_of_key_can_be_a_placeholder_and_a_member, set_up, tear_down
         snprintf(key, sizeof key, "t%d:%s", i, types[i][2]);
         snprintf(page, sizeof page, "[%s=]+", types[i][1]);
         assert_string_equal(first_pages(key, 1), page);
+        assert_string_equal(first_pages(key, 1), page); /* now the loader knows of the partitions */
         snprintf(page, sizeof page, "[%s=]", types[i][2]);
         assert_string_equal(next_page(key, 2), page);
     }
+}
+
+TEST_WITH(every_type_of_key_can_be_a_placeholder_and_a_member, set_up, tear_down)
+{
+    check_every_type_of_key(false);
+}
+
+TEST_WITH(every_type_of_key_can_choose_a_partition, set_up, tear_down)
+{
+    check_every_type_of_key(true);
+}
+
+/* A statement that opens a partition locks its index, and so has to wait for a REINDEX. */
+TEST_WITH(pages_of_few_collections_open_no_other_partition, set_up, tear_down)
+{
+    table_load_map(&t,
+        "CREATE TABLE h (g int, p text, v text, PRIMARY KEY (g, p)) PARTITION BY LIST (g);"
+        "DO $$ BEGIN FOR i IN 1..64 LOOP"
+        " EXECUTE format('CREATE TABLE h%s PARTITION OF h FOR VALUES IN (%1$s)', i); END LOOP; END $$;"
+        "INSERT INTO h VALUES (1, 'a', 'x'), (1, 'b', 'y'), (2, 'c', 'z');"
+        "SELECT wb.map('h:<g>', 'h', members => 'p', value => 'v')");
+    assert_string_equal(first_pages("h:1", 1), "[a=x]+");
+    assert_string_equal(next_page("h:1", 2), "[b=y]");
+    assert_string_equal(first_pages("h:3", 2), "[]");
+    table_load_sql(&t, "BEGIN; REINDEX INDEX h9_pkey");
+    assert_string_equal(first_pages("h:1|h:2", 3), "[a=x b=y][]+");
+    assert_string_equal(next_page("h:2", 3), "[c=z]");
+    assert_string_equal(first_pages("h:1", 1), "[a=x]+");
+    assert_string_equal(next_page("h:1", 2), "[b=y]");
+    table_load_sql(&t, "ROLLBACK");
 }
 
 TEST_WITH(paging_goes_on_past_rows_that_are_no_members, set_up, tear_down)

@@ -416,6 +416,27 @@ TEST_WITH(a_load_reads_only_the_partition_of_its_key, set_up, tear_down)
         "(0,100,50)");
 }
 
+/* A statement that opens a partition locks its index, and so has to wait for a REINDEX. */
+TEST_WITH(a_load_of_few_keys_opens_no_other_partition, set_up, tear_down)
+{
+    table_load_map(&t,
+        "CREATE TABLE p (site text, day date, v text, PRIMARY KEY (site, day)) PARTITION BY RANGE (day);"
+        " DO $$ BEGIN FOR i IN 1..64 LOOP EXECUTE format("
+        "  'CREATE TABLE p%s PARTITION OF p FOR VALUES FROM (%L) TO (%L)',"
+        "  i, date '2019-12-31' + i, date '2020-01-01' + i); END LOOP; END $$;"
+        " INSERT INTO p VALUES ('a', '2020-01-01', 'one'), ('b', '2020-01-02', 'two');"
+        " SELECT wb.map('p:<site>:<day>', 'p', value => 'v')");
+    assert_string_equal(table_load(&t, "p:a:2020-01-01"), "p:a:2020-01-01=one");
+    assert_string_equal(table_load(&t, "p:a:2020-01-02 p:a:2020-01-01 p:b:2020-01-02"),
+        "p:a:2020-01-01=one p:b:2020-01-02=two");
+    assert_string_equal(table_load(&t, "p:a:1999-01-01"), "");
+    table_load_sql(&t, "BEGIN; REINDEX INDEX p9_pkey");
+    assert_string_equal(table_load(&t, "p:b:2020-01-02"), "p:b:2020-01-02=two");
+    assert_string_equal(
+        table_load(&t, "p:a:2020-01-01 p:b:2020-01-02"), "p:a:2020-01-01=one later:p:b:2020-01-02");
+    table_load_sql(&t, "ROLLBACK");
+}
+
 TEST_WITH(a_row_with_a_citext_has_one_key_in_lower_case, set_up, tear_down)
 {
     execute("CREATE DATABASE unicode TEMPLATE template0 LOCALE 'C.UTF-8'");
