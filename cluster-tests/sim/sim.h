@@ -307,6 +307,7 @@ struct sim_config {
 #define SIM_RARE_COUNTS(X)                                                                                   \
     X(rows_passed, "rows that arrived while others stayed locked")                                           \
     X(moves_locked, "rows that were locked just as they moved to another parent")                            \
+    X(increments_adopted, "keys of only increments that a new mapping added to their rows")                  \
     X(deeper_rewinds, "rows that still waited for one rewind when another reached further back")             \
     X(upserts_deleted_again, "deletes of upserted keys, repeated in a database without our row")             \
     X(unsent_rows_spared, "rows that sent nothing in a batch that failed at COMMIT")                         \

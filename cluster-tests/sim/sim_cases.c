@@ -47,6 +47,27 @@ void __wrap_state_order_rewound(struct state *s, struct state_row *row, uint64_t
     }
 }
 
+static uint64_t count_queued(const struct state *s, bool blind_rows)
+{
+    uint64_t n = 0;
+    list_for_each (link, next, &s->flush.queue) {
+        const struct state_pin *pin = state_queue_entry(link)->pin;
+        n += blind_rows ? pin->row != NULL && pin->row->blind : pin->counted;
+    }
+    return n;
+}
+
+/* A change of the mappings makes no other rows blind. */
+__typeof__(state_apply_maps) __real_state_apply_maps, __wrap_state_apply_maps;
+void __wrap_state_apply_maps(struct state *s, struct maps *maps)
+{
+    const uint64_t counted = count_queued(s, false), blind = count_queued(s, true);
+    __real_state_apply_maps(s, maps);
+    if (count_queued(s, false) < counted && count_queued(s, true) > blind) {
+        counts->increments_adopted++;
+    }
+}
+
 __typeof__(state_entry_sends_nothing) __real_state_entry_sends_nothing, __wrap_state_entry_sends_nothing;
 bool __wrap_state_entry_sends_nothing(const struct state *s, const struct state_entry *e)
 {

@@ -22,6 +22,7 @@ struct pending_write {
     uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps/maps.h) */
     struct bytes sums;        /* what it adds to counters (proto/maps/sums.h); in the proposal's arena */
     bool blind;               /* see state_row.blind */
+    bool counted;             /* see state_pin.counted */
     bool revived;             /* see state_row.revived */
     uint8_t type;
     uint32_t ordinal; /* its place in the entry */

@@ -199,6 +199,7 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
     if (!e->pinned) {
         state_pin(s, e);
     }
+    e->pin->counted = false; /* unless the write has the mark */
     if (!was_dirty) {
         e->pin->had_no_row = !had_value;
     }

@@ -37,6 +37,7 @@ struct state_pin {
     /* An unflushed write has found the key absent while it had no mapping. That says nothing about the table
      * of a mapping that the leader did not know yet. */
     bool created;
+    bool counted;     /* with `created`: all its writes were increments, so its numbers are their sums */
     bool spans_slots; /* an unflushed write may be tied to keys of other slots */
     bool had_no_row;  /* local, and only a hint: with `created`, no older row awaits its delete */
     struct state_entry *entry;

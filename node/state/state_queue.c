@@ -357,7 +357,7 @@ void state_batch_store(struct state *s, struct retained_batch *f, struct state_e
     }
     if (e->pin->created && !(state_entry_queued(e) && key_is_part(state_entry_key(e)))) {
         state_before_change(s, e);
-        e->pin->created = false;
+        e->pin->created = e->pin->counted = false;
     }
     if (!state_entry_queued(e)) {
         e->pin->spans_slots = false;

@@ -28,6 +28,8 @@ struct map;
 /* Only in the log, which never has CHANGED_REFUSED. With the bits of fields: HDEL or a whole value has
  * removed some of them. Alone: a load of the dirty key has found no row. */
 #define CHANGED_CLEARS CHANGED_REFUSED
+/* Only in the log, for a key without a mapping: see state_pin.counted. */
+#define CHANGED_COUNTED CHANGED_MADE
 
 /* A field that a copy lacks is inserted with its DEFAULT, unless it is in the row's mask of nulls. That mask
  * has the bits of fields, or this one for all fields. */

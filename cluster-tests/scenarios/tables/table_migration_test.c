@@ -126,6 +126,41 @@ APP_TEST(keys_stay_entries_if_their_move_is_rolled_back)
     sql(a, ENTRIES, "page:2|21 page:3|30 page:4|40");
 }
 
+/* Until the COMMIT no leader knows the mappings, just as in the moment after it. */
+APP_TEST(increments_that_a_leader_took_for_new_keys_add_to_their_rows)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE pages (id serial PRIMARY KEY, views int); INSERT INTO pages VALUES (1, 100);"
+                  "CREATE TABLE posts (id int PRIMARY KEY, likes int DEFAULT 7, paid numeric, title text);"
+                  "INSERT INTO posts SELECT g, 100, 1, 'old' FROM generate_series(1, 4) AS g");
+    app_pause_flush(a, true);
+    PGconn *migration = migration_begin(a, MAP_PAGES(", adds => '{views}', creates => false") //
+        "SELECT wb.map('post:<id>', 'posts', '{title}', adds => '{likes, paid}')");
+    cache(a, "INCRBY page:1 5", "5");
+    cache(a, "DECR page:1", "4");
+    cache(a, "HINCRBY post:1 likes 2", "2");
+    transaction(a, "post:1", WORDS("HINCRBY post:1 likes 1", "HINCRBYFLOAT post:1 paid 0.5"), "3 0.5");
+    cache(a, "HINCRBY post:9 likes 2", "2");
+    say("these keys are no sums of increments");
+    transaction(a, "post:2", WORDS("HSET post:2 likes 5", "HINCRBY post:2 likes 1"), "1 6");
+    transaction(a, "post:3", WORDS("HINCRBY post:3 likes 1", "HSET post:3 likes 5"), "1 0");
+    cache(a, "HINCRBY post:4 title 1", "1");
+    sql_run_or_fail(migration, "COMMIT");
+    PQfinish(migration);
+    app_pause_flush(a, false);
+    app_settle(a);
+    cache(a, "HINCRBY post:1 likes 10", "113");
+    cache(a, "INCR page:1", "105");
+    flushed(a, "page:1");
+    flushed(a, "post:1");
+    flushed(a, "post:9");
+    for (int i = 2; i <= 4; i++) {
+        quarantined(a, TEXT("post:%d", i), "WB007 *");
+    }
+    sql(a, PAGES, "1|105");
+    sql(a, "TABLE posts ORDER BY id", "1|113|1.5|old 2|100|1|old 3|100|1|old 4|100|1|old 9|9|NULL|NULL");
+}
+
 int main(int argc, char **argv)
 {
     struct app app = {0};

@@ -245,6 +245,19 @@ void sim_tables_applying(const struct sim_replica *s, uint64_t index, struct byt
     arena_deinit(&arena);
 }
 
+/* Map a table again just after an increment has made one of its keys: the next flush would end that case. */
+static void map_behind_increments(struct sim_tables *t, const Wblog__Writes *writes, const struct state *state)
+{
+    for (size_t i = 0; i < writes->n_writes; i++) {
+        const struct bytes key = pb_bytes(writes->writes[i]->key);
+        const struct state_entry *e = state_find(state, key);
+        const int row = e != NULL && e->pinned && e->pin->counted ? fake_row_of_key(key) : -1;
+        if (row >= 0 && fake_table_of(&t->schema, (unsigned)row)->unmapped && tables_can_be_mapped(t->sim)) {
+            change_table(t, fake_row_table((unsigned)row), CHANGE_NOTHING);
+        }
+    }
+}
+
 void sim_tables_applied(const struct sim_replica *s, const Wblog__Entry *entry)
 {
     struct sim *sim = s->node->sim;
@@ -277,6 +290,9 @@ void sim_tables_applied(const struct sim_replica *s, const Wblog__Entry *entry)
     }
     table_records_check(&t->oracle, &t->events, entry, state);
     oracle_check_state(&t->oracle, s->index, state);
+    if (entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
+        map_behind_increments(t, entry->writes, state);
+    }
 }
 
 void sim_tables_committed(struct sim *sim, const struct fake_commit *commit)

@@ -105,6 +105,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         to->revives = from->revives;
         to->pinned = from->pinned;
         to->blind = from->blind;
+        to->counted = from->counted;
         to->changed_columns = from->changed_columns;
         to->omitted = from->omitted;
         if (from->own_value.len > 0) {

@@ -236,6 +236,7 @@ static void log_write(
     w->value = NULL; /* the overlay has taken the reference */
     pending->changed_columns = changed_columns_join(pending->changed_columns, w->changed_columns);
     pending->blind = w->blind;
+    pending->counted = w->counted;
     pending->revived = w->revived_copy;
     overlay_join_sums(&e->context->overlay, pending, w->sums);
     /* Only Redis transactions promise that their keys reach the database in one batch. A head and its buckets

@@ -1,7 +1,6 @@
 #include "node/group/requests/native.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
@@ -203,11 +202,10 @@ static bool write_effect(
         (change.expiry || !existed)) {
         change.expiry = change.persists = true;
     }
-    char increment[INTEGER_CHARS_MAX + 1];
-    if (op->map != NULL &&
+    char increment[INTEGER_CHARS_MAX];
+    if ((op->map != NULL || op->condition == CONDITION_NONE) &&
         (op->kind == OPERATION_INCR || (op->kind == OPERATION_HASH && op->hash == HASH_INCR))) {
-        snprintf(increment, sizeof increment, "%" PRId64, op->delta);
-        change.increment = bytes_from_text(increment);
+        change.increment = integer_print(op->delta, increment);
     }
     bool accepted =
         transaction_update(t, op->key, effect->type, effect->value, effect->expires_at_ms, &change);

@@ -37,8 +37,8 @@ static Wblog__Write **encode_writes(const struct log_changes *changes, struct pr
             writes[n].tied = 1;
             writes[n].has_spans_slots = writes[n].spans_slots = w->spans_slots;
         }
-        writes[n].has_changed_columns = w->changed_columns != 0;
-        writes[n].changed_columns = w->changed_columns;
+        writes[n].changed_columns = w->changed_columns | (w->counted ? CHANGED_COUNTED : 0);
+        writes[n].has_changed_columns = writes[n].changed_columns != 0;
         writes[n].has_sums = w->sums.len > 0 && w->value != NULL;
         writes[n].sums = pb_borrow(w->sums);
         writes[n].has_blind = writes[n].blind = w->blind;

@@ -255,6 +255,24 @@ static struct transaction_write *update_store(struct transaction *t, struct upda
     return w;
 }
 
+/* Is the key of @u, which has no mapping, state_pin.counted after @u? */
+static bool update_only_counts(struct transaction *t, const struct update *u)
+{
+    if (u->change == NULL || u->change->increment.data == NULL || u->value == NULL || u->type > VALUE_HASH ||
+        t->context->state.level < LEVEL_COUNTED_KEYS) {
+        return false;
+    }
+    const struct transaction_write *own = write_set_find(&t->writes, u->key);
+    if (own != NULL) {
+        return own->counted;
+    }
+    const struct key_lookup *k = transaction_lookup(t, u->key);
+    if (k->pending != NULL) {
+        return k->pending->counted;
+    }
+    return k->entry != NULL && state_entry_dirty(k->entry) ? k->entry->pin->counted : k->state == KEY_ABSENT;
+}
+
 static bool update_unmapped_key(struct transaction *t, struct update *u)
 {
     if (!update_check_value(t, NULL, u)) {
@@ -266,7 +284,10 @@ static bool update_unmapped_key(struct transaction *t, struct update *u)
         return false;
     }
     uint64_t changed_columns = !deletes && transaction_creates_key(t, u->key) ? CHANGED_NEW : 0;
-    transaction_join_marks(t, update_store(t, u), changed_columns, 0);
+    const bool counted = !deletes && update_only_counts(t, u);
+    struct transaction_write *w = update_store(t, u);
+    w->counted = counted;
+    transaction_join_marks(t, w, changed_columns, 0);
     return true;
 }
 

@@ -131,6 +131,7 @@ struct transaction_write *write_set_put(
         }
     }
     w->expires_at_ms = expires_at_ms;
+    w->counted = false;
     write_set_replace(s, w, value, type);
     return w;
 }

@@ -18,6 +18,7 @@ struct transaction_write {
     bool revives;      /* a command brought back a row that was marked as deleted */
     bool pinned;       /* no later write replaces it: a client gets its version, or a soft delete follows */
     bool blind;        /* see state_row.blind */
+    bool counted;      /* see state_pin.counted */
     bool revived_copy; /* see state_row.revived; set just before the write is logged */
     bool null_row;     /* only in what a draft has read: see transaction_value */
     bool is_copy;      /* likewise: the draft has built on the copy, without reading the key */

@@ -58,7 +58,8 @@ static void map_account_with_soft_deletes(struct fixture *f)
 {
     f->group->context.state.level = LEVEL_LAST_COPIES;
     create_account(f);
-    tables_define(f, (struct test_table[]){{PAGES}, {ACCOUNTS, .deletes_softly = true}, {0}});
+    const struct test_table no_counter = {.prefix = "account:", .fields = "#credit2", .deletes_softly = true};
+    tables_define(f, (struct test_table[]){{PAGES}, no_counter, {0}});
     tables_adopt(f);
 }
 
@@ -127,6 +128,73 @@ TABLES_TEST(below_its_level_the_log_has_no_mark_of_a_created_key, {PAGES})
     f->group->context.state.level = LEVEL_CREATED_KEYS - 1;
     create_account(f);
     assert_true(new_mapping_replaces_row(f));
+}
+
+/* Map the accounts as @table. Is the key account:1 then added to its row? */
+static bool new_mapping_adds(struct fixture *f, struct test_table table)
+{
+    tables_define(f, (struct test_table[]){{PAGES}, table, {0}});
+    tables_adopt(f);
+    return state_row_has_due_addition(
+        state_entry_row(state_find(group_state(f->group), bytes_from_text("account:1"))));
+}
+
+static void count_in_new_account(struct fixture *f)
+{
+    f->group->context.state.level = LEVEL_COUNTED_KEYS;
+    create_account(f);
+    update_now(f, "incr account:1 credit 2", STATUS_OK, "3");
+}
+
+TABLES_TEST(the_increments_of_a_key_that_was_taken_for_new_are_added, {PAGES})
+{
+    struct call first, second;
+    count_in_new_account(f);
+    assert_sends(f, "");
+    call_init_update(&first, "incr account:1 credit 10");
+    call_submit(f, &first);
+    call_init_update(&second, "incr account:1 credit 20");
+    call_submit(f, &second);
+    call_end(f, &second, STATUS_OK, NULL);
+    call_end(f, &first, STATUS_OK, NULL);
+    pass_through_snapshot(f);
+    tables_define(f, (struct test_table[]){{PAGES}, {ACCOUNTS}, {0}});
+    fail_batch(f, FLUSH_ERROR_MAPS);
+    fixture_commit(f, UINT32_MAX);
+    assert_string_equal(f->sent_rows, "account:1 made bare credit+=33;");
+}
+
+TABLES_TEST(increments_of_a_flushed_key_are_not_added_again, {PAGES})
+{
+    count_in_new_account(f);
+    const uint64_t batch = assert_sends(f, "");
+    update_now(f, "incr account:1 credit 1", STATUS_OK, "4");
+    db_committed(f, batch);
+    fixture_commit(f, UINT32_MAX);
+    assert_false(new_mapping_adds(f, (struct test_table){ACCOUNTS}));
+}
+
+TABLES_TEST(increments_after_an_unflushed_delete_are_not_added, {PAGES})
+{
+    struct call c;
+    count_in_new_account(f);
+    call_begin(f, &c, "del account:1");
+    call_end(f, &c, STATUS_OK, NULL);
+    update_now(f, "incr account:1 credit 1", STATUS_OK, "1");
+    assert_false(new_mapping_adds(f, (struct test_table){ACCOUNTS}));
+}
+
+TABLES_TEST(increments_are_not_added_to_a_row_that_may_have_expired, {PAGES})
+{
+    count_in_new_account(f);
+    assert_false(new_mapping_adds(f, (struct test_table){ACCOUNTS, .expires = true}));
+}
+
+TABLES_TEST(below_its_level_the_log_has_no_mark_of_increments, {PAGES})
+{
+    f->group->context.state.level = LEVEL_COUNTED_KEYS - 1;
+    create_account(f);
+    assert_false(new_mapping_adds(f, (struct test_table){ACCOUNTS}));
 }
 
 static void load_absent(struct fixture *f, const char *key)

@@ -5,7 +5,8 @@
  *   the key's table    a dirty entry                                      a retained one
  *   stays              keeps the fields that are still mapped             keeps them, too
  *   is new             writes the fields it has; a delete is dropped      is given up
- *                      if it was created as a new key, it only inserts
+ *                      if it was created as a new key, it only inserts,
+ *                      unless it has only increments: those are added
  *   is another one     goes to the quarantine; a delete is dropped        is given up
  *   is wb.entry again  goes there as a whole                              is given up
  *
@@ -330,6 +331,50 @@ static struct state_entry *row_spell_out_additions(struct state *s, struct state
     return e;
 }
 
+/* @row was state_pin.counted. Make it what a WB.ADD of its numbers would have made. False, and no change: it
+ * has other fields than counters, or its table's row may have expired, which only a load can tell. */
+static bool row_adopt_increments(struct state *s, struct state_row *row)
+{
+    const struct map *map = row->map;
+    if (!map_allows(map, MAP_USE_ADD) || map->collections != NULL || map->def->sql_expires != NULL ||
+        state_row_misfit(row->entry) != NULL) {
+        return false;
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    char rooms[MAP_FIELDS_MAX][SUM_TEXT_BYTES];
+    struct sums sums;
+    sums_init(&sums);
+    map_split_value(map, state_entry_key(row->entry), value_bytes(state_entry_value(row->entry)), texts);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        struct sum sum;
+        if (texts[i].data == NULL) {
+            texts[i] = field->initial;
+        } else if (field->merge->adds && sum_parse(field, texts[i], true, &sum)) {
+            sums_add(&sums, field->bit, &sum);
+            texts[i] = sum_apply(field, field->initial, &sum, rooms[i]);
+        } else {
+            return false;
+        }
+    }
+    if (sums.counters == 0) {
+        return false;
+    }
+    const uint64_t marks = map_marks(map, MAP_WRITE_ADD);
+    if (marks != 0 && map->default_bounds != 0) {
+        sums.inserted = CHANGED_MADE | (map->default_bounds & ~sums.counters);
+    }
+    row->entry->pin->created = false;
+    row_set_texts(s, row, texts);
+    struct sums_room room;
+    if (marks != 0) {
+        state_apply_changed_columns(s, state_entry_key(row->entry), marks);
+    }
+    state_apply_sums(s, state_entry_key(row->entry), sums_encode(&sums, &room), true);
+    sums_room_deinit(&room);
+    return true;
+}
+
 /* Turn the dirty entry @e into a row of the mapping that now covers its key. @refused: it was written for
  * another table, and must not reach this one. A delete gets an empty mask, because it was not meant for this
  * table. */
@@ -340,6 +385,11 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
     struct bytes texts[MAP_FIELDS_MAX];
     if (maps_find_collection(s->maps, state_entry_key(e)) != NULL) {
         refused = true; /* only its members can be rows */
+    }
+    const bool counted = e->pin->counted && e->has_value;
+    e->pin->counted = false;
+    if (counted && !refused && row_adopt_increments(s, row)) {
+        return;
     }
     if (e->has_value && row->map->kind->appended) {
         struct bytes stream;

@@ -187,8 +187,9 @@ void state_apply_revived(struct state *s, struct bytes key)
 void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns)
 {
     struct state_entry *e = state_find(s, key);
-    if (e != NULL && !e->mapped && changed_columns == CHANGED_NEW) {
-        e->pin->created = true;
+    if (e != NULL && !e->mapped && (changed_columns & ~(CHANGED_NEW | CHANGED_COUNTED)) == 0) {
+        e->pin->created = e->pin->created || (changed_columns & CHANGED_NEW) != 0;
+        e->pin->counted = e->pin->created && (changed_columns & CHANGED_COUNTED) != 0;
         if (key_is_inner(key)) {
             e->pin->had_no_row = false; /* the write was blind */
         }

@@ -258,6 +258,7 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
     e = state_assign(s, e, (uint8_t)m->type, value, m->version, m->expires_at_ms);
     state_pin(s, e);
     e->pin->created = m->created;
+    e->pin->counted = m->counted && m->created && !e->mapped;
     e->pin->spans_slots = m->spans_slots;
     if (e->mapped) {
         state_row_attach(s, e);

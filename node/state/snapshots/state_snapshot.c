@@ -180,6 +180,9 @@ static size_t size_entry(const struct state_entry *e, const struct dirty_place *
     if (e->pin->created) {
         size += 2;
     }
+    if (e->pin->counted) {
+        size += 3;
+    }
     if (state_entry_expires_at_ms(e) != 0) {
         size += 9;
     }
@@ -219,6 +222,9 @@ static uint8_t *put_entry(
     at = put_row(at, state_entry_row(e));
     if (e->pin->created) {
         at = put_field_varint(at, 15, true);
+    }
+    if (e->pin->counted) {
+        at = put_field_varint(at, 22, true);
     }
     return e->pin->spans_slots ? put_field_varint(at, 16, true) : at;
 }

@@ -75,6 +75,8 @@ static void sum_links(struct totals *totals, const struct state_entry *e)
               "an entry names its batch exactly while it is in one");
         CHECK((pin->flushed != NULL) == !list_empty(&pin->retained) &&
               "a retained entry is in a record's list");
+        CHECK(
+            (!pin->counted || (pin->created && !e->mapped)) && "only a new key without a mapping is counted");
         CHECK((pin->row == NULL || (e->mapped && pin->row->entry == e)) && "a row names its mapped entry");
     } else if (e->has_value) {
         CHECK(!list_empty(&e->link) && "a clean entry may be evicted");
