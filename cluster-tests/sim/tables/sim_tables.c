@@ -246,7 +246,8 @@ void sim_tables_applying(const struct sim_replica *s, uint64_t index, struct byt
 }
 
 /* Map a table again just after an increment has made one of its keys: the next flush would end that case. */
-static void map_behind_increments(struct sim_tables *t, const Wblog__Writes *writes, const struct state *state)
+static void map_behind_increments(
+    struct sim_tables *t, const Wblog__Writes *writes, const struct state *state)
 {
     for (size_t i = 0; i < writes->n_writes; i++) {
         const struct bytes key = pb_bytes(writes->writes[i]->key);
