@@ -171,6 +171,8 @@ enum {
     LEVEL_WRITE_IDS = 8,
     /* Nodes tell each other the addresses of their plain ports. They only must be able to run this level. */
     LEVEL_PLAIN_ADDRESSES = 8,
+    /* A record of wb.dropped names its ids in doubt, and says if its row has further unflushed writes. */
+    LEVEL_RECORD_EVIDENCE = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -14,6 +14,9 @@ ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE updat
 \ir current/move_types.sql
 \ir current/functions.sql
 \ir current/move_triggers.sql
+ALTER TABLE wb.dropped ADD COLUMN evidence jsonb;
+COMMENT ON COLUMN wb.dropped.evidence IS 'For apply_dropped: what was known when the record was stored.';
+\ir current/own_dropped.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
 -- functions are granted one by one, the roles that may flush, map, check or suggest get the new ones, except

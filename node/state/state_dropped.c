@@ -5,6 +5,7 @@
 #include "proto/fields_json.h"
 #include "node/state/state_internal.h"
 #include "proto/base/check.h"
+#include "proto/base/integer.h"
 #include "proto/maps/map_types.h"
 
 static const char *const reason_words[] = {
@@ -92,6 +93,24 @@ static void record_add_sums(struct buf *out, const struct dropped_write *w)
     buf_printf(out, "}");
 }
 
+/* Only the ids that are certainly older than the failover are left out. */
+static void record_add_doubted(struct buf *out, const struct dropped_write *w)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(w->map, w->key, w->value != NULL ? value_bytes(w->value) : bytes_of(NULL, 0), texts);
+    buf_printf(out, ",\"evidence\":{\"doubted\":{");
+    for (uint32_t i = 0; i < w->map->n_fields; i++) {
+        const struct map_field *field = &w->map->fields[i];
+        int64_t id;
+        if (field->def->sequence != 0 && (field->followed != NULL || !integer_parse(texts[i], &id) ||
+                                             id_marks_doubt(w->doubts, field->def->sequence, id))) {
+            json_begin_member(out, field->def->name);
+            buf_printf(out, "true");
+        }
+    }
+    buf_printf(out, "}}");
+}
+
 /* A value that is no row: as in wb.entry, unless it is larger than any row. */
 static void record_add_whole_value(struct buf *out, const struct dropped_write *w)
 {
@@ -128,6 +147,11 @@ struct value *dropped_value(const struct dropped_write *w, struct bytes record_k
     }
     if (w->map != NULL && (w->changed_columns & CHANGED_UNCHECKED) == 0) {
         record_add_fields(&json, w);
+        if (w->doubts != NULL) {
+            record_add_doubted(&json, w);
+        } else if (w->row_goes_on) {
+            buf_printf(&json, ",\"evidence\":{\"row_goes_on\":true}");
+        }
     } else if (w->value != NULL) {
         record_add_whole_value(&json, w);
     }
@@ -211,6 +235,10 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
         .type = e->type,
         .value = state_entry_value(e),
         .expires_at_ms = state_entry_expires_at_ms(e)};
+    if (s->level >= LEVEL_RECORD_EVIDENCE) {
+        w.doubts = reason == DROP_IN_DOUBT ? &s->id_marks : NULL;
+        w.row_goes_on = columns != DROP_ALL_COLUMNS;
+    }
     const struct state_batch *batch = state_entry_batch(e);
     bool may_have_two_owners =
         reason == DROP_IN_DOUBT && row != NULL && (row->past.flags & PAST_WRITTEN) != 0;

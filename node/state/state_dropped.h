@@ -39,6 +39,9 @@ struct dropped_write {
     struct sums sums;         /* likewise */
     /* state_add_record dates the record back by this, so that it sorts before another one of its key. */
     uint32_t earlier_ms;
+    /* Evidence for wb.apply_dropped. */
+    const struct id_marks *doubts; /* may be NULL: name the fields whose ids these marks doubt */
+    bool row_goes_on;              /* the key stays dirty, so newer writes can overtake the record */
 };
 
 /* The key of a record about @key. @serial tells the records of one key apart. */

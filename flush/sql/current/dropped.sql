@@ -17,19 +17,26 @@ END
 $$;
 
 -- p_records is an array of objects with the columns of table dropped. A record whose id is there already is
--- ignored. Returns the number of records.
+-- ignored. Returns the number of records. The evidence is for maps/apply_dropped.sql.
 CREATE OR REPLACE FUNCTION wb.flush_drop(p_records jsonb) RETURNS int
 LANGUAGE plpgsql STRICT SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 DECLARE
     total int := jsonb_array_length(p_records);
+    styles jsonb := jsonb_build_object('DateStyle', current_setting('DateStyle'),
+        'IntervalStyle', current_setting('IntervalStyle'));
     added record;
 BEGIN
     FOR added IN
-        WITH inserted AS (
+        WITH of_mapping AS (
+            SELECT array_agg(r) AS records, wb.dropped_evidence(mapping, array_agg(fields)) AS found
+              FROM jsonb_populate_recordset(NULL::wb.dropped, p_records) AS r GROUP BY mapping),
+        inserted AS (
             INSERT INTO wb.dropped
             SELECT coalesce(id, gen_random_uuid()), coalesce(dropped_at, now()), mapping, key, reason,
-                   deleted IS TRUE, fields, nullif(sums, '{}'), expires_at, detail
-              FROM jsonb_populate_recordset(NULL::wb.dropped, p_records)
+                   deleted IS TRUE, fields, nullif(sums, '{}'), expires_at, detail,
+                   styles || coalesce(evidence, '{}')
+                       || coalesce(CASE WHEN evidence ? 'row_goes_on' IS NOT TRUE THEN of_row END, '{}')
+              FROM of_mapping, ROWS FROM (unnest(found), unnest(records)) AS r (of_row)
             ON CONFLICT DO NOTHING RETURNING mapping, reason)
         SELECT mapping, reason, count(*) AS records FROM inserted GROUP BY mapping, reason
     LOOP

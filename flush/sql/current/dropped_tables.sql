@@ -10,7 +10,8 @@ CREATE TABLE wb.dropped (
     fields jsonb,
     sums jsonb,
     expires_at timestamptz,
-    detail text);
+    detail text,
+    evidence jsonb);
 CREATE INDEX dropped_by_age ON wb.dropped (dropped_at) WHERE reason <> 'in doubt';
 COMMENT ON TABLE wb.dropped IS
     'Acknowledged writes that were given up: the newest 100,000 of the last 30 days, and all that are in '
@@ -20,6 +21,7 @@ COMMENT ON COLUMN wb.dropped.mapping IS 'The pattern; NULL for a key of table en
 COMMENT ON COLUMN wb.dropped.deleted IS 'The write is a delete. Fields beside the key were set after it.';
 COMMENT ON COLUMN wb.dropped.fields IS 'The columns of the key, and the fields that the write sets.';
 COMMENT ON COLUMN wb.dropped.sums IS 'What the write adds to counters, or offers to other merged columns.';
+COMMENT ON COLUMN wb.dropped.evidence IS 'For apply_dropped: what was known when the record was stored.';
 
 -- No key: batches that run at the same time count in different rows, so that none waits for another.
 CREATE TABLE wb.dropped_tally (mapping text, reason text NOT NULL, records bigint NOT NULL);

@@ -13,6 +13,7 @@
 \ir maps/sequences.sql
 \ir maps/discards.sql
 \ir maps/dropped_sql.sql
+\ir maps/apply_dropped.sql
 \ir maps/time_zone.sql
 \ir maps/warnings.sql
 \ir maps/encode.sql

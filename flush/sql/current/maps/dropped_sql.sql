@@ -1,4 +1,4 @@
--- For operators: write a record of table dropped after all.
+-- The SQL that reads and writes the row of a record of table dropped. apply_dropped.sql decides when.
 
 -- The value that the record d gives to column c, as SQL; NULL if it gives none, or NULL.
 CREATE OR REPLACE FUNCTION wb.dropped_value(d wb.dropped, c wb.map_column) RETURNS text
@@ -68,6 +68,12 @@ BEGIN
 END
 $$;
 
+-- Does the record d leave a row? A delete does if writes have followed it.
+CREATE OR REPLACE FUNCTION wb.dropped_writes(d wb.dropped, m wb.mapping) RETURNS boolean
+LANGUAGE sql IMMUTABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT NOT d.deleted OR d.sums IS NOT NULL OR d.fields - m.fields[:cardinality(m.key_types)] <> '{}'
+$$;
+
 -- Why the record d must be written by hand, or NULL. m is its mapping, if there is one.
 CREATE OR REPLACE FUNCTION wb.dropped_obstacle(d wb.dropped, m wb.mapping) RETURNS text
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
@@ -87,49 +93,123 @@ BEGIN
                   WHERE d.sums ?| ARRAY[field, '>' || field] AND name <> ALL (m.adds)
                     AND d.sums ? ('>' || field) <> (m.merges ->> name IS NOT DISTINCT FROM 'follows'))
         THEN 'the mapping merges its columns in another way now'
-    WHEN d.deleted AND d.fields - keys <> '{}' AND 'deletes' = ANY (m.roles) THEN 'it brings back its row'
+    WHEN d.deleted AND wb.dropped_writes(d, m) AND 'deletes' = ANY (m.roles) THEN 'it brings back its row'
     END;
 END
 $$;
 
-CREATE OR REPLACE FUNCTION wb.dropped_sql(d wb.dropped) RETURNS text
-LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+-- The condition that the row t has the key which the expression p_fields names.
+CREATE OR REPLACE FUNCTION wb.dropped_key_sql(m wb.mapping, p_fields text) RETURNS text
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN (SELECT string_agg(format(CASE key_type
+                WHEN 'bytea' THEN 't.%I::%s = decode(%s ->> %L, ''hex'')'
+                WHEN 'citext' THEN 't.%I::%s OPERATOR(%5$s=) (%3$s ->> %4$L)::%2$s'
+                ELSE 't.%I::%s = (%s ->> %L)::%2$s' END,
+                name, sql_type, p_fields, field, substring(sql_type, '.*[.]')), ' AND ')
+              FROM ROWS FROM (unnest(m.key_types), unnest(
+                       wb.map_column_facts(m, wb.map_table_oid(m), quote_ident(current_user)::regrole)))
+                   AS c (key_type)
+             WHERE role = 'key');
+END
+$$;
+
+-- The state of the rows that the objects p_fields name, in their order: the row's xmin, and a hash of each
+-- column that the cache writes. It is JSON's null for a missing row. Grants on columns do not cover xmin.
+CREATE OR REPLACE FUNCTION wb.dropped_row_states(m wb.mapping, p_fields jsonb[], p_locks boolean)
+RETURNS jsonb[] LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET TimeZone = 'UTC'
+SET DateStyle = 'ISO, MDY' SET IntervalStyle = postgres SET bytea_output = hex SET extra_float_digits = 1 AS $$
 DECLARE
-    m wb.mapping := (SELECT o FROM wb.mapping AS o WHERE pattern = d.mapping);
+    states jsonb[];
+BEGIN
+    EXECUTE format('SELECT ARRAY(SELECT coalesce((SELECT jsonb_object(ARRAY[''xmin'', %s%s]) FROM %s AS t '
+            'WHERE %s %s), ''null'') FROM unnest($1) AS r (fields))',
+        CASE WHEN has_table_privilege(wb.map_table_oid(m), 'SELECT') THEN 't.xmin::text' ELSE 'NULL' END,
+        (SELECT string_agg(format(', %L, CASE WHEN num_nulls(t.%1$I) = 0 '
+                    'THEN to_hex(hashtextextended(concat(t.%1$I) COLLATE "C", 0)) END', name), '')
+           FROM unnest(m.columns, m.roles) AS c (name, role) WHERE role IN ('fields', 'expires', 'deletes')),
+        wb.map_table_name(m), wb.dropped_key_sql(m, 'r.fields'), CASE WHEN p_locks THEN 'FOR UPDATE' END)
+       INTO states USING p_fields;
+    RETURN states;
+END
+$$;
+
+-- For flush_drop: what to add to the evidence of the new records p_fields of a mapping. The row is left out
+-- if it cannot be read at once, or if this batch may have written it: that write would be the newer one.
+CREATE OR REPLACE FUNCTION wb.dropped_evidence(p_mapping text, p_fields jsonb[]) RETURNS jsonb[]
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '5ms' SET row_security = on AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT CASE WHEN state = 'null' OR age((state ->> 'xmin')::xid) NOT BETWEEN -1000000 AND 0
+                    THEN jsonb_build_object('row', state) END
+          FROM wb.mapping AS m, unnest(wb.dropped_row_states(m, p_fields, false)) AS state
+         WHERE pattern = p_mapping AND NOT appends);
+EXCEPTION WHEN OTHERS THEN -- the record matters more than its evidence
+    RETURN NULL;
+END
+$$;
+
+-- Run a statement for the record d with the settings of a flush. Triggers get the session's first
+-- search_path. The SET clauses restore the caller's settings.
+CREATE OR REPLACE FUNCTION wb.dropped_execute(d wb.dropped, m wb.mapping, p_statement text) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET TimeZone = 'UTC' SET DateStyle = 'ISO, MDY'
+SET IntervalStyle = postgres SET standard_conforming_strings = on AS $$
+DECLARE
+    -- A trigger that moves an event to an heir returns no row.
+    may_skip boolean := m.appends AND EXISTS (SELECT FROM pg_inherits JOIN pg_class ON oid = inhparent
+                                               WHERE oid = wb.map_table_oid(m) AND relkind = 'r');
+    written bigint;
+BEGIN
+    PERFORM set_config(name, value, true) FROM (VALUES ('TimeZone', m.time_zone),
+        ('DateStyle', d.evidence ->> 'DateStyle'), ('IntervalStyle', d.evidence ->> 'IntervalStyle'),
+        ('search_path', (SELECT reset_val FROM pg_settings WHERE name = 'search_path'))) AS s (name, value)
+     WHERE value IS NOT NULL;
+    EXECUTE p_statement USING d.fields;
+    GET DIAGNOSTICS written = ROW_COUNT;
+    SET LOCAL search_path = pg_catalog, pg_temp;
+    IF written = 0 AND NOT may_skip THEN
+        RAISE EXCEPTION 'a trigger has skipped the write';
+    END IF;
+END
+$$;
+
+-- Write the record d. p_exists: its row exists, and is locked.
+CREATE OR REPLACE FUNCTION wb.dropped_write(d wb.dropped, m wb.mapping, p_exists boolean) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
     mark text := quote_ident(m.columns[array_position(m.roles, 'deletes')]);
-    keys text[] := m.fields[:cardinality(m.key_types)];
-    live text;
     c record;
 BEGIN
-    IF wb.dropped_obstacle(d, m) IS NOT NULL THEN
-        RETURN format('SELECT %L AS write_by_hand', d.key || ': ' || wb.dropped_obstacle(d, m));
-    END IF;
-    SELECT wb.map_table_name(m) AS relation, NOT d.deleted OR d.fields - keys <> '{}' AS writes,
-           string_agg(name || ' = ' || inserted, ' AND ') FILTER (WHERE role = 'key') AS key,
+    SELECT wb.map_table_name(m) AS relation, wb.dropped_key_sql(m, '$1') AS key,
            string_agg(name || ' = ' || updated, ', ') AS assignments,
            string_agg(name, ', ') FILTER (WHERE inserted IS NOT NULL) AS names,
            string_agg(inserted, ', ') AS texts
       INTO c FROM wb.dropped_columns(d, m);
-    live := concat_ws(' AND ', c.key, mark || ' IS NULL');
-    RETURN concat_ws('; ', format('SET LOCAL TimeZone = %L', coalesce(m.time_zone, 'UTC')),
-        CASE WHEN d.deleted AND mark IS NULL THEN format('DELETE FROM %s WHERE %s', c.relation, c.key)
-             WHEN d.deleted THEN format('UPDATE %s SET %s WHERE %s', c.relation,
-                                     concat_ws(', ', mark || ' = now()', c.assignments), live)
-             WHEN NOT m.appends THEN 'UPDATE ' || c.relation || ' SET ' || c.assignments || ' WHERE ' || live
-        END,
-        -- The application's next inserts must not collide with this one.
-        (SELECT string_agg(format('SELECT setval(%1$L, %2$L) WHERE nextval(%1$L) < %2$L', q.sequence,
-                    d.fields ->> keys[i]), '; ')
-           FROM generate_subscripts(keys, 1) AS i, wb.map_sequence(m, i) AS q
-          WHERE c.writes AND m.creates AND q.home = wb.map_table_oid(m)),
-        CASE WHEN c.writes AND m.creates THEN
-            format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s', c.relation, c.names, c.texts)
-            || CASE WHEN m.appends THEN ''
-                    ELSE format(' WHERE NOT EXISTS (SELECT FROM %s WHERE %s)', c.relation, c.key) END END,
-        -- The record stays if its row is still missing, or is marked as deleted.
-        format('DELETE FROM %s WHERE id = %L', pg_typeof(d), d.id) || CASE WHEN c.writes AND NOT m.appends
-            THEN format(' AND EXISTS (SELECT FROM %s WHERE %s)', c.relation, live) ELSE '' END);
+    IF p_exists AND d.deleted AND mark IS NULL THEN
+        PERFORM wb.dropped_execute(d, m, format('DELETE FROM %s AS t WHERE %s', c.relation, c.key));
+    ELSIF p_exists THEN
+        PERFORM wb.dropped_execute(d, m, format('UPDATE %s AS t SET %s WHERE %s', c.relation,
+            concat_ws(', ', CASE WHEN d.deleted THEN mark || ' = now()' END, c.assignments), c.key));
+    END IF;
+    IF wb.dropped_writes(d, m) AND (d.deleted OR NOT p_exists) THEN
+        PERFORM wb.dropped_execute(d, m,
+            format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s', c.relation, c.names, c.texts));
+    END IF;
 END
 $$;
-COMMENT ON FUNCTION wb.dropped_sql IS
-    'The statements that write a row of table dropped to its table after all, and remove the record.';
+
+-- Keep a sequence from giving out p_id. nextval never moves it back. setval would if other sessions passed
+-- p_id meanwhile, so it is only for a distant id.
+CREATE OR REPLACE FUNCTION wb.dropped_pass_id(p_sequence regclass, p_id bigint) RETURNS void
+LANGUAGE plpgsql STRICT SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    FOR step IN 0..100000 LOOP
+        EXIT WHEN pg_sequence_last_value(p_sequence) >= p_id;
+        IF pg_sequence_last_value(p_sequence) < p_id - 100000 THEN
+            PERFORM setval(p_sequence, p_id);
+        ELSE
+            PERFORM nextval(p_sequence);
+        END IF;
+    END LOOP;
+END
+$$;
