@@ -126,10 +126,13 @@ static void fill_quarantine(struct pending_admin *p, Wbrpc__Response *response)
     wbrpc__quarantine_reply__init(reply);
     reply->total = a->total;
     reply->keys = arena_alloc(arena, a->n_results * sizeof(Wbrpc__QuarantinedKey *));
+    reply->has_cursor = a->by_cursor;
+    reply->cursor = a->cursor;
     size_t bytes = FRAME_REST_BYTES;
     for (uint32_t i = 0; i < a->n_results; i++) {
         bytes += row_bytes(&a->results[i]);
         if (bytes > LIMIT_FRAME_BYTES && i > 0) {
+            reply->cursor = a->results[i - 1].cursor;
             break;
         }
         reply->keys[reply->n_keys++] = make_quarantined(arena, &a->results[i]);
@@ -314,6 +317,10 @@ static bool check_quarantine_action(struct rpc_request *rpc, const Wbrpc__Quaran
         client_port_answer(rpc, STATUS_INVALID, "a request drops 1 to 256 keys, by name");
         return false;
     }
+    if (msg->has_cursor && (msg->n_keys > 0 || msg->skip > 0 || msg->count == 0)) {
+        client_port_answer(rpc, STATUS_INVALID, "a cursor needs a count, and excludes keys and skip");
+        return false;
+    }
     return msg->n_keys == 0 || client_port_check_count(rpc, msg->n_keys);
 }
 
@@ -340,6 +347,8 @@ static void handle_quarantine(struct client_port *port, struct rpc_request *rpc,
     p->admin.keys = keys;
     p->admin.n = (uint32_t)msg->n_keys;
     p->admin.skip = msg->skip;
+    p->admin.by_cursor = msg->has_cursor;
+    p->admin.cursor = msg->cursor;
     p->admin.count = msg->count < ADMIN_LIST_COUNT_MAX ? msg->count : ADMIN_LIST_COUNT_MAX;
     p->admin.values = msg->values;
     p->admin.has_field = msg->has_field;

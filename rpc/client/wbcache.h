@@ -718,8 +718,8 @@ struct wbcache_quarantine {
     unsigned group;
     uint64_t skip;
 };
-/* Execute one step of listing the rows in quarantine; repeat until @list->done. If rows enter or leave the
- * quarantine meanwhile, some may be missed or returned twice. */
+/* Execute one step of listing the rows in quarantine; repeat until @list->done. A row that is in quarantine
+ * all the time is returned, twice only after a split. Nodes before 0.6 can miss rows that are retried. */
 WBCACHE_API int wbcache_quarantine_list(struct wbcache *cache, struct wbcache_quarantine *list);
 /* Get one row with its value. NOT_FOUND: the key is not in quarantine. */
 WBCACHE_API int wbcache_quarantine_get(

@@ -12,11 +12,22 @@ enum {
     DROP_KEYS_MAX = 256, /* in one request: each key needs a log entry */
 };
 
-/* The lower half of wbcache_quarantine.skip is the number of rows to skip. The upper half is the number of
- * groups when those rows were listed: after a split the rows have other places, and the group starts over. */
+/* wbcache_quarantine.skip is a node's cursor with SKIP_IS_CURSOR. Nodes before 0.6 have no cursor. Then its
+ * lower half is the number of rows to skip. The upper half is the number of groups when those rows were
+ * listed: after a split the rows have other places, and the group starts over. */
 enum { SKIP_GROUPS_SHIFT = 32 };
+#define SKIP_IS_CURSOR (UINT64_C(1) << 63)
 
 /* ---- Reading ---- */
+
+static int compare_oldest_first(const void *a, const void *b)
+{
+    const struct wbcache_quarantined *x = a, *y = b;
+    if (x->since_ms != y->since_ms) {
+        return x->since_ms > y->since_ms ? -1 : 1;
+    }
+    return (x->version > y->version) - (x->version < y->version);
+}
 
 static int client_show_quarantine(struct wbcache *cache, const Wbrpc__QuarantineReply *reply, uint32_t group,
     const struct wbcache_quarantined **out)
@@ -27,6 +38,9 @@ static int client_show_quarantine(struct wbcache *cache, const Wbrpc__Quarantine
     }
     for (size_t i = 0; i < reply->n_keys; i++) {
         client_show_quarantined(reply->keys[i], group, &rows[i]);
+    }
+    if (reply->has_cursor) {
+        qsort(rows, reply->n_keys, sizeof *rows, compare_oldest_first);
     }
     *out = rows;
     return WBCACHE_OK;
@@ -47,8 +61,13 @@ int wbcache_quarantine_list(struct wbcache *cache, struct wbcache_quarantine *li
     unsigned count = list->count == 0 ? LIST_COUNT : list->count;
     Wbrpc__Quarantine question = WBRPC__QUARANTINE__INIT;
     question.group = list->group;
-    question.has_skip = list->skip > 0;
-    question.skip = (uint32_t)list->skip;
+    if (list->skip == 0 || list->skip >= SKIP_IS_CURSOR) {
+        question.has_cursor = 1;
+        question.cursor = list->skip & ~SKIP_IS_CURSOR;
+    } else {
+        question.has_skip = 1;
+        question.skip = (uint32_t)list->skip;
+    }
     question.has_count = 1;
     question.count = count < LIST_COUNT_MAX ? count : LIST_COUNT_MAX;
     question.has_values = question.values = list->values;
@@ -62,7 +81,7 @@ int wbcache_quarantine_list(struct wbcache *cache, struct wbcache_quarantine *li
     if (reply == NULL) {
         return client_misfit(cache, "quarantine list");
     }
-    if (list->skip != 0 && list->skip >> SKIP_GROUPS_SHIFT != cache->map.group_count) {
+    if (question.has_skip && list->skip >> SKIP_GROUPS_SHIFT != cache->map.group_count) {
         list->skip = 0;
         return WBCACHE_OK;
     }
@@ -72,9 +91,12 @@ int wbcache_quarantine_list(struct wbcache *cache, struct wbcache_quarantine *li
     }
     list->n = reply->n_keys;
     uint32_t listed = question.skip + (uint32_t)reply->n_keys;
-    list->skip = (uint64_t)cache->map.group_count << SKIP_GROUPS_SHIFT | listed;
-    if (reply->n_keys == 0 || listed >= reply->total) {
-        list->skip = 0;
+    list->skip = 0;
+    if (reply->has_cursor && reply->cursor != 0) {
+        list->skip = SKIP_IS_CURSOR | reply->cursor;
+    } else if (!reply->has_cursor && reply->n_keys > 0 && listed < reply->total) {
+        list->skip = (uint64_t)cache->map.group_count << SKIP_GROUPS_SHIFT | listed;
+    } else {
         list->group++;
         list->done = list->group >= cache->map.group_count;
     }

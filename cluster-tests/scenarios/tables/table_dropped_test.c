@@ -4,6 +4,8 @@
 
 #include <pthread.h>
 #include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cluster-tests/harness/group_sums.h"
@@ -25,6 +27,14 @@ static void recorded(struct app *a, const char *expected)
         "SELECT translate(concat_ws(' ', key, reason, CASE WHEN deleted THEN 'DEL' END, fields, '+' || "
         "sums::text), '\"', '') || ';' FROM wb.dropped ORDER BY key COLLATE \"C\", reason, fields",
         expected);
+}
+
+static void wbclient(struct app *a, const char *const *words, int exit_code)
+{
+    int ended = program_wbclient(a->cluster, words, a->answer, sizeof a->answer);
+    if (ended != exit_code) {
+        fail_msg("wbclient %s ends with %d: %s", words[0], ended, a->answer);
+    }
 }
 
 #define JOBS                                                                                                 \
@@ -303,6 +313,36 @@ DROPPED_TEST(a_drop_from_the_quarantine_is_recorded_with_its_error)
     cluster_wait(a->cluster, "the key is dropped", APP_WAIT_MS, quarantine_is_dropped, a);
     recorded(a, "job:1 operator {id: 1, name: it's} +{steps: 11};");
     sql(a, "SELECT detail FROM wb.dropped", "*\"few\"");
+}
+
+DROPPED_TEST(rows_are_listed_and_dropped_while_they_are_retried)
+{
+    enum { ROWS = 300 };
+    struct app *a = *state;
+    app_change(a, JOBS "ALTER TABLE job ADD CHECK (steps < 10);" MAP_JOBS(""));
+    for (unsigned id = 0; id < ROWS; id++) {
+        cache(a, TEXT("WB.ADD job:%u steps 11", id), "OK");
+    }
+    sql_soon(a, "SELECT quarantined FROM wb.freshness", TEXT("%d", ROWS));
+    unsigned seen[ROWS] = {0};
+    for (struct wbcache_quarantine list = {.count = 10}; !list.done;) {
+        assert_int_equal(wbcache_quarantine_list(a->library, &list), WBCACHE_OK);
+        char key[16] = "";
+        for (size_t i = 0; i < list.n; i++) {
+            snprintf(key, sizeof key, "%.*s", (int)list.rows[i].key_len, (const char *)list.rows[i].key);
+            seen[strtoul(key + strlen("job:"), NULL, 10)]++;
+        }
+        if (list.n > 0) { /* a retry moves a listed row behind the others */
+            wbclient(a, WORDS("quarantine", "retry", key), 7);
+        }
+    }
+    for (unsigned id = 0; id < ROWS; id++) {
+        assert_int_equal(seen[id], 1);
+    }
+    assert_int_equal(wbcache_quarantine_retry(a->library, NULL, 0, NULL), WBCACHE_OK);
+    wbclient(a, WORDS("quarantine", "drop", "--table", "job", "--yes"), 0);
+    all_flushed(a);
+    sql(a, "SELECT count(*) FROM wb.dropped", TEXT("%d", ROWS));
 }
 
 static void change_the_mapping_of_dirty_rows(struct app *a, const char *statement)

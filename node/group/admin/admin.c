@@ -227,6 +227,47 @@ static void set_result_keys(struct group_admin *a)
     }
 }
 
+/* A retry moves its row to the end of the quarantine, so a cursor cannot count rows. It follows the hashes of
+ * their keys, which are the same for every leader, and after a split. */
+struct hashed_row {
+    uint64_t hash; /* 1 to HASH_MAX */
+    const struct state_quarantine *q;
+};
+#define HASH_MAX (UINT64_C(1) << 62)
+
+static int compare_hashed_rows(const void *a, const void *b)
+{
+    const struct hashed_row *x = a, *y = b;
+    return (x->hash > y->hash) - (x->hash < y->hash);
+}
+
+static void listing_add_after_cursor(struct admin *ad, struct listing *l)
+{
+    struct group_admin *a = l->a;
+    /* Only a range of hashes is sorted, which has about twice the rows that are wanted. */
+    uint64_t wanted = 2 * (uint64_t)l->count + 64, last = HASH_MAX;
+    if (a->total > wanted && a->cursor < HASH_MAX) {
+        last = a->cursor + HASH_MAX / a->total * wanted;
+    }
+    struct hashed_row *rows = xmalloc((a->total + 1) * sizeof *rows);
+    size_t n = 0, i = 0;
+    list_for_each (it, next, &ad->context->state.quarantine.rows) {
+        const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        uint64_t hash = bytes_hash(state_entry_key(q->entry), 0) % HASH_MAX + 1;
+        if (hash > a->cursor && hash <= last) {
+            rows[n++] = (struct hashed_row){hash, q};
+        }
+    }
+    qsort(rows, n, sizeof *rows, compare_hashed_rows);
+    for (; i < n && listing_add(ad, l, rows[i].q); i++) {
+        a->cursor = a->results[i].cursor = rows[i].hash;
+    }
+    if (i == n) {
+        a->cursor = last < HASH_MAX ? last : 0;
+    }
+    free(rows);
+}
+
 static void eval_quarantine_list(struct admin *ad, struct group_request *r)
 {
     struct group_context *g = ad->context;
@@ -243,7 +284,10 @@ static void eval_quarantine_list(struct admin *ad, struct group_request *r)
             break;
         }
     }
-    if (a->n == 0) {
+    if (a->by_cursor) {
+        CHECK(a->n == 0 && a->skip == 0);
+        listing_add_after_cursor(ad, &l);
+    } else if (a->n == 0) {
         list_for_each (it, next, &g->state.quarantine.rows) {
             if (!listing_add(ad, &l, list_entry(it, struct state_quarantine, link))) {
                 break;

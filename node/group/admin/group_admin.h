@@ -63,6 +63,7 @@ struct admin_key {
     struct buf sums;     /* a hash with what waits to be added to each counter; empty if nothing does */
     struct buf at_least, at_most; /* likewise, the bounds that wait for columns */
     bool to_discard;              /* the `discards` of its mapping cover its error */
+    uint64_t cursor;              /* LIST by cursor: continues after this key */
 };
 
 static inline size_t admin_key_sums_bytes(const struct admin_key *key)
@@ -105,13 +106,14 @@ struct group_admin {
      * count above the maximum is reduced to it. */
     uint32_t skip, count;
     bool values;    /* LIST: return the refused values, too */
+    bool by_cursor; /* LIST: go by `cursor`, and not by `skip` */
     bool has_field; /* DROP: only the change of `field`, which is borrowed */
     struct bytes field;
     bool set, reset, acknowledge_loss; /* CONTROL; none of them: only report */
     /* for `set`: the fields whose has_... is true; `paused` if has_paused */
     struct state_control control;
     bool has_paused;
-    uint64_t cursor;     /* VERIFY: in and out; see state_scan */
+    uint64_t cursor;     /* VERIFY, LIST: in and out; 0 begins, and ends. See state_scan */
     struct bytes prefix; /* VERIFY; borrowed */
     uint32_t one_in;     /* VERIFY: compare 1/one_in of the keys, chosen by their hash; 0 and 1: all */
     bool hold;           /* UPGRADE: true keeps the present feature level, false lets it rise again */

@@ -10,8 +10,8 @@
 #include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
 
-/* A row cannot be dropped while the flush is retrying it, and the list may not show such a row. So `drop`
- * lists and drops again, up to this many times. */
+/* A row cannot be dropped while the flush is retrying it. So `drop` lists and drops again, until the deadline.
+ * With --field it makes only DROP_ROUNDS, because a row without a change of that field stays for good. */
 enum { DROP_ROUNDS = 5, DROP_PAUSE_MS = 50 };
 
 struct drop {
@@ -141,9 +141,10 @@ static int drop_send(
 
 /* One more round: drop the selected rows of the @first list that are still in quarantine with the same
  * version. Unless the user named keys, also drop matching rows that @first lacks, if their present value
- * was last refused before @first was loaded: only those rows were certainly in quarantine then. */
-static int drop_again(
-    struct session *s, const struct drop *d, const struct refused_list *first, uint64_t *dropped)
+ * was last refused before @first was loaded: only those rows were certainly in quarantine then. Nodes before
+ * 0.6 omit such rows. *@found gets the number of rows that were to be dropped. */
+static int drop_again(struct session *s, const struct drop *d, const struct refused_list *first,
+    uint64_t *dropped, size_t *found)
 {
     struct refused_list now;
     int code = refused_list_load(s, &now);
@@ -161,6 +162,7 @@ static int drop_again(
             row->settled = d->n_keys > 0 || !refused_before || !drop_selects(d, row);
         }
     }
+    *found = refused_count_selected(&now);
     code = drop_send(s, d, &now, dropped);
     refused_list_free(&now);
     return code;
@@ -196,12 +198,12 @@ static int drop_selected(struct session *s, const struct drop *d, const struct r
         return EXIT_FAILED;
     }
     int code = drop_send(s, d, list, &dropped);
-    bool complete = d->n_keys > 0;
-    for (int round = 1; code == WBCACHE_OK && round < DROP_ROUNDS && (dropped < n || !complete); round++) {
-        uint64_t before = dropped;
-        session_sleep_ms((unsigned)DROP_PAUSE_MS << (round - 1));
-        code = drop_again(s, d, list, &dropped);
-        complete = d->n_keys > 0 || dropped == before;
+    const uint64_t until_ms = session_now_ms() + (d->field.data != NULL ? 0 : s->deadline_ms);
+    size_t found = d->n_keys > 0 ? n - dropped : n;
+    for (int round = 1; code == WBCACHE_OK && found > 0 && (round < DROP_ROUNDS || session_now_ms() < until_ms);
+        round++) {
+        session_sleep_ms((unsigned)DROP_PAUSE_MS << (round < DROP_ROUNDS ? round - 1 : DROP_ROUNDS - 2));
+        code = drop_again(s, d, list, &dropped, &found);
     }
     if (code != WBCACHE_OK) {
         return output_failure(s, code);

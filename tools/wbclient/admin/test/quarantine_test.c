@@ -59,12 +59,13 @@ static enum fake_action script(
     return FAKE_ANSWER;
 }
 
-static void expect_dropped(const char *selection, const char *keys)
+static void expect_dropped(
+    enum fake_action (*answer)(struct fake_node *, const Wbrpc__Request *, Wbrpc__Response *), const char *selection, const char *keys)
 {
     struct fake_cluster cluster;
     struct seen seen = {0};
     char command[4096];
-    fake_cluster_start(&cluster, 1, script, &seen);
+    fake_cluster_start(&cluster, 1, answer, &seen);
     snprintf(command, sizeof command, "'%s' --cluster %s quarantine drop --yes %s", WBCLIENT,
         cluster.nodes[0].address, selection);
     int ended = system(command);
@@ -75,9 +76,27 @@ static void expect_dropped(const char *selection, const char *keys)
 
 TEST(a_row_that_was_not_listed_is_dropped_only_if_its_value_was_refused_before)
 {
-    expect_dropped("--all", "ab");
-    expect_dropped("--sqlstate 23514", "ab");
-    expect_dropped("a", "a");
+    expect_dropped(script, "--all", "ab");
+    expect_dropped(script, "--sqlstate 23514", "ab");
+    expect_dropped(script, "a", "a");
+}
+
+/* The flush is retrying the row during the first eight listings. */
+static enum fake_action script_of_slow_retry(
+    struct fake_node *node, const Wbrpc__Request *request, Wbrpc__Response *response)
+{
+    struct seen *seen = node->cluster->data;
+    enum fake_action action = script(node, request, response);
+    if (request->quarantine->action == WBRPC__QUARANTINE_ACTION__DROP && seen->listings <= 8) {
+        seen->dropped[0] = '\0';
+        response->quarantine->total = 0;
+    }
+    return action;
+}
+
+TEST(a_row_is_dropped_when_its_retry_has_ended)
+{
+    expect_dropped(script_of_slow_retry, "a", "a");
 }
 
 /* The first listing has one row that waits to be discarded, and later listings have none. */
