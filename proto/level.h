@@ -173,6 +173,8 @@ enum {
     LEVEL_PLAIN_ADDRESSES = 8,
     /* A record of wb.dropped names its ids in doubt, and says if its row has further unflushed writes. */
     LEVEL_RECORD_EVIDENCE = 8,
+    /* An operator can erase the records of a key from wb.dropped. */
+    LEVEL_ERASURES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

@@ -229,6 +229,7 @@ static void admin_request_done(struct group_request *r)
         [ADMIN_QUARANTINE_LIST] = fill_quarantine,
         [ADMIN_QUARANTINE_RETRY] = fill_count,
         [ADMIN_QUARANTINE_DROP] = fill_count,
+        [ADMIN_ERASE_RECORDS] = fill_count,
         [ADMIN_CONTROL] = fill_control,
         [ADMIN_VERIFY] = fill_verify,
         [ADMIN_FORGET] = fill_no_payload,
@@ -302,7 +303,7 @@ static void handle_key_status(struct client_port *port, struct rpc_request *rpc,
  * false. */
 static bool check_quarantine_action(struct rpc_request *rpc, const Wbrpc__Quarantine *msg)
 {
-    if (msg->action > WBRPC__QUARANTINE_ACTION__DROP_FIELD) {
+    if (msg->action > WBRPC__QUARANTINE_ACTION__ERASE_RECORDS) {
         client_port_answer(rpc, STATUS_INVALID, "there is no such action; this node may be older");
         return false;
     }
@@ -310,6 +311,10 @@ static bool check_quarantine_action(struct rpc_request *rpc, const Wbrpc__Quaran
         msg->field.len > LIMIT_KEY_BYTES) {
         client_port_answer(
             rpc, STATUS_INVALID, "DROP_FIELD, and no other action, names a field, no longer than a key");
+        return false;
+    }
+    if (msg->action == WBRPC__QUARANTINE_ACTION__ERASE_RECORDS && msg->n_keys != 1) {
+        client_port_answer(rpc, STATUS_INVALID, "ERASE_RECORDS names one key");
         return false;
     }
     if (msg->action >= WBRPC__QUARANTINE_ACTION__DROP &&
@@ -331,6 +336,7 @@ static void handle_quarantine(struct client_port *port, struct rpc_request *rpc,
         [WBRPC__QUARANTINE_ACTION__RETRY] = ADMIN_QUARANTINE_RETRY,
         [WBRPC__QUARANTINE_ACTION__DROP] = ADMIN_QUARANTINE_DROP,
         [WBRPC__QUARANTINE_ACTION__DROP_FIELD] = ADMIN_QUARANTINE_DROP,
+        [WBRPC__QUARANTINE_ACTION__ERASE_RECORDS] = ADMIN_ERASE_RECORDS,
     };
     const struct bytes *keys;
     uint32_t group = msg->group;

@@ -4,6 +4,7 @@
 
 #include "node/group/group_private.h"
 #include "node/group/requests/foreign.h"
+#include "node/state/state_dropped.h"
 #include "node/state/snapshots/snapshot_writer.h"
 #include "node/state/rows/state_order.h"
 #include "node/state/state_large.h"
@@ -421,6 +422,9 @@ static bool apply_quarantine_drop(struct group *group, const Wblog__QuarantineDr
     struct group_context *g = &group->context;
     struct bytes key = pb_bytes(drop->key);
     bool effect;
+    if (drop->erases_records) {
+        return state_apply_erasure(&g->state, key);
+    }
     if (drop->has_field) {
         effect = state_apply_quarantine_drop_field(&g->state, key, drop->version, pb_bytes(drop->field));
     } else {

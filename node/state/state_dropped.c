@@ -4,6 +4,7 @@
 
 #include "proto/fields_json.h"
 #include "node/state/state_internal.h"
+#include "node/state/state_split.h"
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/maps/map_types.h"
@@ -17,6 +18,7 @@ static const char *const reason_words[] = {
     [DROP_MAPPING] = "mapping",
     [DROP_IN_DOUBT] = "in doubt",
     [DROP_INCOMPLETE] = "incomplete",
+    [DROP_ERASED] = "erased",
 };
 
 /* ---- A record ---- */
@@ -216,6 +218,19 @@ struct state_entry *state_add_record(struct state *s, const struct dropped_write
     state_apply_write(s, 0, key, VALUE_STRING, dropped_value(w, key, s->stamp_ms - w->earlier_ms), 0);
     s->records_made++;
     return state_find(s, key);
+}
+
+bool state_apply_erasure(struct state *s, struct bytes key)
+{
+    if (s->level < LEVEL_ERASURES || !state_owns_key(s, key)) {
+        return false;
+    }
+    struct dropped_write w = {.reason = DROP_ERASED, .key = key};
+    if (maps_find_collection(s->maps, key) == NULL && maps_find_stream(s->maps, key) == NULL) {
+        w.map = maps_find(s->maps, key);
+    }
+    state_add_record(s, &w, s->applied_index);
+    return true;
 }
 
 void state_give_up(struct state *s, const struct state_entry *e, uint64_t columns, enum drop_reason reason,

@@ -22,6 +22,7 @@ enum drop_reason {
     DROP_MAPPING,
     DROP_IN_DOUBT,
     DROP_INCOMPLETE,
+    DROP_ERASED, /* no write: see state_apply_erasure */
 };
 
 /* Writes of one key. Borrowed. */
@@ -51,6 +52,10 @@ struct value *dropped_value(const struct dropped_write *w, struct bytes record_k
 
 /* Add the record of @w, with a @serial as for dropped_key. */
 struct state_entry *state_add_record(struct state *s, const struct dropped_write *w, uint64_t serial);
+
+/* Queue a record that makes its batch delete the records of @key. Like any record, it follows the earlier
+ * ones, and is written again after a rewind. False: a split has given the key to another group. */
+bool state_apply_erasure(struct state *s, struct bytes key);
 
 #define DROP_ALL_COLUMNS UINT64_MAX
 

@@ -359,9 +359,9 @@ static void rule_ids_in_doubt(const struct survey *s, struct problems *out)
         phrase_count(most->in_doubt, "write").s);
     buf_printf(&p->text, "A sequence went back, and may have given the same ids to other rows.");
     buf_printf(&p->todo,
-        "Apply or delete the rows of `SELECT * FROM %s.dropped WHERE reason = 'in doubt'`: see "
-        "docs/operate/backup.md#ids-in-doubt.",
-        most->schema);
+        "Pass the rows of `SELECT * FROM %s.dropped WHERE reason = 'in doubt'` to %s.apply_dropped, or "
+        "delete them: see docs/operate/dropped.md#after-a-failover.",
+        most->schema, most->schema);
 }
 
 static void rule_sequence_behind(const struct survey *s, struct problems *out)

@@ -755,6 +755,9 @@ WBCACHE_API int wbcache_quarantine_drop(
  * the cluster has feature level 5. */
 WBCACHE_API int wbcache_quarantine_drop_field(struct wbcache *cache, const struct wbcache_key *keys, size_t n,
     const void *field, size_t field_len, uint64_t *count);
+/* Let the next flush delete the records of wb.dropped that concern these keys, as `wbclient erase` does. Safe
+ * to repeat. Returns INVALID until the cluster has feature level 8. */
+WBCACHE_API int wbcache_erase_records(struct wbcache *cache, const struct wbcache_key *keys, size_t n);
 
 struct wbcache_flush_state {
     struct wbcache_flush_settings settings; /* the settings in force, complete */

@@ -291,3 +291,12 @@ int wbcache_quarantine_drop_field(struct wbcache *cache, const struct wbcache_ke
     message.field = pb_borrow(bytes_of(field, field_len));
     return quarantine_send_drop(cache, &message, keys, n, count);
 }
+
+int wbcache_erase_records(struct wbcache *cache, const struct wbcache_key *keys, size_t n)
+{
+    uint64_t count = 0;
+    client_enter(cache);
+    Wbrpc__Quarantine message = WBRPC__QUARANTINE__INIT;
+    message.action = WBRPC__QUARANTINE_ACTION__ERASE_RECORDS;
+    return quarantine_act_on_keys(cache, "erase records", &message, 1, keys, n, &count);
+}

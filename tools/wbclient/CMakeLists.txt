@@ -9,6 +9,7 @@ add_custom_command(OUTPUT redis_command_names.c COMMAND redis_names redis_comman
 wb_program(wbclient batch.c command_line.c commands.c lines.c main.c maps.c output.c pipe.c redis_probe.c
            repl.c session.c tls.c
            admin/advice.c admin/brief.c admin/flush.c admin/node.c admin/node_view.c admin/node_wait.c
+           admin/erase.c
            admin/quarantine.c admin/quarantine_drop.c admin/quarantine_retry.c admin/refused_list.c
            admin/recover.c admin/scale.c admin/scale_check.c admin/status.c
            admin/begin_again.c

@@ -286,6 +286,12 @@ static const struct command commands[] = {
         "    --sqlstate CODE      in the place of keys: those with this error; also with --table\n"
         "    --field NAME         discard only the change of this field of mapped rows, and retry the rest",
         1, WORDS_MAX, .run = command_quarantine, .takes = quarantine_takes},
+    {"erase", "KEY...", "delete keys, and their refused and dropped writes",
+        "Deletes the keys, and waits for PostgreSQL. Then removes from the quarantine and from wb.dropped\n"
+        "the writes of these keys, of their members and events, and those that refer to their rows.\n"
+        "Exit code 7 when PostgreSQL refuses a delete, 5 when a row stays because its mapping deletes none.\n"
+        "It is safe to repeat. See docs/operate/dropped.md.",
+        1, WORDS_MAX, .run = command_erase},
     {"key-status", "KEY", "show how far a key is on its way to PostgreSQL",
         "Prints one word, then the details:\n"
         "  clean           PostgreSQL has it\n"

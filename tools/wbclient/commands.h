@@ -104,12 +104,13 @@ int command_mdel(struct session *s, const struct bytes *args, size_t n);
 int command_forget(struct session *s, const struct bytes *args, size_t n);
 int command_scan(struct session *s, const struct bytes *args, size_t n);
 
-/* flush.c, quarantine*.c, key_status.c, verify.c, upgrade.c: for operators */
+/* flush.c, quarantine*.c, erase.c, key_status.c, verify.c, upgrade.c: for operators */
 int command_flush(struct session *s, const struct bytes *args, size_t n);
 int command_quarantine(struct session *s, const struct bytes *args, size_t n);
 int command_quarantine_retry(struct session *s, const struct bytes *args, size_t n);
 int command_quarantine_drop(struct session *s, const struct bytes *args, size_t n);
 bool quarantine_takes(const struct bytes *args, size_t n);
+int command_erase(struct session *s, const struct bytes *args, size_t n);
 int command_key_status(struct session *s, const struct bytes *args, size_t n);
 int command_verify(struct session *s, const struct bytes *args, size_t n);
 int command_maps(struct session *s, const struct bytes *args, size_t n);

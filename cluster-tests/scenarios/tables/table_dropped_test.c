@@ -296,13 +296,149 @@ DROPPED_TEST(a_record_that_is_written_after_all_does_what_its_flush_would_have_d
     cluster_wait(a->cluster, "the keys are dropped", APP_WAIT_MS, quarantine_is_dropped, a);
     sql(a, "ALTER TABLE job DROP CONSTRAINT never", "");
     for (unsigned id = 1; id <= 4; id++) {
-        sql(a, TEXT("SELECT wb.dropped_sql(d) FROM wb.dropped AS d WHERE key = 'job:%u'", id), "SET *");
-        sql(a, TEXT("%s", a->answer), "");
+        sql(a, TEXT("SELECT wb.dropped_sql(d) FROM wb.dropped AS d WHERE key = 'job:%u'", id), "*");
+        sql(a, TEXT("%s", a->answer), "job:?|applied|NULL");
     }
     static const char columns[] = "id, name, steps, seen, until, other, at > now() + interval '8h'";
     sql(a, TEXT("SELECT %s FROM twin ORDER BY id", columns), "1|a|2|NULL|NULL|x|NULL 2|a|1|*|t");
     sql(a, TEXT("SELECT %s FROM job ORDER BY id", columns), TEXT("%s", a->answer));
     recorded(a, "");
+}
+
+/* Turn the @commands into records, by a constraint on the @tables that is gone afterwards. */
+static void drop_writes(struct app *a, const char *const *tables, const char *const *commands)
+{
+    for (size_t i = 0; tables[i] != NULL; i++) {
+        app_change(a, TEXT("ALTER TABLE %s ADD CONSTRAINT never CHECK (false) NOT VALID", tables[i]));
+    }
+    for (size_t i = 0; commands[i] != NULL; i++) {
+        cache(a, commands[i], "[!E]*");
+    }
+    wbclient(a, WORDS("flush"), 0);
+    wbclient(a, WORDS("quarantine", "drop", "--all", "--yes"), 0);
+    all_flushed(a);
+    for (size_t i = 0; tables[i] != NULL; i++) {
+        app_change(a, TEXT("ALTER TABLE %s DROP CONSTRAINT never", tables[i]));
+    }
+}
+
+#define CALL_APPLY(more) "wb.apply_dropped(ARRAY(SELECT id FROM wb.own_dropped)" more ")"
+#define APPLY(more)                                                                                          \
+    "SELECT key, outcome, needs FROM " CALL_APPLY(more) " ORDER BY key COLLATE \"C\", outcome"
+#define ASSUME_ALL ", assume => '{same id, not deleted, only added, newest}'"
+
+DROPPED_TEST(a_record_is_never_written_over_a_newer_write)
+{
+    struct app *a = *state;
+    static const char jobs[] = "SELECT id, name, steps FROM job ORDER BY id";
+    app_change(a, JOBS "INSERT INTO job (id, name) VALUES (4, 'd'), (5, 'e');" MAP_JOBS(
+                      "") "CREATE TABLE label (job int, word text, PRIMARY KEY (job, word));"
+                          "SELECT wb.map('labels:<job>', 'label', members => 'word')");
+    drop_writes(a, WORDS("job", "label"),
+        WORDS("WB.ADD job:1 name old steps 5", "WB.ADD job:2 name old steps 5", "WB.ADD job:3 name old",
+            "WB.ADD job:4 name old steps 5", "WB.ADD job:5 steps 5", "WB.ADD job:6 name old",
+            "SADD labels:1 old"));
+    cache(a, "WB.ADD job:2 name new steps 1", "OK");
+    cache(a, "SREM labels:1 old", "0");
+    cache(a, "HSET job:6 name new", "1");
+    sql(a, "UPDATE job SET name = 'new' WHERE id = 3; DELETE FROM job WHERE id = 4", "");
+    sql(a, "UPDATE job SET steps = 0 WHERE id = 5", "");
+    all_flushed(a);
+#define LEFT                                                                                                 \
+    "job:2|unsure|{\"only added\"} job:3|outdated|{} job:4|outdated|{} job:5|unsure|{\"only added\"} "       \
+    "job:6|unsure|{newest} {labels:1}:old|unsure|{\"not deleted\"}"
+    sql(a, APPLY(", dry_run => true"), "job:1|would be applied|{} " LEFT);
+    sql(a, jobs, "1|a|0 2|new|1 3|new|0 5|e|0 6|new|0");
+    sql(a, APPLY(""), "job:1|applied|{} " LEFT);
+    sql(a, APPLY(""), LEFT);
+    sql(a, jobs, "1|old|5 2|new|1 3|new|0 5|e|0 6|new|0");
+    sql(a, "TABLE label", "");
+
+    say("no assumption overrides what is known, and a part is applied once");
+    sql(a, "DELETE FROM wb.dropped WHERE key IN ('job:5', 'job:6') OR key ~ 'labels'", "");
+    sql(a, APPLY(ASSUME_ALL), "job:2|applied in part|{} job:3|outdated|{} job:4|outdated|{}");
+    sql(a, APPLY(ASSUME_ALL), "job:2|outdated|{} job:3|outdated|{} job:4|outdated|{}");
+    sql(a, jobs, "1|old|5 2|new|6 3|new|0 5|e|0 6|new|0");
+    cache_soon(a, "HGET job:2 steps", "6");
+    sql(a, APPLY(", assume => '{all}'"), "ERROR 22023 *");
+}
+
+DROPPED_TEST(an_erased_row_comes_back_only_on_demand_and_a_write_in_the_batch_of_its_record_is_newer)
+{
+    struct app *a = *state;
+    app_change(a, JOBS MAP_JOBS(""));
+    delete_a_dirty_row(a);
+    cache(a, "HSET job:2 name old", "0");
+    sql(a, "DELETE FROM job WHERE id = 2", "");
+    cache_soon(a, "EXISTS job:2", "0");
+    cache(a, "HSET job:2 name new", "1");
+    app_pause_flush(a, false);
+    recorded(a, "job:1 deleted *; job:2 deleted *;");
+    sql(a, "SELECT evidence -> 'row' FROM wb.dropped ORDER BY key", "null NULL");
+    sql(a, APPLY(", assume => '{not deleted, only added}'"), "job:1|unsure|{newest} job:2|unsure|{newest}");
+    sql(a, "SELECT name FROM job ORDER BY id", "new c");
+}
+
+DROPPED_TEST(a_dropped_field_does_not_vouch_for_a_row_whose_other_writes_go_on)
+{
+    struct app *a = *state;
+    map_threads(a);
+    cache(a, "WB.ADD thread:1 latest 9 views 15", "OK");
+    recorded(a, "thread:1 orphan *");
+    sql(a, "INSERT INTO job (id) VALUES (9)", "");
+    sql(a, APPLY(", assume => '{only added}'"), "thread:1|unsure|{newest}");
+    sql(a, APPLY(ASSUME_ALL), "thread:1|applied|{}");
+    sql(a, "SELECT latest, views FROM thread", "9|115");
+}
+
+DROPPED_TEST(two_operators_apply_the_records_of_a_key_once_and_in_their_order)
+{
+    struct app *a = *state;
+    app_change(a, JOBS MAP_JOBS(""));
+    drop_writes(a, WORDS("job"), WORDS("WB.ADD job:1 name first steps 5"));
+    drop_writes(a, WORDS("job"), WORDS("WB.ADD job:1 name second steps 2"));
+    sql(a, "SELECT string_agg(wb.dropped_sql(d), ';') FROM wb.dropped AS d", "*");
+    const char *file = TEXT("%s", a->answer);
+    PGconn *other = sql_connect_or_fail(a->cluster->database);
+    sql(a, "BEGIN;" APPLY(""), "job:1|applied|{} job:1|applied|{}");
+    assert_int_equal(PQsendQuery(other, "SELECT DISTINCT outcome FROM " CALL_APPLY(ASSUME_ALL)), 1);
+    sql_soon(a, TEXT("SELECT pg_blocking_pids(%d) <> '{}'", PQbackendPID(other)), "t");
+    sql(a, "COMMIT", "");
+    PGresult *result = PQgetResult(other);
+    assert_int_equal(PQntuples(result), 1);
+    assert_string_equal(PQgetvalue(result, 0, 0), "not found");
+    PQclear(result);
+    PQfinish(other);
+    sql(a, file, "NULL|not found|*");
+    sql(a, "SELECT name, steps FROM job WHERE id = 1", "second|7");
+}
+
+DROPPED_TEST(an_owner_applies_its_records_with_the_settings_of_the_flush_and_parents_first)
+{
+    struct app *a = *state;
+    app_change(a,
+        JOBS MAP_JOBS("") "CREATE TABLE task (id int GENERATED BY DEFAULT AS IDENTITY (CACHE 20) PRIMARY KEY,"
+                          " parent int REFERENCES task DEFERRABLE INITIALLY DEFERRED, due date);"
+                          "CREATE FUNCTION look() RETURNS trigger LANGUAGE plpgsql"
+                          " AS 'BEGIN PERFORM FROM task; RETURN NEW; END';"
+                          "CREATE TRIGGER look BEFORE INSERT ON task FOR EACH ROW EXECUTE FUNCTION look();"
+                          "SELECT wb.map('task:<id>', 'task', fields => '{parent, due}')");
+    drop_writes(a, WORDS("job", "task"),
+        WORDS("HSET job:1 name other", "HSET task:1 parent 15", "HSET task:15 due 01/02/2030",
+            "HSET task:2 parent 99"));
+    sql(a,
+        "CREATE ROLE tasker; GRANT USAGE ON SCHEMA public TO tasker; ALTER TABLE task OWNER TO tasker;"
+        "SELECT wb.allow_map('tasker'), nextval('task_id_seq')",
+        "*|1");
+    PGconn *other = sql_connect_or_fail(a->cluster->database);
+    sql_run_or_fail(other, "SELECT nextval('task_id_seq')");
+    PQfinish(other);
+    sql(a, "SET LOCAL ROLE tasker; SET LOCAL DateStyle = 'SQL, DMY';" APPLY(", assume => '{not deleted}'"),
+        "task:1|applied|{} task:15|applied|{} task:2|failed|{}");
+    sql(a, "TABLE task ORDER BY id", "1|15|NULL 15|NULL|2030-01-02");
+    sql(a, "SELECT last_value FROM task_id_seq", "40");
+    sql(a, "SET LOCAL ROLE tasker; DELETE FROM wb.own_dropped RETURNING key", "task:2");
+    sql(a, "REASSIGN OWNED BY tasker TO CURRENT_USER; DROP OWNED BY tasker; DROP ROLE tasker", "");
 }
 
 DROPPED_TEST(a_drop_from_the_quarantine_is_recorded_with_its_error)
@@ -343,6 +479,48 @@ DROPPED_TEST(rows_are_listed_and_dropped_while_they_are_retried)
     wbclient(a, WORDS("quarantine", "drop", "--table", "job", "--yes"), 0);
     all_flushed(a);
     sql(a, "SELECT count(*) FROM wb.dropped", TEXT("%d", ROWS));
+}
+
+DROPPED_TEST(erasing_a_key_reaches_the_quarantine_and_the_records)
+{
+    struct app *a = *state;
+    app_change(a,
+        JOBS "ALTER TABLE job ADD CHECK (steps < 10); CREATE TABLE hold (job int REFERENCES job);"
+             "CREATE TABLE note (job int REFERENCES job ON DELETE CASCADE, body text CHECK (body = ''));"
+             "CREATE TABLE label (job int, word text CHECK (word = ''), PRIMARY KEY (job, word));"
+             "INSERT INTO hold VALUES (1); SELECT wb.map('notes', 'note', appends => '{job, body}'),"
+             " wb.map('labels:<job>', 'label', members => 'word');" MAP_JOBS(""));
+    for (int round = 0; round < 2; round++) {
+        for (unsigned id = 1; id <= 2; id++) {
+            cache(a, TEXT("WB.ADD job:%u steps 11 name secret", id), "OK");
+            cache(a, TEXT("XADD notes * job %u body secret", id), "*-*");
+            cache(a, TEXT("SADD labels:%u secret", id), "1");
+        }
+        wbclient(a, WORDS("flush"), 0);
+        if (round == 0) {
+            wbclient(a, WORDS("quarantine", "drop", "--all", "--yes"), 0);
+        }
+    }
+    wbclient(a, WORDS("erase", "job:1", "labels:1"), 7);
+    assert_non_null(strstr(a->answer, "hold_job_fkey"));
+    sql(a, "DELETE FROM hold", "");
+    wbclient(a, WORDS("erase", "job:1", "labels:1"), 0);
+    sql(a, "SELECT id FROM job ORDER BY id", "2 3");
+    static const char jobs[] = "SELECT coalesce(fields ->> 'id', fields ->> 'job') FROM wb.dropped";
+    sql(a, jobs, "2 2 2");
+    wbclient(a, WORDS("quarantine", "drop", "--all", "--yes"), 0);
+    all_flushed(a);
+    sql(a, jobs, "2 2 2 2 2 2");
+
+    say("a row that the cache may not delete");
+    app_change(a, MAP_JOBS(", deletes => 'gone', replaces => true"));
+    wbclient(a, WORDS("erase", "job:3"), 5);
+    app_pause_flush(a, true);
+    cache(a, "HSET job:3 name secret", "0");
+    sql(a, "DELETE FROM job WHERE id = 3", "");
+    app_pause_flush(a, false);
+    wbclient(a, WORDS("erase", "job:3"), 0);
+    sql(a, jobs, "2 2 2 2 2 2");
 }
 
 static void change_the_mapping_of_dirty_rows(struct app *a, const char *statement)

@@ -9,6 +9,9 @@
 
 #define SIGN_UP(who) "INSERT INTO customer (login) SELECT '" who "' FROM generate_series(1, 60)"
 #define LAST_MARK    "SELECT unused FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1"
+#define REPAIR \
+    "SELECT outcome, needs FROM wb.apply_dropped(ARRAY(SELECT id FROM wb.dropped)," \
+    " assume => '{free id, not deleted, only added}') ORDER BY 1, 2"
 
 /* Customer 1 and tag 1 are old. The application chooses the ids of tags itself. */
 static void map_customers(struct app *a)
@@ -158,13 +161,47 @@ APP_TEST(no_row_is_inserted_above_the_sequence_although_no_batch_was_lost)
     expect_only_the_old_customers_data(a);
 
     say("an operator wants customer 50 back");
-    sql(a, "SELECT string_agg(wb.dropped_sql(d), '; ' ORDER BY mapping) FROM wb.dropped AS d", "*");
-    sql(a, TEXT("%s; SELECT count(*) FROM wb.dropped", a->answer), "0");
+    sql(a, REPAIR, "applied|{} applied|{} applied|{}");
     sql(a, SIGN_UP("next"), "");
     cache_soon(a, "HMGET customer:50 address credit", "home 100");
     cache_soon(a, "SMEMBERS wishes:50", "bike");
     sql(a, "SELECT cents, at BETWEEN now() - interval '1h' AND now() FROM payment WHERE customer = 50",
         "5|t");
+}
+
+APP_TEST(the_repair_gives_a_stranger_nothing_and_the_ledger_balances)
+{
+    struct app *a = *state;
+    map_customers(a);
+    app_change(a, "CREATE TABLE friend (a bigint REFERENCES customer, b bigint REFERENCES customer,"
+                  " PRIMARY KEY (a, b)); SELECT wb.map('friends:<a>', 'friend', members => 'b')");
+    pg_copy_create(a->cluster, "repaired");
+    sql(a, SIGN_UP("lost") ";" SIGN_UP("lost"), "");
+    write_for(a, 50);
+    write_for(a, 120);
+    cache(a, "SADD friends:1 120", "1");
+    all_flushed(a);
+    promote(a, "repaired", SIGN_UP("next"));
+    app_settle(a);
+    cache(a, "WB.ADD customer:50 credit 1", "OK");
+    all_flushed(a);
+#define APPLIED "applied|{} "
+#define DOUBTED "unsure|{\"same id\"}"
+    sql(a, REPAIR, APPLIED APPLIED APPLIED APPLIED DOUBTED " " DOUBTED " " DOUBTED);
+    sql(a, "SELECT DISTINCT present ->> 'login' FROM wb.apply_dropped(ARRAY(SELECT id FROM wb.dropped), true)",
+        "next");
+    sql(a, "SELECT id, address, credit FROM customer WHERE credit > 0 ORDER BY id", "50|NULL|1 120|home|100");
+    sql(a, "SELECT customer FROM wish UNION ALL SELECT customer FROM payment", "120 120");
+
+    say("the lost customer 50 signs up again, and gets her writes");
+    sql(a, "INSERT INTO customer (login) VALUES ('again') RETURNING id", "121");
+    sql(a,
+        "UPDATE wb.own_dropped SET evidence = evidence - 'row', fields = fields"
+        " || jsonb_build_object(CASE WHEN fields ? 'id' THEN 'id' ELSE 'customer' END, '121');"
+        "SELECT DISTINCT outcome FROM wb.apply_dropped(ARRAY(SELECT id FROM wb.dropped),"
+        " assume => '{same id, not deleted, only added}')",
+        "applied");
+    sql(a, "SELECT sum(credit), (SELECT sum(cents) FROM payment) FROM customer", "201|10");
 }
 
 APP_TEST(an_overwritten_field_counts_as_lost_and_a_retry_ahead_of_the_sequence_is_told)

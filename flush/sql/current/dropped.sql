@@ -28,7 +28,7 @@ DECLARE
 BEGIN
     FOR added IN
         WITH of_mapping AS (
-            SELECT array_agg(r) AS records, wb.dropped_evidence(mapping, array_agg(fields)) AS found
+            SELECT array_agg(r) AS records, wb.dropped_evidence(mapping, array_agg(fields)) AS of_rows
               FROM jsonb_populate_recordset(NULL::wb.dropped, p_records) AS r GROUP BY mapping),
         inserted AS (
             INSERT INTO wb.dropped
@@ -36,7 +36,7 @@ BEGIN
                    deleted IS TRUE, fields, nullif(sums, '{}'), expires_at, detail,
                    styles || coalesce(evidence, '{}')
                        || coalesce(CASE WHEN evidence ? 'row_goes_on' IS NOT TRUE THEN of_row END, '{}')
-              FROM of_mapping, ROWS FROM (unnest(found), unnest(records)) AS r (of_row)
+              FROM of_mapping, ROWS FROM (unnest(of_rows), unnest(records)) AS r (of_row)
             ON CONFLICT DO NOTHING RETURNING mapping, reason)
         SELECT mapping, reason, count(*) AS records FROM inserted GROUP BY mapping, reason
     LOOP
@@ -77,8 +77,39 @@ BEGIN
 END
 $$;
 
+-- Delete the records of a key, of its members and events, and of the writes that refer to its row. p_mapping
+-- and p_fields describe that row, if there is one. tools/wbclient/admin/erase.c has the same rule.
+CREATE OR REPLACE FUNCTION wb.dropped_erase(p_key text, p_mapping text, p_fields jsonb) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+DECLARE
+    child record;
+BEGIN
+    DELETE FROM wb.dropped WHERE key = p_key
+        OR key ^@ CASE WHEN p_key ~ '^[^{]*[{][^}]+[}]' THEN p_key || ':' ELSE '{' || p_key || '}:' END;
+    FOR child IN
+        SELECT m.pattern, (SELECT jsonb_object_agg(m.fields[link[i + 1] + 1], p_fields -> parent.fields[i])
+                             FROM generate_subscripts(parent.key_types, 1) AS i) AS reference
+          FROM wb.mapping AS parent, wb.mapping AS m,
+               unnest((wb.map_facts(m, quote_ident(current_user)::regrole)).parents) AS listed,
+               CAST(listed AS bigint[]) AS link
+         WHERE parent.pattern = p_mapping AND link[1] = parent.id AND cardinality(link) > 1
+    LOOP
+        DELETE FROM wb.dropped
+         WHERE mapping = child.pattern AND (fields @> child.reference OR sums @> child.reference);
+    END LOOP;
+END
+$$;
+
+-- A record with the reason 'erased' is not stored, but erases others.
 CREATE OR REPLACE FUNCTION wb.flush_dropped(p_records bytea[]) RETURNS int
-LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
-SELECT wb.flush_drop(jsonb_agg(wb.dropped_decode(r))) FROM unnest(p_records) AS r
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    records jsonb[] := ARRAY(SELECT wb.dropped_decode(r) FROM unnest(p_records) AS r);
+BEGIN
+    PERFORM wb.flush_drop(jsonb_agg(r)) FROM unnest(records) AS r WHERE r ->> 'reason' <> 'erased';
+    PERFORM wb.dropped_erase(r ->> 'key', r ->> 'mapping', r -> 'fields')
+       FROM unnest(records) AS r WHERE r ->> 'reason' = 'erased';
+    RETURN cardinality(records);
+END
 $$;
 COMMENT ON FUNCTION wb.flush_dropped IS 'For nodes: flush_drop for the records that the cache has made.';

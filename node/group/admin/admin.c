@@ -411,6 +411,21 @@ static void eval_quarantine_drop(struct admin *ad, struct group_request *r)
     admin_wait_for_entries(ad, r);
 }
 
+static void eval_erase_records(struct admin *ad, struct group_request *r)
+{
+    if (ad->context->state.level < LEVEL_ERASURES) {
+        request_finish(
+            r, STATUS_INVALID, "erasing needs feature level 8: finish the upgrade (`wbclient upgrade`)");
+        return;
+    }
+    Wblog__QuarantineDrop drop = WBLOG__QUARANTINE_DROP__INIT;
+    drop.key = pb_borrow(r->admin->keys[r->admin->next++]);
+    drop.has_erases_records = drop.erases_records = 1;
+    if (admin_propose(ad->context, r, LOG_COMMAND(QUARANTINE_DROP, quarantine_drop, &drop), LOG_ORDINARY)) {
+        admin_wait_for_entries(ad, r);
+    }
+}
+
 /* Propose one Forget with the next keys of @r. False: it was rejected, and @r is finished. */
 static bool admin_propose_forget(struct group_context *g, struct group_request *r)
 {
@@ -643,6 +658,8 @@ static void admin_entries_applied(struct group_context *g, struct group_request 
         request_finish(r, STATUS_OK, NULL);
     } else if (a->kind == ADMIN_NODES && !effect) {
         request_finish(r, STATUS_UNAVAILABLE, "the list of nodes has changed meanwhile; try again");
+    } else if (a->kind == ADMIN_ERASE_RECORDS && !effect) {
+        request_finish(r, STATUS_UNAVAILABLE, "the group has split meanwhile; try again");
     } else if (a->next < a->n) {
         request_make_ready(r); /* its next entries must not be proposed from inside an apply */
     } else {
@@ -690,6 +707,9 @@ void admin_evaluate(struct admin *ad, struct group_request *r)
         break;
     case ADMIN_QUARANTINE_DROP:
         eval_quarantine_drop(ad, r);
+        break;
+    case ADMIN_ERASE_RECORDS:
+        eval_erase_records(ad, r);
         break;
     case ADMIN_CONTROL:
         eval_control(ad, r);

@@ -4,9 +4,15 @@
 -- state has a newer write. Other newer writes cannot be seen, so the caller must rule them out, by a word in
 -- the argument `assume`:
 --   same id      the row that has an id in doubt is the one that the write was meant for
+--   free id      no client holds the id in doubt, to create its row later
 --   not deleted  no delete has found the row or field missing, which leaves no trace
 --   only added   the newer versions of the row have assigned nothing that the record writes
 --   newest       the record is to replace a state of unknown age, or to undo the delete that has caused it
+
+CREATE OR REPLACE FUNCTION wb.dropped_assumptions() RETURNS text[]
+LANGUAGE sql IMMUTABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT '{same id, free id, not deleted, only added, newest}'::text[]
+$$;
 
 -- The barrier keeps a caller's functions from seeing the other records.
 CREATE OR REPLACE VIEW wb.own_dropped WITH (security_barrier) AS
@@ -38,7 +44,7 @@ BEGIN
     IF m.appends OR p_row IS NULL AND NOT writes THEN
         RETURN;
     ELSIF p_row IS NULL THEN
-        outdated := CASE WHEN was IS NOT NULL THEN 'the row has been deleted since' END;
+        outdated := CASE WHEN was IS NOT NULL THEN 'the row has been deleted' END;
         needs := needs || '{not deleted}';
         RETURN;
     ELSIF d.deleted THEN
@@ -152,8 +158,10 @@ BEGIN
     verdict := wb.dropped_judge(d, m, CASE WHEN NOT is_marked THEN nullif(state, 'null') END,
         'newest' = ANY (p_assume));
     FOR q IN SELECT * FROM wb.dropped_ids(d, m) WHERE in_doubt AND name <> ALL (p_inserted) LOOP
-        IF q.present IS NULL THEN
-            missing := coalesce(missing, CASE WHEN NOT q.is_own OR state <> 'null' THEN q.name END);
+        IF q.present IS NULL AND q.is_own AND state = 'null' THEN
+            verdict.needs := verdict.needs || CASE WHEN verdict.writes THEN ARRAY['free id'] END;
+        ELSIF q.present IS NULL THEN
+            missing := q.name;
         ELSIF 'same id' <> ALL (p_assume) THEN
             verdict.needs := verdict.needs || '{same id}';
             detail := concat_ws('; ', detail, format('the row of %s may be a stranger''s', q.name));
@@ -167,6 +175,7 @@ BEGIN
     ELSIF needs <> '{}' THEN
         outcome := 'unsure';
         detail := concat_ws('; ', detail,
+            CASE WHEN 'free id' = ANY (needs) THEN 'no row has the id, but a client may hold it' END,
             CASE WHEN 'not deleted' = ANY (needs) THEN 'a delete may have followed, and left no trace' END,
             CASE WHEN 'only added' = ANY (needs) THEN 'the row may have been assigned since' END,
             CASE WHEN 'newest' = ANY (needs) THEN 'a delete may undo, or be undone by, a newer write' END);
@@ -217,9 +226,9 @@ DECLARE
     d wb.dropped;
     result record;
 BEGIN
-    IF (assume <@ '{same id, not deleted, only added, newest}') IS NOT TRUE OR dry_run IS NULL THEN
-        PERFORM wb.map_refuse('dry_run is true or false, and assume takes these words: same id, not deleted, '
-            'only added, newest');
+    IF (assume <@ wb.dropped_assumptions()) IS NOT TRUE OR dry_run IS NULL THEN
+        PERFORM wb.map_refuse('dry_run is true or false, and assume takes some of %s',
+            wb.dropped_assumptions()::text);
     END IF;
     BEGIN
         SET CONSTRAINTS ALL IMMEDIATE;
@@ -271,7 +280,7 @@ CREATE OR REPLACE FUNCTION wb.dropped_sql(d wb.dropped) RETURNS text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE WHEN why IS NOT NULL THEN format('SELECT %L AS write_by_hand', d.key || ': ' || why)
     ELSE format('SELECT key, outcome, detail FROM %s.apply_dropped(%L, assume => %L)', (wb.map_home()).schema,
-             ARRAY[d.id], '{same id, not deleted, only added, newest}') END
+             ARRAY[d.id], wb.dropped_assumptions()) END
   FROM wb.dropped_obstacle(d, (SELECT m FROM wb.mapping AS m WHERE pattern = d.mapping)) AS why
 $$;
 COMMENT ON FUNCTION wb.dropped_sql IS 'A call of apply_dropped for this record, with all assumptions.';

@@ -1,0 +1,211 @@
+/* The command `erase`: delete keys, and what the quarantine and wb.dropped hold of them. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/base/alloc.h"
+#include "proto/fields.h"
+#include "proto/slot.h"
+#include "tools/wbclient/commands.h"
+#include "tools/wbclient/maps.h"
+#include "tools/wbclient/output.h"
+
+enum { ERASE_PAUSE_MS = 100 };
+
+struct erasure {
+    const struct bytes *keys;
+    size_t n;
+    struct maps *maps;
+    uint64_t started_ms;
+};
+
+/* ---- What belongs to a key. wb.dropped_erase has the same rule. ---- */
+
+/* Is @key @owner, or the key of one of its members or events? */
+static bool key_belongs_to(struct bytes key, struct bytes owner)
+{
+    struct buf prefix = {0};
+    bool braced = slot_hashed_part(owner).len == owner.len;
+    buf_printf(&prefix, "%s", braced ? "{" : "");
+    buf_append(&prefix, owner.data, owner.len);
+    buf_printf(&prefix, "%s:", braced ? "}" : "");
+    bool belongs = bytes_equal(key, owner) || bytes_begin_with(key, buf_bytes(&prefix));
+    buf_deinit(&prefix);
+    return belongs;
+}
+
+static bool row_refers_to(const struct maps *maps, const struct wbcache_quarantined *row, struct bytes owner)
+{
+    const struct bytes key = bytes_of(row->key, row->key_len);
+    const struct map *map = maps_find(maps, key);
+    struct bytes texts[MAP_FIELDS_MAX];
+    if (map == NULL || !map_split_key(map, key, texts)) {
+        return false;
+    }
+    const struct bytes value = bytes_of(row->value, row->value_len);
+    bool fits = map->def->is_string || fields_valid_as(VALUE_HASH, value);
+    map_split_value(map, key, fits ? value : bytes_of(NULL, 0), texts);
+    struct buf parent = {0};
+    bool refers = false;
+    for (size_t i = 0; i < map->def->n_references && !refers; i++) {
+        refers = map_parent_key(map, i, texts, &parent) && bytes_equal(buf_bytes(&parent), owner);
+    }
+    buf_deinit(&parent);
+    return refers;
+}
+
+static bool erasure_selects(const struct erasure *e, const struct wbcache_quarantined *row)
+{
+    for (size_t i = 0; i < e->n; i++) {
+        if (key_belongs_to(bytes_of(row->key, row->key_len), e->keys[i]) ||
+            row_refers_to(e->maps, row, e->keys[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- The steps. Each returns an exit code. ---- */
+
+static int erase_check(struct session *s, int code)
+{
+    return code == WBCACHE_OK ? EXIT_DONE : output_failure(s, code);
+}
+
+/* This port can neither read nor delete a stream or a mapped collection. */
+static bool map_is_reachable(const struct map *map)
+{
+    return map == NULL || (!map->kind->appended && map->collections == NULL);
+}
+
+/* A soft delete would erase nothing. */
+static bool key_is_erasable(const struct maps *maps, struct bytes key)
+{
+    const struct map *map = maps_find(maps, key);
+    return map == NULL || (map_deletes_rows(map) && map_is_reachable(map));
+}
+
+static int erase_keys(struct session *s, const struct erasure *e)
+{
+    int code = WBCACHE_OK;
+    for (size_t i = 0; i < e->n && code == WBCACHE_OK; i++) {
+        bool existed;
+        if (key_is_erasable(e->maps, e->keys[i])) {
+            code = wbcache_del(s->cache, e->keys[i].data, e->keys[i].len, &existed);
+        }
+    }
+    return erase_check(s, code);
+}
+
+/* Drop the selected rows of the quarantine, and set *@found to their number. Dropping a refused delete would
+ * bring its row back. So while there is one, the rows are only retried. */
+static int erase_refused_rows(struct session *s, const struct erasure *e, size_t *found)
+{
+    struct wbcache_key *keys = NULL;
+    struct wbcache_quarantine list = {.values = true, .count = 1000};
+    int result = EXIT_DONE;
+    bool has_delete = false;
+    *found = 0;
+    while (!list.done && result == EXIT_DONE) {
+        result = erase_check(s, wbcache_quarantine_list(s->cache, &list));
+        for (size_t i = 0; i < list.n && result == EXIT_DONE; i++) {
+            const struct wbcache_quarantined *row = &list.rows[i];
+            if (!erasure_selects(e, row)) {
+                continue;
+            }
+            has_delete = has_delete || row->deleted;
+            if (row->deleted && row->refused_ms < session_now_ms() - e->started_ms) {
+                result = session_fail(s, WBCACHE_QUARANTINED,
+                    "erase: PostgreSQL refuses a delete; remove the cause, and repeat the command: %s",
+                    row->message);
+            }
+            keys = xrealloc(keys, (*found + 1) * sizeof *keys);
+            keys[(*found)++] =
+                (struct wbcache_key){memcpy(xmalloc(row->key_len + 1), row->key, row->key_len), row->key_len};
+        }
+    }
+    if (result == EXIT_DONE && has_delete) {
+        result = erase_check(s, wbcache_quarantine_retry(s->cache, keys, *found, NULL));
+    } else if (result == EXIT_DONE && *found > 0) {
+        result = erase_check(s, wbcache_quarantine_drop(s->cache, keys, *found, NULL));
+    }
+    for (size_t i = 0; i < *found; i++) {
+        free((void *)(uintptr_t)keys[i].key);
+    }
+    free(keys);
+    return result;
+}
+
+/* A flush can end in new records, which only the next flush stores. So it takes two rounds at least. */
+static int erase_quarantine(struct session *s, const struct erasure *e)
+{
+    const uint64_t until_ms = session_now_ms() + s->deadline_ms;
+    for (unsigned round = 0;; round++) {
+        size_t found = 0;
+        int result = erase_check(s, wbcache_flush(s->cache));
+        if (result == EXIT_DONE) {
+            result = erase_refused_rows(s, e, &found);
+        }
+        if (result != EXIT_DONE || (found == 0 && round > 0)) {
+            return result;
+        }
+        if (round > 1 && session_now_ms() >= until_ms) {
+            return session_fail(s, WBCACHE_TIMEOUT,
+                "erase: rows stay in quarantine; stop the writes to these keys, and repeat the command");
+        }
+        session_sleep_ms(round > 0 ? ERASE_PAUSE_MS : 0);
+    }
+}
+
+static int erase_records(struct session *s, const struct erasure *e)
+{
+    int code = WBCACHE_OK;
+    for (size_t i = 0; i < e->n && code == WBCACHE_OK; i++) {
+        code = wbcache_erase_records(s->cache, &(struct wbcache_key){e->keys[i].data, e->keys[i].len}, 1);
+    }
+    return erase_check(s, code == WBCACHE_OK ? wbcache_flush(s->cache) : code);
+}
+
+/* Fail if a key still exists. Name the tables in which that cannot be seen. */
+static int erase_confirm(struct session *s, const struct erasure *e)
+{
+    for (size_t i = 0; i < e->n; i++) {
+        const struct bytes key = e->keys[i];
+        const struct map *map = maps_find(e->maps, key);
+        bool exists = false, forgotten;
+        int code = WBCACHE_OK;
+        if (map != NULL && (!map_is_reachable(map) || map->def->sql_deleted != NULL)) {
+            session_say(s, "erase: this command deletes no rows of %s: use SQL", map->def->sql_table);
+        }
+        if (map_is_reachable(map)) {
+            code = wbcache_forget_key(s->cache, key.data, key.len, &forgotten);
+            code = code == WBCACHE_OK ? wbcache_exists(s->cache, key.data, key.len, &exists) : code;
+        }
+        if (code != WBCACHE_OK) {
+            return output_failure(s, code);
+        }
+        if (exists) {
+            return session_fail(s, WBCACHE_CONDITION_FAILED,
+                "erase: key %zu still exists: %s, and repeat the command", i + 1,
+                key_is_erasable(e->maps, key) ? "stop its writers" : "delete its row by SQL");
+        }
+    }
+    return EXIT_DONE;
+}
+
+int command_erase(struct session *s, const struct bytes *args, size_t n)
+{
+    int (*const steps[])(struct session *, const struct erasure *) = {
+        erase_keys, erase_quarantine, erase_records, erase_confirm};
+    struct erasure e = {.keys = args, .n = n, .started_ms = session_now_ms()};
+    int result = erase_check(s, maps_fetch(s, &e.maps));
+    for (size_t i = 0; i < sizeof steps / sizeof *steps && result == EXIT_DONE; i++) {
+        result = steps[i](s, &e);
+    }
+    maps_unref(e.maps);
+    if (result == EXIT_DONE && s->json) {
+        session_print_json(json_pack("{s:b}", "ok", 1));
+    } else if (result == EXIT_DONE) {
+        puts("OK");
+    }
+    return result;
+}
