@@ -124,8 +124,8 @@ groups:
         annotations:
           summary: "Writes from the time of a failover whose ids other rows may have: {{ $value }}"
           description: >-
-            Apply or delete the rows of SELECT * FROM wb.dropped WHERE reason = 'in doubt'. See
-            docs/operate/backup.md#ids-in-doubt.
+            Pass the rows of SELECT * FROM wb.dropped WHERE reason = 'in doubt' to wb.apply_dropped, or delete
+            them. See docs/operate/dropped.md#after-a-failover.
       - alert: WbcacheReplicasDiffer
         expr: wbcache_group_differs_from > 0
         labels: {severity: critical, problem: replicas-differ}

@@ -323,9 +323,8 @@ static void drop_writes(struct app *a, const char *const *tables, const char *co
 }
 
 #define CALL_APPLY(more) "wb.apply_dropped(ARRAY(SELECT id FROM wb.own_dropped)" more ")"
-#define APPLY(more)                                                                                          \
-    "SELECT key, outcome, needs FROM " CALL_APPLY(more) " ORDER BY key COLLATE \"C\", outcome"
-#define ASSUME_ALL ", assume => '{same id, not deleted, only added, newest}'"
+#define APPLY(more)      "SELECT key, outcome, needs FROM " CALL_APPLY(more) " ORDER BY key COLLATE \"C\", 2"
+#define ASSUME_ALL       ", assume => '{same id, not deleted, only added, newest}'"
 
 DROPPED_TEST(a_record_is_never_written_over_a_newer_write)
 {

@@ -9,8 +9,8 @@
 
 #define SIGN_UP(who) "INSERT INTO customer (login) SELECT '" who "' FROM generate_series(1, 60)"
 #define LAST_MARK    "SELECT unused FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1"
-#define REPAIR \
-    "SELECT outcome, needs FROM wb.apply_dropped(ARRAY(SELECT id FROM wb.dropped)," \
+#define REPAIR                                                                                               \
+    "SELECT outcome, needs FROM wb.apply_dropped(ARRAY(SELECT id FROM wb.dropped),"                          \
     " assume => '{free id, not deleted, only added}') ORDER BY 1, 2"
 
 /* Customer 1 and tag 1 are old. The application chooses the ids of tags itself. */
@@ -188,7 +188,8 @@ APP_TEST(the_repair_gives_a_stranger_nothing_and_the_ledger_balances)
 #define APPLIED "applied|{} "
 #define DOUBTED "unsure|{\"same id\"}"
     sql(a, REPAIR, APPLIED APPLIED APPLIED APPLIED DOUBTED " " DOUBTED " " DOUBTED);
-    sql(a, "SELECT DISTINCT present ->> 'login' FROM wb.apply_dropped(ARRAY(SELECT id FROM wb.dropped), true)",
+    sql(a,
+        "SELECT DISTINCT present ->> 'login' FROM wb.apply_dropped(ARRAY(SELECT id FROM wb.dropped), true)",
         "next");
     sql(a, "SELECT id, address, credit FROM customer WHERE credit > 0 ORDER BY id", "50|NULL|1 120|home|100");
     sql(a, "SELECT customer FROM wish UNION ALL SELECT customer FROM payment", "120 120");

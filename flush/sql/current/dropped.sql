@@ -90,8 +90,8 @@ BEGIN
         SELECT m.pattern, (SELECT jsonb_object_agg(m.fields[link[i + 1] + 1], p_fields -> parent.fields[i])
                              FROM generate_subscripts(parent.key_types, 1) AS i) AS reference
           FROM wb.mapping AS parent, wb.mapping AS m,
-               unnest((wb.map_facts(m, quote_ident(current_user)::regrole)).parents) AS listed,
-               CAST(listed AS bigint[]) AS link
+               unnest((wb.map_facts(m, quote_ident(current_user)::regrole)).parents) AS link_text,
+               CAST(link_text AS bigint[]) AS link
          WHERE parent.pattern = p_mapping AND link[1] = parent.id AND cardinality(link) > 1
     LOOP
         DELETE FROM wb.dropped

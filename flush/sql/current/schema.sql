@@ -5,6 +5,7 @@
 \ir fact_types.sql
 \ir move_types.sql
 \ir functions.sql
+\ir own_dropped.sql
 \ir entry_triggers.sql
 \ir part_triggers.sql
 \ir rights_triggers.sql

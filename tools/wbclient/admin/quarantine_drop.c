@@ -10,8 +10,8 @@
 #include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
 
-/* A row cannot be dropped while the flush is retrying it. So `drop` lists and drops again, until the deadline.
- * With --field it makes only DROP_ROUNDS, because a row without a change of that field stays for good. */
+/* A row cannot be dropped while the flush is retrying it. So `drop` lists and drops again, until the
+ * deadline. With --field it makes only DROP_ROUNDS, because a row without a change of that field stays. */
 enum { DROP_ROUNDS = 5, DROP_PAUSE_MS = 50 };
 
 struct drop {
@@ -200,8 +200,8 @@ static int drop_selected(struct session *s, const struct drop *d, const struct r
     int code = drop_send(s, d, list, &dropped);
     const uint64_t until_ms = session_now_ms() + (d->field.data != NULL ? 0 : s->deadline_ms);
     size_t found = d->n_keys > 0 ? n - dropped : n;
-    for (int round = 1; code == WBCACHE_OK && found > 0 && (round < DROP_ROUNDS || session_now_ms() < until_ms);
-        round++) {
+    for (int round = 1;
+        code == WBCACHE_OK && found > 0 && (round < DROP_ROUNDS || session_now_ms() < until_ms); round++) {
         session_sleep_ms((unsigned)DROP_PAUSE_MS << (round < DROP_ROUNDS ? round - 1 : DROP_ROUNDS - 2));
         code = drop_again(s, d, list, &dropped, &found);
     }

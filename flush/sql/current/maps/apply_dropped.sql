@@ -14,17 +14,6 @@ LANGUAGE sql IMMUTABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT '{same id, free id, not deleted, only added, newest}'::text[]
 $$;
 
--- The barrier keeps a caller's functions from seeing the other records.
-CREATE OR REPLACE VIEW wb.own_dropped WITH (security_barrier) AS
-SELECT * FROM wb.dropped
- WHERE (SELECT has_table_privilege('wb.dropped'::regclass, 'SELECT')
-           AND has_table_privilege('wb.dropped'::regclass, 'DELETE'))
-    OR mapping IN (SELECT pattern FROM wb.mapping JOIN pg_namespace AS n ON nspname = table_schema
-                     JOIN pg_class ON relnamespace = n.oid AND relname = table_name
-                    WHERE pg_has_role(relowner, 'USAGE'));
-COMMENT ON VIEW wb.own_dropped IS 'The rows of table dropped that you may apply: those of your own tables.';
-GRANT SELECT, UPDATE (fields, sums, expires_at, evidence), DELETE ON wb.own_dropped TO PUBLIC;
-
 -- Compare the record d with the state p_row of its row (NULL: none, or soft-deleted).
 --   outdated   why nothing of d may be written, or NULL
 --   needs      what must be assumed to write anything
@@ -186,8 +175,8 @@ BEGIN
         needs := CASE WHEN d.evidence -> 'row' ?& verdict.kept THEN '{}' ELSE '{newest}' END;
         outcome := CASE WHEN verdict.writes THEN 'applied in part'
                         WHEN needs = '{}' THEN 'outdated' ELSE 'unsure' END;
-        detail := format('the row %s newer values in: %s', CASE needs WHEN '{}' THEN 'has' ELSE 'may have' END,
-            array_to_string(verdict.kept, ', '));
+        detail := format('the row %s newer values in: %s',
+            CASE needs WHEN '{}' THEN 'has' ELSE 'may have' END, array_to_string(verdict.kept, ', '));
     END IF;
     IF NOT verdict.writes THEN
         DELETE FROM wb.own_dropped WHERE id = d.id AND outcome = 'applied';

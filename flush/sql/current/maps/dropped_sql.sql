@@ -118,7 +118,8 @@ $$;
 -- column that the cache writes. It is JSON's null for a missing row. Grants on columns do not cover xmin.
 CREATE OR REPLACE FUNCTION wb.dropped_row_states(m wb.mapping, p_fields jsonb[], p_locks boolean)
 RETURNS jsonb[] LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET TimeZone = 'UTC'
-SET DateStyle = 'ISO, MDY' SET IntervalStyle = postgres SET bytea_output = hex SET extra_float_digits = 1 AS $$
+SET DateStyle = 'ISO, MDY' SET IntervalStyle = postgres SET bytea_output = hex SET extra_float_digits = 1
+AS $$
 DECLARE
     states jsonb[];
 BEGIN

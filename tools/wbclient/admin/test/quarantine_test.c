@@ -60,7 +60,8 @@ static enum fake_action script(
 }
 
 static void expect_dropped(
-    enum fake_action (*answer)(struct fake_node *, const Wbrpc__Request *, Wbrpc__Response *), const char *selection, const char *keys)
+    enum fake_action (*answer)(struct fake_node *, const Wbrpc__Request *, Wbrpc__Response *),
+    const char *selection, const char *keys)
 {
     struct fake_cluster cluster;
     struct seen seen = {0};
