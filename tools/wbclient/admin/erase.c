@@ -42,7 +42,7 @@ static bool row_refers_to(const struct maps *maps, const struct wbcache_quaranti
         return false;
     }
     const struct bytes value = bytes_of(row->value, row->value_len);
-    bool fits = map->def->is_string || fields_valid_as(VALUE_HASH, value);
+    bool fits = map->kind->row_type == VALUE_STRING || fields_valid_as(VALUE_HASH, value);
     map_split_value(map, key, fits ? value : bytes_of(NULL, 0), texts);
     struct buf parent = {0};
     bool refers = false;
