@@ -94,6 +94,12 @@ bool id_marks_doubt(const struct id_marks *marks, uint64_t sequence, int64_t id)
     return range == NULL || (id > range->after && id < range->before);
 }
 
+bool id_marks_doubt_up_to(const struct id_marks *marks, uint64_t sequence, int64_t highest)
+{
+    const struct id_range *range = marks_find_range(marks, sequence);
+    return range == NULL || highest > range->after;
+}
+
 static void range_encode(struct id_range range, struct buf *out)
 {
     buf_append_be64(out, range.sequence);

@@ -47,6 +47,8 @@ enum id_doubt {
 enum id_doubt id_marks_follow(struct id_marks *marks, const struct id_survey *found, bool rewinds);
 /* Without a range for @sequence, each of its ids is in doubt. */
 bool id_marks_doubt(const struct id_marks *marks, uint64_t sequence, int64_t id);
+/* Is any id up to @highest in doubt? */
+bool id_marks_doubt_up_to(const struct id_marks *marks, uint64_t sequence, int64_t highest);
 
 /* Nothing is appended for an incarnation of 0. */
 void id_marks_encode(const struct id_marks *marks, struct buf *out);

@@ -167,6 +167,8 @@ enum {
     LEVEL_NEW_BARE_ROWS = 8,
     /* A key that only increments have made is added to the row of a new mapping (state_pin.counted). */
     LEVEL_COUNTED_KEYS = 8,
+    /* Writes for the first rows of a new primary are not in doubt, unless others are (state_doubt.h). */
+    LEVEL_FRESH_IDS = 8,
     /* A write can carry an id of the client's choice, whose reply is kept (write_ids.h). */
     LEVEL_WRITE_IDS = 8,
     /* Nodes tell each other the addresses of their plain ports. They only must be able to run this level. */

@@ -197,6 +197,7 @@ struct sim_config {
     X(records_judged, "records for wb.dropped were compared with their command")                             \
     X(writes_in_doubt, "of them, for an id in doubt")                                                        \
     X(databases_returned, "abandoned databases that returned to a group")                                    \
+    X(switchovers_judged, "groups with dirty rows at a switchover that must leave no record")                \
     X(rows_damaged, "rows and events that were lost, and counted")                                           \
     X(whole_after_rewind, "runs with time travel and no counted loss")
 

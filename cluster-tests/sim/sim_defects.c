@@ -62,6 +62,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_NOT_RESTATED] = "not-restated",
         [SIM_KEPT_NOT_REWOUND] = "kept-not-rewound",
         [SIM_IDS_TRUSTED] = "ids-trusted",
+        [SIM_SURVIVOR_DOUBTED] = "survivor-doubted",
         [SIM_DROPS_UNRECORDED] = "drops-unrecorded",
         [SIM_DROPS_RECORDED_TWICE] = "drops-recorded-twice",
         [SIM_MERGES_OLD_ROW] = "merges-old-row",
@@ -597,7 +598,8 @@ void __wrap_state_row_sums(const struct state_row *row, struct sums *sums)
 __typeof__(id_marks_doubt) __real_id_marks_doubt, __wrap_id_marks_doubt;
 bool __wrap_id_marks_doubt(const struct id_marks *marks, uint64_t sequence, int64_t id)
 {
-    return active != SIM_IDS_TRUSTED && __real_id_marks_doubt(marks, sequence, id);
+    return active != SIM_IDS_TRUSTED &&
+           __real_id_marks_doubt(marks, sequence, active == SIM_SURVIVOR_DOUBTED ? id + 1 : id);
 }
 
 __typeof__(state_give_up) __real_state_give_up, __wrap_state_give_up;

@@ -68,6 +68,7 @@ enum sim_defect {
     SIM_FLOOR_ONCE,       /* the increments of a flush are bounded by 0 together, and not one by one */
     /* only with --tables: ids in doubt, and wb.dropped */
     SIM_IDS_TRUSTED,          /* no id is in doubt after a failover */
+    SIM_SURVIVOR_DOUBTED,     /* the last id that has survived is in doubt, too */
     SIM_DROPS_UNRECORDED,     /* the cache gives writes up without a record */
     SIM_DROPS_RECORDED_TWICE, /* the record of writes in flight stays although their batch commits */
     /* only with --tables: collections */

@@ -234,6 +234,12 @@ struct sim_copy {
     uint64_t versions[SIM_KEYS_MAX]; /* of the history's keys */
 };
 
+/* The last replacement of the database, if that was a switchover from a server with a mark of its sequence. */
+struct sim_switchover {
+    uint64_t incarnation; /* of that server; 0: there is none */
+    unsigned next_id;     /* of the sequence, at that time */
+};
+
 enum { SIM_SERVERS_MAX = 256 };
 
 /* The servers of a run in which they tell their ids: see sim_travel.c. They are numbered as they appear. */
@@ -293,9 +299,10 @@ struct sim {
     /* drawn from the seed, for the whole run */
     bool sessions_are_few; /* the limit of sessions is so low that some are forgotten */
     bool written_once;     /* every key is written at most once */
-    bool travels;          /* the database may go back in time */
-    bool operated;         /* operators do things */
-    bool mixed;            /* the cluster is born at the first level, and nodes change their releases */
+    struct sim_switchover switchover;
+    bool travels;  /* the database may go back in time */
+    bool operated; /* operators do things */
+    bool mixed;    /* the cluster is born at the first level, and nodes change their releases */
     uint64_t upgrade_wait_ms;
 
     /* phases */

@@ -1,4 +1,5 @@
-/* Time travel: the database is replaced by an older copy, and perhaps by the newer one again later.
+/* Time travel: the database is replaced by an older copy, and perhaps by the newer one again later. In a
+ * switchover, the copy has everything.
  *
  * In most runs the server does not tell its id, so the cluster takes whatever answers. With sim_config.forks,
  * each copy is a new server, and the old primary may come back as the first host of the nodes' connection
@@ -6,7 +7,7 @@
  * connection would end at the other one. */
 #include "cluster-tests/sim/tables/sim_tables.h"
 
-enum { COPY_MAX_US = 500 * 1000 };
+enum { COPY_MAX_US = 500 * 1000, SWITCHOVER_EVERY = 4 };
 
 static void copy_database(struct sim *sim, struct sim_copy *copy)
 {
@@ -26,6 +27,7 @@ static void replace_database(struct sim *sim, const struct sim_copy *copy)
     sim_tables_database_replaced(sim, &before);
     fake_content_deinit(&before);
     sim->result->travels++;
+    sim->switchover = (struct sim_switchover){0};
     for (unsigned i = 0; i < SIM_COPIES && !sim->servers.abandoned_return; i++) {
         sim->copies[i].made = sim->copies[i].made && sim->copies[i].made_us <= copy->made_us;
     }
@@ -238,6 +240,17 @@ void sim_travel_start(struct sim *sim)
     }
 }
 
+/* Put a standby that has everything in the place of the database, which sim.primary has a copy of. */
+static void switch_over(struct sim *sim)
+{
+    const uint64_t incarnation = 1 + (uint64_t)sim->db.restores;
+    sim_trace(sim, "database: a switchover");
+    replace_database(sim, &sim->primary);
+    if (fake_sequence_mark_fork(&sim->db.content.sequence, incarnation)) {
+        sim->switchover = (struct sim_switchover){incarnation, sim->db.content.sequence.next};
+    }
+}
+
 bool sim_travel(struct sim *sim, bool standby)
 {
     const struct sim_copy *copy = &sim->copies[sim_random(&sim->clock, SIM_COPIES)];
@@ -260,8 +273,12 @@ bool sim_travel(struct sim *sim, bool standby)
         return true;
     }
     copy_database(sim, &sim->primary);
-    sim_trace(sim, standby ? "database: a standby answers" : "database: it goes back in time");
-    replace_database(sim, copy);
+    if (sim->history.has_table && sim->clock.now_us % SWITCHOVER_EVERY == 0) {
+        switch_over(sim);
+    } else {
+        sim_trace(sim, standby ? "database: a standby answers" : "database: it goes back in time");
+        replace_database(sim, copy);
+    }
     if (has_ids) {
         add_server(sim);
     }

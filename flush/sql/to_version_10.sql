@@ -12,7 +12,12 @@ $$;
 ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE updates_cascade boolean,
     ADD ATTRIBUTE unique_columns int2[], ADD ATTRIBUTE cascaded_columns name[];
 \ir current/move_types.sql
+\ir current/start_table.sql
+ALTER TABLE wb.mapping ADD COLUMN sequence text[];
+COMMENT ON COLUMN wb.mapping.sequence IS 'Its schema and name; or table, or none. NULL: not chosen.';
+ALTER FUNCTION wb.map RENAME TO map_9;
 \ir current/functions.sql
+REVOKE EXECUTE ON FUNCTION wb.map FROM PUBLIC;
 \ir current/move_triggers.sql
 ALTER TABLE wb.dropped ADD COLUMN evidence jsonb;
 COMMENT ON COLUMN wb.dropped.evidence IS 'For apply_dropped: what was known when the record was stored.';
@@ -20,7 +25,7 @@ COMMENT ON COLUMN wb.dropped.evidence IS 'For apply_dropped: what was known when
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
 -- functions are granted one by one, the roles that may flush, map, check or suggest get the new ones, except
--- for those that run with the owner's rights.
+-- for those that run with the owner's rights. wb.map gets the grants of its predecessor.
 DO $$
 DECLARE
     home record;
@@ -37,7 +42,7 @@ BEGIN
             SELECT 'function', 'EXECUTE ON FUNCTION', a.grantee
               FROM pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) AS a
              WHERE pronamespace = home.relnamespace
-               AND (proname IN ('flush_advance', 'map_encode', 'map', 'check_maps')
+               AND (proname IN ('flush_advance', 'map_encode', 'map_9', 'check_maps')
                     OR proname = 'suggest' AND pronargs = 1)
             UNION
             SELECT r.*, a.grantee FROM pg_class, aclexplode(relacl) AS a,
@@ -48,11 +53,23 @@ BEGIN
         SELECT format('GRANT %s %s TO %s', rights, identity,
                    CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
           FROM added JOIN granted USING (type)
-         WHERE type <> 'function' OR NOT (SELECT prosecdef FROM pg_proc WHERE oid = objid)
+         WHERE type <> 'function' OR NOT (SELECT prosecdef OR proname = 'map' FROM pg_proc WHERE oid = objid)
+        UNION ALL
+        SELECT format('GRANT EXECUTE ON FUNCTION %s TO %s', 'wb.map',
+                   CASE a.grantee WHEN 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END)
+          FROM pg_proc, aclexplode(coalesce(proacl, acldefault('f', proowner))) AS a
+         WHERE pronamespace = home.relnamespace AND proname = 'map_9'
     LOOP
         EXECUTE command;
     END LOOP;
     PERFORM wb.map_replace_old_functions();
+END
+$$;
+DO $$
+BEGIN
+    DROP FUNCTION wb.map_9;
+EXCEPTION WHEN dependent_objects_still_exist THEN
+    NULL; -- A user's view or function calls it, and it still works.
 END
 $$;
 UPDATE wb.meta SET schema_version = 10;

@@ -397,7 +397,7 @@ static void apply_id_marks(struct group *group, const Wblog__IdMarks *ids)
     struct group_context *g = &group->context;
     CHECK(id_marks_decode(pb_bytes(ids->marks), &g->state.id_marks));
     if (ids->doubt != ID_DOUBT_NONE) {
-        state_apply_doubt(&g->state, (enum id_doubt)ids->doubt, note_doubted, group);
+        state_apply_doubt(&g->state, (enum id_doubt)ids->doubt, ids->fresh_after, note_doubted, group);
         state_outdate_copies(&g->state);
         invalidation_on_outdated(&group->invalidation);
         collections_drop_copies_of_rows(&g->collections);

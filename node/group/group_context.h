@@ -55,6 +55,8 @@ struct group_context {
     struct log_mark
         large;            /* the last entry that needed fillers; no writes are proposed behind it in flight */
     struct log_mark hold; /* see group_requests_are_held */
+    uint64_t
+        fresh_after; /* later writes may be for a server that the flush has yet to reach: young_id_wait.h */
     uint64_t table_away_until_ms[MAPS_MAX]; /* see group_table_is_away */
     /* For each mapping, the bits of the fields that clients have incremented on this leader although they are
      * not in `adds`. */

@@ -282,14 +282,22 @@ APP_TEST(only_young_ids_wait_for_an_attempt_to_connect)
         cache(a, "HGET customer:1 address", "home");
         cache(a, "WB.ADD customer:50 credit 1", "OK");
         cache(a, "ZINCRBY ranks 1 1", "[1-9]*");
+        cache(a, "ZCARD ranks", "1");
     }
     assert_true(flush_failures(a) < before + READS / 2);
     for (int i = 0; i < READS; i++) {
         cache(a, "HGET customer:50 address", "home");
         cache(a, "GET login:x", "50");
         cache(a, "ZINCRBY ranks 1 50", "[1-9]*");
+        cache(a, "ZSCORE ranks 50", "[1-9]*");
+        cache(a, "ZCARD ranks", "2");
     }
-    assert_true(flush_failures(a) >= before + 3 * (uint64_t)READS);
+    assert_true(flush_failures(a) >= before + 5 * (uint64_t)READS);
+    before = flush_failures(a);
+    for (int i = 0; i < READS; i++) {
+        cache(a, "ZSCORE ranks 1", "[1-9]*");
+    }
+    assert_true(flush_failures(a) < before + READS / 2);
     cluster_pg_start(a->cluster);
     app_reconnect(a);
     app_pause_flush(a, false);

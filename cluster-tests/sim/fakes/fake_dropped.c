@@ -51,3 +51,12 @@ void fake_sequence_mark(struct fake_sequence *s, uint64_t incarnation)
         store_be32(s->marks + 8 * i + 4, (uint32_t)numbers[i]);
     }
 }
+
+bool fake_sequence_mark_fork(struct fake_sequence *s, uint64_t incarnation)
+{
+    if (load_be64(s->marks) != incarnation) {
+        return false;
+    }
+    fake_sequence_mark(s, incarnation);
+    return true;
+}

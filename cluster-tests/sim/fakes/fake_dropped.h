@@ -28,5 +28,7 @@ struct fake_sequence {
 struct fake_record fake_record_parse(struct bytes json);
 /* What a heartbeat does. Each @incarnation is a site of its own. */
 void fake_sequence_mark(struct fake_sequence *s, uint64_t incarnation);
+/* What wb.map_mark_fork does after a switchover from @incarnation. False: that has left no mark. */
+bool fake_sequence_mark_fork(struct fake_sequence *s, uint64_t incarnation);
 
 #endif

@@ -85,11 +85,24 @@ static bool record_is_of_row(const struct fake_schema *schema, const struct fake
            bytes_equal(bytes_from_text(record->key), fake_row_key(schema, (unsigned)record->row));
 }
 
+/* Does @entry move its group across a switchover, since which no id has been given out? Then each id in a
+ * key has survived. Only a foreign key may name an id that does not exist yet. */
+static bool entry_follows_switchover(
+    const struct sim *sim, const Wblog__Entry *entry, const struct state *state)
+{
+    const struct sim_switchover *s = &sim->switchover;
+    return entry->command_case == WBLOG__ENTRY__COMMAND_ID_MARKS && s->incarnation != 0 &&
+           s->next_id == sim->db.content.sequence.next && state->id_marks.incarnation == s->incarnation + 1 &&
+           state->id_marks.n_earlier > 0 && state->id_marks.earlier[0] == s->incarnation;
+}
+
 void table_records_check(
     struct table_oracle *o, struct table_events *events, const Wblog__Entry *entry, const struct state *state)
 {
     uint64_t version = state_version(state, state->applied_index, 0);
     struct fake_record last = {.row = -1};
+    const bool follows_switchover = entry_follows_switchover(o->sim, entry, state);
+    o->sim->result->switchovers_judged += follows_switchover && !list_empty(&state->flush.queue);
     list_for_each (it, next, &state->flush.queue) {
         const struct state_entry *e = state_queue_entry(it);
         if (e->version != version || !e->has_value || !key_is_inner_of(state_entry_key(e), INNER_DROPPED) ||
@@ -99,6 +112,9 @@ void table_records_check(
         const struct fake_record record = fake_record_parse(value_bytes(state_entry_value(e)));
         o->sim->result->writes_recorded++;
         o->sim->result->writes_in_doubt += strcmp(record.reason, "in doubt") == 0;
+        if (follows_switchover && record.fields[FAKE_LINK_COLUMN] < o->sim->switchover.next_id) {
+            sim_history_fail(&o->sim->history, "%s: it is given up after a switchover", record.key);
+        }
         bool is_discarded = strcmp(record.reason, "orphan") == 0 || strcmp(record.reason, "duplicate") == 0;
         if (is_discarded && !fake_table_of(o->schema, (unsigned)record.row)->discards) {
             sim_history_fail(&o->sim->history, "%s: it is given up as %s, but its mapping has no discards",

@@ -268,7 +268,12 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
         f->row.ids.rows = buf_bytes(&f->id_rows);
     }
     if (pg_result_bytes(f->results[RESULT_MAPS], 0, 2, &encoded)) {
-        acquire_name_site(&f->row, encoded, pg_connection_server(c).id);
+        struct server_id server = pg_connection_server(c).id;
+        int64_t first_start;
+        if (server_id_is_start(server) && pg_result_int8(f->results[RESULT_MAPS], 0, 3, &first_start)) {
+            server.system = (uint64_t)first_start;
+        }
+        acquire_name_site(&f->row, encoded, server);
     }
     if (pg_result_bytes(updated, 0, 5, &encoded)) {
         progress_decode(encoded, f->row.last_batch, &f->row.progress);

@@ -14,6 +14,7 @@
 #include "flush/pg/flush/pg_statements.h"
 #include "flush/pg/flush/pg_tables.h"
 #include "flush/pg/pg_client.h"
+#include "flush/pg/pg_connection_internal.h"
 #include "flush/pg/pg_result.h"
 #include "flush/pg/pg_time.h"
 #include "proto/base/alloc.h"
@@ -65,6 +66,7 @@ struct pg_flusher {
     struct buf dropped;      /* flush_batch.dropped of the last batch; it is sent just before COMMIT */
     uint64_t heartbeats;     /* how many were sent */
     bool heartbeat_pending;  /* a heartbeat is not answered yet */
+    bool knows_young_ids;    /* the connection has asked for them */
     bool end_holders;        /* the last acquire timed out while it waited for the row's lock */
     char *refusals;          /* flush_error_row_pattern() */
     struct pg_holder holder; /* valid while the fence is held */
@@ -419,6 +421,7 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
         return;
     case PG_FENCE_ACQUIRE:
         f->holds_fence = true;
+        f->knows_young_ids = false;
         f->end_holders = false;
         if (f->client.config.site != NULL) {
             f->client.config.site->fence_acquired = true;
@@ -664,6 +667,26 @@ static void flusher_finish(
     pg_connection_sync(f->client.conn);
 }
 
+static void flusher_on_young_ids(void *site, const PGresult *result)
+{
+    struct id_marks *young_ids = &((struct pg_site *)site)->young_ids;
+    struct bytes encoded;
+    if (pg_result_bytes(result, 0, 0, &encoded) && !id_marks_decode(encoded, young_ids)) {
+        young_ids->n = 0;
+    }
+}
+
+/* The first heartbeat marks the sequences of new mappings. Until the node has read that, all their ids are
+ * young, and the periodic check comes only seconds later. */
+static void flusher_ask_for_young_ids(struct pg_flusher *f)
+{
+    if (!f->knows_young_ids && f->client.config.site != NULL && maps_have_sequence(f->tables.maps)) {
+        f->knows_young_ids = true;
+        pg_connection_ask(f->client.conn, f->fence.sql[SCHEMA_YOUNG_IDS], NULL, flusher_on_young_ids,
+            f->client.config.site);
+    }
+}
+
 static void flusher_heartbeat(void *flusher, const struct flush_heartbeat *heartbeat,
     const struct flush_quarantine *copy, uint64_t last_batch)
 {
@@ -684,6 +707,7 @@ static void flusher_heartbeat(void *flusher, const struct flush_heartbeat *heart
     }
     pg_connection_execute(f->client.conn, PG_STATEMENT_COMMIT, NULL);
     pg_connection_sync(f->client.conn);
+    flusher_ask_for_young_ids(f);
 }
 
 static void flusher_disconnect(void *flusher)

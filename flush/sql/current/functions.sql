@@ -10,7 +10,9 @@
 \ir maps/arguments.sql
 \ir maps/facts.sql
 \ir maps/refusals.sql
+\ir maps/id_sources.sql
 \ir maps/sequences.sql
+\ir maps/survivors.sql
 \ir maps/discards.sql
 \ir maps/dropped_sql.sql
 \ir maps/apply_dropped.sql

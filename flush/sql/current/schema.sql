@@ -2,6 +2,7 @@
 \ir tables.sql
 \ir change_tables.sql
 \ir dropped_tables.sql
+\ir start_table.sql
 \ir fact_types.sql
 \ir move_types.sql
 \ir functions.sql

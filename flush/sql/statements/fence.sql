@@ -103,6 +103,7 @@ DECLARE
     encoded pg_catalog.bytea;
     marks pg_catalog.bytea;
     crash pg_catalog.text;
+    first_start bigint;
     result pg_catalog.refcursor := 'wb_maps';
 BEGIN
     IF generation OPERATOR(pg_catalog.>) 0 THEN
@@ -123,13 +124,17 @@ BEGIN
         marks := wb.map_encode_marks();
         crash := wb.map_last_lossy_crash();
     END IF;
+    IF (SELECT schema_version FROM wb.meta) OPERATOR(pg_catalog.>=) 10 THEN
+        first_start := wb.map_first_start();
+    END IF;
     OPEN result FOR
-        SELECT encoded, marks, pg_catalog.concat_ws(' ', d.oid, (SELECT tableoid FROM wb.meta), crash)
+        SELECT encoded, marks, pg_catalog.concat_ws(' ', d.oid, (SELECT tableoid FROM wb.meta), crash),
+               first_start
         FROM pg_catalog.pg_database AS d WHERE datname OPERATOR(pg_catalog.=) pg_catalog.current_database();
 END
 $$;
 
 -- SCHEMA_FETCH_MAPS
 -- -> bytea: message Maps of proto/maps.proto; NULL for generation 0,
---    bytea: id_survey.rows, text: differs between two restores of a dump on one server
+--    bytea: id_survey.rows, text: differs between two restores of a dump on one server, int8: wb.map_first_start
 FETCH wb_maps;

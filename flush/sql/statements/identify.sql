@@ -20,6 +20,11 @@ BEGIN
          WHERE system_id OPERATOR(pg_catalog.=) our_system AND timeline OPERATOR(pg_catalog.=) our_timeline;
         IF NOT FOUND THEN
             SET LOCAL synchronous_commit = local;
+            BEGIN
+                PERFORM wb.map_mark_fork();
+            EXCEPTION WHEN OTHERS THEN
+                NULL; -- an older schema, a missing right or a lock: more ids are in doubt
+            END;
             INSERT INTO wb.server_mark AS m
             VALUES (our_system, our_timeline, pg_catalog.ceil(pg_catalog.random() OPERATOR(pg_catalog.*) 1e9))
             ON CONFLICT (system_id, timeline) DO UPDATE SET mark = m.mark RETURNING mark INTO our_mark;

@@ -75,6 +75,10 @@ SELECT pg_catalog.translate(holder, '"', ''''), age FROM h
 -- -> bool: can the role run SCHEMA_COUNTS? NULL before version 9
 SELECT has_function_privilege(to_regprocedure('wb.status_counts()')::oid, 'EXECUTE');
 
+-- SCHEMA_YOUNG_IDS
+-- -> young_ids bytea
+SELECT wb.map_encode_young_ids();
+
 -- SCHEMA_COUNTS
 -- $1 bool: look for locks
 -- -> dropped int8, in_doubt int8, changes int8, held_by int8, young_ids bytea, sequence_warning text;

@@ -4,6 +4,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/base/integer.h"
 
 enum { DEFAULT_BYTES_MAX = 256 << 20, DEFAULT_FLAT_BYTES = 4096, FREED_IN_TURN_MAX = 1024 };
 
@@ -328,8 +329,31 @@ void collection_replace(struct collections *cs, struct collection *c, struct val
     collection_assign(cs, c, value);
 }
 
+/* A text that is no integer may be an id as only PostgreSQL reads it, such as "007". */
+static void raise_to_id(int64_t *highest, struct bytes text)
+{
+    int64_t id;
+    if (!integer_parse(text, &id)) {
+        id = INT64_MAX;
+    }
+    *highest = id > *highest ? id : *highest;
+}
+
+static void collection_note_ids(struct collection *c, struct field member)
+{
+    if (member.value.data != NULL) {
+        raise_to_id(&c->highest_member, member.name);
+    }
+    if (member.value.len > 0) {
+        raise_to_id(&c->highest_text, member.value);
+    }
+}
+
 void collection_put(struct collections *cs, struct collection *c, const struct field *members, uint32_t n)
 {
+    for (uint32_t i = 0; i < n; i++) {
+        collection_note_ids(c, members[i]);
+    }
     collection_forget_before(c); /* it lacks this change */
     collection_assign(cs, c, collections_shape(cs, c->map, members_put(c->map, c->value, members, n)));
 }
@@ -347,9 +371,11 @@ void collections_on_row_applied(struct collections *cs, const struct maps *maps,
         struct bytes kept = write_set_find(patch, key) != NULL ? key : write_set_copy_key(patch, key);
         write_set_put(patch, kept, value != NULL ? value_ref(value) : NULL, type, 0);
     }
+    member.value = member_text_of_row(c->map, value, type);
     if (c->state == COLLECTION_PATCHING || (c->state == COLLECTION_READY && !proposed_here)) {
-        member.value = member_text_of_row(c->map, value, type);
         collection_put(cs, c, &member, 1);
+    } else {
+        collection_note_ids(c, member);
     }
 }
 

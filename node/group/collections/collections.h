@@ -64,7 +64,8 @@ struct collection {
      * then. The follower may apply the writes of such a batch only later, over what others have made of its
      * rows. */
     uint64_t ahead_batch;
-    uint32_t changed_n; /* about how many reported rows wait for their correction */
+    uint32_t changed_n;                   /* about how many reported rows wait for their correction */
+    int64_t highest_member, highest_text; /* as ids, of all that it has had: for young_id_wait.h */
     uint64_t used_ms;
     uint64_t bytes;
     struct collection_load *load; /* owned; NULL once it is ready */

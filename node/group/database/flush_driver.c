@@ -98,6 +98,8 @@ static enum status propose_new_database(struct group_context *g, const struct fl
     struct buf encoded = {0};
     Wblog__IdMarks ids = WBLOG__ID_MARKS__INIT;
     ids.doubt = id_marks_follow(&marks, &g->flush.ids, rewinds);
+    ids.has_fresh_after = ids.doubt == ID_DOUBT_NEW_ROWS && !rewinds && g->state.level >= LEVEL_FRESH_IDS;
+    ids.fresh_after = g->fresh_after;
     id_marks_encode(&marks, &encoded);
     CHECK(!encoded.failed);
     ids.marks = pb_borrow(buf_bytes(&encoded));

@@ -1,5 +1,6 @@
 #include "node/group/requests/large_read.h"
 
+#include "node/group/requests/young_id_wait.h"
 #include "proto/base/alloc.h"
 
 bool large_read_head(struct transaction *t, uint8_t type, const struct value *value, struct large_head *out)
@@ -239,6 +240,7 @@ void transaction_get_named(struct transaction *t, struct bytes key, const struct
     struct large_head head;
     transaction_get(t, key, out);
     transaction_show_fields(t, key, names, n, 1);
+    young_id_wait_note_names(t, key, names, n);
     if (n > NAMES_MAX || !prefers_buckets(t, out, &head)) {
         resolve_members(t, key, out);
         return;

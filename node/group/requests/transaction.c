@@ -15,6 +15,7 @@ void transaction_begin(struct transaction *t, struct group_request *r)
     t->request = r;
     t->stamp_ms = r->stale ? t->context->state.stamp_ms : group_stamp(t->context);
     t->work = 0;
+    t->n_reads = t->n_old_reads = 0;
     t->sees_all_pending = !request_is_read_only(r) || request_has_open_keys(r);
     t->refused = t->lacks_keys = t->paused = false;
     t->too_big = NULL;

@@ -10,6 +10,8 @@ struct transaction {
     struct group_request *request;
     uint64_t stamp_ms;
     uint64_t work;
+    uint32_t n_reads;      /* calls of transaction_get */
+    uint32_t n_old_reads;  /* of them, those of named members without young ids: see young_id_wait.h */
     bool sees_all_pending; /* false: it may read the applied value of a key that others are writing */
     bool refused;          /* a mapping has forbidden one of its writes */
     const char *too_big;   /* why one of its writes exceeds a limit, or NULL */

@@ -164,6 +164,7 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
 {
     /* To walk over a hash takes several times longer than to copy a string. */
     enum { COPIES_PER_WALK = 4 };
+    t->n_reads++;
     struct transaction_write *own = write_set_find(&t->writes, key);
     if (own != NULL && map_revives_columns(transaction_map(t, key)) &&
         !revived_row_complete(t, own, transaction_lookup(t, key), transaction_found_absent(t, key))) {

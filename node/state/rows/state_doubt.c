@@ -87,12 +87,31 @@ static void give_up_if_doubtful(struct state *s, struct state_entry *e, const st
     }
 }
 
-void state_apply_doubt(
-    struct state *s, enum id_doubt doubt, void (*given_up)(void *data, struct bytes key), void *data)
+static bool doubts_only_fresh_rows(struct state *s, enum id_doubt doubt, uint64_t fresh_after)
+{
+    list_for_each (link, tmp, &s->flush.queue) {
+        const struct state_entry *e = state_queue_entry(link);
+        if (e->pin->queued.first_dirty <= fresh_after && find_doubtful_field(s, e, doubt) != NULL) {
+            return false;
+        }
+    }
+    list_for_each (link, tmp, &s->quarantine.rows) {
+        if (find_doubtful_field(s, list_entry(link, struct state_quarantine, link)->entry, doubt) != NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void state_apply_doubt(struct state *s, enum id_doubt doubt, uint64_t fresh_after,
+    void (*given_up)(void *data, struct bytes key), void *data)
 {
     CHECK(s->flush.batch_count == 0 && "ids are doubted when the fence has settled all batches");
     const struct doubting d = {.doubt = doubt, .given_up = given_up, .data = data};
     state_aside_resume_all(s);
+    if (fresh_after != 0 && doubts_only_fresh_rows(s, doubt, fresh_after)) {
+        return;
+    }
     list_for_each (link, tmp, &s->flush.queue) {
         give_up_if_doubtful(s, state_queue_entry(link), &d);
     }

@@ -11,8 +11,12 @@
 bool state_guards_ids(const struct state *s, const struct maps *next);
 
 /* Give up the dirty rows whose key, or a reference that they write, is in a range of state.id_marks. No batch
- * may be in flight. @given_up is called with the key of each. */
-void state_apply_doubt(
-    struct state *s, enum id_doubt doubt, void (*given_up)(void *data, struct bytes key), void *data);
+ * may be in flight. @given_up is called with the key of each.
+ *
+ * The application may reach a new primary a moment before the leader does, and write to its new rows. So if
+ * all such rows were first written after the index @fresh_after (0: none), nothing shows that an id was lost.
+ * They then count as written after the reconnection, and stay. */
+void state_apply_doubt(struct state *s, enum id_doubt doubt, uint64_t fresh_after,
+    void (*given_up)(void *data, struct bytes key), void *data);
 
 #endif

@@ -189,7 +189,7 @@ TEST(a_delete_in_doubt_is_recorded_although_the_database_lacks_the_insert)
         if (stage != INSERT_UNANSWERED) {
             go_back(&s, 0);
         }
-        state_apply_doubt(&s, ID_DOUBT_NEW_ROWS, count_key, &given_up);
+        state_apply_doubt(&s, ID_DOUBT_NEW_ROWS, 0, count_key, &given_up);
         assert_int_equal(given_up, 1);
         assert_int_equal(s.records_made, 1);
         struct bytes record = value_bytes(state_entry_value(state_queue_entry(s.flush.queue.next)));

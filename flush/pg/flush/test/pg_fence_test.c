@@ -382,6 +382,34 @@ TEST_WITH(an_acquire_returns_the_ids_in_doubt, empty_database, NULL)
     probe_close(&p);
 }
 
+static uint64_t acquire_site(const char *dsn, const struct flush_identity *id)
+{
+    struct probe p;
+    probe_open(&p, dsn, 0, NULL);
+    probe_acquire(&p, id, 5);
+    const uint64_t site = p.row.ids.site;
+    probe_close(&p);
+    return site;
+}
+
+TEST_WITH(a_server_that_hides_its_timeline_keeps_its_site_through_a_clean_restart_only, empty_database, NULL)
+{
+    struct flush_identity id = probe_cluster(1, 0, 0);
+    struct probe p;
+    probe_open(&p, server.dsn, 0, NULL);
+    claim_as_empty(&p, &id);
+    probe_close(&p);
+    execute("ALTER FUNCTION pg_walfile_name RENAME TO hidden_walfile_name");
+    const uint64_t site = acquire_site(server.dsn, &id);
+    pg_test_server_stop(&server);
+    assert_int_equal(pg_test_server_restart(&server), 0);
+    assert_int_equal(acquire_site(server.dsn, &id), site);
+    pg_test_server_kill(&server);
+    assert_int_equal(pg_test_server_restart(&server), 0);
+    assert_int_not_equal(acquire_site(server.dsn, &id), site);
+    execute("ALTER FUNCTION hidden_walfile_name RENAME TO pg_walfile_name");
+}
+
 /* Restart the server as a standby, which accepts sessions (hot_standby). */
 TEST_WITH(every_operation_on_a_standby_is_an_outage, empty_database, NULL)
 {

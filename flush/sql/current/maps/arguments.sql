@@ -277,6 +277,8 @@ BEGIN
         (SELECT string_agg(format('%s => %L', value, array_replace(names, '*', '*=*')), ', ' ORDER BY value)
            FROM (SELECT value, array_agg(key) AS names FROM jsonb_each_text(m.merges) GROUP BY 1) AS merges),
         'from_zero => ' || quote_literal(m.from_zero), 'discards => ' || quote_literal(m.discards),
+        'sequence => ' || quote_literal(coalesce(
+            quote_ident(m.sequence[1]) || '.' || quote_ident(m.sequence[2]), m.sequence[1])),
         CASE WHEN NOT m.writes THEN 'writes => false' END,
         CASE WHEN m.writes AND NOT m.creates THEN 'creates => false' END,
         CASE WHEN m.writes AND NOT m.deletes AND NOT m.appends THEN 'deletes => false' END,

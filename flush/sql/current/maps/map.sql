@@ -156,7 +156,7 @@ CREATE OR REPLACE FUNCTION wb.map(pattern text, "table" regclass, fields text[] 
     appends text[] DEFAULT NULL, stamps text DEFAULT NULL, members text DEFAULT NULL,
     score text DEFAULT NULL, highest text[] DEFAULT NULL, lowest text[] DEFAULT NULL,
     nonnegative text[] DEFAULT NULL, once text[] DEFAULT NULL, from_zero text[] DEFAULT NULL,
-    discards text[] DEFAULT NULL, follows text[] DEFAULT NULL) RETURNS text
+    discards text[] DEFAULT NULL, follows text[] DEFAULT NULL, sequence text DEFAULT NULL) RETURNS text
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
@@ -170,6 +170,7 @@ BEGIN
         writes, creates, deletes::pg_catalog.text, listed, watch, moves);
     m.from_zero := from_zero;
     m.discards := discards;
+    m.sequence := wb.map_choose_sequence(sequence, pg_catalog.to_regclass(sequence));
     IF pg_catalog.has_table_privilege('wb.mapping', 'INSERT') THEN
         same := wb.map_find_unchanged(m, time_zone);
     END IF;
@@ -182,6 +183,8 @@ BEGIN
     PERFORM wb.map_begin_change();
     PERFORM wb.map_await_leases();
     m := wb.map_fit(m);
+    PERFORM wb.map_refuse('sequence needs a placeholder for an integer column in the pattern')
+      WHERE sequence IS NOT NULL AND wb.map_id_column(m) IS NULL;
     PERFORM wb.map_check_merges(m);
     PERFORM wb.map_refuse_seconds(m);
     m.time_zone := wb.map_choose_zone(m, time_zone);
@@ -221,6 +224,7 @@ COMMENT ON FUNCTION wb.map IS
     'value, hashes. highest, lowest: columns that only rise, or only fall. nonnegative: counters that stop '
     'at 0. once: columns that only an insert sets. from_zero: counters whose DEFAULT new rows ignore. '
     'follows: columns that are written only if the command''s value for highest or lowest wins or ties. '
+    'sequence: that gives out the ids of the key, if no default names it; or table, or none. '
     'discards: give up refused rows that are orphans or duplicates. suggest() proposes calls for a table.';
 
 CREATE OR REPLACE FUNCTION wb.unmap(pattern text) RETURNS text

@@ -331,7 +331,7 @@ BEGIN
             'insert', wb.map_table_name(m))];
     ELSIF m.table_schema = 'pg_catalog' OR quote_ident(m.table_schema) = home.schema::text
           AND m.table_name IN ('entry', 'flush_state', 'quarantine', 'meta', 'mapping', 'server_mark',
-                               'dropped', 'dropped_tally', 'sequence_mark') THEN
+                               'dropped', 'dropped_tally', 'sequence_mark', 'first_start') THEN
         PERFORM wb.map_refuse('%s is not a table of the application', wb.map_table_name(m));
     ELSIF NOT is_owner THEN
         problem := ARRAY['42501', format('only the owner of %s may map it: that creates triggers, and shows '

@@ -1,61 +1,9 @@
 -- Which ids a sequence may give out a second time after a failover (proto/id_marks.h).
 
--- NULL unless the column is an identity, or has nextval in its default.
-CREATE OR REPLACE FUNCTION wb.map_column_sequence(p_table oid, p_column int) RETURNS regclass
-LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
-BEGIN
-    RETURN (SELECT min(seqrelid) FROM pg_sequence WHERE seqrelid = ANY (ARRAY(
-        SELECT objid FROM pg_depend
-         WHERE classid = 'pg_class'::regclass AND refclassid = classid AND refobjid = p_table
-           AND refobjsubid = p_column AND deptype = 'i'
-        UNION ALL
-        SELECT refobjid FROM pg_attrdef AS a JOIN pg_depend ON classid = a.tableoid AND objid = a.oid
-         WHERE adrelid = p_table AND adnum = p_column AND refclassid = 'pg_class'::regclass)));
-END
-$$;
-
--- The rising sequence whose ids column i of a mapping holds: as a key, or by a chain of foreign keys. `home`
--- and `attname` are the column that the sequence fills. `id` survives dump and restore.
-CREATE OR REPLACE FUNCTION wb.map_sequence(m wb.mapping, i int)
-RETURNS TABLE (id bigint, sequence regclass, home regclass, attname name)
-LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, pg_temp SET jit = off AS $$
-DECLARE
-    mapped oid := wb.map_table_oid(m);
-BEGIN
-    RETURN QUERY
-    WITH RECURSIVE chain (rel, number, counts) AS (
-        SELECT mapped, a.attnum, m.roles[i] = 'key' AND NOT m.appends FROM pg_attribute AS a
-         WHERE a.attrelid = mapped AND a.attname = m.columns[i] AND m.writes
-           AND m.roles[i] IN ('key', 'fields')
-        UNION
-        SELECT confrelid, confkey[array_position(conkey, number)], true FROM chain JOIN pg_constraint
-            ON conrelid = rel AND contype = 'f' AND conparentid = 0 AND number = ANY (conkey))
-    SELECT abs(hashtextextended(concat(s, ' ', rel::regclass), 0) >> 2) + 1, s, rel::regclass, a.attname
-      FROM chain, wb.map_column_sequence(rel, number) AS s, pg_attribute AS a JOIN pg_type ON oid = atttypid
-     WHERE counts AND (a.attrelid, a.attnum) = (rel, number) AND typcategory = 'N'
-       AND (SELECT seqincrement > 0 FROM pg_sequence WHERE seqrelid = s)
-     ORDER BY 1 LIMIT 1;
-END
-$$;
-
--- Can p_role find the highest value of a column by an index?
-CREATE OR REPLACE FUNCTION wb.map_may_probe(p_table regclass, p_column name, p_role oid) RETURNS boolean
-LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT EXISTS (
-    SELECT FROM pg_class AS c JOIN pg_attribute ON attrelid = c.oid
-      JOIN pg_index ON indrelid = c.oid AND indkey[0] = attnum
-     WHERE c.oid = p_table AND attname = p_column AND indisvalid AND indpred IS NULL
-       AND pg_index_column_has_property(indexrelid, 1, 'orderable')
-       AND has_schema_privilege(p_role, relnamespace, 'USAGE')
-       AND has_column_privilege(p_role, c.oid, attnum, 'SELECT')
-       AND (NOT relrowsecurity OR wb.map_lacking_policy(c.oid, p_role, 'r') IS NULL
-            OR NOT relforcerowsecurity AND pg_has_role(p_role, relowner, 'USAGE')
-            OR (SELECT rolsuper OR rolbypassrls FROM pg_roles WHERE oid = p_role)))
-$$;
-
 -- The ids between `after` and `before` are still to be given out. A row above the sequence ends the range:
--- there the application chooses ids itself. Without a right on the sequence, the highest id stands in for it;
--- without that either, any id may be. STABLE keeps rows out of sight that get their ids meanwhile.
+-- there the application chooses ids itself. But it may fill one step of the sequence, as Hibernate does.
+-- Without a sequence, or a right on it, the highest id stands in for it; without that either, any id may be.
+-- STABLE keeps rows out of sight that get their ids meanwhile.
 CREATE OR REPLACE FUNCTION wb.map_unused_ids(p_sequence regclass, p_home regclass, p_column name,
     p_may_probe boolean, OUT after bigint, OUT before bigint)
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET row_security = on AS $$
@@ -73,7 +21,9 @@ BEGIN
     IF p_may_probe AND after IS NULL THEN
         EXECUTE format('SELECT max(%I) FROM %s', p_column, p_home) INTO after;
     ELSIF p_may_probe THEN
-        EXECUTE format('SELECT min(%I) FROM %s WHERE %1$I > $1', p_column, p_home) INTO before USING after;
+        EXECUTE format('SELECT min(%I) FROM %s WHERE %1$I > $1', p_column, p_home) INTO before
+          USING (SELECT least(after::numeric + seqincrement - 1, highest)::bigint
+                   FROM pg_sequence WHERE seqrelid = p_sequence);
     END IF;
     after := coalesce(after, 0);
     before := coalesce(before, highest);
@@ -98,6 +48,27 @@ BEGIN
 END
 $$;
 
+-- Names this database on the present timeline, or on the one p_back before. NULL if the server does not tell.
+CREATE OR REPLACE FUNCTION wb.map_timeline(p_back int) RETURNS text
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN concat_ws(' ', (pg_control_system()).system_identifier, pg_relation_filepath('wb.meta'),
+        concat('x', left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint - p_back);
+EXCEPTION WHEN insufficient_privilege OR feature_not_supported OR object_not_in_prerequisite_state
+            OR undefined_function THEN
+    RETURN NULL;
+END
+$$;
+
+-- The sequences of all mappings, as an array for wb.map_mark_sequences and wb.map_mark_fork.
+CREATE OR REPLACE FUNCTION wb.map_list_sequences() RETURNS jsonb
+LANGUAGE sql SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+SELECT coalesce(jsonb_agg(to_jsonb(used) || jsonb_build_object('timeline', wb.map_timeline(0))), '[]') FROM (
+    SELECT DISTINCT q.id, q.sequence::oid, home::oid, attname,
+           wb.map_may_probe(home, attname, quote_ident(current_user)::regrole) AS may_probe
+      FROM wb.mapping AS m, generate_subscripts(m.columns, 1) AS i, wb.map_sequence(m, i) AS q) AS used
+$$;
+
 -- Store the unused ids of all mappings. The session remembers their sequences: a flush connects again
 -- whenever a mapping or its table changes. A table that is locked keeps its last mark. While a sequence
 -- stands still, only every tenth call looks into its table.
@@ -110,11 +81,7 @@ DECLARE
     s record;
 BEGIN
     IF sequences IS NULL THEN
-        SELECT coalesce(jsonb_agg(to_jsonb(used)), '[]') INTO sequences FROM (
-            SELECT DISTINCT q.id, sequence::oid, home::oid, attname,
-                   wb.map_may_probe(home, attname, quote_ident(current_user)::regrole) AS may_probe
-              FROM wb.mapping AS m, generate_subscripts(m.columns, 1) AS i, wb.map_sequence(m, i) AS q)
-            AS used;
+        sequences := wb.map_list_sequences();
         PERFORM set_config('wbcache.sequences', sequences::text, false);
     END IF;
     IF sequences = '[]'
@@ -126,14 +93,15 @@ BEGIN
                WHERE key IN (SELECT jsonb_array_elements(sequences) ->> 'id'));
     PERFORM set_config('wbcache.marks', (calls + 1)::text, false);
     FOR s IN SELECT * FROM jsonb_to_recordset(sequences)
-                 AS (id text, sequence oid, home oid, attname name, may_probe boolean) LOOP
+                 AS (id text, sequence oid, home oid, attname name, may_probe boolean, timeline text) LOOP
         BEGIN
             IF calls % 10 <> 0 AND has_sequence_privilege(s.sequence, 'SELECT, USAGE') THEN
                 CONTINUE WHEN coalesce(pg_sequence_last_value(s.sequence), 0)
                     = (marks -> s.id -> 'after')::bigint;
             END IF;
             marks := marks || jsonb_build_object(s.id, wb.map_next_mark(marks -> s.id,
-                to_jsonb(wb.map_unused_ids(s.sequence, s.home, s.attname, s.may_probe))));
+                to_jsonb(wb.map_unused_ids(s.sequence, s.home, s.attname, s.may_probe))
+                || jsonb_build_object('timeline', s.timeline)));
         EXCEPTION WHEN lock_not_available THEN
             NULL;
         WHEN syntax_error_or_access_rule_violation OR data_exception OR internal_error THEN
@@ -221,7 +189,7 @@ BEGIN
                    'SELECT setval(%L, max(%I)) FROM %1$s WHERE %4$I < %5$s', q.home, ahead, q.sequence,
                    q.attname, ahead::numeric + 1000000)
           FROM generate_subscripts(m.key_types, 1) AS i, wb.map_sequence(m, i) AS q, wb.map_ids_ahead()
-         WHERE q.home = wb.map_table_oid(m) AND sequence_id = q.id;
+         WHERE q.home = wb.map_table_oid(m) AND sequence_id = q.id AND q.sequence IS NOT NULL;
     END IF;
 END
 $$;

@@ -79,12 +79,7 @@ SELECT format('ids written by the cache do not advance %s: inserts by others can
   FROM unnest(t.columns) AS c
  WHERE m.creates AND NOT m.appends AND c.role = 'key' AND (c.identity OR c.sql_default ^@ 'nextval(')
 UNION ALL
-SELECT DISTINCT format('after a failover, ' || CASE WHEN wb.map_may_probe(q.home, q.attname, nodes)
-           THEN 'writes could reach the wrong row of %s if any id lies ahead of its sequence'
-           ELSE 'all unflushed writes with an id of %s would be in doubt' END
-           || ': GRANT SELECT ON SEQUENCE %s TO %s', q.home, q.sequence, nodes)
-  FROM generate_subscripts(m.columns, 1) AS i, wb.map_sequence(m, i) AS q, wb.map_home()
- WHERE NOT has_sequence_privilege(nodes, q.sequence, 'SELECT, USAGE')
+SELECT words FROM wb.map_id_notes(m) WHERE warns
 UNION ALL
 SELECT format('each duplicate in %s costs failed statements, as ON CONFLICT cannot tell it from other '
            'conflicts: that needs a plain unique index whose columns role %s may SELECT',
@@ -170,6 +165,8 @@ SELECT format('%s stay in quarantine until you drop them; to give them up, say d
  WHERE m.discards IS NULL AND m.creates
    AND (m.appends OR m.collection IS NOT NULL OR m.adds <> '{}' OR m.merges <> '{}')
 HAVING count(*) > 0
+UNION ALL
+SELECT words FROM wb.map_id_notes(m) WHERE NOT warns
 $$;
 
 -- Before m replaces a mapping: an older call of wb.map that runs again must not lose counts in silence.
