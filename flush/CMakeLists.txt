@@ -9,7 +9,7 @@ wb_core(flush_core flush_age.c flush_batch.c flush_error.c flush_plan.c flush_qu
 target_link_libraries(flush_core PUBLIC proto_core)
 
 foreach(name flush_age_test flush_batch_test flush_error_test flush_quarantine_test flush_plan_test
-             flush_slots_test schema_test sql_qualify_test)
+             flush_slots_test schema_test sql_qualify_test table_write_search_test)
   wb_test(${name} SOURCES test/${name}.c LIBS flush_core)
 endforeach()
 foreach(name flush_session_test flush_session_rows_test flush_session_heartbeat_test

@@ -120,7 +120,8 @@ struct flush_batch {
     /* Locks of other applications are likely, so probe for locked rows before writing. A row that takes
      * longer than the statement timeout counts as locked. Implies `isolate` and `yields`. */
     bool contended;
-    bool retry; /* the rows come from the quarantine: try each, even if many rows of its table fail */
+    bool retry;   /* the rows come from the quarantine: try each, even if many rows of its table fail */
+    bool hurried; /* other tables wait behind a backlog: give up soon on a table that refuses rows */
     struct flush_heartbeat heartbeat;
     uint32_t upserts;
     uint32_t hashes; /* how many of the upserts have fields: all that are no strings */

@@ -98,6 +98,7 @@ struct flush_view {
     uint32_t rows_due;
     bool overdue;                 /* the first due row has been dirty for over twice the flush age */
     bool due_full;                /* the due rows fill a batch, by rows or bytes */
+    bool several_tables;          /* the queue has rows of more than one table */
     bool group0_known;            /* this node knows that group 0 of this cluster is born and claimed */
     struct flush_identity group0; /* valid if group0_known; its field `group` is ignored */
     /* The node's list, which the session changes when it reaches a new server; NULL: there is none. */
@@ -142,12 +143,13 @@ struct flush_backoff {
 
 /* Facts about the batch that began last, and about the batch that was sent last. */
 struct flush_pacing {
-    bool begin_pending;     /* a BEGIN has not applied */
-    bool isolate;           /* the batch that began last is to be isolated */
-    bool yields, contended; /* see flush_batch */
-    bool retry;             /* the batch consists of quarantined keys */
+    bool begin_pending;              /* a BEGIN has not applied */
+    bool isolate;                    /* the batch that began last is to be isolated */
+    bool yields, contended, hurried; /* see flush_batch */
+    bool retry;                      /* the batch consists of quarantined keys */
     uint32_t rows_asked;
     uint32_t rows_sent;
+    uint64_t sent_ms;
     bool longer;                   /* rows_sent > rows_asked, so as not to split a client's transaction */
     uint32_t batches_before_retry; /* ordinary batches to begin before the next retry, if rows are due */
 };
@@ -156,6 +158,7 @@ struct flush_pacing {
 struct flush_limits {
     bool isolate;              /* send batches isolating, until one has no fault */
     uint64_t isolate_until_ms; /* and before this time, because rows were missing */
+    uint32_t refused;          /* rows of the last isolated batch, unless that was a retry */
     bool cut;                  /* batches may split transactions, to find a row that only COMMIT refuses */
     uint32_t rows_max;         /* rows in a batch, unless a transaction needs more; 0: as the settings say */
     uint32_t retry_rows_max;   /* like rows_max, for batches of quarantined keys */

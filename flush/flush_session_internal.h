@@ -45,6 +45,8 @@ bool session_meet_lock(struct flush_session *s, const struct flush_error *error)
  * an isolating batch reports them without an error. */
 bool session_meet_missing_row(struct flush_session *s, const char *sqlstate);
 void session_on_timed(void *data, uint32_t rows, int64_t held_us);
+/* The isolated batch was written: adapt the size of the next ones to the time that it took. */
+void session_time_search(struct flush_session *s);
 /* A batch failed: adapt the limits of the next ones. */
 void session_tighten_limits(struct flush_session *s, const struct flush_error *error);
 /* A batch was written: relax the limits by one step. */

@@ -16,6 +16,8 @@ enum { FAULTS_ENTRY_BYTES = 128 * 1024, FAULT_FRAMING_BYTES = 32 };
 enum { SINGLE_SLOW_MAX = 3 };
 /* How long the time of a batch decides the size of the next. Later, the rows may be of a slower table. */
 enum { TIMING_VALID_MS = 1000 };
+/* A retry tries each refused row, and other rows wait meanwhile. So it gets about this long, or this many rows. */
+enum { RETRY_MS = 500, RETRY_ROWS_MIN = 16 };
 
 /* ---- Isolation ---- */
 
@@ -77,6 +79,9 @@ void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *f
         f->key_len = (uint32_t)faults[k].key.len;
         memcpy(f->sqlstate, faults[k].sqlstate, sizeof f->sqlstate);
         f->message = xstrdup(faults[k].message);
+    }
+    if (!s->pacing.retry && !i->locked) {
+        s->limits.refused = n;
     }
     if (n == 0 && !s->pacing.retry) {
         s->limits.isolate = false;
@@ -154,6 +159,19 @@ void session_on_timed(void *data, uint32_t rows, int64_t held_us)
     s->limits.locked_rows = rows;
     s->limits.held_us = held_us;
     s->limits.locked_rows_until_ms = s->now_ms + TIMING_VALID_MS;
+}
+
+void session_time_search(struct flush_session *s)
+{
+    const struct flush_pacing *p = &s->pacing;
+    const uint64_t took_ms = s->now_ms - p->sent_ms;
+    const uint32_t refused = s->isolation.n_faults;
+    if (p->retry && refused > RETRY_ROWS_MIN && took_ms > RETRY_MS) {
+        const uint32_t rows = (uint32_t)((uint64_t)p->rows_sent * RETRY_MS / took_ms);
+        s->limits.retry_rows_max = rows > RETRY_ROWS_MIN ? rows : RETRY_ROWS_MIN;
+    } else if (!p->retry && refused > 0 && refused < p->rows_sent) {
+        session_on_timed(s, p->rows_sent - refused, (int64_t)took_ms * 1000);
+    }
 }
 
 uint32_t flush_session_locked_rows(const struct flush_session *s, uint64_t now_ms, unsigned most_ms)

@@ -79,28 +79,47 @@ void table_search_repeat(struct table_search *s)
     search_select_range(s);
 }
 
-/* Count the refusal of @row, and give up on its table if the streak has become too long. */
-static void search_count_streak(struct table_search *s, uint32_t row)
+/* Refuse the rows of its table that follow @row, without a try. */
+static void search_give_up(struct table_search *s, uint32_t row, const struct flush_error *untried)
+{
+    for (uint32_t i = row + 1; i < s->n_rows; i++) {
+        if (s->tables[i] == s->tables[row] && s->refusals[i] == NULL) {
+            table_search_refuse(s, i, untried, false);
+        }
+    }
+}
+
+/* Count the refusal of @row, and give up on its table if that has refused too many rows. */
+static void search_count_refusal(struct table_search *s, uint32_t row)
 {
     const struct flush_error *error = &s->refusals[row]->error;
+    const uint8_t table = s->tables[row];
     bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
-    bool like = s->streak > 0 && s->tables[row] == s->tables[s->streak_row] &&
+    bool like = s->streak > 0 && table == s->tables[s->streak_row] &&
                 strcmp(error->sqlstate, s->refusals[s->streak_row]->error.sqlstate) == 0;
     s->streak = like ? s->streak + 1 : 1;
     s->streak_row = row;
-    bool discards = s->tables[row] < MAPS_MAX && (s->discarding >> s->tables[row] & 1) != 0 &&
-                    sqlstate_concerns_another_row(error->sqlstate);
-    if (s->streak < TABLE_SEARCH_STREAK || discards || (s->tables[row] >= s->thorough_from && !locked)) {
+    if (table >= s->thorough_from && !locked) {
         return;
     }
+    bool discards =
+        !locked && (s->discarding >> table & 1) != 0 && sqlstate_concerns_another_row(error->sqlstate);
     struct flush_error untried;
-    flush_error_set(&untried, error->class, error->sqlstate,
-        "not tried yet, because %d rows of its table before it were refused, the last with: %s",
-        TABLE_SEARCH_STREAK, error->message);
-    for (uint32_t i = row + 1; i < s->n_rows; i++) {
-        if (s->tables[i] == s->tables[row] && s->refusals[i] == NULL) {
-            table_search_refuse(s, i, &untried, false);
-        }
+    if (s->streak >= TABLE_SEARCH_STREAK && !discards) {
+        flush_error_set(&untried, error->class, error->sqlstate,
+            "not tried yet, because %d rows of its table before it were refused, the last with: %s",
+            TABLE_SEARCH_STREAK, error->message);
+        search_give_up(s, row, &untried);
+        return;
+    }
+    if (locked || (s->movable >> table & 1) != 0) {
+        return;
+    }
+    if (++s->refused[table] >= (s->hurried ? TABLE_SEARCH_STREAK : TABLE_SEARCH_REFUSALS_MAX)) {
+        flush_error_set(&untried, error->class, SQLSTATE_UNTRIED,
+            "not tried yet, because many rows of its table were refused, the last with SQLSTATE %s",
+            error->sqlstate);
+        search_give_up(s, row, &untried);
     }
 }
 
@@ -129,7 +148,7 @@ static void search_on_range(struct table_search *s, const struct flush_error *er
             table_search_refuse(s, s->followers[s->rows[0]], error, dependent);
         }
         if (s->tables != NULL) {
-            search_count_streak(s, s->rows[0]);
+            search_count_refusal(s, s->rows[0]);
         }
     } else if (s->n > HANDFUL) {
         search_push(s, s->rows[s->n / 2]);

@@ -10,13 +10,15 @@
  *      that the application has inserted meanwhile. A write before a refused soft delete is undone likewise.
  *
  * Step 1 gives up on a table after TABLE_SEARCH_STREAK consecutive refusals with one SQLSTATE, as when a
- * partition is missing. The table's remaining rows are then refused without a try. */
+ * partition is missing. The table's remaining rows are then refused without a try, with that SQLSTATE. It also
+ * gives up after TABLE_SEARCH_REFUSALS_MAX refusals of any kind, or TABLE_SEARCH_STREAK in a hurried batch.
+ * Many of the remaining rows may then be good, so they get SQLSTATE_UNTRIED, which nothing discards. */
 #ifndef WB_FLUSH_TABLE_WRITE_SEARCH_H
 #define WB_FLUSH_TABLE_WRITE_SEARCH_H
 
 #include "flush/flush.h"
 
-enum { TABLE_SEARCH_STREAK = 32 };
+enum { TABLE_SEARCH_STREAK = 32, TABLE_SEARCH_REFUSALS_MAX = 256 };
 
 struct table_refusal {
     struct flush_error error;
@@ -33,8 +35,12 @@ struct table_search {
     /* See table_write.followers. Both are refused if one is. Borrowed; may be NULL. */
     const uint32_t *followers;
     uint8_t thorough_from; /* from this table number on, only a streak of locked rows gives a table up */
-    /* A bit for each table below 64 whose orphans and duplicates are each tried: they may be discarded. */
+    /* A bit for each table below 64 that may discard orphans and duplicates: no untried row may count as one. */
     uint64_t discarding;
+    /* Likewise, for tables whose rows can move to another parent, and get no SQLSTATE_UNTRIED: a later delete of
+     * the old parent would cascade to a good row that waits in quarantine. */
+    uint64_t movable;
+    bool hurried; /* see flush_batch */
     /* The outcome. */
     struct table_refusal **refusals; /* indexed by row; NULL: the row is written */
     uint32_t tries;
@@ -46,6 +52,7 @@ struct table_search {
     uint32_t kept; /* accepted tries since `rewind` was last set */
     bool no_rewinds;
     uint32_t streak, streak_row; /* consecutive refusals with the table and SQLSTATE of streak_row */
+    uint32_t refused[MAPS_MAX];  /* rows of each table that step 1 has refused alone, not for a lock */
     uint32_t joint_rows;         /* the sum of the rows of all tries in step 2 */
 };
 

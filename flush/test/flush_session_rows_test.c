@@ -582,6 +582,43 @@ TEST(a_retry_is_isolated_and_sent_alone)
     session_fixture_deinit(&f);
 }
 
+/* The database takes @ms to refuse @refused rows of the isolating @batch, which is then written. */
+static void search_for_ms(struct session_fixture *f, uint64_t batch, uint32_t refused, uint64_t ms)
+{
+    session_pass(f, ms);
+    on_isolated(f, batch, refused, "bad");
+    flush_session_pop(&f->s); /* QUARANTINE */
+    flush_session_quarantined(&f->s, batch, refused);
+    session_turn(f);
+    commit_batch(f, batch, 0);
+}
+
+TEST(a_slow_retry_makes_the_next_one_smaller)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    assert_retries(&f, "RETRY 64");
+    apply_begin(&f, 8, 64);
+    search_for_ms(&f, 8, 64, 1000);
+    on_heartbeat(&f);
+    f.view.retries_due = 1;
+    session_turn(&f);
+    assert_proposed(&f, "RETRY 32");
+    session_fixture_deinit(&f);
+}
+
+TEST(batches_grow_although_each_has_a_refused_row)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    begin_and_send(&f, 8, 10);
+    fail_and_isolate(&f, 0, 8, 12, 10);
+    f.s.pacing.rows_sent = 501;
+    search_for_ms(&f, 12, 1, FLUSH_LOCKED_MS / 2);
+    assert_int_equal(flush_session_locked_rows(&f.s, f.now_ms, FLUSH_LOCKED_MS), 1000);
+    session_fixture_deinit(&f);
+}
+
 TEST(retries_alternate_with_other_rows)
 {
     struct session_fixture f;

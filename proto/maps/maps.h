@@ -125,6 +125,11 @@ static inline bool map_has_additions(const struct map *map)
 {
     return map->kind->appended || map->sum_bits != 0;
 }
+/* Can a write take a row of @map away from a parent whose delete would cascade to it? */
+static inline bool map_rows_can_move(const struct map *map)
+{
+    return map->cascaded_bits != 0 && !map->kind->appended;
+}
 /* What describes the keys that clients use: @map itself, or the pattern of its collections. */
 static inline const struct map *map_pattern(const struct map *map)
 {

@@ -176,10 +176,14 @@ struct pg_table_batch *pg_table_batch_create(struct pg_tables *t, const struct f
         if (map != NULL && (map->def->discards_orphans || map->def->discards_duplicates)) {
             b->search.discarding |= UINT64_C(1) << map->index;
         }
+        if (map != NULL && map_rows_can_move(map)) {
+            b->search.movable |= UINT64_C(1) << map->index;
+        }
     }
     b->search.tables = b->row_tables;
     b->search.followers = b->write.followers;
     b->search.thorough_from = batch->retry ? 0 : MAPS_MAX;
+    b->search.hurried = batch->hurried;
     return b;
 }
 

@@ -5,7 +5,11 @@ enum {
     /* A row is overdue when its age exceeds twice the flush age plus this. Its batch then begins even if it
      * is not full and another batch is in flight. */
     OVERDUE_MS = 100,
-    BEHIND_MS = 100,    /* the flush has fallen behind when a row has been due for this long */
+    BEHIND_MS = 100, /* the flush has fallen behind when a row has been due for this long */
+    /* After a batch with this many refused rows, the search will give up early in a larger one. In a table whose
+     * rows can move, it does so only if nearly all are refused: see table_write_search.h. */
+    MANY_REFUSED_ROWS = 8,
+    MOST_REFUSED_ROWS = FLUSH_LOCKED_ROWS_MIN / 4 * 3,
     BURST_DIVISOR = 10, /* under the rate limit, a batch has at most the rows of a tenth of a second */
 };
 
@@ -64,6 +68,26 @@ static uint32_t table_rows_allowed(const struct group_context *g, unsigned locke
     return fixed != 0 ? fixed : flush_session_locked_rows(&g->flush, g->now_ms, locked_ms);
 }
 
+static bool queue_has_several_tables(const struct state *s)
+{
+    const uint32_t first = state_entry_table(state_queue_entry(s->flush.queue.next));
+    return s->flush.tables[first].n < s->flush.queued + s->flush.batched;
+}
+
+/* Does the flush of @e count as locking a row? Not if its table is likely to refuse it while other tables
+ * wait: a search costs about as many tries in a large batch as in a small one. */
+static bool entry_locks_row(
+    const struct group_context *g, const struct state_entry *e, const struct flush_view *view)
+{
+    const struct state_row *row = state_entry_row(e);
+    if (row == NULL || state_entry_is_event(e) || row->map->def->broken != NULL) {
+        return false;
+    }
+    const uint32_t many = map_rows_can_move(row->map) ? MOST_REFUSED_ROWS : MANY_REFUSED_ROWS;
+    return !view->several_tables || g->config.table_batch_rows != 0 || g->flush.limits.refused < many ||
+           g->state.quarantine.of_table[row->map->index] < many;
+}
+
 /* Count the due rows at the front of the queue, up to @rows_max. */
 static void count_queue_front(
     struct group_context *g, const struct flush_demand *demand, uint32_t rows_max, struct flush_view *view)
@@ -99,7 +123,7 @@ static void count_queue_front(
                 table_rows_max = table_rows_allowed(g, FLUSH_LOCKED_BEHIND_MS);
             }
         }
-        bool locks_row = state_entry_row(e) != NULL && !state_entry_is_event(e);
+        bool locks_row = entry_locks_row(g, e, view);
         if (locks_row && state_entry_row(e)->map->def->after_triggers) {
             table_rows_max = usual_rows_max;
         }
@@ -143,6 +167,7 @@ void flush_due_count(struct flush_due *d, uint64_t urgent_index, struct flush_vi
     uint32_t rows_max = g->flush.settings.batch_rows;
     if (!list_empty(&g->state.flush.queue)) {
         rows_max = rows_within_rate(d, rows_max);
+        view->several_tables = queue_has_several_tables(&g->state);
     }
     if (rows_max == 0) {
         view->rate_limited = true;
