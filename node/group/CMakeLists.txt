@@ -15,7 +15,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   database/key_lease.c database/key_scan.c database/loads.c
   database/quarantine_retry.c database/read_through.c database/reload.c database/retry_parents.c
   database/retry_timing.c database/sent_batch.c
-  database/refresh.c database/xact_set.c group.c group_info.c
+  database/refresh.c database/xact_set.c dirty_budget.c group.c group_info.c
   group_apply.c group_context.c group_host.c key_lookup.c log_change.c overlay.c requests/added_keys.c
   requests/column_text.c requests/commit_delay.c requests/cursors.c requests/draft.c requests/evaluator.c
   requests/retries.c
@@ -46,7 +46,7 @@ foreach(name group_admin_test group_command_test group_expiry_test group_flush_r
              change_watch_test group_new_mapping_test type_wait_test
              group_retry_test group_counters_test group_events_test group_batch_size_test
              group_collections_test group_split_test group_recovery_test group_lost_rows_test
-             group_own_copy_test group_revived_test group_defaults_test
+             group_own_copy_test group_revived_test group_defaults_test dirty_budget_test
              group_remake_test group_row_order_test group_rounds_test group_sizes_test group_budget_wait_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_test_help)
 endforeach()

@@ -10,9 +10,6 @@ enum {
     /* libraft has at most 32 entries in flight to a follower, and slows down beyond that. Writes use only 8
      * of them, to leave room for barriers and for the flush's commands. */
     ENTRIES_IN_FLIGHT = 8,
-    /* The refused and locked rows of one table may take a quarter of the dirty budget, and more as long as
-     * another quarter is free. */
-    TABLE_SHARE_DIVISOR = 4,
 };
 
 static void context_on_entry_dropped(void *data, struct bytes key)
@@ -339,19 +336,4 @@ bool group_table_is_away(const struct group_context *g, const struct map *map)
 {
     bool outage = group_flush_error(g) != NULL && g->flush.last_error.class == FLUSH_ERROR_OUTAGE;
     return outage || map->def->broken != NULL || g->now_ms < g->table_away_until_ms[map->index];
-}
-
-bool group_table_exceeds_share(const struct group_context *g, const struct map *map, size_t row_bytes)
-{
-    uint64_t rows = g->state.quarantine.of_map[map->index] + g->state.aside.waiting_rows[map->index];
-    uint64_t bytes_max = g->config.dirty_bytes_max / TABLE_SHARE_DIVISOR;
-    return rows > g->config.dirty_entries_max / TABLE_SHARE_DIVISOR ||
-           (rows * row_bytes > bytes_max && g->state.flush.dirty_bytes > bytes_max);
-}
-
-bool group_table_is_full(const struct group_context *g, const struct map *map, size_t row_bytes)
-{
-    return group_table_exceeds_share(g, map, row_bytes) &&
-           group_over_budget(g, g->config.dirty_bytes_max / TABLE_SHARE_DIVISOR,
-               g->config.dirty_entries_max / TABLE_SHARE_DIVISOR);
 }

@@ -172,10 +172,5 @@ void group_drop_copy(struct group_context *g, struct bytes key);
 /* Is a load from the table of @map expected to fail? Then a copy that needs a reload is used without one,
  * unless it may lack fields. */
 bool group_table_is_away(const struct group_context *g, const struct map *map);
-/* Do the refused and the locked rows of @map's table use up their share of the dirty budget? Their bytes are
- * estimated as their number times @row_bytes, the size of the row that is to be written. */
-bool group_table_exceeds_share(const struct group_context *g, const struct map *map, size_t row_bytes);
-/* The same, and the budget is short, too: the table takes no more dirty rows. */
-bool group_table_is_full(const struct group_context *g, const struct map *map, size_t row_bytes);
 
 #endif

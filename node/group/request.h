@@ -282,7 +282,9 @@ struct group_request {
         bool relies_on_type;  /* a column's type has rounded or refused a value: see type_wait.h */
         bool answered;        /* its answer is computed, and waits for writes to apply or for the lease */
         bool lease_proved;    /* a barrier that was proposed after its evaluation has applied */
-        bool in_quarantine;   /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
+        bool exceeds_share;   /* WAIT_BUDGET: the budget has room, but not for full_table (dirty_budget.h) */
+        uint8_t full_table;
+        bool in_quarantine; /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
         /* How often it has waited for a tree or for buckets, and staged a value. Eviction could undo that for
          * ever. So from LARGE_TRIES_MAX on, a wait gets no more time, and staging is refused. */
         uint8_t large_waits, stagings;

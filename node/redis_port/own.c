@@ -189,7 +189,7 @@ static const struct state_quarantine *find_key_refusal(const struct state *s, st
     if (map == NULL) {
         return state_next_refusal(s, key, NULL);
     }
-    if (s->quarantine.of_map[map->index] == 0) {
+    if (s->quarantine.of_table[map->index] == 0) {
         return NULL;
     }
     for (const struct list *it = s->quarantine.rows.next; it != &s->quarantine.rows; it = it->next) {

@@ -134,6 +134,7 @@ struct state_flush {
     uint64_t queued, batched; /* entries */
     uint64_t tied;            /* queued entries that must be flushed together with other keys */
     uint64_t dirty_bytes;     /* keys and values of dirty entries, each counted once, and their additions */
+    uint64_t table_bytes[STATE_TABLES]; /* local: the part of dirty_bytes that each table has */
     struct table_places {
         uint64_t n;        /* places of the table's keys in the queue and in batches */
         uint64_t since_ms; /* the lowest log timestamp of a place since `n` was last 0 */
@@ -145,7 +146,7 @@ struct state_flush {
 struct state_refused {
     struct list rows; /* of state_quarantine, the oldest first */
     uint64_t n;
-    uint32_t of_map[MAPS_MAX];
+    uint32_t of_table[STATE_TABLES];
     uint64_t withheld;   /* those with state_quarantine.withheld */
     uint64_t to_discard; /* local: those with state_quarantine.discardable */
     uint64_t changes;    /* local: changes whenever the quarantine may have changed */

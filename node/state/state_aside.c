@@ -22,7 +22,7 @@ struct state_aside *state_aside_enter(
 {
     CHECK(e->pin->aside == NULL && e->pin->quarantine == NULL);
     if (!state_entry_dirty(e)) {
-        s->flush.dirty_bytes += state_entry_weight(e);
+        state_add_dirty_bytes(s, e, state_entry_weight(e));
     }
     struct state_aside *a = e->pin->aside = xmalloc(sizeof *a);
     *a = (struct state_aside){.pin = e->pin,

@@ -35,6 +35,7 @@ static void backlog_add_table(const struct state *s, uint32_t table, uint64_t as
 {
     const struct table_places *places = &s->flush.tables[table];
     sum->dirty_keys += places->n + s->aside.waiting_rows[table];
+    sum->quarantined += s->quarantine.of_table[table];
     if (places->n > 0) {
         uint64_t head_ms = state_oldest_place_stamp_ms(s);
         backlog_note_stamp(sum, places->since_ms > head_ms ? places->since_ms : head_ms, now_stamp_ms);
@@ -53,7 +54,6 @@ void state_add_backlogs(const struct state *s, uint64_t oldest_dirty_ms, const s
     find_aside_stamps(s, aside_ms);
     backlog_add_table(
         s, STATE_TABLE_ENTRY, aside_ms[STATE_TABLE_ENTRY], now_stamp_ms, &sums[STATE_TABLE_ENTRY]);
-    sums[STATE_TABLE_ENTRY].quarantined += s->quarantine.n;
     for (uint32_t table = 0; table < maps_count(s->maps); table++) {
         struct table_backlog *sum = &sums[STATE_TABLE_ENTRY]; /* if @maps has ended the mapping */
         for (uint32_t i = 0; i < maps_count(maps); i++) {
@@ -62,7 +62,5 @@ void state_add_backlogs(const struct state *s, uint64_t oldest_dirty_ms, const s
             }
         }
         backlog_add_table(s, table, aside_ms[table], now_stamp_ms, sum);
-        sums[STATE_TABLE_ENTRY].quarantined -= s->quarantine.of_map[table];
-        sum->quarantined += s->quarantine.of_map[table];
     }
 }

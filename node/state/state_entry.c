@@ -436,7 +436,7 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     uint64_t longer = (uint64_t)(value != NULL ? value->len : 0) - state_entry_value_len(e);
     uint64_t appeared = (uint64_t)(value != NULL) - e->has_value;
     if (state_entry_dirty(e)) {
-        s->flush.dirty_bytes += longer;
+        state_add_dirty_bytes(s, e, longer);
     }
     if (state_entry_flushed(e) != NULL) {
         s->retained.bytes += longer;

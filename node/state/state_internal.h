@@ -30,6 +30,17 @@ static inline uint64_t state_entry_weight(const struct state_entry *e)
     const uint64_t last_copy = row != NULL && row->last_copy != NULL ? row->last_copy->value->len : 0;
     return (uint64_t)e->key_len + state_entry_value_len(e) + last_copy;
 }
+/* Count @bytes of @e in dirty_bytes, or count them no longer. */
+static inline void state_add_dirty_bytes(struct state *s, const struct state_entry *e, uint64_t bytes)
+{
+    s->flush.dirty_bytes += bytes;
+    s->flush.table_bytes[state_entry_table(e)] += bytes;
+}
+static inline void state_remove_dirty_bytes(struct state *s, const struct state_entry *e, uint64_t bytes)
+{
+    s->flush.dirty_bytes -= bytes;
+    s->flush.table_bytes[state_entry_table(e)] -= bytes;
+}
 /* Memory of a batch in flight, as state.memory.bytes counts it. */
 enum { STATE_BATCH_BYTES = sizeof(struct state_batch) + STATE_ALLOC_BYTES };
 
@@ -68,8 +79,8 @@ void state_tie(struct state *s, struct state_entry *e);
 void state_unqueue(struct state *s, struct state_entry *e);
 /* Let the queued events swap places until their versions rise. All keys must have one first_dirty. */
 void state_sort_queued_events(struct state *s);
-/* Count state.flush.tables anew. No batch may be in flight. */
-void state_recount_places(struct state *s);
+/* Count state.flush.tables and table_bytes anew. No batch may be in flight, and no key wait aside. */
+void state_recount_tables(struct state *s);
 /* Like state_oldest_dirty_stamp_ms, without the keys that are set aside; state.stamp_ms if there is none. */
 uint64_t state_oldest_place_stamp_ms(const struct state *s);
 /* Insert @e, which is not queued, before @position in the queue. */
@@ -116,7 +127,7 @@ static inline bool state_slots_have(const struct state_slots *slots, struct byte
 struct state_quarantine *state_quarantine_enter(struct state *s, struct state_entry *e, uint64_t first_dirty,
     uint64_t dirty_stamp_ms, const char *sqlstate, struct bytes message);
 void state_quarantine_leave(struct state *s, struct state_entry *e);
-/* Count state.quarantine.of_map and state.quarantine.to_discard anew. */
+/* Count state.quarantine.of_table and state.quarantine.to_discard anew. */
 void state_quarantine_recount(struct state *s);
 /* For state_quarantine.discardable. */
 bool state_refusal_is_discardable(const struct state *s, const struct state_quarantine *q);
@@ -247,6 +258,8 @@ void state_row_rewound(struct state *s, struct state_entry *e, bool undone);
 /* ---- state_additions.c ---- */
 /* Memory of @a, as state.memory.bytes counts it. */
 uint64_t state_addition_bytes(const struct state_addition *a);
+/* What the additions of @row count in dirty_bytes. */
+uint64_t state_additions_dirty_bytes(const struct state_row *row);
 struct state_addition *state_addition_append(
     struct state *s, struct state_row *row, struct bytes sums, uint64_t first_sent, uint64_t stored_in);
 /* A write has just named the @columns of @row. Note those that it leaves to their DEFAULT. */

@@ -19,9 +19,7 @@ uint64_t state_quarantine_bytes(const struct state_quarantine *q)
 
 static void quarantine_count(struct state *s, struct state_quarantine *q)
 {
-    if (state_entry_row(q->entry) != NULL) {
-        s->quarantine.of_map[q->entry->pin->row->map->index]++;
-    }
+    s->quarantine.of_table[state_entry_table(q->entry)]++;
     q->discardable = state_refusal_is_discardable(s, q);
     if (q->discardable) {
         s->quarantine.to_discard++;
@@ -30,7 +28,7 @@ static void quarantine_count(struct state *s, struct state_quarantine *q)
 
 void state_quarantine_recount(struct state *s)
 {
-    memset(s->quarantine.of_map, 0, sizeof s->quarantine.of_map);
+    memset(s->quarantine.of_table, 0, sizeof s->quarantine.of_table);
     s->quarantine.to_discard = 0;
     list_for_each (link, tmp, &s->quarantine.rows) {
         quarantine_count(s, list_entry(link, struct state_quarantine, link));
@@ -54,7 +52,7 @@ struct state_quarantine *state_quarantine_enter(struct state *s, struct state_en
         memcpy(q->message, message.data, len);
     }
     if (!state_entry_dirty(e)) {
-        s->flush.dirty_bytes += state_entry_weight(e);
+        state_add_dirty_bytes(s, e, state_entry_weight(e));
     }
     e->pin->quarantine = q;
     list_push_back(&s->quarantine.rows, &q->link);
@@ -74,9 +72,7 @@ void state_quarantine_leave(struct state *s, struct state_entry *e)
     s->memory.bytes -= state_quarantine_bytes(q);
     s->quarantine.n--;
     s->quarantine.withheld -= q->withheld;
-    if (state_entry_row(e) != NULL) {
-        s->quarantine.of_map[e->pin->row->map->index]--;
-    }
+    s->quarantine.of_table[state_entry_table(e)]--;
     if (q->discardable) {
         s->quarantine.to_discard--;
     }
@@ -88,7 +84,7 @@ void state_quarantine_leave(struct state *s, struct state_entry *e)
     e->pin->quarantine = NULL;
     free(q);
     if (!state_entry_dirty(e)) {
-        s->flush.dirty_bytes -= state_entry_weight(e);
+        state_remove_dirty_bytes(s, e, state_entry_weight(e));
     }
 }
 

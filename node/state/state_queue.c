@@ -41,12 +41,24 @@ static void table_add_place(struct state *s, const struct state_entry *e, uint64
     }
 }
 
-void state_recount_places(struct state *s)
+static void table_add_bytes(struct state *s, const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    s->flush.table_bytes[state_entry_table(e)] +=
+        state_entry_weight(e) + (row != NULL ? state_additions_dirty_bytes(row) : 0);
+}
+
+void state_recount_tables(struct state *s)
 {
     memset(s->flush.tables, 0, sizeof s->flush.tables);
+    memset(s->flush.table_bytes, 0, sizeof s->flush.table_bytes);
     list_for_each (link, tmp, &s->flush.queue) {
         const struct state_entry *e = state_queue_entry(link);
         table_add_place(s, e, e->pin->queued.dirty_stamp_ms);
+        table_add_bytes(s, e);
+    }
+    list_for_each (link, tmp, &s->quarantine.rows) {
+        table_add_bytes(s, list_entry(link, struct state_quarantine, link)->entry);
     }
 }
 
@@ -67,7 +79,7 @@ void state_enqueue_before(struct state *s, struct state_entry *e, struct list *p
     uint64_t dirty_stamp_ms)
 {
     if (!state_entry_dirty(e)) {
-        s->flush.dirty_bytes += state_entry_weight(e);
+        state_add_dirty_bytes(s, e, state_entry_weight(e));
     }
     place_set(&e->pin->queued, first_dirty, dirty_stamp_ms);
     e->maybe_changed = false;
@@ -103,7 +115,7 @@ void state_unqueue(struct state *s, struct state_entry *e)
         s->flush.tied--;
     }
     if (!state_entry_dirty(e)) {
-        s->flush.dirty_bytes -= state_entry_weight(e);
+        state_remove_dirty_bytes(s, e, state_entry_weight(e));
     }
 }
 
@@ -159,7 +171,7 @@ void state_batch_push(struct state *s, struct state_batch *b, struct state_entry
     uint64_t dirty_stamp_ms)
 {
     if (!state_entry_dirty(e)) {
-        s->flush.dirty_bytes += state_entry_weight(e);
+        state_add_dirty_bytes(s, e, state_entry_weight(e));
     }
     if (list_empty(&b->places) || first_dirty < b->first_dirty) {
         b->first_dirty = first_dirty;
@@ -192,7 +204,7 @@ void state_batch_leave(struct state *s, struct state_entry *e)
     s->flush.batched--;
     s->flush.tables[state_entry_table(e)].n--;
     if (!state_entry_dirty(e)) {
-        s->flush.dirty_bytes -= state_entry_weight(e);
+        state_remove_dirty_bytes(s, e, state_entry_weight(e));
     }
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/group/dirty_budget.h"
 #include "node/group/requests/open_entry.h"
 #include "node/group/requests/row_order.h"
 #include "node/state/state_split.h"
@@ -46,14 +47,21 @@ void expiry_on_loaded(struct open_entry *entry, const struct load_batch *batch)
     }
 }
 
+/* May the table of @map (NULL: wb.entry) get one more delete, after those of the keys that are loading? A stuck
+ * table gets none, lest deletes that it refuses take the room of its clients. */
+static bool table_takes_expired_row(const struct group_context *g, const struct map *map, struct bytes key)
+{
+    return (map == NULL || !dirty_budget_table_is_stuck(g, map)) &&
+           dirty_budget_has_room(g, dirty_budget_table_of(map), key.len, g->loads.n + 1);
+}
+
 static bool may_load_to_expire(const struct group_context *g, struct bytes key)
 {
     if (g->loads.n >= EXPIRY_LOADS_MAX) {
         return false;
     }
     const struct map *map = maps_find(g->state.maps, key);
-    return map == NULL || (!group_table_is_away(g, map) && !group_table_exceeds_share(g, map, key.len) &&
-                              !group_over_budget(g, key.len, g->loads.n + 1));
+    return (map == NULL || !group_table_is_away(g, map)) && table_takes_expired_row(g, map, key);
 }
 
 /* Delete the expired entry @e, or load its row first. False: there is no room for more deletes now. */
@@ -75,8 +83,9 @@ static bool expire_entry(struct open_entry *entry, const struct state_entry *e, 
     INVARIANT(k.state != KEY_PRESENT);
     /* map-times.md: a row is read again before it expires, unless the flush will overwrite its expiry. */
     INVARIANT(!e->mapped || state_entry_dirty(e));
-    if (!state_entry_dirty(e) && group_over_budget(g, key.len, 1)) {
-        return false; /* the delete can wait: reads do not see the key anyway */
+    if (!state_entry_dirty(e) && !dirty_budget_has_room(g, STATE_TABLE_ENTRY, key.len, 1)) {
+        /* The delete can wait: reads do not see the key anyway. Other tables may have room. */
+        return maps_count(g->state.maps) > 0;
     }
     return open_entry_expire_key(entry, key);
 }
@@ -184,7 +193,7 @@ static enum expired_row take_expired_row(struct group_context *g, struct bytes k
     struct key_lookup k;
     key_lookup(g, key, VIEW_NEWEST, g->state.stamp_ms, &k);
     if ((k.entry != NULL && state_entry_quarantine(k.entry) != NULL) ||
-        (map != NULL && group_table_exceeds_share(g, map, 0)) || !group_has_room_for_page(g)) {
+        !table_takes_expired_row(g, map, key) || !group_has_room_for_page(g)) {
         return EXPIRED_ROW_STAYS;
     }
     if (k.state != KEY_NOT_LOADED && k.pending == NULL && k.entry != NULL && !state_entry_dirty(k.entry)) {
@@ -263,7 +272,7 @@ static void search_due_tables(struct expiry_search *s, struct group_context *g)
         const struct map *map = i == 0 ? NULL : &g->state.maps->all[i - 1];
         struct expiry_pass *pass = &s->passes[i];
         if (map != NULL && (map->def->sql_expires == NULL || group_table_is_away(g, map) ||
-                               group_table_exceeds_share(g, map, 0))) {
+                               dirty_budget_table_is_stuck(g, map))) {
             continue;
         }
         if (now_ms < pass->next_at_ms) {

@@ -10,7 +10,7 @@
  *
  * A row for which deletes wait after a rewind (state_order.h) is tried at least every AWAITED_PAUSE_MS.
  * If it is discardable, a row is also tried when it has waited for DISCARD_WAIT_MS. It is given up when
- * it is refused after that time, or earlier if its table uses up its share of the dirty budget; an event that
+ * it is refused after that time, or earlier if its table is stuck (dirty_budget.h); an event that
  * is a duplicate at once. A row whose parent is still to be inserted is never given up.
  *
  * A *parent* is the row that a foreign key references. A *sample* is a small batch followed by a pause: it
@@ -18,6 +18,7 @@
 #include <string.h>
 
 #include "node/group/database/retry_plan.h"
+#include "node/group/dirty_budget.h"
 #include "proto/base/check.h"
 
 enum {
@@ -73,7 +74,7 @@ static bool table_refuses_all(
     const struct quarantine_retries *rs, const struct retry_table *table, const struct state_quarantine *q)
 {
     return table != NULL && strcmp(table->sqlstate, q->sqlstate) == 0 && table->refusals >= REFUSALS_MIN &&
-           rs->context->state.quarantine.of_map[state_entry_row(q->entry)->map->index] > RETRY_ROWS_MAX;
+           rs->context->state.quarantine.of_table[state_entry_row(q->entry)->map->index] > RETRY_ROWS_MAX;
 }
 
 /* Has @q sums? Then a write since its refusal is most likely one more increment, which mends nothing. */
@@ -105,7 +106,7 @@ static uint64_t retry_pause_ms(
         /* A row's first refusal may only mean that its whole batch was given up, so it is tried soon. Later
          * attempts are spread at random, so that one or two rows of the table are due per minimum pause (1 s
          * by default). That is enough to notice a repair soon. */
-        uint64_t rows = rs->context->state.quarantine.of_map[state_entry_row(q->entry)->map->index];
+        uint64_t rows = rs->context->state.quarantine.of_table[state_entry_row(q->entry)->map->index];
         *in_sample = true;
         return q->attempts == 1 ? SOON_MS
                                 : bytes_hash(state_entry_key(q->entry), q->refused_stamp_ms) %
@@ -177,7 +178,7 @@ bool retry_gives_up(const struct quarantine_retries *rs, const struct retry *r)
     const struct map *map = state_entry_row(q->entry)->map;
     return (map->kind->appended && !quarantine_is_orphan(q)) ||
            q->refused_stamp_ms >= r->since_stamp_ms + retry_discard_wait_ms(rs) ||
-           group_table_exceeds_share(rs->context, map, q->entry->key_len + state_entry_value_len(q->entry));
+           dirty_budget_table_is_stuck(rs->context, map);
 }
 
 void retry_note_passed(struct quarantine_retries *rs, const struct state_quarantine *q)

@@ -13,9 +13,7 @@ static bool flush_will_make_room(const struct budget_wait *w, uint64_t within_ms
            group_stamp(g) < state_oldest_dirty_stamp_ms(&g->state) + within_ms;
 }
 
-/* The oldest waiter, if younger writes leave the room to it. They do so only in the first half of its time,
- * because the room may never suffice. */
-static const struct group_request *preferred_waiter(const struct budget_wait *w)
+const struct group_request *budget_wait_preferred(const struct budget_wait *w)
 {
     const struct list *waiting = &w->order->queue->over_budget;
     if (list_empty(waiting)) {
@@ -27,8 +25,7 @@ static const struct group_request *preferred_waiter(const struct budget_wait *w)
 
 bool budget_wait_yield(struct budget_wait *w, struct group_request *r)
 {
-    const struct group_request *first = preferred_waiter(w);
-    if (first == NULL || first->progress.number > r->progress.number || !budget_wait_begin(w, r)) {
+    if (!budget_wait_begin(w, r)) {
         return false;
     }
     w->has_yielders = true;
@@ -86,7 +83,7 @@ void budget_wait_turn(struct budget_wait *w)
     if (w->large_bytes > 0) {
         forget_flushed_large_writes(w);
     }
-    const bool yielding_ends = w->has_yielders && preferred_waiter(w) == NULL;
+    const bool yielding_ends = w->has_yielders && budget_wait_preferred(w) == NULL;
     if (list_empty(waiting) ||
         (!moved && !yielding_ends &&
             flush_will_make_room(w, list_entry(waiting->next, struct group_request, link)->patience_ms))) {

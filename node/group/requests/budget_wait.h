@@ -17,7 +17,10 @@ struct budget_wait {
 
 /* Let @r, for which the dirty budget has no room, wait. False: @r must be refused. */
 bool budget_wait_begin(struct budget_wait *w, struct group_request *r);
-/* The dirty budget has room for @r. True: @r waits nevertheless, lest an older, larger write starve. */
+/* The oldest waiter, if younger writes leave the room to it; else NULL. They do so only in the first half of
+ * its time, because the room may never suffice. */
+const struct group_request *budget_wait_preferred(const struct budget_wait *w);
+/* The dirty budget has room for @r. True: @r waits nevertheless, lest that waiter, a larger write, starve. */
 bool budget_wait_yield(struct budget_wait *w, struct group_request *r);
 /* Make the waiting requests ready if the flush has moved or stopped. Call this before the evaluations. */
 void budget_wait_turn(struct budget_wait *w);

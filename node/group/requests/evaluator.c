@@ -1,5 +1,6 @@
 #include "node/group/requests/evaluator.h"
 
+#include "node/group/dirty_budget.h"
 #include "node/group/requests/large_write.h"
 #include "node/group/requests/native.h"
 #include "node/group/requests/revived_rows.h"
@@ -29,24 +30,67 @@ static size_t write_value_bytes(const struct transaction_write *w)
     return w->value != NULL ? w->value->len : 0;
 }
 
-/* Refuse the request of @t if @w would make a row dirty in a table that is full of refused or locked rows. */
-static bool refuse_if_table_is_full(struct transaction *t, const struct transaction_write *w)
+struct growth {
+    uint64_t bytes, entries;
+};
+
+/* What @w adds to the dirty budget. A write of a key that is dirty already counts only as far as the value
+ * grows, or if it opens an addition. */
+static struct growth measure_growth(struct transaction *t, const struct transaction_write *w)
 {
-    const struct state *s = &t->context->state;
-    struct group_request *r = t->request;
-    const struct map *map = s->quarantine.n + s->aside.n_waiting == 0 ? NULL : maps_find(s->maps, w->key);
-    if (map == NULL || !group_table_is_full(t->context, map, w->key.len + write_value_bytes(w))) {
+    struct growth more = {0};
+    const struct state_entry *old = transaction_lookup(t, w->key)->entry;
+    if (old == NULL || !state_entry_dirty(old)) {
+        more = (struct growth){.bytes = w->key.len + write_value_bytes(w), .entries = 1};
+    } else if (write_value_bytes(w) > state_entry_value_len(old)) {
+        more.bytes = write_value_bytes(w) - state_entry_value_len(old);
+    }
+    const struct state_row *row = old != NULL && w->sums.len > 0 ? state_entry_row(old) : NULL;
+    if (row != NULL && !state_row_has_open_addition(row)) {
+        more.bytes += STATE_ADDITION_BYTES;
+    }
+    return more;
+}
+
+/* Find a table that @t makes grow, and that has no room for the growth of @all writes of @t. *@map is NULL for
+ * wb.entry. */
+static bool find_full_table(struct transaction *t, struct growth all, const struct map **map)
+{
+    if (!dirty_budget_is_nearly_full(t->context, all.bytes, all.entries)) {
         return false;
     }
-    if (s->aside.waiting_rows[map->index] > s->quarantine.of_map[map->index]) {
+    for (const struct transaction_write *w = t->writes.all; w < t->writes.all + t->writes.n; w++) {
+        const struct growth own = measure_growth(t, w);
+        *map = transaction_map(t, w->key);
+        if (own.bytes + own.entries > 0 && !dirty_budget_has_room(t->context, dirty_budget_table_of(*map),
+                                               all.bytes, own.entries > 0 ? all.entries : 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Say why the table of @map (NULL: wb.entry) has no room for @r. */
+static const char *explain_full_table(
+    const struct group_context *g, const struct map *map, struct group_request *r)
+{
+    const struct state *s = &g->state;
+    const char *error = group_flush_error(g);
+    if (maps_count(s->maps) == 0) {
+        return error;
+    }
+    if (map == NULL || !dirty_budget_table_is_stuck(g, map)) {
+        group_explain_refusal(r, "no room for more unflushed writes of %s: %s",
+            map != NULL ? map->def->sql_table : "unmapped keys",
+            error != NULL ? error : "see `wbclient status`");
+    } else if (s->aside.waiting_rows[map->index] > s->quarantine.of_table[map->index]) {
         group_explain_refusal(
             r, "too many rows of %s wait for locks that others hold: see pg_locks", map->def->sql_table);
     } else {
         group_explain_refusal(r, "too many rows of %s are in quarantine: %s", map->def->sql_table,
             map->def->broken != NULL ? map->def->broken : "see `wbclient quarantine list`");
     }
-    request_finish(r, STATUS_OVERLOADED, r->progress.refusal);
-    return true;
+    return r->progress.refusal;
 }
 
 /* Refuse @t if it is large, and its @bytes or @entries alone exceed the dirty budget: no retry would help. */
@@ -65,44 +109,53 @@ static bool refuse_if_budget_is_too_small(struct transaction *t, uint64_t bytes,
     return true;
 }
 
-/* Let the request of @t wait, or refuse it, if its writes do not fit into the dirty budget. A write of a key
- * that is dirty already counts only as far as the value grows, or if it opens an addition. */
-static bool stop_if_over_budget(struct evaluator *e, struct transaction *t)
+/* Must @t leave the room in the dirty budget to an older request, which waits for it? */
+static bool competes_with_waiter(const struct evaluator *e, struct transaction *t)
 {
-    uint64_t more_bytes = 0, more_entries = 0;
-    for (uint32_t i = 0; i < t->writes.n; i++) {
-        const struct transaction_write *w = &t->writes.all[i];
-        const struct state_entry *old = transaction_lookup(t, w->key)->entry;
-        if (old == NULL || !state_entry_dirty(old)) {
-            if (refuse_if_table_is_full(t, w)) {
-                return true;
-            }
-            more_entries++;
-            more_bytes += w->key.len + write_value_bytes(w);
-        } else if (write_value_bytes(w) > state_entry_value_len(old)) {
-            more_bytes += write_value_bytes(w) - state_entry_value_len(old);
-        }
-        const struct state_row *row = old != NULL && w->sums.len > 0 ? state_entry_row(old) : NULL;
-        if (row != NULL && !state_row_has_open_addition(row)) {
-            more_bytes += STATE_ADDITION_BYTES;
-        }
-    }
-    /* Withheld rows may have taken the whole budget, and leave only through large_repair.h. */
-    const struct state *s = &t->context->state;
-    if (more_bytes + more_entries == 0 ||
-        (s->quarantine.withheld > 0 && t->request->own &&
-            (t->request->patience_ms == 0 || state_unflushed_entries(s) == 0))) {
+    const struct group_request *first = budget_wait_preferred(&e->budget_wait);
+    if (first == NULL || first->progress.number > t->request->progress.number) {
         return false;
     }
-    if (!group_over_budget(t->context, more_bytes, more_entries)) {
-        return budget_wait_yield(&e->budget_wait, t->request);
+    for (const struct transaction_write *w = t->writes.all; w < t->writes.all + t->writes.n; w++) {
+        if (!first->progress.exceeds_share ||
+            first->progress.full_table == dirty_budget_table_of(transaction_map(t, w->key))) {
+            return true;
+        }
     }
-    if (refuse_if_budget_is_too_small(t, more_bytes, more_entries)) {
-        request_finish(t->request, STATUS_TOO_BIG, t->too_big);
+    return false;
+}
+
+/* Let the request of @t wait, or refuse it, if its writes do not fit into the dirty budget. */
+static bool stop_if_over_budget(struct evaluator *e, struct transaction *t)
+{
+    const struct group_context *g = t->context;
+    struct group_request *r = t->request;
+    struct growth more = {0};
+    for (uint32_t i = 0; i < t->writes.n; i++) {
+        const struct growth own = measure_growth(t, &t->writes.all[i]);
+        more.bytes += own.bytes;
+        more.entries += own.entries;
+    }
+    /* Withheld rows may have taken the whole budget, and leave only through large_repair.h. */
+    if (more.bytes + more.entries == 0 ||
+        (g->state.quarantine.withheld > 0 && r->own &&
+            (r->patience_ms == 0 || state_unflushed_entries(&g->state) == 0))) {
+        return false;
+    }
+    const struct map *map = NULL;
+    r->progress.exceeds_share = false;
+    if (!find_full_table(t, more, &map)) {
+        return competes_with_waiter(e, t) && budget_wait_yield(&e->budget_wait, r);
+    }
+    if (refuse_if_budget_is_too_small(t, more.bytes, more.entries)) {
+        request_finish(r, STATUS_TOO_BIG, t->too_big);
         return true;
     }
-    if (!budget_wait_begin(&e->budget_wait, t->request)) {
-        request_finish(t->request, STATUS_OVERLOADED, group_flush_error(t->context));
+    r->progress.full_table = (uint8_t)dirty_budget_table_of(map);
+    r->progress.exceeds_share = !group_over_budget(g, more.bytes, more.entries);
+    const char *why = explain_full_table(g, map, r);
+    if ((map != NULL && dirty_budget_table_is_stuck(g, map)) || !budget_wait_begin(&e->budget_wait, r)) {
+        request_finish(r, STATUS_OVERLOADED, why);
     }
     return true;
 }

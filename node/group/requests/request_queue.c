@@ -372,7 +372,7 @@ static void request_time_out(struct group_request *r)
                 : "the command must follow the flush of earlier writes, which is behind: "
                   "see `wbclient status`");
     } else if (state == REQUEST_WAIT_BUDGET && !request_is_read_only(r)) {
-        request_finish(r, STATUS_OVERLOADED, NULL);
+        request_finish(r, STATUS_OVERLOADED, r->progress.refusal);
     } else if (state == REQUEST_PAUSED) {
         group_resume(r); /* release the later requests of its connection */
         request_finish(r, STATUS_TIMEOUT, group_paused_too_long);

@@ -731,8 +731,8 @@ TABLES_TEST(a_new_addition_of_a_dirty_row_needs_room_in_the_dirty_budget, {PAGES
 {
     update_now(f, "add page:7 views 1", STATUS_OK, NULL);
     assert_sends(f, "page:7 made bare views+=1;");
-    f->group->context.config.dirty_bytes_max =
-        group_state(f->group)->flush.dirty_bytes + STATE_ADDITION_BYTES - 1;
+    const uint64_t dirty = group_state(f->group)->flush.dirty_bytes, left_to_others = (dirty + 15) / 16;
+    f->group->context.config.dirty_bytes_max = dirty + STATE_ADDITION_BYTES + left_to_others - 1;
     update_now(f, "add page:7 views 1", STATUS_OVERLOADED, NULL);
     f->group->context.config.dirty_bytes_max++;
     update_now(f, "add page:7 views 1", STATUS_OK, NULL);

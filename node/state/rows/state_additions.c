@@ -33,9 +33,16 @@ uint64_t state_addition_bytes(const struct state_addition *a)
     return state_alloc_bytes(sizeof *a + a->len);
 }
 
-static uint64_t *addition_budget(struct state *s, const struct state_addition *a)
+uint64_t state_additions_dirty_bytes(const struct state_row *row)
 {
-    return a->stored_in != 0 ? &s->retained.bytes : &s->flush.dirty_bytes;
+    uint64_t bytes = 0;
+    list_for_each (link, tmp, &row->additions) {
+        const struct state_addition *a = list_entry(link, struct state_addition, link);
+        if (a->stored_in == 0) {
+            bytes += STATE_ADDITION_BYTES + a->len;
+        }
+    }
+    return bytes;
 }
 
 /* Insert an open addition with the encoded @sums before @position, in the list of @row. */
@@ -50,7 +57,7 @@ static struct state_addition *addition_create(
     }
     list_init(&a->stored);
     list_insert_before(&a->link, position);
-    s->flush.dirty_bytes += STATE_ADDITION_BYTES + a->len;
+    state_add_dirty_bytes(s, row->entry, STATE_ADDITION_BYTES + a->len);
     s->memory.bytes += state_addition_bytes(a);
     return a;
 }
@@ -58,23 +65,28 @@ static struct state_addition *addition_create(
 /* Record that @batch has stored @a; 0: no batch has. */
 static void addition_set_stored(struct state *s, struct state_addition *a, uint64_t batch)
 {
-    *addition_budget(s, a) -= STATE_ADDITION_BYTES + a->len;
+    const uint64_t bytes = STATE_ADDITION_BYTES + a->len;
     if (a->stored_in != 0) {
         list_remove(&a->stored);
         s->retained.n_additions--;
+        s->retained.bytes -= bytes;
+    } else {
+        state_remove_dirty_bytes(s, a->row->entry, bytes);
     }
     a->stored_in = batch;
     if (a->stored_in != 0) {
         list_push_back(&s->retained.additions, &a->stored);
         s->retained.n_additions++;
+        s->retained.bytes += bytes;
+    } else {
+        state_add_dirty_bytes(s, a->row->entry, bytes);
     }
-    *addition_budget(s, a) += STATE_ADDITION_BYTES + a->len;
 }
 
 static void addition_free(struct state *s, struct state_addition *a)
 {
     addition_set_stored(s, a, 0);
-    s->flush.dirty_bytes -= STATE_ADDITION_BYTES + a->len;
+    state_remove_dirty_bytes(s, a->row->entry, STATE_ADDITION_BYTES + a->len);
     s->memory.bytes -= state_addition_bytes(a);
     list_remove(&a->link);
     state_addition_free_memory(a);

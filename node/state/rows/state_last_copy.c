@@ -21,7 +21,7 @@ static void row_set_last_copy(struct state *s, struct state_row *row, struct row
     row->last_copy = last;
     s->memory.bytes += row_copy_bytes(row->last_copy);
     const uint64_t heavier = state_entry_weight(row->entry) - old_weight; /* may wrap */
-    s->flush.dirty_bytes += state_entry_dirty(row->entry) ? heavier : 0;
+    state_add_dirty_bytes(s, row->entry, state_entry_dirty(row->entry) ? heavier : 0);
     s->retained.bytes += state_entry_flushed(row->entry) != NULL ? heavier : 0;
 }
 

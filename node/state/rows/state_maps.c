@@ -544,7 +544,7 @@ void state_apply_maps(struct state *s, struct maps *maps)
         }
     }
     state_additions_sort(s);
-    state_recount_places(s);
+    state_recount_tables(s);
     s->quarantine.changes++;
     maps_unref(old);
 }

@@ -17,7 +17,7 @@ struct totals {
     uint64_t present;
     uint64_t unlisted;
     uint64_t listed_in[KEY_DATABASES], expiring_in[KEY_DATABASES];
-    uint32_t quarantined_rows[MAPS_MAX];
+    uint32_t quarantined_rows[STATE_TABLES];
     uint64_t queued;
     uint64_t tied;
     uint64_t batched;
@@ -29,7 +29,7 @@ struct totals {
     uint64_t quarantine_bytes;
     uint64_t aside;
     uint32_t waiting_rows[STATE_TABLES];
-    uint64_t table_places[STATE_TABLES];
+    uint64_t table_places[STATE_TABLES], table_bytes[STATE_TABLES];
     uint64_t retained;
     uint64_t retained_bytes;
     uint64_t stored_additions;
@@ -164,6 +164,7 @@ static void sum_additions(struct totals *totals, const struct state_row *row)
             CHECK(state_entry_dirty(row->entry) && "a row with a due addition is dirty");
             CHECK((a->set & CHANGED_FLAGS) == 0 && "a due addition has only the bits of omitted fields");
             totals->dirty_bytes += STATE_ADDITION_BYTES + a->len;
+            totals->table_bytes[row->map->index] += STATE_ADDITION_BYTES + a->len;
         } else {
             CHECK((before == NULL || (before->stored_in != 0 && before->stored_in <= a->stored_in)) &&
                   "stored additions come first, in the order of their batches");
@@ -202,9 +203,9 @@ static void sum_row(struct totals *totals, const struct state_entry *e)
         CHECK((row->own_copy == NULL || e->has_value) && "an own copy belongs to a value");
         totals->bytes += STATE_ROW_BYTES + row_copy_bytes(row->last_copy) + row_copy_bytes(row->own_copy);
         sum_additions(totals, row);
-        if (state_entry_quarantine(e) != NULL) {
-            totals->quarantined_rows[row->map->index]++;
-        }
+    }
+    if (state_entry_quarantine(e) != NULL) {
+        totals->quarantined_rows[state_entry_table(e)]++;
     }
 }
 
@@ -233,6 +234,7 @@ static void sum_entry(void *data, struct state_entry *e)
     sum_row(totals, e);
     if (state_entry_dirty(e)) {
         totals->dirty_bytes += state_entry_weight(e);
+        totals->table_bytes[state_entry_table(e)] += state_entry_weight(e);
         CHECK(!e->absent && "an absence is never dirty");
         CHECK(e->version != 0 && "a dirty entry has a version");
     } else {
@@ -441,7 +443,7 @@ void state_check_invariants(const struct state *s)
           "listed_in counts by database");
     CHECK(memcmp(totals.expiring_in, s->keys.expiring_in, sizeof s->keys.expiring_in) == 0 &&
           "expiring_in counts by database");
-    CHECK(memcmp(totals.quarantined_rows, s->quarantine.of_map, sizeof s->quarantine.of_map) == 0 &&
+    CHECK(memcmp(totals.quarantined_rows, s->quarantine.of_table, sizeof s->quarantine.of_table) == 0 &&
           "quarantined_rows counts by mapping");
     CHECK(totals.absences == s->keys.absences && "absences counts absences");
     size_t linked = s->table->main.used + s->table->old.used;
@@ -451,6 +453,8 @@ void state_check_invariants(const struct state *s)
     CHECK(totals.entries + totals.absences == linked && "the table counts its entries");
     CHECK(totals.dirty_bytes == s->flush.dirty_bytes &&
           "dirty_bytes counts each dirty entry once, at its current size");
+    CHECK(memcmp(totals.table_bytes, s->flush.table_bytes, sizeof totals.table_bytes) == 0 &&
+          "dirty bytes are counted by table");
     CHECK(totals.clean_bytes == s->memory.clean_bytes &&
           "clean_bytes counts the clean entries, at their current size");
     CHECK(totals.quarantined == s->quarantine.n && "each quarantine record belongs to an entry");
