@@ -21,7 +21,7 @@ add_library(sim_cluster STATIC
             tables/table_resends.c
             tables/table_copies.c tables/table_events.c tables/table_model.c tables/table_native.c
             tables/table_oracle.c tables/table_records.c tables/table_schema.c tables/table_watch.c
-            tables/table_writers.c
+            tables/table_trouble.c tables/table_writers.c
             workloads/sim_filter.c workloads/sim_large.c workloads/sim_large_client.c
             workloads/sim_large_model.c workloads/sim_members.c workloads/sim_recover.c
             workloads/sim_recover_defects.c workloads/sim_relay.c workloads/sim_relay_client.c
@@ -33,7 +33,8 @@ target_link_libraries(sim_cluster PUBLIC
 # The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.
 foreach(source sim_cases.c sim_defects.c checks/sim_check_relay.c tables/table_calls.c tables/table_watch.c
         workloads/sim_recover_defects.c workloads/sim_relay.c workloads/sim_relay_defects.c
-        workloads/sim_script.c workloads/sim_large.c tables/sim_tables.c tables/table_native.c)
+        workloads/sim_script.c workloads/sim_large.c tables/sim_tables.c tables/table_native.c
+        tables/table_trouble.c)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} text)
   string(REGEX MATCHALL "__wrap_[a-z_]+\\(" wrappers "${text}")

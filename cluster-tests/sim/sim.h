@@ -35,7 +35,8 @@ enum { SIM_TRACE_BYTES = 512, SIM_ACTS_MAX = 1 << 16 };
     X(double_failovers, "double-failovers", 50, "a new primary is replaced before any node has used it")     \
     X(slow_connects, "slow-connects", 50, "connections to the database that open slowly")                    \
     X(lean, "lean", 80, "few requests, and faults of nodes and network only")                                \
-    X(ids, "ids", 400, "with --tables: commands with ids, which their clients send again")
+    X(ids, "ids", 400, "with --tables: commands with ids, which their clients send again")                   \
+    X(bad_table, "bad-table", 300, "with --tables: a table that refuses all rows, and a small dirty budget")
 
 /* What may go wrong: see sim_faults.c. */
 enum sim_fault {
@@ -268,6 +269,12 @@ struct sim_config {
     X(calls_resent, "calls that were sent again with their id")                                              \
     X(calls_repeated, "answers to such calls that are in the log")
 
+/* The same for a table that refuses all rows. */
+#define SIM_BAD_TABLE_COUNTS(X)                                                                              \
+    X(tables_refusing, "times that a table refused all rows")                                                \
+    X(rows_untried, "rows that went to quarantine without a try")                                            \
+    X(shares_used_up, "times that a table had no room, although the budget had")
+
 /* The same for recoveries. */
 #define SIM_RECOVER_COUNTS(X)                                                                                \
     X(recoveries, "recoveries")                                                                              \
@@ -333,6 +340,7 @@ struct sim_config {
     SIM_SCALE_COUNTS(X)                                                                                      \
     SIM_RECOVER_COUNTS(X)                                                                                    \
     SIM_ID_COUNTS(X)                                                                                         \
+    SIM_BAD_TABLE_COUNTS(X)                                                                                  \
     SIM_SCRIPT_COUNTS(X)                                                                                     \
     SIM_RELAY_COUNTS(X)                                                                                      \
     SIM_FILTER_COUNTS(X)                                                                                     \

@@ -73,6 +73,8 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_MOVES_UNNOTICED] = "moves-unnoticed",
         [SIM_LAST_COPY_FORGOTTEN] = "last-copy-forgotten",
         [SIM_OWN_COPY_FORGOTTEN] = "own-copy-forgotten",
+        [SIM_BUDGET_UNSHARED] = "budget-unshared",
+        [SIM_REFUSALS_HOLD_UP] = "refusals-hold-up",
         [SIM_ABOVE_LAST_ID] = "above-last-id",
         [SIM_GAP_IGNORED] = "gap-ignored",
         [SIM_EPOCH_IGNORED] = "epoch-ignored",

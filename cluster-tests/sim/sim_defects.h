@@ -42,6 +42,9 @@ enum sim_defect {
     SIM_MOVES_UNNOTICED,   /* nor for a move of its child that is set aside */
     SIM_LAST_COPY_FORGOTTEN, /* a soft delete discards the unflushed writes of its row */
     SIM_OWN_COPY_FORGOTTEN,  /* an insert has the columns of a row that SQL has inserted and deleted */
+    /* only with --bad-table: see table_trouble.c */
+    SIM_BUDGET_UNSHARED,  /* a table may take the whole dirty budget */
+    SIM_REFUSALS_HOLD_UP, /* no row is flushed while a mapped row is in quarantine */
     /* only in runs with the watch: see table_watch.c */
     SIM_ABOVE_LAST_ID, /* a node asks for the changes above the last id, and forgets running transactions */
     SIM_GAP_IGNORED,   /* it ignores complete_from */

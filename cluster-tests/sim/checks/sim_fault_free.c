@@ -2,6 +2,7 @@
  * database must say that it is fresh. In runs with mapped tables, rows may stay locked throughout: then the
  * others must have arrived. */
 #include "cluster-tests/sim/tables/sim_tables.h"
+#include "cluster-tests/sim/tables/table_trouble.h"
 #include "cluster-tests/sim/tables/table_watch.h"
 #include "cluster-tests/sim/workloads/sim_scale.h"
 
@@ -116,5 +117,6 @@ void sim_fault_free_begin(struct sim *sim)
     if (sim->tables != NULL && sim_chance(&sim->clock, 400)) {
         sim_faults_lock_rows(sim);
     }
+    table_trouble_begin(sim, PERIOD_US + sim->db.slow_max_us);
     sim_schedule(&sim->clock, &sim->fault_free_end, NULL, PERIOD_US + sim->db.slow_max_us, on_fair_end);
 }

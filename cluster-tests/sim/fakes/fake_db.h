@@ -104,6 +104,7 @@ struct fake_db {
     uint64_t lock_timeout_us; /* for waiting for a lock */
     uint64_t idle_timeout_us; /* for waiting for the client within a transaction */
     enum fake_db_defect defect;
+    bool gives_up;       /* a hurried batch gives up on a table at its first refused row */
     bool keeps_progress; /* false: the fence rows are as under release 0.3, without the records of batches */
     /* Chances of faults for each statement. */
     unsigned cut_permille;       /* the connection breaks: before, during, or after the COMMIT */

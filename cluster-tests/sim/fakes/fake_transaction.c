@@ -462,6 +462,20 @@ static void remove_table_row(struct statement *st, size_t at, const struct fake_
     st->table_rows[at] = st->table_rows[--st->n_table_rows];
 }
 
+/* As table_write_search.c, which waits for more refusals: leave out the rows that follow the refused row @at. */
+static void remove_untried_rows(struct backend *b, size_t at)
+{
+    static const struct fake_refusal untried = {FAKE_AT_STATEMENT, SQLSTATE_UNTRIED, "not tried yet"};
+    struct statement *st = b->current;
+    const struct map *map = st->table_rows[at].map;
+    for (size_t i = st->n_table_rows;
+        --i > at && b->db->gives_up && st->batch.hurried && !map_rows_can_move(map);) {
+        if (st->table_rows[i].map == map) {
+            remove_table_row(st, i, &untried);
+        }
+    }
+}
+
 static void remove_refused_table_rows(struct backend *b)
 {
     struct statement *st = b->current;
@@ -470,6 +484,7 @@ static void remove_refused_table_rows(struct backend *b)
         if (st->batch.yields && table_row_meets_lock(b->db, &st->table_rows[i])) {
             remove_table_row(st, i, &row_is_locked);
         } else if (is_refused(b->db, &(struct fake_write){.key = st->table_rows[i].row.key}, &why)) {
+            remove_untried_rows(b, i);
             remove_table_row(st, i, &why);
         }
     }
@@ -477,6 +492,7 @@ static void remove_refused_table_rows(struct backend *b)
         char message[2 * FAKE_TEXT_BYTES];
         snprintf(message, sizeof message, "it violates \"%s\"", tables.violation.constraint.chars);
         b->db->rows_taken += strcmp(tables.violation.sqlstate, SQLSTATE_TAKEN) == 0;
+        remove_untried_rows(b, tables.refused);
         remove_table_row(st, tables.refused,
             &(struct fake_refusal){FAKE_AT_STATEMENT, tables.violation.sqlstate, message});
     }

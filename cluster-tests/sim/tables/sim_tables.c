@@ -8,6 +8,7 @@
 #include "cluster-tests/sim/tables/table_copies.h"
 #include "cluster-tests/sim/tables/table_records.h"
 #include "cluster-tests/sim/tables/table_schema.h"
+#include "cluster-tests/sim/tables/table_trouble.h"
 #include "cluster-tests/sim/tables/table_watch.h"
 #include "cluster-tests/sim/tables/table_writers.h"
 #include "cluster-tests/sim/workloads/sim_recover.h"
@@ -42,6 +43,7 @@ struct sim_tables {
     uint64_t refused_until_us[FAKE_ROWS];
     uint64_t refusals_us; /* when the database was last replaced, or deletes stopped waiting for a child */
     uint64_t lost;        /* all that groups have ever counted */
+    bool has_untried_rows;
     char unsettled[SIM_TRACE_BYTES];
 };
 
@@ -162,6 +164,16 @@ void sim_tables_refuse_row(struct sim *sim)
         sim_trace(sim, "database: refuses %s for a while", key.data);
         sim->tables->refused_until_us[fake_row_of_key(key)] =
             sim->clock.now_us + sim_random(&sim->clock, REFUSED_MAX_US);
+        table_trouble_begin(sim, REFUSED_MAX_US);
+    }
+}
+
+void sim_tables_refuse_table(struct sim *sim, unsigned table, uint64_t duration_us)
+{
+    for (unsigned row = 0; row < FAKE_ROWS; row++) {
+        if (fake_row_table(row) == table) {
+            sim->tables->refused_until_us[row] = sim->clock.now_us + duration_us;
+        }
     }
 }
 
@@ -228,6 +240,10 @@ static void note_refusals(struct sim_tables *t, const Wblog__Quarantine *quarant
                 quarantine->batch, (*f)->sqlstate);
             oracle_row_refused(&t->oracle, (unsigned)fake_row_of_key(pb_bytes((*f)->key)), quarantine->batch);
             t->sim->result->rows_refused++;
+            if (strcmp((*f)->sqlstate, SQLSTATE_UNTRIED) == 0) {
+                t->has_untried_rows = true;
+                t->sim->result->rows_untried++;
+            }
         }
     }
 }
@@ -394,7 +410,8 @@ static bool refusal_has_cause(const struct sim_tables *t, unsigned row, const ch
     const struct table_oracle *o = &t->oracle;
     bool is_between_rows = strcmp(sqlstate, SQLSTATE_ORPHAN) == 0 || strcmp(sqlstate, "23505") == 0 ||
                            strcmp(sqlstate, "WB005") == 0;
-    if (strcmp(sqlstate, "P0001") == 0 || strcmp(sqlstate, SQLSTATE_MISSING) == 0) {
+    if (strcmp(sqlstate, "P0001") == 0 || strcmp(sqlstate, SQLSTATE_MISSING) == 0 ||
+        strcmp(sqlstate, SQLSTATE_UNTRIED) == 0) {
         return false;
     }
     for (unsigned other = 0; other < FAKE_ROWS; other++) {
@@ -405,7 +422,7 @@ static bool refusal_has_cause(const struct sim_tables *t, unsigned row, const ch
     }
     return !fake_row_is_possible(&t->schema, row) || (o->rows[row].rewound && t->lost > 0) ||
            (is_between_rows && sqlstate_concerns_another_row(sqlstate) &&
-               (t->sim->has_skipped_waits || t->sim->history.travelled));
+               (t->sim->has_skipped_waits || t->has_untried_rows || t->sim->history.travelled));
 }
 
 /* An operator drops the rows that PostgreSQL rightly refuses, when the others have had their retries. */
@@ -587,6 +604,7 @@ void sim_tables_start(struct sim *sim)
         }
     }
     configure_for_tables(sim);
+    table_trouble_start(sim);
     if (sim->group_config.genesis_level == level_max()) {
         publish_schema(t);
     }
@@ -614,6 +632,7 @@ void sim_tables_deinit(struct sim *sim)
         sim_cancel(&sim->clock, &t->writers.step);
         table_calls_deinit(&t->calls);
         oracle_deinit(&t->oracle);
+        table_trouble_deinit();
         free(t);
         sim->tables = NULL;
         records_max = STATE_FLUSHED_MAX;

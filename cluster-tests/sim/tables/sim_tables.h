@@ -28,6 +28,8 @@ void sim_tables_database_replaced(struct sim *sim, const struct fake_content *be
 struct bytes sim_tables_draw_key(struct sim *sim);
 /* Let the database refuse a row for a while. */
 void sim_tables_refuse_row(struct sim *sim);
+/* The same for all rows of @table. */
+void sim_tables_refuse_table(struct sim *sim, unsigned table, uint64_t duration_us);
 bool sim_tables_refused(struct sim *sim, const struct fake_write *w, struct fake_refusal *out);
 /* ALTER TABLE, wb.map or wb.unmap. */
 void sim_tables_migrate(struct sim *sim);
