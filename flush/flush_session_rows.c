@@ -16,7 +16,8 @@ enum { FAULTS_ENTRY_BYTES = 128 * 1024, FAULT_FRAMING_BYTES = 32 };
 enum { SINGLE_SLOW_MAX = 3 };
 /* How long the time of a batch decides the size of the next. Later, the rows may be of a slower table. */
 enum { TIMING_VALID_MS = 1000 };
-/* A retry tries each refused row, and other rows wait meanwhile. So it gets about this long, or this many rows. */
+/* A retry tries each refused row, and other rows wait meanwhile. So it gets about this long, or this many
+ * rows. */
 enum { RETRY_MS = 500, RETRY_ROWS_MIN = 16 };
 
 /* ---- Isolation ---- */

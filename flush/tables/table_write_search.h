@@ -10,9 +10,10 @@
  *      that the application has inserted meanwhile. A write before a refused soft delete is undone likewise.
  *
  * Step 1 gives up on a table after TABLE_SEARCH_STREAK consecutive refusals with one SQLSTATE, as when a
- * partition is missing. The table's remaining rows are then refused without a try, with that SQLSTATE. It also
- * gives up after TABLE_SEARCH_REFUSALS_MAX refusals of any kind, or TABLE_SEARCH_STREAK in a hurried batch.
- * Many of the remaining rows may then be good, so they get SQLSTATE_UNTRIED, which nothing discards. */
+ * partition is missing. The table's remaining rows are then refused without a try, with that SQLSTATE. It
+ * also gives up after TABLE_SEARCH_REFUSALS_MAX refusals of any kind, or TABLE_SEARCH_STREAK in a hurried
+ * batch. Many of the remaining rows may then be good, so they get SQLSTATE_UNTRIED, which nothing
+ * discards. */
 #ifndef WB_FLUSH_TABLE_WRITE_SEARCH_H
 #define WB_FLUSH_TABLE_WRITE_SEARCH_H
 
@@ -35,10 +36,11 @@ struct table_search {
     /* See table_write.followers. Both are refused if one is. Borrowed; may be NULL. */
     const uint32_t *followers;
     uint8_t thorough_from; /* from this table number on, only a streak of locked rows gives a table up */
-    /* A bit for each table below 64 that may discard orphans and duplicates: no untried row may count as one. */
+    /* A bit for each table below 64 that may discard orphans and duplicates: no untried row may count as
+     * one. */
     uint64_t discarding;
-    /* Likewise, for tables whose rows can move to another parent, and get no SQLSTATE_UNTRIED: a later delete of
-     * the old parent would cascade to a good row that waits in quarantine. */
+    /* Likewise, for tables whose rows can move to another parent, and get no SQLSTATE_UNTRIED: a later delete
+     * of the old parent would cascade to a good row that waits in quarantine. */
     uint64_t movable;
     bool hurried; /* see flush_batch */
     /* The outcome. */

@@ -13,9 +13,9 @@ static uint64_t budget_reserve(uint64_t max)
     return max / (BUDGET_SHARE_FACTOR + 1);
 }
 
-/* A table can exceed its share: by a rewind, when the budget shrinks, or by a burst of writes, which count for
- * no table until they apply. That excess takes no room from other tables, so the budget itself can be exceeded
- * by its reserve. */
+/* A table can exceed its share: by a rewind, when the budget shrinks, or by a burst of writes, which count
+ * for no table until they apply. That excess takes no room from other tables, so the budget itself can be
+ * exceeded by its reserve. */
 static bool budget_use_allows(struct budget_use use, uint64_t more)
 {
     const uint64_t share_max = use.max - budget_reserve(use.max);

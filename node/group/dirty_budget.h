@@ -1,8 +1,8 @@
 /* How the tables of a group share its dirty budget. The table wb.entry counts as one of them. Pure.
  *
  * A table may grow while it has at most BUDGET_SHARE_FACTOR times the room that stays free, in keys and in
- * bytes. So a single table can take 16/17 of the budget, the next one 16/17 of the rest, and so on, and a table
- * with few dirty keys finds room until the budget is full. */
+ * bytes. So a single table can take 16/17 of the budget, the next one 16/17 of the rest, and so on, and a
+ * table with few dirty keys finds room until the budget is full. */
 #ifndef WB_NODE_DIRTY_BUDGET_H
 #define WB_NODE_DIRTY_BUDGET_H
 

@@ -9,8 +9,8 @@
 
 enum { BUDGET = 17000, SHARE = 16000, ROWS = 15000 };
 
-/* All keys have one hash tag, and so one group. The sequence `tries` counts the statements on `page`, and a row
- * of `orders` notes how many came before it. */
+/* All keys have one hash tag, and so one group. The sequence `tries` counts the statements on `page`, and a
+ * row of `orders` notes how many came before it. */
 static void create_tables(struct app *a, const char *constraint, const char *options)
 {
     app_change(

@@ -462,7 +462,8 @@ static void remove_table_row(struct statement *st, size_t at, const struct fake_
     st->table_rows[at] = st->table_rows[--st->n_table_rows];
 }
 
-/* As table_write_search.c, which waits for more refusals: leave out the rows that follow the refused row @at. */
+/* As table_write_search.c, which waits for more refusals: leave out the rows that follow the refused row
+ * @at. */
 static void remove_untried_rows(struct backend *b, size_t at)
 {
     static const struct fake_refusal untried = {FAKE_AT_STATEMENT, SQLSTATE_UNTRIED, "not tried yet"};

@@ -44,7 +44,8 @@ void table_trouble_begin(struct sim *sim, uint64_t duration_us)
     sim->result->tables_refusing++;
 }
 
-/* The only table with dirty keys, by a walk over them; STATE_TABLES if there is none, or if there are several. */
+/* The only table with dirty keys, by a walk over them; STATE_TABLES if there is none, or if there are
+ * several. */
 static uint32_t find_only_dirty_table(const struct state *s)
 {
     bool is_dirty[STATE_TABLES] = {false};

@@ -1,6 +1,6 @@
-/* Runs with --bad-table: at times, one mapped table refuses all its rows. Other tables must go on. They are not
- * held up: a period without faults often has such a table, and ends with the usual checks of the flush. And they
- * are not refused: the dirty budget is small, and each answer that it has no room is checked. */
+/* Runs with --bad-table: at times, one mapped table refuses all its rows. Other tables must go on. They are
+ * not held up: a period without faults often has such a table, and ends with the usual checks of the flush.
+ * And they are not refused: the dirty budget is small, and each answer that it has no room is checked. */
 #ifndef WB_SIM_TABLE_TROUBLE_H
 #define WB_SIM_TABLE_TROUBLE_H
 

@@ -47,8 +47,8 @@ void expiry_on_loaded(struct open_entry *entry, const struct load_batch *batch)
     }
 }
 
-/* May the table of @map (NULL: wb.entry) get one more delete, after those of the keys that are loading? A stuck
- * table gets none, lest deletes that it refuses take the room of its clients. */
+/* May the table of @map (NULL: wb.entry) get one more delete, after those of the keys that are loading? A
+ * stuck table gets none, lest deletes that it refuses take the room of its clients. */
 static bool table_takes_expired_row(const struct group_context *g, const struct map *map, struct bytes key)
 {
     return (map == NULL || !dirty_budget_table_is_stuck(g, map)) &&

@@ -6,8 +6,8 @@ enum {
      * is not full and another batch is in flight. */
     OVERDUE_MS = 100,
     BEHIND_MS = 100, /* the flush has fallen behind when a row has been due for this long */
-    /* After a batch with this many refused rows, the search will give up early in a larger one. In a table whose
-     * rows can move, it does so only if nearly all are refused: see table_write_search.h. */
+    /* After a batch with this many refused rows, the search will give up early in a larger one. In a table
+     * whose rows can move, it does so only if nearly all are refused: see table_write_search.h. */
     MANY_REFUSED_ROWS = 8,
     MOST_REFUSED_ROWS = FLUSH_LOCKED_ROWS_MIN / 4 * 3,
     BURST_DIVISOR = 10, /* under the rate limit, a batch has at most the rows of a tenth of a second */

@@ -52,8 +52,8 @@ static struct growth measure_growth(struct transaction *t, const struct transact
     return more;
 }
 
-/* Find a table that @t makes grow, and that has no room for the growth of @all writes of @t. *@map is NULL for
- * wb.entry. */
+/* Find a table that @t makes grow, and that has no room for the growth of @all writes of @t. *@map is NULL
+ * for wb.entry. */
 static bool find_full_table(struct transaction *t, struct growth all, const struct map **map)
 {
     if (!dirty_budget_is_nearly_full(t->context, all.bytes, all.entries)) {
