@@ -22,6 +22,9 @@
 #define SQLSTATE_SLOW          "57014"
 #define SQLSTATE_NO_CONNECTION "53300" /* too_many_connections */
 
+/* How the message of each row begins that a search has refused without a try. */
+#define FLUSH_UNTRIED_TEXT "not tried yet"
+
 /* Return the class of @sqlstate (five characters; NULL or "" if the connection itself failed). An unknown
  * code counts as an outage, because trying again loses no data. For statements that may run triggers, see
  * flush_error_is_refusal instead. */

@@ -159,6 +159,7 @@ struct flush_limits {
     bool isolate;              /* send batches isolating, until one has no fault */
     uint64_t isolate_until_ms; /* and before this time, because rows were missing */
     uint32_t refused;          /* rows of the last isolated batch, unless that was a retry */
+    bool gave_up;              /* some of those rows were not tried */
     bool cut;                  /* batches may split transactions, to find a row that only COMMIT refuses */
     uint32_t rows_max;         /* rows in a batch, unless a transaction needs more; 0: as the settings say */
     uint32_t retry_rows_max;   /* like rows_max, for batches of quarantined keys */

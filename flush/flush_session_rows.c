@@ -52,6 +52,16 @@ static bool fault_is_lock(const struct flush_session *s, const struct flush_faul
     return s->pacing.yields && strcmp(fault->sqlstate, SQLSTATE_LOCKED) == 0;
 }
 
+static bool has_untried_row(const struct flush_fault *faults, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (strncmp(faults[i].message, FLUSH_UNTRIED_TEXT, strlen(FLUSH_UNTRIED_TEXT)) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *faults, uint32_t n)
 {
     struct flush_session *s = data;
@@ -83,6 +93,7 @@ void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *f
     }
     if (!s->pacing.retry && !i->locked) {
         s->limits.refused = n;
+        s->limits.gave_up = has_untried_row(faults, n);
     }
     if (n == 0 && !s->pacing.retry) {
         s->limits.isolate = false;

@@ -107,17 +107,17 @@ static void search_count_refusal(struct table_search *s, uint32_t row)
     struct flush_error untried;
     if (s->streak >= TABLE_SEARCH_STREAK && !discards) {
         flush_error_set(&untried, error->class, error->sqlstate,
-            "not tried yet, because %d rows of its table before it were refused, the last with: %s",
+            FLUSH_UNTRIED_TEXT ", because %d rows of its table before it were refused, the last with: %s",
             TABLE_SEARCH_STREAK, error->message);
         search_give_up(s, row, &untried);
         return;
     }
-    if (locked || (s->movable >> table & 1) != 0) {
+    if (locked || (s->ordered >> table & 1) != 0) {
         return;
     }
     if (++s->refused[table] >= (s->hurried ? TABLE_SEARCH_STREAK : TABLE_SEARCH_REFUSALS_MAX)) {
         flush_error_set(&untried, error->class, SQLSTATE_UNTRIED,
-            "not tried yet, because many rows of its table were refused, the last with SQLSTATE %s",
+            FLUSH_UNTRIED_TEXT ", because many rows of its table were refused, the last with SQLSTATE %s",
             error->sqlstate);
         search_give_up(s, row, &untried);
     }

@@ -39,10 +39,8 @@ struct table_search {
     /* A bit for each table below 64 that may discard orphans and duplicates: no untried row may count as
      * one. */
     uint64_t discarding;
-    /* Likewise, for tables whose rows can move to another parent, and get no SQLSTATE_UNTRIED: a later delete
-     * of the old parent would cascade to a good row that waits in quarantine. */
-    uint64_t movable;
-    bool hurried; /* see flush_batch */
+    uint64_t ordered; /* likewise, for map_rows_must_keep_order: no row gets SQLSTATE_UNTRIED */
+    bool hurried;     /* see flush_batch */
     /* The outcome. */
     struct table_refusal **refusals; /* indexed by row; NULL: the row is written */
     uint32_t tries;

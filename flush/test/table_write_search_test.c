@@ -11,7 +11,7 @@ enum { ROWS = 2000 };
 struct search_case {
     unsigned every; /* the database refuses one row in so many */
     const char *sqlstate;
-    bool hurried, discarding, movable, retry;
+    bool hurried, discarding, ordered, retry;
     unsigned tried, untried; /* the outcome: refused rows with that SQLSTATE, and with SQLSTATE_UNTRIED */
     unsigned tries_max;
 };
@@ -28,7 +28,7 @@ static void check_case(const struct search_case *c)
     s.thorough_from = c->retry ? 0 : MAPS_MAX;
     s.hurried = c->hurried;
     s.discarding = c->discarding;
-    s.movable = c->movable;
+    s.ordered = c->ordered;
     bool fails;
     do {
         fails = false;
@@ -57,7 +57,7 @@ TEST(a_search_gives_up_on_a_table_only_where_that_is_safe)
         {2, "23514", .hurried = true, .tried = 32, .untried = ROWS - 63, .tries_max = 130},
         {100, "23514", .hurried = true, .tried = 20, .tries_max = 400},
         {1, "23505", .hurried = true, .discarding = true, .tried = 32, .untried = ROWS - 32, .tries_max = 80},
-        {2, "23514", .hurried = true, .movable = true, .tried = ROWS / 2, .tries_max = 2 * ROWS},
+        {2, "23514", .hurried = true, .ordered = true, .tried = ROWS / 2, .tries_max = 2 * ROWS},
         {1, "23514", .retry = true, .tried = ROWS, .tries_max = 2 * ROWS},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

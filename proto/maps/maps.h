@@ -125,10 +125,13 @@ static inline bool map_has_additions(const struct map *map)
 {
     return map->kind->appended || map->sum_bits != 0;
 }
-/* Can a write take a row of @map away from a parent whose delete would cascade to it? */
-static inline bool map_rows_can_move(const struct map *map)
+/* Could it do lasting harm if a valid write to @map reached its table after later ones? A delete could
+ * cascade to a row that has moved away, the next owner of a unique value be discarded, or a swap be torn
+ * apart. */
+static inline bool map_rows_must_keep_order(const struct map *map)
 {
-    return map->cascaded_bits != 0 && !map->kind->appended;
+    return !map->kind->appended && (map->cascaded_bits != 0 || map->def->discards_duplicates ||
+                                       (map->unique_bits != 0 && map->def->deferrable));
 }
 /* What describes the keys that clients use: @map itself, or the pattern of its collections. */
 static inline const struct map *map_pattern(const struct map *map)

@@ -470,7 +470,7 @@ static void remove_untried_rows(struct backend *b, size_t at)
     struct statement *st = b->current;
     const struct map *map = st->table_rows[at].map;
     for (size_t i = st->n_table_rows;
-        --i > at && b->db->gives_up && st->batch.hurried && !map_rows_can_move(map);) {
+        --i > at && b->db->gives_up && st->batch.hurried && !map_rows_must_keep_order(map);) {
         if (st->table_rows[i].map == map) {
             remove_table_row(st, i, &untried);
         }

@@ -176,8 +176,8 @@ struct pg_table_batch *pg_table_batch_create(struct pg_tables *t, const struct f
         if (map != NULL && (map->def->discards_orphans || map->def->discards_duplicates)) {
             b->search.discarding |= UINT64_C(1) << map->index;
         }
-        if (map != NULL && map_rows_can_move(map)) {
-            b->search.movable |= UINT64_C(1) << map->index;
+        if (map != NULL && map_rows_must_keep_order(map)) {
+            b->search.ordered |= UINT64_C(1) << map->index;
         }
     }
     b->search.tables = b->row_tables;

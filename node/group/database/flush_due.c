@@ -5,12 +5,9 @@ enum {
     /* A row is overdue when its age exceeds twice the flush age plus this. Its batch then begins even if it
      * is not full and another batch is in flight. */
     OVERDUE_MS = 100,
-    BEHIND_MS = 100, /* the flush has fallen behind when a row has been due for this long */
-    /* After a batch with this many refused rows, the search will give up early in a larger one. In a table
-     * whose rows can move, it does so only if nearly all are refused: see table_write_search.h. */
-    MANY_REFUSED_ROWS = 8,
-    MOST_REFUSED_ROWS = FLUSH_LOCKED_ROWS_MIN / 4 * 3,
-    BURST_DIVISOR = 10, /* under the rate limit, a batch has at most the rows of a tenth of a second */
+    BEHIND_MS = 100,       /* the flush has fallen behind when a row has been due for this long */
+    MANY_REFUSED_ROWS = 8, /* in a small batch: a search would give up early in a large one */
+    BURST_DIVISOR = 10,    /* under the rate limit, a batch has at most the rows of a tenth of a second */
 };
 
 /* How many of @batch_rows the operators' rate limit allows now. */
@@ -83,9 +80,12 @@ static bool entry_locks_row(
     if (row == NULL || state_entry_is_event(e) || row->map->def->broken != NULL) {
         return false;
     }
-    const uint32_t many = map_rows_can_move(row->map) ? MOST_REFUSED_ROWS : MANY_REFUSED_ROWS;
-    return !view->several_tables || g->config.table_batch_rows != 0 || g->flush.limits.refused < many ||
-           g->state.quarantine.of_table[row->map->index] < many;
+    if (!view->several_tables || g->config.table_batch_rows != 0 ||
+        g->state.quarantine.of_table[row->map->index] < MANY_REFUSED_ROWS) {
+        return true;
+    }
+    const struct flush_limits *last = &g->flush.limits;
+    return map_rows_must_keep_order(row->map) ? !last->gave_up : last->refused < MANY_REFUSED_ROWS;
 }
 
 /* Count the due rows at the front of the queue, up to @rows_max. */
