@@ -96,25 +96,58 @@ static bool entry_follows_switchover(
            state->id_marks.n_earlier > 0 && state->id_marks.earlier[0] == s->incarnation;
 }
 
+static bool entry_has_made_record(
+    const Wblog__Entry *entry, const struct state *state, const struct state_entry *e)
+{
+    return e->version == state_version(state, state->applied_index, 0) && e->has_value &&
+           key_is_inner_of(state_entry_key(e), INNER_DROPPED) && !entry_writes_key(entry, state_entry_key(e));
+}
+
+/* A key can have two records, of which one has the foreign key. */
+static bool key_is_recorded_with_future_id(
+    const struct sim *sim, const Wblog__Entry *entry, const struct state *state, const char *key)
+{
+    list_for_each (it, next, &state->flush.queue) {
+        if (entry_has_made_record(entry, state, state_queue_entry(it))) {
+            const struct fake_record r =
+                fake_record_parse(value_bytes(state_entry_value(state_queue_entry(it))));
+            if (strcmp(r.key, key) == 0 && r.fields[FAKE_LINK_COLUMN] >= sim->switchover.next_id) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void check_switchover(struct sim *sim, const Wblog__Entry *entry, const struct state *state)
+{
+    sim->result->switchovers_judged += !list_empty(&state->flush.queue);
+    list_for_each (it, next, &state->flush.queue) {
+        if (entry_has_made_record(entry, state, state_queue_entry(it))) {
+            const struct fake_record r =
+                fake_record_parse(value_bytes(state_entry_value(state_queue_entry(it))));
+            if (!key_is_recorded_with_future_id(sim, entry, state, r.key)) {
+                sim_history_fail(&sim->history, "%s: it is given up after a switchover", r.key);
+            }
+        }
+    }
+}
+
 void table_records_check(
     struct table_oracle *o, struct table_events *events, const Wblog__Entry *entry, const struct state *state)
 {
-    uint64_t version = state_version(state, state->applied_index, 0);
     struct fake_record last = {.row = -1};
-    const bool follows_switchover = entry_follows_switchover(o->sim, entry, state);
-    o->sim->result->switchovers_judged += follows_switchover && !list_empty(&state->flush.queue);
+    if (entry_follows_switchover(o->sim, entry, state)) {
+        check_switchover(o->sim, entry, state);
+    }
     list_for_each (it, next, &state->flush.queue) {
         const struct state_entry *e = state_queue_entry(it);
-        if (e->version != version || !e->has_value || !key_is_inner_of(state_entry_key(e), INNER_DROPPED) ||
-            entry_writes_key(entry, state_entry_key(e))) {
+        if (!entry_has_made_record(entry, state, e)) {
             continue;
         }
         const struct fake_record record = fake_record_parse(value_bytes(state_entry_value(e)));
         o->sim->result->writes_recorded++;
         o->sim->result->writes_in_doubt += strcmp(record.reason, "in doubt") == 0;
-        if (follows_switchover && record.fields[FAKE_LINK_COLUMN] < o->sim->switchover.next_id) {
-            sim_history_fail(&o->sim->history, "%s: it is given up after a switchover", record.key);
-        }
         bool is_discarded = strcmp(record.reason, "orphan") == 0 || strcmp(record.reason, "duplicate") == 0;
         if (is_discarded && !fake_table_of(o->schema, (unsigned)record.row)->discards) {
             sim_history_fail(&o->sim->history, "%s: it is given up as %s, but its mapping has no discards",
