@@ -33,8 +33,8 @@ static const char *code_advice(int code)
     case WBCACHE_NOT_FLUSHED:
         return "The cluster has it, and writes it as soon as it can. See `wbclient status`.";
     case WBCACHE_QUARANTINED:
-        return "Nothing is lost: reads return the value. `wbclient quarantine show KEY` shows why PostgreSQL "
-               "refuses it.";
+        return "The cluster has the write: do not send it again. `wbclient quarantine show KEY` shows why "
+               "PostgreSQL refuses it.";
     case WBCACHE_LOST:
         return "Check the row in PostgreSQL, and see `wbclient status`.";
     case WBCACHE_NOT_A_NUMBER:
