@@ -190,7 +190,10 @@ BEGIN
     END IF;
     IF state = 'null' THEN
         FOR q IN SELECT * FROM wb.dropped_ids(d, m) WHERE is_own LOOP
-            PERFORM wb.dropped_pass_id(q.sequence, q.id::bigint) WHERE NOT p_dry_run;
+            PERFORM wb.map_refuse('write it by hand, or name the sequence in wb.map: whatever gives out the '
+                'ids may give out that of %s again', q.name) WHERE q.in_doubt AND q.sequence IS NULL;
+            PERFORM wb.dropped_pass_id(q.sequence, q.id::bigint)
+              WHERE NOT p_dry_run AND q.sequence IS NOT NULL;
             inserted := inserted || q.name;
         END LOOP;
     END IF;

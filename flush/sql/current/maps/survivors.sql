@@ -17,10 +17,11 @@ $$;
 -- from before the promotion is later in the WAL than the advance of its sequence. And the first nextval on
 -- this server takes a transaction id, so the whole sequence has survived if nobody has taken one.
 --
--- The first connection to a timeline calls this, since the evidence ends with the next checkpoint. The mark
--- must be of the timeline before: on one in between, ids may have been given out again.
+-- The first connection to a timeline calls this, since the evidence ends with the next checkpoint. Others
+-- that come meanwhile wait for its result. The mark must be of the timeline before: on one in between, ids
+-- may have been given out again.
 CREATE OR REPLACE FUNCTION wb.map_mark_fork() RETURNS void
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' SET row_security = on AS $$
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '3s' SET row_security = on AS $$
 DECLARE
     fork xid := wb.map_fork_xid();
     last wb.sequence_mark;
@@ -33,9 +34,14 @@ BEGIN
     END IF;
     PERFORM pg_advisory_xact_lock(2002939699, 'wb.sequence_mark'::regclass::oid::int4);
     SELECT * INTO last FROM wb.sequence_mark ORDER BY ordinal DESC LIMIT 1;
+    IF NOT EXISTS (SELECT FROM jsonb_each(last.unused) WHERE value ->> 'timeline' = wb.map_timeline(1)) THEN
+        RETURN;
+    END IF;
+    SET LOCAL lock_timeout = '200ms';
     FOR s IN SELECT * FROM jsonb_to_recordset(wb.map_list_sequences())
                  AS (id text, sequence oid, home oid, attname name, may_probe boolean)
               WHERE last.unused -> id ->> 'timeline' = wb.map_timeline(1) LOOP
+        last.unused := last.unused #- ARRAY[s.id, 'timeline'];
         present := present || jsonb_build_object(s.id,
             (wb.map_unused_ids(s.sequence, s.home, s.attname, s.may_probe)).after);
         CONTINUE WHEN NOT (s.may_probe AND has_table_privilege(s.home, 'SELECT'));
