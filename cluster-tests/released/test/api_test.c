@@ -348,6 +348,10 @@ static void quarantined(void)
     int code = wbcache_quarantine_drop_field(cache, keys, 1, "field", 5, &count); /* it is no mapped row */
     EXPECT(code == WBCACHE_INVALID || (code == WBCACHE_OK && count == 0));
 #endif
+#ifndef WITHOUT_wbcache_erase_records
+    int erased = wbcache_erase_records(cache, &keys[1], 1);
+    EXPECT(erased == WBCACHE_OK || erased == WBCACHE_INVALID); /* below level 8 */
+#endif
 }
 
 static void cluster_status(void)

@@ -245,9 +245,9 @@ APP_TEST(fewer_rights_only_widen_the_doubt)
     sql(a, TEXT("GRANT SELECT ON customer_id_seq TO reader; %s", after), "9");
 }
 
-static uint64_t flush_failures(struct app *a)
+static uint64_t flush_failures(struct cluster *c)
 {
-    struct wbcache_status *status = cluster_status(a->cluster);
+    struct wbcache_status *status = cluster_status(c);
     const struct wbcache_group_status *leader = cluster_leader_of(status, 0, NULL);
     uint64_t failures = leader != NULL ? leader->flush_failures : 0;
     wbcache_status_free(status);
@@ -277,14 +277,14 @@ APP_TEST(only_young_ids_wait_for_an_attempt_to_connect)
     cache(a, "ZADD ranks 1 1", "1");
     cache(a, "ZREM ranks 2", "0"); /* waits for the watch, which may drop them once more */
     cluster_pg_stop(a->cluster, true);
-    uint64_t before = flush_failures(a);
+    uint64_t before = flush_failures(a->cluster);
     for (int i = 0; i < READS; i++) {
         cache(a, "HGET customer:1 address", "home");
         cache(a, "WB.ADD customer:50 credit 1", "OK");
         cache(a, "ZINCRBY ranks 1 1", "[1-9]*");
         cache(a, "ZCARD ranks", "1");
     }
-    assert_true(flush_failures(a) < before + READS / 2);
+    assert_true(flush_failures(a->cluster) < before + READS / 2);
     for (int i = 0; i < READS; i++) {
         cache(a, "HGET customer:50 address", "home");
         cache(a, "GET login:x", "50");
@@ -292,12 +292,12 @@ APP_TEST(only_young_ids_wait_for_an_attempt_to_connect)
         cache(a, "ZSCORE ranks 50", "[1-9]*");
         cache(a, "ZCARD ranks", "2");
     }
-    assert_true(flush_failures(a) >= before + 5 * (uint64_t)READS);
-    before = flush_failures(a);
+    assert_true(flush_failures(a->cluster) >= before + 5 * (uint64_t)READS);
+    before = flush_failures(a->cluster);
     for (int i = 0; i < READS; i++) {
         cache(a, "ZSCORE ranks 1", "[1-9]*");
     }
-    assert_true(flush_failures(a) < before + READS / 2);
+    assert_true(flush_failures(a->cluster) < before + READS / 2);
     cluster_pg_start(a->cluster);
     app_reconnect(a);
     app_pause_flush(a, false);
@@ -310,6 +310,11 @@ APP_TEST(only_young_ids_wait_for_an_attempt_to_connect)
         "5|5|9");
 }
 
+static bool has_flush_failures(struct cluster *c, void *goal)
+{
+    return flush_failures(c) >= *(uint64_t *)goal;
+}
+
 APP_TEST(a_crash_with_asynchronous_commits_doubts_even_ids_above_a_stray_row)
 {
     struct app *a = *state;
@@ -320,6 +325,9 @@ APP_TEST(a_crash_with_asynchronous_commits_doubts_even_ids_above_a_stray_row)
     cluster_pg_stop(a->cluster, true);
     cache(a, "WB.ADD customer:50 credit 7", "OK");
     cache(a, "WB.ADD customer:80 credit 7", "OK");
+    uint64_t goal =
+        flush_failures(a->cluster) + 2; /* else the write could be for a row of the restarted server */
+    cluster_wait(a->cluster, "an attempt to connect fails after the write", 60000, has_flush_failures, &goal);
     cluster_pg_start(a->cluster);
     app_reconnect(a);
     sql_soon(a, "SELECT key, reason FROM wb.dropped", "customer:80|in doubt");

@@ -198,6 +198,22 @@ TEST(a_delete_in_doubt_is_recorded_although_the_database_lacks_the_insert)
     }
 }
 
+TEST(a_row_in_doubt_stays_only_if_its_first_write_is_fresh)
+{
+    for (uint64_t fresh = 0; fresh <= 1; fresh++) {
+        struct state s;
+        int given_up = 0;
+        init(&s);
+        at(&s, s.applied_index + 2);
+        write_key(&s, INSERT);
+        const uint64_t first = s.applied_index;
+        write_key(&s, INSERT);
+        state_apply_doubt(&s, ID_DOUBT_NEW_ROWS, first - fresh, count_key, &given_up);
+        assert_int_equal(given_up, 1 - fresh);
+        state_deinit(&s);
+    }
+}
+
 TEST(an_abandoned_database_has_only_its_own_batches)
 {
     struct state s;
