@@ -19,6 +19,8 @@ WAYS = {
     "identity": Ids(column="int GENERATED ALWAYS AS IDENTITY"),
     "doctrine": Ids("CREATE SEQUENCE {0}_id_seq", drawn="nextval('{0}_id_seq')"),
     "hibernate": Ids("CREATE SEQUENCE {0}_seq INCREMENT 50", drawn="nextval('{0}_seq')"),
+    "hilo": Ids("CREATE SEQUENCE {0}_seq", drawn="nextval('{0}_seq') * 32768"),
+    "computed": Ids("CREATE SEQUENCE counter_{0}", "bigint DEFAULT nextval('counter_{0}') - 999"),
     "owned": Ids(after="CREATE SEQUENCE counter_{0} OWNED BY {0}.id", drawn="nextval('counter_{0}')"),
     "named": Ids("CREATE SEQUENCE counter_{0}", drawn="nextval('counter_{0}')",
                  arguments=", sequence => 'counter_{0}'"),

@@ -1,7 +1,7 @@
 -- Version 10: the functions of release 0.6.
 DROP FUNCTION wb.map_words, wb.map_guess_is_moment, wb.map_guess_columns, wb.map_guess_followers,
     wb.map_guess_shapes, wb.map_guess_roles, wb.map_guess_objection, wb.map_suggestion,
-    wb.map_suggestion_notes;
+    wb.map_suggestion_notes, wb.map_sequence;
 DROP FUNCTION wb.map_entry_columns, wb.map_move_sql, wb.map_refuse_moved_counts;
 DO $$
 BEGIN

@@ -23,6 +23,11 @@ static const struct map_call sources[] = {
     {COUNTER "CREATE DOMAIN d int DEFAULT nextval('c');" TABLE("d"), MAP, "c"},
     {COUNTER TABLE("serial"), MAP ", sequence => 'c'", "c"},
     {TABLE("int DEFAULT pg_backend_pid()"), MAP, "table"},
+    {COUNTER TABLE("int DEFAULT nextval('c')::int"), MAP, "c"},
+    {COUNTER TABLE("int DEFAULT nextval('c') - 999") "ALTER SEQUENCE c OWNED BY t.id;", MAP, "table"},
+    {COUNTER "CREATE DOMAIN d int DEFAULT 7 * nextval('c');" TABLE("d"), MAP, "table"},
+    {"CREATE TABLE t (u uuid PRIMARY KEY, id int NOT NULL UNIQUE, n int);", MAP ", creates => false",
+        "table"},
     {COUNTER TABLE("int") TRIGGER("NEW.id := nextval('c')"), MAP, "table"},
     {TABLE("int") TRIGGER("NEW.n := 1"), MAP, "nothing"},
     {TABLE("int"), MAP ", creates => false", "table"},
@@ -57,6 +62,10 @@ TEST_WITH(the_user_is_told_of_ids_without_protection, catalog_reset, NULL)
 {
     static const struct map_call warnings[] = {
         {COUNTER TABLE("int"), MAP, "say sequence =>"},
+        {COUNTER "CREATE TABLE t (site text, id int, n int, PRIMARY KEY (site, id));",
+            "'t:<site>:<id>', 't', '{n}', creates => false", "say sequence =>"},
+        {COUNTER TABLE("text DEFAULT 'C' || nextval('c')"), MAP ", creates => false",
+            "only ids that are numbers"},
         {TABLE("int") CHILD "REVOKE ALL ON t FROM nodes, app, PUBLIC;", MAP_CHILD,
             "needs SELECT on column id"},
         {TABLE("int") "CREATE SEQUENCE t_seq; REVOKE ALL ON t_seq FROM nodes, PUBLIC;", MAP,
@@ -65,6 +74,7 @@ TEST_WITH(the_user_is_told_of_ids_without_protection, catalog_reset, NULL)
     static const struct map_call silent[] = {
         {COUNTER TABLE("int"), MAP ", sequence => 'none'", "shows"},
         {COUNTER TABLE("int"), MAP ", sequence => 'c'", "shows"},
+        {COUNTER TABLE("text DEFAULT nextval('c')"), MAP ", creates => false, sequence => 'none'", "shows"},
     };
     static const struct map_call refusals[] = {
         {TABLE("int"), MAP ", sequence => 'missing'", "missing is no rising sequence"},

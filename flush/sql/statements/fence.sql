@@ -136,5 +136,6 @@ $$;
 
 -- SCHEMA_FETCH_MAPS
 -- -> bytea: message Maps of proto/maps.proto; NULL for generation 0,
---    bytea: id_survey.rows, text: differs between two restores of a dump on one server, int8: wb.map_first_start
+--    bytea: id_survey.rows, text: differs between two restores of a dump on one server,
+--    int8: wb.map_first_start
 FETCH wb_maps;

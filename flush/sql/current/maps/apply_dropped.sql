@@ -71,8 +71,8 @@ BEGIN
         id := q.sent ->> q.field;
         CONTINUE WHEN id IS NULL;
         name := format('%s with %I %s', q.home, q.attname, id);
-        sequence := q.sequence;
         is_own := q.home = wb.map_table_oid(m) AND q.attname = m.columns[q.i];
+        sequence := wb.map_trusted_sequence(q.sequence, q.home, q.attname, q.is_guess AND is_own);
         in_doubt := d.reason = 'in doubt' AND d.evidence -> 'doubted' ? q.field IS NOT FALSE;
         present := NULL;
         IF in_doubt THEN
@@ -190,7 +190,7 @@ BEGIN
     END IF;
     IF state = 'null' THEN
         FOR q IN SELECT * FROM wb.dropped_ids(d, m) WHERE is_own LOOP
-            PERFORM wb.map_refuse('write it by hand, or name the sequence in wb.map: whatever gives out the '
+            PERFORM wb.map_refuse('write it by hand, or name the sequence in map(): whatever gives out the '
                 'ids may give out that of %s again', q.name) WHERE q.in_doubt AND q.sequence IS NULL;
             PERFORM wb.dropped_pass_id(q.sequence, q.id::bigint)
               WHERE NOT p_dry_run AND q.sequence IS NOT NULL;

@@ -1,38 +1,56 @@
 -- Where the ids in a mapping's columns come from. sequences.sql protects them.
 
--- The sequence that fills a column: by an identity, a default, the default of a domain, or OWNED BY. Or else
--- one that has the name that an ORM gives it, which then calls nextval itself.
+-- The sequence whose values a column gets unchanged: by an identity, its default, or that of its domain.
 CREATE OR REPLACE FUNCTION wb.map_column_sequence(p_table oid, p_column int) RETURNS regclass
-LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET standard_conforming_strings = on AS $$
+DECLARE
+    only_nextval constant text := '^\(*nextval\(''([^'']|'''')*''::regclass\)(\)::[^()]+)*$';
 BEGIN
-    RETURN (
-        SELECT seqrelid FROM pg_class AS c JOIN pg_attribute AS a ON attrelid = c.oid, LATERAL (
-            SELECT CASE deptype WHEN 'i' THEN 1 ELSE 3 END, objid FROM pg_depend
-             WHERE classid = 'pg_class'::regclass AND refclassid = classid AND refobjid = p_table
-               AND refobjsubid = p_column AND deptype IN ('i', 'a')
-            UNION ALL
-            SELECT 1, refobjid FROM pg_attrdef AS d JOIN pg_depend ON classid = d.tableoid AND objid = d.oid
-             WHERE adrelid = p_table AND adnum = p_column AND refclassid = 'pg_class'::regclass
-            UNION ALL
-            SELECT 2, refobjid FROM pg_depend
-             WHERE classid = 'pg_type'::regclass AND objid = a.atttypid AND refclassid = 'pg_class'::regclass
-               AND NOT a.atthasdef
-            UNION ALL
-            SELECT 4, oid FROM pg_class
-             WHERE relnamespace = c.relnamespace AND NOT a.atthasdef
-               AND relname IN (concat(c.relname, '_', attname, '_seq')::name, concat(c.relname, '_seq')::name)
-               AND wb.map_is_own_id(p_table, p_column)) AS found (rank, oid)
-          JOIN pg_sequence ON seqrelid = found.oid
-         WHERE c.oid = p_table AND attnum = p_column ORDER BY rank, seqrelid LIMIT 1);
+    RETURN (SELECT min(seqrelid) FROM pg_sequence WHERE seqrelid = ANY (ARRAY(
+        SELECT objid FROM pg_depend
+         WHERE classid = 'pg_class'::regclass AND refclassid = classid AND refobjid = p_table
+           AND refobjsubid = p_column AND deptype = 'i'
+        UNION ALL
+        SELECT refobjid FROM pg_attrdef AS a JOIN pg_depend ON classid = a.tableoid AND objid = a.oid
+         WHERE adrelid = p_table AND adnum = p_column AND refclassid = 'pg_class'::regclass
+           AND pg_get_expr(adbin, adrelid) ~ only_nextval
+        UNION ALL
+        SELECT refobjid FROM pg_attribute JOIN pg_type AS t ON t.oid = atttypid
+          JOIN pg_depend ON classid = t.tableoid AND objid = t.oid
+         WHERE attrelid = p_table AND attnum = p_column AND NOT atthasdef
+           AND refclassid = 'pg_class'::regclass AND pg_get_expr(typdefaultbin, 0) ~ only_nextval)));
 END
 $$;
 
--- Is the column an integer that is the whole primary key, and references no other table?
-CREATE OR REPLACE FUNCTION wb.map_is_own_id(p_table oid, p_column int) RETURNS boolean
+-- For a column without a default: the sequence that it owns, or that has the name that an ORM gives it. The
+-- application probably calls nextval itself.
+CREATE OR REPLACE FUNCTION wb.map_guess_sequence(p_table oid, p_column int) RETURNS regclass
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
-    RETURN (SELECT bool_and(contype = 'p' AND cardinality(conkey) = 1) FROM pg_constraint
-             WHERE conrelid = p_table AND contype IN ('p', 'f') AND p_column = ANY (conkey)) IS TRUE
+    RETURN (
+        SELECT seqrelid FROM pg_class AS c JOIN pg_attribute ON attrelid = c.oid, LATERAL (
+            SELECT 1, objid FROM pg_depend
+             WHERE classid = 'pg_class'::regclass AND refclassid = classid AND refobjid = p_table
+               AND refobjsubid = p_column AND deptype = 'a'
+            UNION ALL
+            SELECT 2, oid FROM pg_class WHERE relnamespace = c.relnamespace
+               AND relname = concat(c.relname, '_', attname, '_seq')::name
+            UNION ALL
+            SELECT 3, oid FROM pg_class WHERE relnamespace = c.relnamespace
+               AND relname = concat(c.relname, '_seq')::name AND wb.map_is_own_id(p_table, p_column))
+            AS found (rank, oid) JOIN pg_sequence ON seqrelid = found.oid
+         WHERE c.oid = p_table AND attnum = p_column AND NOT atthasdef ORDER BY rank, seqrelid LIMIT 1);
+END
+$$;
+
+-- Is the column an integer that references no other table, and with p_unique is unique by itself?
+CREATE OR REPLACE FUNCTION wb.map_is_own_id(p_table oid, p_column int, p_unique boolean DEFAULT true)
+RETURNS boolean LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN NOT EXISTS (SELECT FROM pg_constraint
+                        WHERE conrelid = p_table AND contype = 'f' AND p_column = ANY (conkey))
+       AND (NOT p_unique OR EXISTS (SELECT FROM pg_index WHERE indrelid = p_table AND indisunique
+                                       AND indnkeyatts = 1 AND indkey[0] = p_column))
        AND EXISTS (SELECT FROM pg_attribute JOIN pg_type ON oid = atttypid
                     WHERE attrelid = p_table AND attnum = p_column
                       AND ARRAY[oid, typbasetype]::regtype[] && '{int2, int4, int8}');
@@ -70,18 +88,21 @@ $$;
 
 -- The columns whose ids column i of a mapping holds: as a key, or by a chain of foreign keys. `source` is
 --   sequence   `sequence` gives the ids out
+--   guess      likewise, unless the table has ids ahead of that sequence: see wb.map_trusted_sequence
 --   table      something else counts upward, so the highest id in `home` stands in for a sequence
---   unknown    the cache inserts rows under any id that clients choose, and their source is not known
+--   unknown    clients choose the ids of new rows, or an id is only a part of a key
+--   text       the ids come from a sequence, but are no numbers
 CREATE OR REPLACE FUNCTION wb.map_id_sources(m wb.mapping, i int)
 RETURNS TABLE (source text, sequence regclass, home regclass, attname name)
 LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 DECLARE
     mapped oid := wb.map_table_oid(m);
     number int;
+    is_number boolean;
     owner wb.mapping; -- of `home`
     named text[];
 BEGIN
-    FOR home, number, attname IN
+    FOR home, number, attname, is_number IN
         WITH RECURSIVE chain (rel, num, counts) AS (
             SELECT mapped, a.attnum, m.roles[i] = 'key' AND NOT m.appends FROM pg_attribute AS a
              WHERE a.attrelid = mapped AND a.attname = m.columns[i] AND m.writes
@@ -89,24 +110,31 @@ BEGIN
             UNION
             SELECT confrelid, confkey[array_position(conkey, num)], true FROM chain JOIN pg_constraint
                 ON conrelid = rel AND contype = 'f' AND conparentid = 0 AND num = ANY (conkey))
-        SELECT rel, num, a.attname FROM chain, pg_attribute AS a JOIN pg_type ON oid = atttypid
-         WHERE counts AND (a.attrelid, a.attnum) = (rel, num) AND typcategory = 'N'
+        SELECT rel, num, a.attname, typcategory = 'N'
+          FROM chain, pg_attribute AS a JOIN pg_type ON oid = atttypid
+         WHERE counts AND (a.attrelid, a.attnum) = (rel, num) AND (typcategory = 'N' OR EXISTS (
+                   SELECT FROM pg_attrdef WHERE (adrelid, adnum) = (rel, num)
+                      AND pg_get_expr(adbin, adrelid) ~ 'nextval[(]'))
     LOOP
         owner := CASE home WHEN mapped THEN m ELSE (
             SELECT o FROM wb.mapping AS o JOIN pg_class AS c ON c.relname = o.table_name
              WHERE c.oid = home AND wb.map_table_oid(o) = c.oid LIMIT 1) END;
-        named := CASE WHEN wb.map_id_column(owner) = attname THEN owner.sequence END;
+        named := CASE WHEN wb.map_id_column(owner) = attname OR NOT is_number THEN owner.sequence END;
         sequence := CASE WHEN named IS NULL THEN wb.map_column_sequence(home, number) ELSE (
             SELECT c.oid FROM pg_class AS c JOIN pg_namespace AS n ON n.oid = relnamespace
              WHERE (nspname, relname, relkind) = (named[1]::name, named[2]::name, 'S')) END;
+        source := CASE WHEN sequence IS NULL THEN 'guess' ELSE 'sequence' END;
+        sequence := coalesce(sequence, CASE WHEN named IS NULL THEN wb.map_guess_sequence(home, number) END);
         source := CASE
             WHEN named = '{none}' THEN NULL
+            WHEN NOT is_number THEN 'text'
             WHEN sequence IS NOT NULL THEN
-                (SELECT 'sequence' FROM pg_sequence WHERE seqrelid = sequence AND seqincrement > 0)
+                (SELECT source FROM pg_sequence WHERE seqrelid = sequence AND seqincrement > 0)
             WHEN named IS NOT NULL THEN 'table' -- also if the named sequence is gone
-            WHEN NOT wb.map_is_own_id(home, number) THEN NULL
-            WHEN owner.creates IS NOT TRUE OR wb.map_computes_ids(home, number) THEN 'table'
-            ELSE 'unknown' END;
+            WHEN wb.map_is_own_id(home, number) THEN CASE
+                WHEN owner.creates AND NOT wb.map_computes_ids(home, number) THEN 'unknown' ELSE 'table' END
+            WHEN wb.map_id_column(owner) = attname AND owner.collection IS NULL
+                 AND wb.map_is_own_id(home, number, false) THEN 'unknown' END;
         IF source IS NOT NULL THEN
             RETURN NEXT;
         END IF;
@@ -132,14 +160,15 @@ $$;
 -- What protects the ids in column i of a mapping, if anything does. `id` survives dump and restore.
 -- `sequence` is NULL if the ids of the table stand in for it.
 CREATE OR REPLACE FUNCTION wb.map_sequence(m wb.mapping, i int)
-RETURNS TABLE (id bigint, sequence regclass, home regclass, attname name)
+RETURNS TABLE (id bigint, sequence regclass, home regclass, attname name, is_guess boolean)
 LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 BEGIN
     RETURN QUERY
-    SELECT abs(hashtextextended(concat(s.sequence, ' ', s.home), 0) >> 2) + 1, s.sequence, s.home, s.attname
+    SELECT abs(hashtextextended(concat(s.sequence, ' ', s.home), 0) >> 2) + 1, s.sequence, s.home, s.attname,
+           source = 'guess'
       FROM wb.map_id_sources(m, i) AS s
      WHERE CASE source WHEN 'table' THEN wb.map_may_probe(s.home, s.attname, (wb.map_home()).nodes)
-                       ELSE source = 'sequence' END
+                       ELSE source IN ('sequence', 'guess') END
      ORDER BY s.sequence IS NULL, 1 LIMIT 1;
 END
 $$;
@@ -162,6 +191,8 @@ SELECT DISTINCT source <> 'unknown' OR wb.map_has_free_sequence(), 'after a fail
     WHEN 'unknown' THEN format('writes could reach the wrong row of %s if its ids are counted upward: '
         'say sequence => the name of their sequence, or ''table'' if there is none; for ids that are never '
         'given out again, say ''none''', s.home)
+    WHEN 'text' THEN format('writes could reach the wrong row of %s, because only ids that are numbers can '
+        'be protected: to accept that, say sequence => ''none''', s.home)
     WHEN 'table' THEN format('writes could reach the wrong row of %s if its ids are counted upward: role %s '
         'needs SELECT on column %I of all its rows, and an index on that column', s.home, nodes, s.attname)
     ELSE format(CASE WHEN may_probe
@@ -170,6 +201,7 @@ SELECT DISTINCT source <> 'unknown' OR wb.map_has_free_sequence(), 'after a fail
         || ': GRANT SELECT ON SEQUENCE %s TO %s', s.home, s.sequence, nodes) END
   FROM generate_subscripts(m.columns, 1) AS i, wb.map_id_sources(m, i) AS s, wb.map_home(),
        wb.map_may_probe(s.home, s.attname, nodes) AS may_probe
- WHERE CASE source WHEN 'unknown' THEN s.home = wb.map_table_oid(m) WHEN 'table' THEN NOT may_probe
-                   ELSE NOT has_sequence_privilege(nodes, s.sequence, 'SELECT, USAGE') END
+ WHERE CASE WHEN source IN ('unknown', 'text') THEN s.home = wb.map_table_oid(m)
+            WHEN source = 'table' THEN NOT may_probe
+            ELSE NOT has_sequence_privilege(nodes, s.sequence, 'SELECT, USAGE') END
 $$;
