@@ -36,6 +36,9 @@ static const struct map_call sources[] = {
     {TABLE("serial"), MAP ", sequence => 'none'", "nothing"},
     {TABLE("int") "CREATE SEQUENCE t_seq INCREMENT -1;", MAP ", creates => false", "nothing"},
     {TABLE("int") CHILD, MAP_CHILD, "table"},
+    {TABLE("serial") "CREATE TABLE child (k text PRIMARY KEY, t int) PARTITION BY LIST (k);"
+                     "CREATE TABLE part PARTITION OF child (FOREIGN KEY (t) REFERENCES t) DEFAULT;",
+        MAP_CHILD, "t_id_seq"},
     {TABLE("int") CHILD "SELECT wb.map(" MAP ");", MAP_CHILD, "nothing"},
     {COUNTER TABLE("int") CHILD "SELECT wb.map(" MAP ", sequence => 'c');", MAP_CHILD, "c"},
     {COUNTER TABLE("int") CHILD "SELECT wb.map(" MAP ", sequence => 'c'); DROP SEQUENCE c;", MAP_CHILD,

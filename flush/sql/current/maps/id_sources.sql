@@ -103,10 +103,13 @@ DECLARE
     named text[];
 BEGIN
     FOR home, number, attname, is_number IN
-        WITH RECURSIVE chain (rel, num, counts) AS (
-            SELECT mapped, a.attnum, m.roles[i] = 'key' AND NOT m.appends FROM pg_attribute AS a
-             WHERE a.attrelid = mapped AND a.attname = m.columns[i] AND m.writes
-               AND m.roles[i] IN ('key', 'fields')
+        WITH RECURSIVE family (rel) AS ( -- a partition can have foreign keys of its own
+            SELECT mapped WHERE m.writes AND m.roles[i] IN ('key', 'fields')
+            UNION
+            SELECT inhrelid FROM family JOIN pg_inherits ON inhparent = rel),
+        chain (rel, num, counts) AS (
+            SELECT rel, a.attnum, rel = mapped AND m.roles[i] = 'key' AND NOT m.appends
+              FROM family JOIN pg_attribute AS a ON a.attrelid = rel AND a.attname = m.columns[i]
             UNION
             SELECT confrelid, confkey[array_position(conkey, num)], true FROM chain JOIN pg_constraint
                 ON conrelid = rel AND contype = 'f' AND conparentid = 0 AND num = ANY (conkey))
