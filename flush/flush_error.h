@@ -21,6 +21,7 @@
 #define SQLSTATE_LOCKED        "55P03"
 #define SQLSTATE_SLOW          "57014"
 #define SQLSTATE_NO_CONNECTION "53300" /* too_many_connections */
+#define SQLSTATE_RAISED        "P0001" /* raise_exception */
 
 /* How the message of each row begins that a search has refused without a try. */
 #define FLUSH_UNTRIED_TEXT "not tried yet"

@@ -42,6 +42,20 @@ static bool error_is_raised(const PGresult *result)
     return strcmp(error_field(result, PG_DIAG_SOURCE_FUNCTION), "exec_stmt_raise") == 0;
 }
 
+bool pg_result_blame_raise(const PGresult *result, bool mapped, struct flush_error *error)
+{
+    if (error->class == FLUSH_ERROR_ROW || (error->class == FLUSH_ERROR_HALT && !mapped) ||
+        !error_is_raised(result)) {
+        return false;
+    }
+    const struct flush_error was = *error;
+    flush_error_set(
+        error, FLUSH_ERROR_ROW, SQLSTATE_RAISED, "%s (raised as SQLSTATE %s)", was.message, was.sqlstate);
+    error->in_rows = was.in_rows;
+    error->hidden = was.hidden;
+    return true;
+}
+
 void pg_result_write_error(const PGresult *result, const char *what, struct flush_error *error)
 {
     pg_result_trigger_error(result, what, error);

@@ -72,7 +72,9 @@ struct pg_flusher {
     struct pg_holder holder; /* valid while the fence is held */
     struct pg_tables tables; /* valid while the fence is held */
     bool failure_logged;     /* log only the first failure after a success */
-    uint64_t counted_us;     /* the last call of pg_flusher_count_time */
+    /* See pg_result_blame_raise. wb.flush_isolate cannot see the source of an error, so pg_tables searches. */
+    bool trigger_raises;
+    uint64_t counted_us; /* the last call of pg_flusher_count_time */
 };
 
 /* ---- the time of each table ---- */
@@ -204,7 +206,7 @@ static const char *sent_name(enum sent_kind kind)
  * and its COMMIT, can fail because of a row. A ROW error anywhere else, or one that isolation has not caught,
  * becomes HALT: otherwise the flush would isolate rows for ever, and find none. */
 static void flusher_classify_error(
-    const struct pg_flusher *f, const struct sent *sent, struct flush_error *error)
+    struct pg_flusher *f, const struct sent *sent, const PGresult *result, struct flush_error *error)
 {
     bool commit = sent->kind == SENT_FINISH && sent->answered == sent->statements;
     if (sent->locks_first && sent->answered == sent->advance) {
@@ -215,6 +217,10 @@ static void flusher_classify_error(
         if (sent->tables != NULL) { /* COMMIT has failed, which runs the deferred triggers */
             pg_tables_blame_rows(error);
         }
+    }
+    if ((error->in_rows || commit) && pg_result_blame_raise(result, sent->tables != NULL, error)) {
+        f->trigger_raises = true;
+        return;
     }
     if (error->class != FLUSH_ERROR_ROW || commit || (error->in_rows && sent->kind == SENT_BATCH)) {
         return;
@@ -355,7 +361,7 @@ static void flusher_on_sent_result(struct pg_flusher *f, PGresult *result)
         ok = sent_check_result(sent, result, &error);
     }
     if (!ok) {
-        flusher_classify_error(f, sent, &error);
+        flusher_classify_error(f, sent, result, &error);
         flusher_fail(f, &error);
     } else if (sent->answered == sent->statements && !sent_awaits_table_rows(sent)) {
         list_remove(&sent->link);
@@ -582,7 +588,7 @@ static void flusher_send_first(struct pg_flusher *f, struct sent *sent, const st
 {
     pg_connection_execute(f->client.conn, PG_STATEMENT_BEGIN, NULL);
     sent->advance = 1;
-    if (batch->n_table_rows > 0 || batch->contended) {
+    if (batch->n_table_rows > 0 || batch->contended || (batch->isolate && f->trigger_raises)) {
         sent->tables = pg_table_batch_create(&f->tables, batch, false);
     }
     sent->locks_first = sent->tables != NULL && !batch->yields;

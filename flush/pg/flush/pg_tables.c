@@ -606,10 +606,14 @@ static bool batch_on_error(
     if (mapped) {
         pg_tables_blame_rows(&found);
     }
+    bool raised = of_rows && pg_result_blame_raise(result, mapped, &found);
     bool locked = b->yields && (strcmp(found.sqlstate, SQLSTATE_LOCKED) == 0 ||
                                    (b->contended && strcmp(found.sqlstate, SQLSTATE_SLOW) == 0));
     if (b->isolate && of_rows && (locked || found.class == FLUSH_ERROR_ROW)) {
         pg_result_refusal(result, mapped, &b->refusal);
+        if (raised) {
+            pg_result_blame_raise(result, mapped, &b->refusal);
+        }
         b->refusal.class = FLUSH_ERROR_ROW;
         b->refused = true;
         b->refused_deferred = step->kind == STEP_DEFERRED;

@@ -1,6 +1,6 @@
-/* Send the rows of a batch that has rows of mapped tables or is contended (see flush_batch), and read their
- * results. The owner (pg_flusher.c) sends BEGIN, the fence check and COMMIT around these rows. A shell.
- * Threading: the loop's thread. */
+/* Send the rows of a batch that has rows of mapped tables, is contended (see flush_batch), or that
+ * wb.flush_isolate cannot search, and read their results. The owner (pg_flusher.c) sends BEGIN, the fence
+ * check and COMMIT around these rows. A shell. Threading: the loop's thread. */
 #ifndef WB_FLUSH_PG_TABLES_H
 #define WB_FLUSH_PG_TABLES_H
 

@@ -121,7 +121,7 @@ static const struct {
                 " AS g);") "; CREATE INDEX big ON wb.entry (value)",
         "DROP INDEX wb.big;" DROP_TRIGGER "; TRUNCATE wb.entry", FLUSH_ERROR_ROW, "54000", LEFT_OUT},
     /* TRANSIENT */
-    {"serialization", RAISE("40001"), DROP_TRIGGER, FLUSH_ERROR_TRANSIENT, "40001", LEFT_OUT},
+    {"in use", TRIGGER("TRUNCATE wb.entry;"), DROP_TRIGGER, FLUSH_ERROR_TRANSIENT, "55006", "active queries"},
     {"statement timeout", TRIGGER("PERFORM pg_sleep(30);"), DROP_TRIGGER, FLUSH_ERROR_TRANSIENT, "57014",
         "canceling statement due to statement timeout"},
     /* HALT */
@@ -141,7 +141,13 @@ static const struct {
     {"not supported", RAISE("0A000"), DROP_TRIGGER, FLUSH_ERROR_HALT, "0A000", LEFT_OUT},
     {"corrupted", RAISE("XX001"), DROP_TRIGGER, FLUSH_ERROR_HALT, "XX001", LEFT_OUT},
     /* OUTAGE */
-    {"disk full, as raised", RAISE("53100"), DROP_TRIGGER, FLUSH_ERROR_OUTAGE, "53100", LEFT_OUT},
+    {"no room for a temporary file",
+        TRIGGER("PERFORM FROM generate_series(1, 1000000);") "; ALTER FUNCTION wb.t SET temp_file_limit = 0"
+                                                             " SECURITY DEFINER",
+        DROP_TRIGGER, FLUSH_ERROR_OUTAGE, "53400", "temp_file_limit"},
+    /* ROW, since a trigger has only chosen the code */
+    {"serialization, as raised", RAISE("40001"), DROP_TRIGGER, FLUSH_ERROR_ROW, "P0001", "SQLSTATE 40001"},
+    {"disk full, as raised", RAISE("53100"), DROP_TRIGGER, FLUSH_ERROR_ROW, "P0001", LEFT_OUT},
     /* ROW, since they are not known to be anything else */
     {"an unknown code", RAISE("ZZ123"), DROP_TRIGGER, FLUSH_ERROR_ROW, "ZZ123", LEFT_OUT},
     {"an extension's error", RAISE("XX000"), DROP_TRIGGER, FLUSH_ERROR_ROW, "XX000", LEFT_OUT},

@@ -58,6 +58,27 @@ TEST(a_trigger_may_refuse_a_row_with_any_unknown_code)
     probe_close(&p);
 }
 
+TEST(a_trigger_may_refuse_a_row_with_the_code_of_an_outage)
+{
+    struct probe p;
+    struct flush_identity id = open_fresh(&p, server.dsn);
+    execute("CREATE FUNCTION wb.own() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
+            " RAISE 'no' USING ERRCODE = encode(NEW.value, 'escape'); END $$;"
+            "CREATE TRIGGER own BEFORE INSERT ON wb.entry FOR EACH ROW WHEN (NEW.value <> 'good')"
+            " EXECUTE FUNCTION wb.own()");
+    struct flush_row rows[] = {
+        probe_row("a", "53400", 1), probe_row("b", "good", 2), probe_row("c", "57014", 3)};
+    probe_send(&p, 2, 0, rows, 3);
+    probe_assert_failed(&p, FLUSH_ERROR_ROW, "raised as SQLSTATE 53400");
+    probe_acquire(&p, &id, 1);
+    probe_isolate(&p, 3, 0, rows, 3, 2);
+    assert_fault(&p, 0, "a", "P0001", "no (raised as SQLSTATE 53400)");
+    assert_fault(&p, 1, "c", "P0001", "no (raised as SQLSTATE 57014)");
+    finish(&p, 3);
+    assert_int_equal(number("SELECT count(*) FROM wb.entry"), 1);
+    probe_close(&p);
+}
+
 /* ---- the number of tries ---- */
 
 /* Return the number of tries for rows i = 1 to @n, of which those are bad that meet the SQL condition
@@ -266,21 +287,23 @@ TEST(a_failed_plpgsql_assertion_refuses_the_row)
 TEST(an_error_that_no_row_causes_fails_the_batch)
 {
     static const struct {
-        const char *sqlstate;
+        const char *body, *sqlstate, *words;
         enum flush_error_class class;
-    } cases[] = {
-        {"40001", FLUSH_ERROR_TRANSIENT}, {"53100", FLUSH_ERROR_OUTAGE}, {"42501", FLUSH_ERROR_HALT}};
+    } cases[] = {{"TRUNCATE wb.entry", "55006", "active queries", FLUSH_ERROR_TRANSIENT},
+        {"SET temp_file_limit = 0; PERFORM FROM generate_series(1, 1000000)", "53400", "temp_file_limit",
+            FLUSH_ERROR_OUTAGE},
+        {"RAISE insufficient_privilege", "42501", "the message is left out", FLUSH_ERROR_HALT}};
     struct probe p;
     struct flush_identity id = open_fresh(&p, server.dsn);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char sql[512];
         snprintf(sql, sizeof sql,
             "CREATE OR REPLACE FUNCTION wb.fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
-            " RAISE EXCEPTION USING ERRCODE = '%s', MESSAGE = 'not the row'; END $$;"
+            " %s; END $$;"
             "DROP TRIGGER IF EXISTS fail ON wb.entry;"
             "CREATE TRIGGER fail BEFORE INSERT ON wb.entry FOR EACH ROW WHEN (NEW.key = 'b')"
             " EXECUTE FUNCTION wb.fail()",
-            cases[i].sqlstate);
+            cases[i].body);
         execute(sql);
         struct flush_row rows[] = {probe_row("a", "bad", 1), probe_row("b", "2", 2), probe_row("c", "3", 3)};
         struct flush_batch batch;
@@ -289,7 +312,7 @@ TEST(an_error_that_no_row_causes_fails_the_batch)
         batch.isolate = true;
         pg_flusher_ops.send(p.flusher, &batch);
         flush_batch_deinit(&batch);
-        probe_assert_failed(&p, cases[i].class, "the message is left out");
+        probe_assert_failed(&p, cases[i].class, cases[i].words);
         assert_string_equal(p.error.sqlstate, cases[i].sqlstate);
         assert_int_equal(number("SELECT count(*) FROM wb.entry"), 0);
         assert_int_equal(fence_batch(), 0);

@@ -705,6 +705,39 @@ WRITE_TEST(a_broken_trigger_refuses_only_the_rows_of_its_table)
     probe_assert_failed(&writer, FLUSH_ERROR_HALT, "");
 }
 
+WRITE_TEST(a_raised_error_refuses_its_row_whatever_the_code)
+{
+    create_function("IF NEW.v = 'real' THEN BEGIN TRUNCATE t; EXCEPTION WHEN OTHERS THEN RAISE; END; END IF;"
+                    "RAISE 'no' USING ERRCODE = NEW.v;");
+    write_open(USERS
+        "CREATE TABLE t (id int PRIMARY KEY, v text);"
+        "CREATE TRIGGER f BEFORE INSERT ON t FOR EACH ROW WHEN (NEW.id = 1) EXECUTE FUNCTION f();"
+        "CREATE CONSTRAINT TRIGGER g AFTER INSERT ON t INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION f();"
+        "SELECT wb.map('t:<id>', 't', value => 'v')");
+    static const char *const codes[] = {
+        "53400", "40001", "55P03", "57014", "08006", "28000", "XX001", "WB001"};
+    for (int i = 0; i < 16; i++) {
+        const char *key = i < 8 ? "t:1" : "t:2";
+        char text[64];
+        snprintf(text, sizeof text, "visits=%d", i);
+        write_update("u:1", text);
+        write_make(key, codes[i % 8]);
+        snprintf(text, sizeof text, "%s P0001", key);
+        write_refuse(text);
+        snprintf(text, sizeof text, "no (raised as SQLSTATE %s)", codes[i % 8]);
+        assert_string_equal(writer.faults[0].message, text);
+        assert_int_equal(number("SELECT visits FROM u WHERE id = 1"), i);
+    }
+    write_make("t:1", "55P03");
+    write_contend("t:1 P0001");
+    write_finish();
+    /* The server's own error stays what it is, even if the trigger passes it on. */
+    write_make("t:1", "real");
+    write_fail(FLUSH_ERROR_TRANSIENT, "55006");
+    write_send(true);
+    probe_assert_failed(&writer, FLUSH_ERROR_TRANSIENT, "");
+}
+
 WRITE_TEST(many_bad_rows_leave_few_subtransactions)
 {
     write_open(
