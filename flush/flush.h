@@ -120,8 +120,9 @@ struct flush_batch {
     /* Locks of other applications are likely, so probe for locked rows before writing. A row that takes
      * longer than the statement timeout counts as locked. Implies `isolate` and `yields`. */
     bool contended;
-    bool retry;   /* the rows come from the quarantine: try each, even if many rows of its table fail */
-    bool hurried; /* other tables wait behind a backlog: give up soon on a table that refuses rows */
+    bool retry;         /* the rows come from the quarantine: try each, even if many rows of its table fail */
+    bool hurried;       /* other tables wait behind a backlog: give up soon on a table that refuses rows */
+    unsigned search_ms; /* give up on a table that refuses rows after this long; 0: never */
     struct flush_heartbeat heartbeat;
     uint32_t upserts;
     uint32_t hashes; /* how many of the upserts have fields: all that are no strings */

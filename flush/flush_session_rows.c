@@ -178,7 +178,11 @@ void session_time_search(struct flush_session *s)
     const struct flush_pacing *p = &s->pacing;
     const uint64_t took_ms = s->now_ms - p->sent_ms;
     const uint32_t refused = s->isolation.n_faults;
-    if (p->retry && refused > RETRY_ROWS_MIN && took_ms > RETRY_MS) {
+    const bool many_refused = refused > RETRY_ROWS_MIN || refused > p->rows_sent / 8;
+    if (!p->retry && s->limits.gave_up && took_ms > RETRY_MS) {
+        s->limits.retry_rows_max = RETRY_ROWS_MIN; /* a retry gives up on no row, and these may be slow */
+    }
+    if (p->retry && many_refused && p->rows_sent >= RETRY_ROWS_MIN && took_ms > RETRY_MS) {
         const uint32_t rows = (uint32_t)((uint64_t)p->rows_sent * RETRY_MS / took_ms);
         s->limits.retry_rows_max = rows > RETRY_ROWS_MIN ? rows : RETRY_ROWS_MIN;
     } else if (!p->retry && refused > 0 && refused < p->rows_sent) {

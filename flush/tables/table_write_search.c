@@ -115,9 +115,11 @@ static void search_count_refusal(struct table_search *s, uint32_t row)
     if (locked || (s->ordered >> table & 1) != 0) {
         return;
     }
-    if (++s->refused[table] >= (s->hurried ? TABLE_SEARCH_STREAK : TABLE_SEARCH_REFUSALS_MAX)) {
+    bool slow = s->search_ms != 0 && s->spent_us[table] >= (uint64_t)s->search_ms * 1000;
+    if (++s->refused[table] >= (s->hurried ? TABLE_SEARCH_STREAK : TABLE_SEARCH_REFUSALS_MAX) || slow) {
         flush_error_set(&untried, error->class, SQLSTATE_UNTRIED,
-            FLUSH_UNTRIED_TEXT ", because many rows of its table were refused, the last with SQLSTATE %s",
+            FLUSH_UNTRIED_TEXT ", because %s, the last with SQLSTATE %s",
+            slow ? "its table was slow and refused rows" : "many rows of its table were refused",
             error->sqlstate);
         search_give_up(s, row, &untried);
     }
@@ -197,6 +199,17 @@ static bool search_undo_lone_deletes(struct table_search *s)
         search_select_range(s);
     }
     return found;
+}
+
+void table_search_count_time(struct table_search *s, uint64_t took_us)
+{
+    if (s->n == 0) {
+        return;
+    }
+    const uint8_t table = s->tables[s->rows[0]];
+    if (table < MAPS_MAX && table == s->tables[s->rows[s->n - 1]] && s->refused[table] > 0) {
+        s->spent_us[table] += took_us;
+    }
 }
 
 bool table_search_next(struct table_search *s, const struct flush_error *error, bool deferred)

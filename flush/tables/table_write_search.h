@@ -12,8 +12,8 @@
  * Step 1 gives up on a table after TABLE_SEARCH_STREAK consecutive refusals with one SQLSTATE, as when a
  * partition is missing. The table's remaining rows are then refused without a try, with that SQLSTATE. It
  * also gives up after TABLE_SEARCH_REFUSALS_MAX refusals of any kind, or TABLE_SEARCH_STREAK in a hurried
- * batch. Many of the remaining rows may then be good, so they get SQLSTATE_UNTRIED, which nothing
- * discards. */
+ * batch, and at a refusal that comes after `search_ms` of the table's own tries since its first. Many
+ * of the remaining rows may then be good, so they get SQLSTATE_UNTRIED, which nothing discards. */
 #ifndef WB_FLUSH_TABLE_WRITE_SEARCH_H
 #define WB_FLUSH_TABLE_WRITE_SEARCH_H
 
@@ -39,8 +39,9 @@ struct table_search {
     /* A bit for each table below 64 that may discard orphans and duplicates: no untried row may count as
      * one. */
     uint64_t discarding;
-    uint64_t ordered; /* likewise, for map_rows_must_keep_order: no row gets SQLSTATE_UNTRIED */
-    bool hurried;     /* see flush_batch */
+    uint64_t ordered;   /* likewise, for map_rows_must_keep_order: no row gets SQLSTATE_UNTRIED */
+    bool hurried;       /* see flush_batch */
+    unsigned search_ms; /* likewise */
     /* The outcome. */
     struct table_refusal **refusals; /* indexed by row; NULL: the row is written */
     uint32_t tries;
@@ -53,6 +54,7 @@ struct table_search {
     bool no_rewinds;
     uint32_t streak, streak_row; /* consecutive refusals with the table and SQLSTATE of streak_row */
     uint32_t refused[MAPS_MAX];  /* rows of each table that step 1 has refused alone, not for a lock */
+    uint64_t spent_us[MAPS_MAX]; /* in tries of that table alone, since the first of these refusals */
     uint32_t joint_rows;         /* the sum of the rows of all tries in step 2 */
 };
 
@@ -65,6 +67,8 @@ void table_search_refuse(
     struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent);
 /* The first try has failed. Choose it again, without the rows that were refused since. */
 void table_search_repeat(struct table_search *s);
+/* Record how long the current try took, before table_search_next. Needs `tables`. */
+void table_search_count_time(struct table_search *s, uint64_t took_us);
 /* Record the result of the current try, and choose the next try. @error is NULL if the try was accepted;
  * @deferred says that a deferred constraint raised the error. Returns false when the search has ended. */
 bool table_search_next(struct table_search *s, const struct flush_error *error, bool deferred);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "flush/flush_error.h"
 #include "flush/test/flush_session_test_help.h"
 #include "proto/level.h"
 #include "proto/test/maps_create.h"
@@ -604,6 +605,37 @@ TEST(a_slow_retry_makes_the_next_one_smaller)
     f.view.retries_due = 1;
     session_turn(&f);
     assert_proposed(&f, "RETRY 32");
+    session_fixture_deinit(&f);
+}
+
+TEST(a_slow_retry_with_a_third_of_its_rows_refused_makes_the_next_one_smaller)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    assert_retries(&f, "RETRY 64");
+    apply_begin(&f, 8, 32);
+    search_for_ms(&f, 8, 10, 1000);
+    on_heartbeat(&f);
+    f.view.retries_due = 1;
+    session_turn(&f);
+    assert_proposed(&f, "RETRY 16");
+    session_fixture_deinit(&f);
+}
+
+TEST(retries_begin_small_after_a_slow_search_has_given_up)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    begin_and_send(&f, 8, 10);
+    fail_and_isolate(&f, 0, 8, 12, 10);
+    session_pass(&f, 1000);
+    on_isolated(&f, 12, 8, FLUSH_UNTRIED_TEXT);
+    flush_session_pop(&f.s); /* QUARANTINE */
+    flush_session_quarantined(&f.s, 12, 8);
+    session_turn(&f);
+    commit_batch(&f, 12, 0);
+    on_heartbeat(&f);
+    assert_retries(&f, "RETRY 16");
     session_fixture_deinit(&f);
 }
 

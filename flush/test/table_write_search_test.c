@@ -14,6 +14,7 @@ struct search_case {
     bool hurried, discarding, ordered, retry;
     unsigned tried, untried; /* the outcome: refused rows with that SQLSTATE, and with SQLSTATE_UNTRIED */
     unsigned tries_max;
+    unsigned try_ms;
 };
 
 /* The last row is a good one of another table. */
@@ -27,6 +28,7 @@ static void check_case(const struct search_case *c)
     s.tables = tables;
     s.thorough_from = c->retry ? 0 : MAPS_MAX;
     s.hurried = c->hurried;
+    s.search_ms = 1000;
     s.discarding = c->discarding;
     s.ordered = c->ordered;
     bool fails;
@@ -35,6 +37,7 @@ static void check_case(const struct search_case *c)
         for (uint32_t i = 0; i < s.n; i++) {
             fails = fails || (s.rows[i] < ROWS && s.rows[i] % c->every == 0);
         }
+        table_search_count_time(&s, (uint64_t)c->try_ms * 1000);
     } while (table_search_next(&s, fails ? &error : NULL, false));
     unsigned tried = 0, untried = 0;
     for (uint32_t i = 0; i < ROWS; i++) {
@@ -59,6 +62,10 @@ TEST(a_search_gives_up_on_a_table_only_where_that_is_safe)
         {1, "23505", .hurried = true, .discarding = true, .tried = 32, .untried = ROWS - 32, .tries_max = 80},
         {2, "23514", .hurried = true, .ordered = true, .tried = ROWS / 2, .tries_max = 2 * ROWS},
         {1, "23514", .retry = true, .tried = ROWS, .tries_max = 2 * ROWS},
+        {2, "23514", .try_ms = 1000, .tried = 2, .untried = ROWS - 3, .tries_max = 20},
+        {ROWS, "23514", .try_ms = 1000, .tried = 1, .tries_max = 30},
+        {2, "23514", .try_ms = 1000, .ordered = true, .tried = ROWS / 2, .tries_max = 2 * ROWS},
+        {2, "23514", .try_ms = 1000, .retry = true, .tried = ROWS / 2, .tries_max = 2 * ROWS},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         check_case(&cases[i]);

@@ -21,6 +21,7 @@
 #include "flush/tables/table_write_search.h"
 #include "flush/tables/table_write_sql.h"
 #include "proto/base/alloc.h"
+#include "proto/base/clock.h"
 
 _Static_assert((int)PG_PARAMS_MAX >= (int)TABLE_WRITE_PARAMS_MAX, "a parameter for each field");
 
@@ -65,6 +66,7 @@ struct pg_table_batch {
     struct buf missing;
     size_t missing_len;
     /* The current try. */
+    uint64_t try_sent_ns;
     uint32_t try_duplicates;
     bool has_table_rows;
     bool refused;
@@ -184,6 +186,7 @@ struct pg_table_batch *pg_table_batch_create(struct pg_tables *t, const struct f
     b->search.followers = b->write.followers;
     b->search.thorough_from = batch->retry ? 0 : MAPS_MAX;
     b->search.hurried = batch->hurried;
+    b->search.search_ms = batch->search_ms;
     return b;
 }
 
@@ -472,6 +475,7 @@ static void batch_send_parts(struct pg_table_batch *b)
 
 static void batch_send_try(struct pg_table_batch *b)
 {
+    b->try_sent_ns = clock_boot_ns();
     b->has_table_rows = false;
     b->refused = false;
     if (b->search.rewind) {
@@ -671,6 +675,7 @@ static void batch_continue(struct pg_table_batch *b)
             batch_send_try(b);
         }
     } else if (!first_try_has_orphan || !batch_seek_orphans(b)) {
+        table_search_count_time(&b->search, (clock_boot_ns() - b->try_sent_ns) / 1000);
         if (b->write.n_rows == 0 ||
             !table_search_next(&b->search, b->refused ? &b->refusal : NULL, b->refused_deferred)) {
             return;

@@ -753,6 +753,23 @@ WRITE_TEST(many_bad_rows_leave_few_subtransactions)
     assert_rows("SELECT count(*), max(n), count(DISTINCT xmin::text) < 60 FROM t WHERE v = 1", "(150,1,t)");
 }
 
+WRITE_TEST(a_search_gives_up_on_a_slow_table_but_not_on_its_neighbor)
+{
+    create_function("PERFORM pg_sleep(0.02); IF NEW.v = 0 THEN RAISE 'no'; END IF; RETURN NEW;");
+    write_open(USERS "CREATE TABLE t (id int PRIMARY KEY, v int);"
+                     "CREATE TRIGGER f BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION f();"
+                     "SELECT wb.map('t:<id>', 't', value => 'v')");
+    for (int i = 1; i <= 5; i++) {
+        char key[32];
+        snprintf(key, sizeof key, "t:%d", i);
+        write_make(key, i % 2 == 0 ? "1" : "0");
+    }
+    write_update("u:1", "visits=7");
+    write_search_ms = 20;
+    write_refuse("t:1 P0001,t:3 P0001,t:4 WB010,t:5 WB010");
+    assert_rows("SELECT t.id, visits FROM t, u WHERE u.id = 1", "(2,7)");
+}
+
 WRITE_TEST(a_table_that_refuses_every_row_costs_few_statements)
 {
     write_open(

@@ -9,6 +9,7 @@
 enum { ROWS_MAX = 5000 };
 
 struct probe writer;
+unsigned write_search_ms;
 static struct maps *maps;
 static struct flush_table_row rows[ROWS_MAX];
 static uint32_t n_rows;
@@ -50,6 +51,7 @@ static void write_close(void)
 
 int write_teardown(void **state)
 {
+    write_search_ms = 0;
     write_close();
     execute("SELECT wb.unmap(pattern) FROM wb.maps; DROP SCHEMA public CASCADE; CREATE SCHEMA public;"
             "GRANT USAGE ON SCHEMA public TO node; DELETE FROM wb.entry");
@@ -212,6 +214,7 @@ void write_send(bool isolate)
     flush_batch_build(&batch, last_batch + 1, last_batch, entries, n_entries);
     last_batch++;
     batch.isolate = isolate;
+    batch.search_ms = write_search_ms;
     batch.yields = batch.contended = contended;
     batch.table_rows = mapped;
     batch.n_table_rows = n;

@@ -6,6 +6,7 @@
 #include "proto/test/test.h"
 
 extern struct probe writer;
+extern unsigned write_search_ms; /* see flush_batch; 0 at the start of each test */
 
 /* Setup of the group: a server with schema wb and a role `node`. */
 int write_setup(void **state);
