@@ -72,7 +72,8 @@ struct pg_flusher {
     struct pg_holder holder; /* valid while the fence is held */
     struct pg_tables tables; /* valid while the fence is held */
     bool failure_logged;     /* log only the first failure after a success */
-    /* See pg_result_blame_raise. wb.flush_isolate cannot see the source of an error, so pg_tables searches. */
+    /* pg_result_blame_raise has found a refusal. wb.flush_isolate cannot tell these, so pg_tables searches
+     * from now on. */
     bool trigger_raises;
     uint64_t counted_us; /* the last call of pg_flusher_count_time */
 };
