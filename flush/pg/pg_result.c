@@ -42,10 +42,18 @@ static bool error_is_raised(const PGresult *result)
     return strcmp(error_field(result, PG_DIAG_SOURCE_FUNCTION), "exec_stmt_raise") == 0;
 }
 
+/* Whether a function could not reach another server, as by dblink or postgres_fdw. Our session goes on. */
+static bool error_is_of_remote_server(const PGresult *result)
+{
+    return strncmp(error_field(result, PG_DIAG_SQLSTATE), "0800", 4) == 0 &&
+           strcmp(error_field(result, PG_DIAG_SEVERITY_NONLOCALIZED), "ERROR") == 0 &&
+           error_field(result, PG_DIAG_CONTEXT)[0] != '\0';
+}
+
 bool pg_result_blame_raise(const PGresult *result, bool mapped, struct flush_error *error)
 {
     if (error->class == FLUSH_ERROR_ROW || (error->class == FLUSH_ERROR_HALT && !mapped) ||
-        !error_is_raised(result)) {
+        !(error_is_raised(result) || error_is_of_remote_server(result))) {
         return false;
     }
     const struct flush_error was = *error;

@@ -753,6 +753,19 @@ WRITE_TEST(many_bad_rows_leave_few_subtransactions)
     assert_rows("SELECT count(*), max(n), count(DISTINCT xmin::text) < 60 FROM t WHERE v = 1", "(150,1,t)");
 }
 
+WRITE_TEST(a_trigger_that_cannot_reach_another_server_refuses_its_row)
+{
+    create_function("PERFORM public.dblink_exec('host=/nonexistent password=x', 'SELECT'); RETURN NEW;");
+    write_open(USERS "CREATE EXTENSION IF NOT EXISTS dblink; CREATE TABLE t (id int PRIMARY KEY, v text);"
+                     "CREATE TRIGGER f BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION f();"
+                     "SELECT wb.map('t:<id>', 't', value => 'v')");
+    write_update("u:1", "visits=7");
+    write_make("t:1", "a");
+    write_refuse("t:1 P0001");
+    assert_non_null(strstr(writer.faults[0].message, "08001"));
+    assert_int_equal(number("SELECT visits FROM u WHERE id = 1"), 7);
+}
+
 WRITE_TEST(a_search_gives_up_on_a_slow_table_but_not_on_its_neighbor)
 {
     create_function("PERFORM pg_sleep(0.02); IF NEW.v = 0 THEN RAISE 'no'; END IF; RETURN NEW;");
