@@ -21,6 +21,8 @@ WAYS = {
     "hibernate": Ids("CREATE SEQUENCE {0}_seq INCREMENT 50", drawn="nextval('{0}_seq')"),
     "hilo": Ids("CREATE SEQUENCE {0}_seq", drawn="nextval('{0}_seq') * 32768"),
     "computed": Ids("CREATE SEQUENCE counter_{0}", "bigint DEFAULT nextval('counter_{0}') - 999"),
+    "stale": Ids("CREATE SEQUENCE counter_{0}; CREATE SEQUENCE {0}_seq; SELECT setval('{0}_seq', 99999)",
+                 drawn="nextval('counter_{0}')"),
     "owned": Ids(after="CREATE SEQUENCE counter_{0} OWNED BY {0}.id", drawn="nextval('counter_{0}')"),
     "named": Ids("CREATE SEQUENCE counter_{0}", drawn="nextval('counter_{0}')",
                  arguments=", sequence => 'counter_{0}'"),

@@ -39,7 +39,7 @@ static void load_items(struct app *a)
 {
     app_change(a, TEXT("CREATE TABLE item (id int PRIMARY KEY, v text); "
                        "INSERT INTO item SELECT generate_series(1, %d), 'old'; "
-                       "SELECT wb.map('item:<id>', 'item', value => 'v')",
+                       "SELECT wb.map('item:<id>', 'item', value => 'v', sequence => 'none')",
                       ITEMS));
     assert_string_equal(a->warnings, "");
     assert_int_equal(read_items(a, 0), ITEMS);

@@ -71,8 +71,8 @@ TEST_WITH(the_user_is_told_of_ids_without_protection, catalog_reset, NULL)
             "only ids that are numbers"},
         {TABLE("int") CHILD "REVOKE ALL ON t FROM nodes, app, PUBLIC;", MAP_CHILD,
             "needs SELECT on column id"},
-        {TABLE("int") "CREATE SEQUENCE t_seq; REVOKE ALL ON t_seq FROM nodes, PUBLIC;", MAP,
-            "GRANT SELECT ON SEQUENCE public.t_seq"},
+        {TABLE("int") "CREATE SEQUENCE c; REVOKE ALL ON c FROM nodes, PUBLIC;", MAP ", sequence => 'c'",
+            "GRANT SELECT ON SEQUENCE public.c"},
     };
     static const struct map_call silent[] = {
         {COUNTER TABLE("int"), MAP ", sequence => 'none'", "shows"},

@@ -72,7 +72,11 @@ BEGIN
         CONTINUE WHEN id IS NULL;
         name := format('%s with %I %s', q.home, q.attname, id);
         is_own := q.home = wb.map_table_oid(m) AND q.attname = m.columns[q.i];
-        sequence := wb.map_trusted_sequence(q.sequence, q.home, q.attname, q.is_guess AND is_own);
+        sequence := q.sequence;
+        IF q.is_guess AND is_own THEN -- ids ahead of the sequence show that the guess is wrong
+            sequence := CASE (wb.map_unused_ids(q.sequence, q.home, q.attname, true)).before
+                            WHEN 9223372036854775807 THEN q.sequence END;
+        END IF;
         in_doubt := d.reason = 'in doubt' AND d.evidence -> 'doubted' ? q.field IS NOT FALSE;
         present := NULL;
         IF in_doubt THEN

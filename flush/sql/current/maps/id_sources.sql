@@ -88,7 +88,7 @@ $$;
 
 -- The columns whose ids column i of a mapping holds: as a key, or by a chain of foreign keys. `source` is
 --   sequence   `sequence` gives the ids out
---   guess      likewise, unless the table has ids ahead of that sequence: see wb.map_trusted_sequence
+--   guess      `sequence` probably does, but the highest id in `home` is safer to go by
 --   table      something else counts upward, so the highest id in `home` stands in for a sequence
 --   unknown    clients choose the ids of new rows, or an id is only a part of a key
 --   text       the ids come from a sequence, but are no numbers
@@ -161,7 +161,7 @@ SELECT EXISTS (
 $$;
 
 -- What protects the ids in column i of a mapping, if anything does. `id` survives dump and restore.
--- `sequence` is NULL if the ids of the table stand in for it.
+-- `sequence` is NULL if none is known.
 CREATE OR REPLACE FUNCTION wb.map_sequence(m wb.mapping, i int)
 RETURNS TABLE (id bigint, sequence regclass, home regclass, attname name, is_guess boolean)
 LANGUAGE plpgsql STABLE ROWS 1 SET search_path = pg_catalog, pg_temp SET jit = off AS $$
@@ -206,5 +206,6 @@ SELECT DISTINCT source <> 'unknown' OR wb.map_has_free_sequence(), 'after a fail
        wb.map_may_probe(s.home, s.attname, nodes) AS may_probe
  WHERE CASE WHEN source IN ('unknown', 'text') THEN s.home = wb.map_table_oid(m)
             WHEN source = 'table' THEN NOT may_probe
+            WHEN source = 'guess' AND may_probe THEN false
             ELSE NOT has_sequence_privilege(nodes, s.sequence, 'SELECT, USAGE') END
 $$;

@@ -30,20 +30,6 @@ BEGIN
 END
 $$;
 
--- p_sequence, or NULL if it was only guessed, and the table has ids ahead of it. Such ids come from another
--- sequence, or are computed from this one, as with Hibernate's hi/lo.
-CREATE OR REPLACE FUNCTION wb.map_trusted_sequence(p_sequence regclass, p_home regclass, p_column name,
-    p_is_probed_guess boolean) RETURNS regclass
-LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
-BEGIN
-    IF p_is_probed_guess THEN
-        RETURN CASE (wb.map_unused_ids(p_sequence, p_home, p_column, true)).before
-                   WHEN 9223372036854775807 THEN p_sequence END;
-    END IF;
-    RETURN p_sequence;
-END
-$$;
-
 -- Add the history of the mark p_last to p_unused. `first` is the sequence's value at its first mark, and
 -- `settled` one that is at least five minutes old. `next` was its value at the time `at`.
 CREATE OR REPLACE FUNCTION wb.map_next_mark(p_last jsonb, p_unused jsonb) RETURNS jsonb
@@ -74,13 +60,16 @@ EXCEPTION WHEN insufficient_privilege OR feature_not_supported OR object_not_in_
 END
 $$;
 
--- The sequences of all mappings, as an array for wb.map_mark_sequences and wb.map_mark_fork.
+-- The sequences of all mappings, as an array for wb.map_mark_sequences and wb.map_mark_fork. A guessed one
+-- counts only if its table is out of sight: the ids may come from another sequence, or be computed from this
+-- one, as with Hibernate's hi/lo.
 CREATE OR REPLACE FUNCTION wb.map_list_sequences() RETURNS jsonb
 LANGUAGE sql SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 SELECT coalesce(jsonb_agg(to_jsonb(used) || jsonb_build_object('timeline', wb.map_timeline(0))), '[]') FROM (
-    SELECT DISTINCT q.id, q.sequence::oid, home::oid, attname, is_guess,
-           wb.map_may_probe(home, attname, quote_ident(current_user)::regrole) AS may_probe
-      FROM wb.mapping AS m, generate_subscripts(m.columns, 1) AS i, wb.map_sequence(m, i) AS q) AS used
+    SELECT DISTINCT q.id, CASE WHEN NOT (is_guess AND may_probe) THEN q.sequence::oid END AS sequence,
+           home::oid, attname, may_probe
+      FROM wb.mapping AS m, generate_subscripts(m.columns, 1) AS i, wb.map_sequence(m, i) AS q,
+           wb.map_may_probe(home, attname, quote_ident(current_user)::regrole) AS may_probe) AS used
 $$;
 
 -- Store the unused ids of all mappings. The session remembers their sequences: a flush connects again
@@ -107,10 +96,8 @@ BEGIN
                WHERE key IN (SELECT jsonb_array_elements(sequences) ->> 'id'));
     PERFORM set_config('wbcache.marks', (calls + 1)::text, false);
     FOR s IN SELECT * FROM jsonb_to_recordset(sequences)
-                 AS (id text, sequence oid, home oid, attname name, is_guess boolean, may_probe boolean,
-                     timeline text) LOOP
+                 AS (id text, sequence oid, home oid, attname name, may_probe boolean, timeline text) LOOP
         BEGIN
-            s.sequence := wb.map_trusted_sequence(s.sequence, s.home, s.attname, s.is_guess AND s.may_probe);
             IF calls % 10 <> 0 AND has_sequence_privilege(s.sequence, 'SELECT, USAGE') THEN
                 CONTINUE WHEN coalesce(pg_sequence_last_value(s.sequence), 0)
                     = (marks -> s.id -> 'after')::bigint;

@@ -39,10 +39,9 @@ BEGIN
     END IF;
     SET LOCAL lock_timeout = '200ms';
     FOR s IN SELECT * FROM jsonb_to_recordset(wb.map_list_sequences())
-                 AS (id text, sequence oid, home oid, attname name, is_guess boolean, may_probe boolean)
+                 AS (id text, sequence oid, home oid, attname name, may_probe boolean)
               WHERE last.unused -> id ->> 'timeline' = wb.map_timeline(1) LOOP
         last.unused := last.unused #- ARRAY[s.id, 'timeline'];
-        s.sequence := wb.map_trusted_sequence(s.sequence, s.home, s.attname, s.is_guess AND s.may_probe);
         present := present || jsonb_build_object(s.id,
             (wb.map_unused_ids(s.sequence, s.home, s.attname, s.may_probe)).after);
         CONTINUE WHEN NOT (s.may_probe AND has_table_privilege(s.home, 'SELECT'));
