@@ -12,7 +12,6 @@
 #define SQLSTATE_HALT        "WB003"
 #define SQLSTATE_MAPS        "WB004"
 #define SQLSTATE_SWALLOWED   "WB006" /* a trigger has skipped a new row; the row is refused */
-#define SQLSTATE_UNTRIED     "WB010" /* a search has given up on the table before it came to the row */
 #define SQLSTATE_TAKEN       "WB007" /* another application has inserted the key first (CHANGED_NEW) */
 /* No server sends these two: see flush_error_other_server. */
 #define SQLSTATE_SERVER_LEFT "WB020"

@@ -49,6 +49,8 @@ static inline uint64_t nulls_among(uint64_t nulls, uint64_t field_bits)
 #define SQLSTATE_RESTRICT "23001"
 /* An addition waits for its row, which the mapping may not create. */
 #define SQLSTATE_MISSING "WB008"
+/* A search has given up on the table before it came to the row, which may be valid. */
+#define SQLSTATE_UNTRIED "WB010"
 
 /* Whether @sqlstate is the violation of a foreign key, a unique constraint or an exclusion constraint. */
 static inline bool sqlstate_concerns_another_row(const char *sqlstate)

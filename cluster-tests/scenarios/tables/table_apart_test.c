@@ -3,9 +3,11 @@
 #include "cluster-tests/harness/tables/app.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster-tests/harness/clients/redis_bulk.h"
 #include "cluster-tests/harness/group_sums.h"
+#include "cluster-tests/harness/program.h"
 
 enum { BUDGET = 17000, SHARE = 16000, ROWS = 15000 };
 
@@ -65,9 +67,24 @@ APP_TEST(the_good_rows_of_a_table_that_refuses_every_tenth_arrive_later)
     struct app *a = *state;
     create_tables(a, "CHECK (id % 10 <> 0)", "");
     assert_in_range(tries_before_an_order(a), 1, ROWS / 5);
-    group_sums_wait_quarantined(a->cluster, ROWS / 10, APP_WAIT_MS);
+    group_sums_wait_quarantined(a->cluster, ROWS / 10, 4 * APP_WAIT_MS); /* about 10,000 statements */
     sql(a, "SELECT count(*), max(views) FROM page", TEXT("%u|1", ROWS - ROWS / 10));
     repair_and_count(a, ROWS);
+}
+
+APP_TEST(dropping_the_refused_rows_of_a_table_spares_the_untried_ones)
+{
+    struct app *a = *state;
+    create_tables(a, "CHECK (id % 10 <> 0)", "");
+    tries_before_an_order(a);
+    app_pause_flush(a, true);
+    int code = program_wbclient(
+        a->cluster, WORDS("quarantine", "drop", "--table", "page", "--yes"), a->answer, sizeof a->answer);
+    assert_int_equal(code, strstr(a->answer, "left") != NULL ? 5 : 0);
+    app_pause_flush(a, false);
+    sql(a, "ALTER TABLE page DROP CONSTRAINT bad", "");
+    all_flushed(a);
+    sql(a, "SELECT count(*) FROM page WHERE id % 10 <> 0", TEXT("%u", ROWS - ROWS / 10));
 }
 
 int main(int argc, char **argv)

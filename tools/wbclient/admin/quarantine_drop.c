@@ -20,6 +20,7 @@ struct drop {
     struct bytes table, sqlstate, field; /* data is NULL unless the option is given */
     bool all, yes;
     struct maps *maps;  /* loaded only for --table */
+    size_t spared;      /* rows that the filters select, but that have not been tried yet */
     uint64_t listed_ms; /* when the list that the user confirms was loaded */
 };
 
@@ -92,11 +93,18 @@ static int drop_find_table(struct session *s, struct drop *d)
     return EXIT_DONE;
 }
 
-static bool drop_selects(const struct drop *d, const struct refused *row)
+static bool drop_filters_match(const struct drop *d, const struct refused *row)
 {
     const struct map *map = maps_find(d->maps, bytes_of(row->key, row->key_len));
     return (d->table.data == NULL || (map != NULL && map_has_table(map, d->table))) &&
            (d->sqlstate.data == NULL || args_is(d->sqlstate, row->sqlstate));
+}
+
+/* An untried row may be valid, so only its key or its SQLSTATE selects it. */
+static bool drop_selects(const struct drop *d, const struct refused *row)
+{
+    return drop_filters_match(d, row) &&
+           (d->n_keys > 0 || d->sqlstate.data != NULL || strcmp(row->sqlstate, SQLSTATE_UNTRIED) != 0);
 }
 
 static bool drop_confirm(const struct drop *d, size_t n)
@@ -170,8 +178,9 @@ static int drop_again(struct session *s, const struct drop *d, const struct refu
 
 static int drop_report(struct session *s, const struct drop *d, size_t n, uint64_t dropped)
 {
+    const bool is_complete = dropped >= n && d->spared == 0;
     if (s->json) {
-        session_print_json(json_pack("{s:b, s:I}", "ok", dropped >= n, "dropped", (json_int_t)dropped));
+        session_print_json(json_pack("{s:b, s:I}", "ok", is_complete, "dropped", (json_int_t)dropped));
     } else {
         printf("%s dropped\n", human_count(dropped).s);
     }
@@ -180,7 +189,12 @@ static int drop_report(struct session *s, const struct drop *d, size_t n, uint64
             human_count(n - dropped).s, n - dropped == 1 ? "it is" : "they are",
             d->field.data != NULL ? "no mapped row with a change of this field, or " : "");
     }
-    return dropped < n ? EXIT_CONDITION : EXIT_DONE;
+    if (!s->json && d->spared > 0) {
+        printf(
+            "%s not tried yet, and left as possibly valid: repeat the command later, or add --sqlstate %s\n",
+            human_count(d->spared).s, SQLSTATE_UNTRIED);
+    }
+    return is_complete ? EXIT_DONE : EXIT_CONDITION;
 }
 
 static int drop_selected(struct session *s, const struct drop *d, const struct refused_list *list)
@@ -228,6 +242,9 @@ static int drop_run(struct session *s, struct drop *d)
     }
     for (size_t i = 0; i < list.n; i++) {
         list.rows[i].settled = !drop_selects(d, &list.rows[i]);
+        if (list.rows[i].settled && drop_filters_match(d, &list.rows[i])) {
+            d->spared++;
+        }
     }
     if (d->n_keys > 0) {
         result = refused_list_select(s, &list, d->keys, d->n_keys);
