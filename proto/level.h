@@ -173,7 +173,8 @@ enum {
     LEVEL_WRITE_IDS = 8,
     /* Nodes tell each other the addresses of their plain ports. They only must be able to run this level. */
     LEVEL_PLAIN_ADDRESSES = 8,
-    /* A record of wb.dropped names its ids in doubt, and says if its row has further unflushed writes. */
+    /* A record of wb.dropped names its ids in doubt, says if its row has further unflushed writes, and has
+     * all that an insert needs. */
     LEVEL_RECORD_EVIDENCE = 8,
     /* An operator can erase the records of a key from wb.dropped. */
     LEVEL_ERASURES = 8,

@@ -100,7 +100,8 @@ static void record_add_doubted(struct buf *out, const struct dropped_write *w)
 {
     struct bytes texts[MAP_FIELDS_MAX];
     map_split_value(w->map, w->key, w->value != NULL ? value_bytes(w->value) : bytes_of(NULL, 0), texts);
-    buf_printf(out, ",\"evidence\":{\"doubted\":{");
+    json_begin_member(out, "doubted");
+    buf_printf(out, "{");
     for (uint32_t i = 0; i < w->map->n_fields; i++) {
         const struct map_field *field = &w->map->fields[i];
         int64_t id;
@@ -110,7 +111,44 @@ static void record_add_doubted(struct buf *out, const struct dropped_write *w)
             buf_printf(out, "true");
         }
     }
-    buf_printf(out, "}}");
+    buf_printf(out, "}");
+}
+
+/* The absent fields that an insert leaves NULL, as in table_value_of_new_row. Others get their DEFAULT. */
+static void record_add_nulls(struct buf *out, const struct dropped_write *w)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(w->map, w->key, value_bytes(w->value), texts);
+    json_begin_member(out, "nulls");
+    buf_printf(out, "{");
+    for (uint32_t i = w->map->n_keys; i < w->map->n_fields; i++) {
+        const struct map_field *field = &w->map->fields[i];
+        const uint64_t inserted_by = field->bit | (field->merge->adds ? 0 : CHANGED_MADE);
+        if (texts[i].data == NULL && nulls_among(w->past->nulls, field->bit) != 0 &&
+            (w->changed_columns & inserted_by) != 0) {
+            json_begin_member(out, field->def->name);
+            buf_printf(out, "true");
+        }
+    }
+    buf_printf(out, "}");
+}
+
+static void record_add_evidence(struct buf *out, const struct dropped_write *w)
+{
+    buf_printf(out, ",\"evidence\":{");
+    if (w->doubts != NULL) {
+        record_add_doubted(out, w);
+    } else if (w->row_goes_on) {
+        buf_printf(out, "\"row_goes_on\":true");
+    }
+    if (w->value != NULL && !w->map->kind->appended) {
+        record_add_nulls(out, w);
+    }
+    if (w->map->def->sql_created != NULL && w->past->made_ms != 0) {
+        json_begin_member(out, "made_ms");
+        buf_printf(out, "%" PRIu64, w->past->made_ms);
+    }
+    buf_printf(out, "}");
 }
 
 /* A value that is no row: as in wb.entry, unless it is larger than any row. */
@@ -149,10 +187,8 @@ struct value *dropped_value(const struct dropped_write *w, struct bytes record_k
     }
     if (w->map != NULL && (w->changed_columns & CHANGED_UNCHECKED) == 0) {
         record_add_fields(&json, w);
-        if (w->doubts != NULL) {
-            record_add_doubted(&json, w);
-        } else if (w->row_goes_on) {
-            buf_printf(&json, ",\"evidence\":{\"row_goes_on\":true}");
+        if (w->past != NULL) {
+            record_add_evidence(&json, w);
         }
     } else if (w->value != NULL) {
         record_add_whole_value(&json, w);
@@ -192,6 +228,14 @@ static bool select_changes(const struct state *s, const struct state_row *row, e
         changed |= CHANGED_MADE;
     } else if ((changed & CHANGED_DELETES) != 0) {
         changed |= map->field_bits & ~map->sum_bits;
+    }
+    if (s->level >= LEVEL_RECORD_EVIDENCE && !map->kind->appended) {
+        if ((changed & CHANGED_DELETES) != 0) { /* the bit may be that of the deleted row */
+            changed &= ~CHANGED_EXPIRY;
+            changed |= state_row_columns_of_new_life(row->entry) & CHANGED_EXPIRY;
+        } else if ((changed & columns & CHANGED_MADE) != 0 && !row->blind && w->expires_at_ms != 0) {
+            changed |= CHANGED_EXPIRY; /* an insert has the expiry of the copy */
+        }
     }
     const bool adds_set_member = (changed & columns & CHANGED_MADE) != 0 &&
                                  map->kind->key_type == VALUE_SET && s->level >= LEVEL_MEMBER_RECORDS;
@@ -252,6 +296,7 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
         .expires_at_ms = state_entry_expires_at_ms(e)};
     if (s->level >= LEVEL_RECORD_EVIDENCE) {
         w.doubts = reason == DROP_IN_DOUBT ? &s->id_marks : NULL;
+        w.past = row != NULL ? &row->past : NULL;
         w.row_goes_on = columns != DROP_ALL_COLUMNS;
     }
     const struct state_batch *batch = state_entry_batch(e);

@@ -283,6 +283,13 @@ static bool key_part_is_meant(const struct map *map, uint32_t i, struct bytes te
     return spell_part(text, map->fields[i].def, &s);
 }
 
+bool key_part_means(const struct map *map, uint32_t i, struct bytes text, struct bytes part)
+{
+    struct spelling s;
+    return text.len <= LIMIT_KEY_BYTES && spell_part(text, map->fields[i].def, &s) &&
+           bytes_equal(bytes_of(s.text, s.len), part);
+}
+
 /* Explain why a text cannot be part of a key although it is spelled as PostgreSQL prints it. */
 static const char *key_type_misfit(Wbmap__Field__KeyType type)
 {

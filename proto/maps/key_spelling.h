@@ -13,5 +13,7 @@
  * @map is what maps_find returns for @key. */
 bool key_is_misleading(
     const struct maps *maps, const struct map *map, struct bytes key, char refusal[LIMIT_REFUSAL_BYTES + 1]);
+/* Does @text, in whatever spelling, mean the value @part of the key's column @i? */
+bool key_part_means(const struct map *map, uint32_t i, struct bytes text, struct bytes part);
 
 #endif

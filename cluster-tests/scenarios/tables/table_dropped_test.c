@@ -378,6 +378,72 @@ DROPPED_TEST(an_erased_row_comes_back_only_on_demand_and_a_write_in_the_batch_of
     sql(a, "SELECT name FROM job ORDER BY id", "new c");
 }
 
+DROPPED_TEST(a_record_inserts_the_row_that_the_flush_inserts)
+{
+    struct app *a = *state;
+    static const char *const expiries[] = {"timestamptz DEFAULT now() + '1 day'",
+        "timestamp NOT NULL DEFAULT '2001-01-01'", "bigint DEFAULT 4000000000000"};
+    for (size_t i = 0; i < 3; i++) {
+        app_change(
+            a, TEXT("CREATE TABLE memo%zu (id int PRIMARY KEY, fixed text DEFAULT 'f', computed text DEFAULT"
+                    " current_schema, body text, ends %s); SELECT wb.map('m%zu:<id>', 'memo%zu', fields =>"
+                    " '{fixed, computed, body}', expires => 'ends', time_zone => 'UTC')",
+                   i, expiries[i], i, i));
+    }
+    const char *commands[27 + 1] = {0};
+    static const char *const steps[][2] = {{"HSET", "1 body b"}, {"HSET", "2 fixed a computed a body b"},
+        {"HDEL", "2 fixed computed"}, {"HSET", "3 body b"}, {"PERSIST", "3"}, {"HSET", "4 body a"},
+        {"EXPIRE", "4 900"}, {"DEL", "4"}, {"HSET", "4 body b"}};
+    char texts[27][64];
+    for (size_t i = 0; i < 27; i++) {
+        snprintf(texts[i], sizeof texts[i], "%s m%zu:%s", steps[i % 9][0], i / 9, steps[i % 9][1]);
+        commands[i] = texts[i];
+        cache(a, commands[i], "[!E]*");
+    }
+    all_flushed(a);
+    static const char rows[] = "SELECT id, fixed, computed, body, (ends > now())::text FROM memo0 UNION ALL"
+                               " SELECT id + 10, fixed, computed, body, ends::text FROM memo1 UNION ALL"
+                               " SELECT id + 20, fixed, computed, body, ends::text FROM memo2 ORDER BY 1";
+    sql(a, rows, "1|f|public|b|true 2|NULL|NULL|b|true 3|f|public|b|NULL *");
+    char *flushed = strdup(a->answer);
+    for (unsigned i = 0; i < 12; i++) {
+        cache(a, TEXT("DEL m%u:%u", i / 4, i % 4 + 1), "1");
+    }
+    all_flushed(a);
+    drop_writes(a, WORDS("memo0", "memo1", "memo2"), commands);
+
+    say("a record of an older node does not tell NULL from DEFAULT");
+    sql(a, "BEGIN; UPDATE wb.dropped SET evidence = evidence - 'nulls' WHERE key = 'm0:2'", "");
+    sql(a, "SELECT key, detail FROM " CALL_APPLY(ASSUME_ALL) " WHERE outcome <> 'applied'",
+        "m0:2|write it by hand*");
+    sql(a, "ROLLBACK", "");
+    sql(a, "SELECT DISTINCT outcome FROM " CALL_APPLY(ASSUME_ALL), "applied");
+    sql(a, rows, flushed);
+    free(flushed);
+}
+
+DROPPED_TEST(a_soft_delete_outdates_only_the_records_before_it)
+{
+    struct app *a = *state;
+    app_change(a, JOBS "UPDATE job SET gone = now() WHERE id < 3;" MAP_JOBS(", deletes => 'gone'"));
+    drop_writes(a, WORDS("job"), WORDS("HSET job:1 name x", "HSET job:2 name x", "HSET job:3 name x"));
+    sql(a, "UPDATE job SET gone = now() WHERE id > 1", "");
+    sql(a, APPLY(ASSUME_ALL), "job:1|failed|{} job:2|outdated|{} job:3|outdated|{}");
+}
+
+DROPPED_TEST(a_recorded_delete_does_not_cascade)
+{
+    struct app *a = *state;
+    app_change(a, JOBS "CREATE TABLE hold (job int REFERENCES job); INSERT INTO hold VALUES (1), (2), (3);"
+                       "CREATE TABLE note (job int REFERENCES job ON DELETE CASCADE);"
+                       "CREATE TABLE link (job int REFERENCES job ON DELETE SET NULL);" MAP_JOBS(""));
+    drop_writes(a, WORDS("job"), WORDS("DEL job:1", "DEL job:2", "DEL job:3"));
+    sql(a, "DELETE FROM hold; INSERT INTO note VALUES (1); INSERT INTO link VALUES (2)", "");
+    sql(a, "SELECT outcome, detail FROM " CALL_APPLY(ASSUME_ALL) " ORDER BY key",
+        "failed|*public.note* failed|*public.link* applied|NULL");
+    sql(a, "SELECT * FROM note, link", "1|2");
+}
+
 DROPPED_TEST(a_dropped_field_does_not_vouch_for_a_row_whose_other_writes_go_on)
 {
     struct app *a = *state;
@@ -492,7 +558,7 @@ DROPPED_TEST(erasing_a_key_reaches_the_quarantine_and_the_records)
     for (int round = 0; round < 2; round++) {
         for (unsigned id = 1; id <= 2; id++) {
             cache(a, TEXT("WB.ADD job:%u steps 11 name secret", id), "OK");
-            cache(a, TEXT("XADD notes * job %u body secret", id), "*-*");
+            cache(a, TEXT("XADD notes * job %s%u body secret", id == 1 ? "+0" : "", id), "*-*");
             cache(a, TEXT("SADD labels:%u secret", id), "1");
         }
         wbclient(a, WORDS("flush"), 0);

@@ -77,6 +77,25 @@ BEGIN
 END
 $$;
 
+-- Does p_text, in whatever spelling, mean the value p_part of a key's column?
+CREATE OR REPLACE FUNCTION wb.dropped_means(p_text text, p_part text, p_key_type text) RETURNS boolean
+LANGUAGE plpgsql STABLE STRICT SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN p_text = p_part OR CASE
+        WHEN p_key_type ^@ 'int' THEN p_text::int8 = p_part::int8
+        WHEN p_key_type = 'uuid' THEN p_text::uuid = p_part::uuid
+        WHEN p_key_type = 'date' THEN p_text::date = p_part::date
+        WHEN p_key_type = 'timestamp' THEN p_text::timestamp = p_part::timestamp
+        WHEN p_key_type = 'timestamptz' THEN p_text::timestamptz = p_part::timestamptz
+        WHEN p_key_type = 'inet' THEN p_text::inet = p_part::inet
+        WHEN p_key_type = 'bpchar' THEN rtrim(p_text) = p_part
+        WHEN p_key_type = 'citext' THEN lower(p_text) = p_part
+        ELSE false END;
+EXCEPTION WHEN data_exception THEN
+    RETURN false;
+END
+$$;
+
 -- Delete the records of a key, of its members and events, and of the writes that refer to its row. p_mapping
 -- and p_fields describe that row, if there is one. tools/wbclient/admin/erase.c has the same rule.
 CREATE OR REPLACE FUNCTION wb.dropped_erase(p_key text, p_mapping text, p_fields jsonb) RETURNS void
@@ -87,15 +106,16 @@ BEGIN
     DELETE FROM wb.dropped WHERE key = p_key
         OR key ^@ CASE WHEN p_key ~ '^[^{]*[{][^}]+[}]' THEN p_key || ':' ELSE '{' || p_key || '}:' END;
     FOR child IN
-        SELECT m.pattern, (SELECT jsonb_object_agg(m.fields[link[i + 1] + 1], p_fields -> parent.fields[i])
-                             FROM generate_subscripts(parent.key_types, 1) AS i) AS reference
+        SELECT m.pattern, parent.key_types, parent.fields AS referenced, m.fields AS referring, link
           FROM wb.mapping AS parent, wb.mapping AS m,
                unnest((wb.map_facts(m, quote_ident(current_user)::regrole)).parents) AS link_text,
                CAST(link_text AS bigint[]) AS link
          WHERE parent.pattern = p_mapping AND link[1] = parent.id AND cardinality(link) > 1
     LOOP
-        DELETE FROM wb.dropped
-         WHERE mapping = child.pattern AND (fields @> child.reference OR sums @> child.reference);
+        DELETE FROM wb.dropped WHERE mapping = child.pattern AND EXISTS (
+            SELECT FROM unnest(ARRAY[fields, sums]) AS sent, generate_subscripts(child.key_types, 1) AS i
+             GROUP BY sent HAVING bool_and(wb.dropped_means(sent ->> child.referring[child.link[i + 1] + 1],
+                                      p_fields ->> child.referenced[i], child.key_types[i]) IS TRUE));
     END LOOP;
 END
 $$;

@@ -73,6 +73,7 @@ void state_last_copy_give_up(
         .type = row->map->kind->row_type,
         .value = last->value,
         .expires_at_ms = last->expires_at_ms,
+        .past = s->level >= LEVEL_RECORD_EVIDENCE ? &row->past : NULL,
         .earlier_ms = s->stamp_ms > 0 ? 1 : 0, /* than a record of the delete */
         .changed_columns = (row->changed | row->batched) & ~CHANGED_DELETES};
     state_row_sums(row, &w.sums);

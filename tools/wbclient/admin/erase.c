@@ -4,6 +4,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
+#include "proto/maps/key_spelling.h"
 #include "proto/slot.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/maps.h"
@@ -37,19 +38,25 @@ static bool row_refers_to(const struct maps *maps, const struct wbcache_quaranti
 {
     const struct bytes key = bytes_of(row->key, row->key_len);
     const struct map *map = maps_find(maps, key);
-    struct bytes texts[MAP_FIELDS_MAX];
-    if (map == NULL || !map_split_key(map, key, texts)) {
+    const struct map *parent = maps_find(maps, owner);
+    struct bytes texts[MAP_FIELDS_MAX], parts[MAP_FIELDS_MAX];
+    if (map == NULL || parent == NULL || !map_split_key(map, key, texts) ||
+        !map_split_key(parent, owner, parts)) {
         return false;
     }
     const struct bytes value = bytes_of(row->value, row->value_len);
     bool fits = map->kind->row_type == VALUE_STRING || fields_valid_as(VALUE_HASH, value);
     map_split_value(map, key, fits ? value : bytes_of(NULL, 0), texts);
-    struct buf parent = {0};
     bool refers = false;
     for (size_t i = 0; i < map->def->n_references && !refers; i++) {
-        refers = map_parent_key(map, i, texts, &parent) && bytes_equal(buf_bytes(&parent), owner);
+        const Wbmap__Reference *link = map->def->references[i];
+        refers = link->parent == parent->def->id && link->n_fields == parent->n_keys;
+        for (uint32_t k = 0; k < parent->n_keys && refers; k++) {
+            const uint32_t field = link->fields[k];
+            refers = field < map->n_fields && texts[field].data != NULL &&
+                     key_part_means(parent, k, texts[field], parts[k]);
+        }
     }
-    buf_deinit(&parent);
     return refers;
 }
 

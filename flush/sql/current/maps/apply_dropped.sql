@@ -14,7 +14,7 @@ LANGUAGE sql IMMUTABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT '{same id, free id, not deleted, only added, newest}'::text[]
 $$;
 
--- Compare the record d with the state p_row of its row (NULL: none, or soft-deleted).
+-- Compare the record d with the state p_row of its row (NULL: none).
 --   outdated   why nothing of d may be written, or NULL
 --   needs      what must be assumed to write anything
 --   kept       the columns that d must leave alone: newer ones, and without p_newest those of unknown age
@@ -25,15 +25,21 @@ LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     was jsonb := nullif(d.evidence -> 'row', 'null');
     changed text[] := ARRAY(SELECT key FROM jsonb_each(was - 'xmin') WHERE value <> p_row -> key);
+    mark text := m.columns[array_position(m.roles, 'deletes')];
     c record;
 BEGIN
+    IF p_row ->> mark IS NOT NULL THEN
+        p_row := NULL;
+    END IF;
     needs := CASE WHEN d.reason = 'deleted' THEN '{newest}' ELSE '{}' END;
     kept := '{}';
     writes := p_row IS NULL AND wb.dropped_writes(d, m) OR p_row IS NOT NULL AND d.deleted;
     IF m.appends OR p_row IS NULL AND NOT writes THEN
         RETURN;
     ELSIF p_row IS NULL THEN
-        outdated := CASE WHEN was IS NOT NULL THEN 'the row has been deleted' END;
+        -- A soft delete that the record has seen is older than the record.
+        outdated := CASE WHEN was IS NOT NULL AND (was ->> mark IS NULL OR mark = ANY (changed))
+                         THEN 'the row has been deleted' END;
         needs := needs || '{not deleted}';
         RETURN;
     ELSIF d.deleted THEN
@@ -148,8 +154,7 @@ BEGIN
             wb.dropped_key_sql(m, '$1')) INTO present USING d.fields;
     END IF;
     is_marked := state ->> m.columns[array_position(m.roles, 'deletes')] IS NOT NULL;
-    verdict := wb.dropped_judge(d, m, CASE WHEN NOT is_marked THEN nullif(state, 'null') END,
-        'newest' = ANY (p_assume));
+    verdict := wb.dropped_judge(d, m, nullif(state, 'null'), 'newest' = ANY (p_assume));
     FOR q IN SELECT * FROM wb.dropped_ids(d, m) WHERE in_doubt AND name <> ALL (p_inserted) LOOP
         IF q.present IS NULL AND q.is_own AND state = 'null' THEN
             verdict.needs := verdict.needs || CASE WHEN verdict.writes THEN ARRAY['free id'] END;
@@ -186,7 +191,7 @@ BEGIN
         DELETE FROM wb.own_dropped WHERE id = d.id AND outcome = 'applied';
         RETURN;
     ELSIF wb.dropped_writes(d, m) THEN
-        PERFORM wb.map_refuse('the row is soft-deleted') WHERE is_marked;
+        PERFORM wb.map_refuse('write it by hand: the row is soft-deleted') WHERE is_marked;
         PERFORM wb.map_refuse('the row is missing, and the mapping inserts none')
           WHERE (state = 'null' OR d.deleted) AND NOT (m.creates OR m.appends);
         -- The foreign key would accept a stranger who gets the id at this moment.

@@ -8,7 +8,7 @@ SELECT CASE
     WHEN c.role = 'fields' AND c.sql_type ~ 'with time zone|^tstz' AND sent IS NOT NULL
         THEN format('%s.map_from_utc_text(%L, NULL::%s)', (wb.map_home()).schema, sent, c.sql_type)
     WHEN c.role IN ('key', 'fields') THEN quote_literal(sent)
-    WHEN instant IS NULL OR instant = 'infinity' AND NOT c.not_null THEN NULL
+    WHEN instant IS NULL OR instant = 'infinity' THEN NULL
     WHEN c.type = 'int8'::regtype
         THEN (extract(epoch FROM least(instant, '9999-12-31 23:59:59.999')) * 1000)::bigint::text
     ELSE quote_literal(instant) || '::timestamptz' END
@@ -21,7 +21,23 @@ SELECT CASE
            END) AS given (sent, instant)
 $$;
 
+-- The SQL for the expiry column c of a key without an expiry, as in table_value_of_expiry. p_removed: a
+-- command has removed the expiry.
+CREATE OR REPLACE FUNCTION wb.dropped_no_expiry(c wb.map_column, p_removed boolean) RETURNS text
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    in_ms boolean := c.type = 'int8'::regtype;
+BEGIN
+    RETURN format('coalesce((SELECT e FROM (SELECT (%s)::%s) AS given (e) WHERE %s), %L)',
+        coalesce(CASE WHEN NOT p_removed OR wb.map_initial(c) IS NOT NULL THEN c.sql_default END, 'NULL'),
+        c.sql_type,
+        CASE WHEN in_ms THEN 'e NOT BETWEEN 1e11 AND extract(epoch FROM now()) * 1000' ELSE 'e > now()' END,
+        CASE WHEN NOT c.not_null THEN NULL WHEN in_ms THEN '253402300799000' ELSE 'infinity' END);
+END
+$$;
+
 -- The columns of the mapping, with their values in an UPDATE and in an INSERT; NULL leaves a column out.
+-- The rules are those of flush/tables/table_value_sql.c.
 CREATE OR REPLACE FUNCTION wb.dropped_columns(d wb.dropped, m wb.mapping)
 RETURNS TABLE (name text, role text, updated text, inserted text)
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
@@ -30,16 +46,23 @@ DECLARE
     sum text;
     merged text;
     initial text;
+    stays_null boolean;
 BEGIN
+    -- The time for the column of `created`.
+    d.dropped_at := coalesce(to_timestamp((d.evidence -> 'made_ms')::numeric / 1000), d.dropped_at);
     FOREACH c IN ARRAY wb.map_column_facts(m, wb.map_table_oid(m), quote_ident(current_user)::regrole) LOOP
         name := quote_ident(c.name);
         role := c.role;
         IF m.merges ->> c.name = 'follows' AND d.sums ? ('>' || c.field) THEN
             d.fields := d.fields || jsonb_build_object(c.field, d.sums -> c.field);
-            inserted := wb.dropped_value(d, c);
+            inserted := coalesce(wb.dropped_value(d, c), CASE WHEN c.not_null THEN c.sql_default END, 'NULL');
             updated := format('CASE WHEN %s %L THEN %s ELSE %s END', wb.map_beats_sql(m),
-                d.sums ->> ('>' || c.field), name,
-                coalesce(inserted, CASE WHEN c.not_null THEN c.sql_default END, 'NULL'));
+                d.sums ->> ('>' || c.field), name, inserted);
+            RETURN NEXT;
+            CONTINUE;
+        ELSIF role = 'expires' THEN
+            inserted := coalesce(wb.dropped_value(d, c), wb.dropped_no_expiry(c, d.expires_at IS NOT NULL));
+            updated := CASE WHEN d.expires_at IS NOT NULL THEN inserted END;
             RETURN NEXT;
             CONTINUE;
         END IF;
@@ -58,9 +81,13 @@ BEGIN
             WHEN sum IS NOT NULL THEN format(merged, name, sum, coalesce(d.sums ->> ('>' || c.field), '0'))
             WHEN inserted IS NOT NULL THEN inserted
             WHEN role IN ('bumps', 'version') THEN format('coalesce(%s, 0) + 1', name)
-            WHEN role = 'fields' AND d.fields ? c.field OR role = 'expires' AND d.expires_at IS NOT NULL
-                THEN CASE WHEN c.not_null THEN 'DEFAULT' ELSE 'NULL' END END;
-        inserted := CASE WHEN sum IS NULL THEN coalesce(inserted, initial)
+            WHEN role = 'fields' AND d.fields ? c.field
+                THEN CASE WHEN c.not_null THEN coalesce(initial, 'DEFAULT') ELSE 'NULL' END END;
+        -- Without a list from the nodes, see dropped_write.
+        stays_null := role = 'deletes' OR role = 'fields' AND NOT c.not_null AND NOT m.appends
+            AND coalesce(d.evidence -> 'nulls', d.fields) ? c.field;
+        inserted := CASE
+            WHEN sum IS NULL THEN coalesce(inserted, CASE WHEN stays_null THEN 'NULL' END, initial)
             ELSE format(merged, coalesce(initial, 'NULL'), sum, coalesce(d.sums ->> ('>' || c.field), '0'))
             END;
         RETURN NEXT;
@@ -174,6 +201,34 @@ BEGIN
 END
 $$;
 
+-- Refuse to delete the row of the record d if a foreign key would delete or change other rows, whose age is
+-- unknown. The lock on the row keeps new ones away.
+CREATE OR REPLACE FUNCTION wb.dropped_refuse_cascade(d wb.dropped, m wb.mapping) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    home regclass := wb.map_table_oid(m);
+    link record;
+    has_rows boolean;
+BEGIN
+    FOR link IN
+        SELECT conrelid::regclass AS child, string_agg(format('t.%I OPERATOR(%s.%s) c.%I', p.attname,
+                   oprnamespace::regnamespace, oprname, c.attname), ' AND ') AS condition
+          FROM pg_constraint AS k, unnest(confkey, conkey, conpfeqop) AS pair (referenced, referring, equals)
+          JOIN pg_operator AS o ON o.oid = equals, pg_attribute AS p, pg_attribute AS c
+         WHERE confdeltype NOT IN ('a', 'r') AND conparentid = 0
+           AND confrelid IN (SELECT home UNION SELECT relid FROM pg_partition_tree(home)
+                             UNION SELECT pg_partition_ancestors(home))
+           AND (p.attrelid, p.attnum, c.attrelid, c.attnum) = (confrelid, referenced, conrelid, referring)
+         GROUP BY k.oid, conrelid
+    LOOP
+        EXECUTE format('SELECT EXISTS (SELECT FROM %s AS t JOIN %s AS c ON %s WHERE %s)', home, link.child,
+            link.condition, wb.dropped_key_sql(m, '$1')) INTO has_rows USING d.fields;
+        PERFORM wb.map_refuse('write it by hand: the delete would cascade to rows of %s, which may be newer',
+            link.child::text) WHERE has_rows;
+    END LOOP;
+END
+$$;
+
 -- Write the record d. p_exists: its row exists, and is locked.
 CREATE OR REPLACE FUNCTION wb.dropped_write(d wb.dropped, m wb.mapping, p_exists boolean) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
@@ -187,12 +242,19 @@ BEGIN
            string_agg(inserted, ', ') AS texts
       INTO c FROM wb.dropped_columns(d, m);
     IF p_exists AND d.deleted AND mark IS NULL THEN
+        PERFORM wb.dropped_refuse_cascade(d, m);
         PERFORM wb.dropped_execute(d, m, format('DELETE FROM %s AS t WHERE %s', c.relation, c.key));
     ELSIF p_exists THEN
         PERFORM wb.dropped_execute(d, m, format('UPDATE %s AS t SET %s WHERE %s', c.relation,
             concat_ws(', ', CASE WHEN d.deleted THEN mark || ' = now()' END, c.assignments), c.key));
     END IF;
     IF wb.dropped_writes(d, m) AND (d.deleted OR NOT p_exists) THEN
+        -- Below level 8, a null may also be a field that a new row has left out. The reasons that are spared
+        -- here are those of updates.
+        PERFORM wb.map_refuse('write it by hand: the record does not say if %s is NULL or its DEFAULT', name)
+           FROM unnest(wb.map_column_facts(m, wb.map_table_oid(m), quote_ident(current_user)::regrole))
+          WHERE d.fields -> field = 'null' AND sql_default IS NOT NULL AND NOT not_null
+            AND d.evidence -> 'nulls' IS NULL AND d.reason NOT IN ('deleted', 'missing');
         PERFORM wb.dropped_execute(d, m,
             format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s', c.relation, c.names, c.texts));
     END IF;
