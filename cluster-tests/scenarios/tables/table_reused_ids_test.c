@@ -230,6 +230,17 @@ APP_TEST(an_overwritten_field_counts_as_lost_and_a_retry_ahead_of_the_sequence_i
     sql(a, TEXT("%s; " SIGN_UP("next"), a->answer), "");
 }
 
+APP_TEST(an_erased_row_is_deleted_again_after_a_failover)
+{
+    struct app *a = *state;
+    map_customers(a);
+    pg_copy_create(a->cluster, "unerased");
+    assert_int_equal(
+        program_wbclient(a->cluster, WORDS("erase", "customer:1"), a->answer, sizeof a->answer), 0);
+    promote(a, "unerased", "SELECT");
+    sql_soon(a, "SELECT count(*) FROM customer", "0");
+}
+
 APP_TEST(fewer_rights_only_widen_the_doubt)
 {
     struct app *a = *state;

@@ -91,13 +91,25 @@ static bool key_is_erasable(const struct maps *maps, struct bytes key)
     return map == NULL || (map_deletes_rows(map) && map_is_reachable(map));
 }
 
+/* A cached absence may be outdated. But forgetting a key that was just deleted would keep the delete from
+ * being repeated after a failover. */
+static int erase_key(struct session *s, struct bytes key)
+{
+    bool existed, forgotten;
+    int code = wbcache_del(s->cache, key.data, key.len, &existed);
+    if (code != WBCACHE_OK || existed) {
+        return code;
+    }
+    code = wbcache_forget_key(s->cache, key.data, key.len, &forgotten);
+    return code == WBCACHE_OK ? wbcache_del(s->cache, key.data, key.len, &existed) : code;
+}
+
 static int erase_keys(struct session *s, const struct erasure *e)
 {
     int code = WBCACHE_OK;
     for (size_t i = 0; i < e->n && code == WBCACHE_OK; i++) {
-        bool existed;
         if (key_is_erasable(e->maps, e->keys[i])) {
-            code = wbcache_del(s->cache, e->keys[i].data, e->keys[i].len, &existed);
+            code = erase_key(s, e->keys[i]);
         }
     }
     return erase_check(s, code);
@@ -183,9 +195,11 @@ static int erase_confirm(struct session *s, const struct erasure *e)
         if (map != NULL && (!map_is_reachable(map) || map->def->sql_deleted != NULL)) {
             session_say(s, "erase: this command deletes no rows of %s: use SQL", map->def->sql_table);
         }
-        if (map_is_reachable(map)) {
+        if (map_is_reachable(map) && !key_is_erasable(e->maps, key)) {
             code = wbcache_forget_key(s->cache, key.data, key.len, &forgotten);
-            code = code == WBCACHE_OK ? wbcache_exists(s->cache, key.data, key.len, &exists) : code;
+        }
+        if (map_is_reachable(map) && code == WBCACHE_OK) {
+            code = wbcache_exists(s->cache, key.data, key.len, &exists);
         }
         if (code != WBCACHE_OK) {
             return output_failure(s, code);
