@@ -184,7 +184,7 @@ BEGIN
     PERFORM wb.map_await_leases();
     m := wb.map_fit(m);
     PERFORM wb.map_refuse('sequence needs a placeholder for an integer column in the pattern')
-      WHERE sequence <> 'none' AND wb.map_id_column(m) IS NULL;
+      WHERE sequence OPERATOR(pg_catalog.<>) 'none' AND wb.map_id_column(m) IS NULL;
     PERFORM wb.map_check_merges(m);
     PERFORM wb.map_refuse_seconds(m);
     m.time_zone := wb.map_choose_zone(m, time_zone);
