@@ -234,7 +234,7 @@ struct sim_copy {
     uint64_t versions[SIM_KEYS_MAX]; /* of the history's keys */
 };
 
-/* The last replacement of the database, if that was a switchover from a server with a mark of its sequence. */
+/* The last replacement of the database, if that was a switchover from a server with a sequence mark. */
 struct sim_switchover {
     uint64_t incarnation; /* of that server; 0: there is none */
     unsigned next_id;     /* of the sequence, at that time */

@@ -398,7 +398,7 @@ static void wait_for_own_delete(struct flush_rounds *f, struct transaction *t, s
     const char *obstacle = find_flush_obstacle(f, e);
     if (obstacle != NULL) {
         group_explain_refusal(r,
-            "a delete in %s can change other rows, so its key can be written again only after the flush, but %s",
+            "a delete in %s can change other rows, so a new write of its key needs the flush, but %s",
             state_entry_row(e)->map->def->sql_table, obstacle);
         request_finish(r, STATUS_DATABASE_DOWN, r->progress.refusal);
         return;
