@@ -65,6 +65,7 @@ TEST_WITH(the_user_is_told_of_ids_without_protection, catalog_reset, NULL)
 {
     static const struct map_call warnings[] = {
         {COUNTER TABLE("int"), MAP, "say sequence =>"},
+        {TABLE("int") "CREATE SEQUENCE t_id_seq; INSERT INTO t VALUES (1000000);", MAP, "has ids ahead of"},
         {COUNTER "CREATE TABLE t (site text, id int, n int, PRIMARY KEY (site, id));",
             "'t:<site>:<id>', 't', '{n}', creates => false", "say sequence =>"},
         {COUNTER TABLE("text DEFAULT 'C' || nextval('c')"), MAP ", creates => false",

@@ -79,9 +79,8 @@ BEGIN
         name := format('%s with %I %s', q.home, q.attname, id);
         is_own := q.home = wb.map_table_oid(m) AND q.attname = m.columns[q.i];
         sequence := q.sequence;
-        IF q.is_guess AND is_own THEN -- ids ahead of the sequence show that the guess is wrong
-            sequence := CASE (wb.map_unused_ids(q.sequence, q.home, q.attname, true)).before
-                            WHEN 9223372036854775807 THEN q.sequence END;
+        IF q.is_guess AND wb.map_guess_is_behind(q.sequence, q.home, q.attname) THEN
+            sequence := NULL;
         END IF;
         in_doubt := d.reason = 'in doubt' AND d.evidence -> 'doubted' ? q.field IS NOT FALSE;
         present := NULL;

@@ -176,6 +176,16 @@ BEGIN
 END
 $$;
 
+-- Can the caller see ids in a column that lie ahead of its guessed sequence? Then either the guess is wrong,
+-- or somebody has inserted such an id by hand.
+CREATE OR REPLACE FUNCTION wb.map_guess_is_behind(p_sequence regclass, p_home regclass, p_column name)
+RETURNS boolean LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN (wb.map_unused_ids(p_sequence, p_home, p_column,
+        wb.map_may_probe(p_home, p_column, quote_ident(current_user)::regrole))).before < 9223372036854775807;
+END
+$$;
+
 -- Is there a sequence that no column owns or has in its default? Then some program calls nextval itself.
 CREATE OR REPLACE FUNCTION wb.map_has_free_sequence() RETURNS boolean
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
@@ -190,14 +200,18 @@ $$;
 -- application chooses freely, so that is no warning unless there is a sequence from which it could be.
 CREATE OR REPLACE FUNCTION wb.map_id_notes(m wb.mapping) RETURNS TABLE (warns boolean, words text)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
-SELECT DISTINCT source <> 'unknown' OR wb.map_has_free_sequence(), 'after a failover, ' || CASE source
-    WHEN 'unknown' THEN format('writes could reach the wrong row of %s if its ids are counted upward: '
-        'say sequence => the name of their sequence, or ''table'' if there is none; for ids that are never '
-        'given out again, say ''none''', s.home)
-    WHEN 'text' THEN format('writes could reach the wrong row of %s, because only ids that are numbers can '
-        'be protected: to accept that, say sequence => ''none''', s.home)
-    WHEN 'table' THEN format('writes could reach the wrong row of %s if its ids are counted upward: role %s '
-        'needs SELECT on column %I of all its rows, and an index on that column', s.home, nodes, s.attname)
+SELECT DISTINCT source <> 'unknown' OR wb.map_has_free_sequence(), 'after a failover, ' || CASE
+    WHEN source = 'guess' AND may_probe THEN format('writes could reach the wrong row of %s, which has ids '
+        'ahead of %s: if that sequence gives out its ids, say sequence => %2$L, and else ''table''',
+        s.home, s.sequence)
+    WHEN source = 'unknown' THEN format('writes could reach the wrong row of %s if its ids are counted '
+        'upward: say sequence => the name of their sequence, or ''table'' if there is none; for ids that '
+        'are never given out again, say ''none''', s.home)
+    WHEN source = 'text' THEN format('writes could reach the wrong row of %s, because only ids that are '
+        'numbers can be protected: to accept that, say sequence => ''none''', s.home)
+    WHEN source = 'table' THEN format('writes could reach the wrong row of %s if its ids are counted upward: '
+        'role %s needs SELECT on column %I of all its rows, and an index on that column',
+        s.home, nodes, s.attname)
     ELSE format(CASE WHEN may_probe
         THEN 'writes could reach the wrong row of %s if any id lies ahead of its sequence'
         ELSE 'all unflushed writes with an id of %s would be in doubt' END
@@ -206,6 +220,6 @@ SELECT DISTINCT source <> 'unknown' OR wb.map_has_free_sequence(), 'after a fail
        wb.map_may_probe(s.home, s.attname, nodes) AS may_probe
  WHERE CASE WHEN source IN ('unknown', 'text') THEN s.home = wb.map_table_oid(m)
             WHEN source = 'table' THEN NOT may_probe
-            WHEN source = 'guess' AND may_probe THEN false
+            WHEN source = 'guess' AND may_probe THEN wb.map_guess_is_behind(s.sequence, s.home, s.attname)
             ELSE NOT has_sequence_privilege(nodes, s.sequence, 'SELECT, USAGE') END
 $$;
