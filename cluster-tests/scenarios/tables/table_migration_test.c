@@ -74,6 +74,7 @@ APP_TEST(only_the_table_waits_for_a_transaction_that_is_rolled_back)
     for (size_t i = 0; i < sizeof statements / sizeof *statements; i++) {
         cache(a, "GET page:1", TEXT("%zu", 100 + i));
         PGconn *migration = migration_begin(a, statements[i]);
+        sql(a, "SELECT length(wb.map_encode_all()) > 0", "t"); /* as a flush that connects anew does */
         cache(a, "INCR page:1", TEXT("%zu", 101 + i));
         assert_other_keys_go_on(a);
         migration_end(a, migration, "ROLLBACK");

@@ -1,5 +1,15 @@
 -- Where the ids in a mapping's columns come from. sequences.sql protects them.
 
+-- The default of a column, or NULL. With the table's oid, pg_get_expr would wait for a lock on the table.
+CREATE OR REPLACE FUNCTION wb.map_column_default(p_table oid, p_column int) RETURNS text
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET standard_conforming_strings = on AS $$
+BEGIN
+    RETURN (SELECT CASE attgenerated WHEN '' THEN pg_get_expr(adbin, 0) END
+              FROM pg_attrdef JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum)
+             WHERE adrelid = p_table AND adnum = p_column);
+END
+$$;
+
 -- The sequence whose values a column gets unchanged: by an identity, its default, or that of its domain.
 CREATE OR REPLACE FUNCTION wb.map_column_sequence(p_table oid, p_column int) RETURNS regclass
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET standard_conforming_strings = on AS $$
@@ -13,7 +23,7 @@ BEGIN
         UNION ALL
         SELECT refobjid FROM pg_attrdef AS a JOIN pg_depend ON classid = a.tableoid AND objid = a.oid
          WHERE adrelid = p_table AND adnum = p_column AND refclassid = 'pg_class'::regclass
-           AND pg_get_expr(adbin, adrelid) ~ only_nextval
+           AND wb.map_column_default(p_table, p_column) ~ only_nextval
         UNION ALL
         SELECT refobjid FROM pg_attribute JOIN pg_type AS t ON t.oid = atttypid
           JOIN pg_depend ON classid = t.tableoid AND objid = t.oid
@@ -115,9 +125,8 @@ BEGIN
                 ON conrelid = rel AND contype = 'f' AND conparentid = 0 AND num = ANY (conkey))
         SELECT rel, num, a.attname, typcategory = 'N'
           FROM chain, pg_attribute AS a JOIN pg_type ON oid = atttypid
-         WHERE counts AND (a.attrelid, a.attnum) = (rel, num) AND (typcategory = 'N' OR EXISTS (
-                   SELECT FROM pg_attrdef WHERE (adrelid, adnum) = (rel, num)
-                      AND pg_get_expr(adbin, adrelid) ~ 'nextval[(]'))
+         WHERE counts AND (a.attrelid, a.attnum) = (rel, num)
+           AND (typcategory = 'N' OR wb.map_column_default(rel, num) ~ 'nextval[(]')
     LOOP
         owner := CASE home WHEN mapped THEN m ELSE (
             SELECT o FROM wb.mapping AS o JOIN pg_class AS c ON c.relname = o.table_name
