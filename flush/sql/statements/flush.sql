@@ -21,7 +21,8 @@ SELECT wb.flush_advance_batch($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
 -- SCHEMA_CONFIRM_RESTING
 -- The fence heartbeat of other groups: see struct flush_resting. It waits for no row, so that a locked one
 -- stops its own group only. The advisory locks are for SCHEMA_END_HOLDERS. Two senders can commit out of
--- order, so fresh_as_of only moves forward.
+-- order, so fresh_as_of only moves forward. The row is written even if that stands still, as in a pause: by
+-- its xmin, a rescue or a recovery sees that the group is running.
 -- $1 uuid: cluster_id, $2 int4: group_count, $3 to $10 int8[] and $11, $12 timestamptz[]: the columns of r
 -- -> for each confirmed group: its place in the arrays, from 1, int8; the server's start timestamptz
 WITH same AS (
@@ -34,8 +35,8 @@ WITH same AS (
        AND coalesce(r.server = pg_catalog.pg_postmaster_start_time(), true)
        FOR NO KEY UPDATE OF f SKIP LOCKED),
 moved AS (
-    UPDATE wb.flush_state AS f SET fresh_as_of = same.fresh FROM same
-     WHERE f.group_id = same.group_id AND same.fresh > coalesce(f.fresh_as_of, '-infinity'))
+    UPDATE wb.flush_state AS f SET fresh_as_of = greatest(f.fresh_as_of, same.fresh) FROM same
+     WHERE f.group_id = same.group_id)
 SELECT place, pg_catalog.pg_postmaster_start_time(), pg_catalog.pg_try_advisory_xact_lock_shared(mark)
   FROM same;
 

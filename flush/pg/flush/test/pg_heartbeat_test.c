@@ -292,8 +292,11 @@ TEST(a_resting_group_is_confirmed_only_if_its_row_is_unchanged)
     assert_int_equal(number("SELECT sum(extract(epoch FROM fresh_as_of))::bigint FROM wb.flush_state"), T);
     rows[3].server_us = shared.server_us;
     rows[3].heartbeat.fresh_as_of_us = rows[8].heartbeat.fresh_as_of_us = 1000000; /* of a slower sender */
+    const char *const writer = "SELECT xmin::text::bigint FROM wb.flush_state WHERE group_id = 1";
+    const int64_t last_writer = number(writer);
     heartbeat(&p, &(struct flush_heartbeat){.shared = &shared}, NULL, 0);
     assert_true(shared.server_us != 0 && rows[3].confirmed);
+    assert_int_not_equal(number(writer), last_writer); /* or a rescue takes the group for dead */
     assert_int_equal(number("SELECT sum(extract(epoch FROM fresh_as_of))::bigint FROM wb.flush_state"), T);
     PQfinish(other);
     probe_close(&p);
