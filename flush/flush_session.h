@@ -371,7 +371,7 @@ void flush_session_joined(
     struct flush_session *s, const struct flush_shared *shared, const struct flush_resting *row);
 
 /* Acquire the fence again, because the caller has evidence (@why) that the database is not at the expected
- * batch. Does nothing if such a call took effect in the last few seconds. */
+ * batch. Does nothing for a few seconds after such a call, and after the session has changed its server. */
 void flush_session_suspect(struct flush_session *s, const char *why);
 
 /* Does the session hold the fence, on flush_session.server? */

@@ -23,9 +23,9 @@ ASSUMED = ["free id", "not deleted", "only added"]
 
 
 class Site(Cluster):
-    def __init__(self, build, servers):
+    def __init__(self, build, servers, groups):
         self.first_options = ["--database", servers.dsn]
-        super().__init__(build, "raft.election_timeout_ms=3000")
+        super().__init__(build, "raft.election_timeout_ms=3000", groups=groups)
         self.plain = self._env("WBCACHE_REDIS_PLAIN").split(",")[0]
 
     def tool(self, command, *more):
@@ -118,11 +118,12 @@ def main():
     parser.add_argument("build")
     parser.add_argument("--switchovers", type=int, default=4)
     parser.add_argument("--failovers", type=int, default=1)
+    parser.add_argument("--groups", type=int, default=1)
     options = parser.parse_args()
     servers, site = Servers(), None
     try:
         servers.start()
-        site = Site(str(Path(options.build).resolve()), servers)
+        site = Site(str(Path(options.build).resolve()), servers, options.groups)
         shop = Shop(servers, site.plain)
         shop.create()
         switch_over(site, servers, shop, options.switchovers)

@@ -376,6 +376,19 @@ TEST(a_suspicion_acquires_the_fence_again_at_most_every_few_seconds)
     session_fixture_deinit(&f);
 }
 
+TEST(loads_that_were_under_way_do_not_end_the_first_connection_to_another_server)
+{
+    struct session_fixture f;
+    session_fixture_active(&f);
+    for (f.incarnation = 1; f.incarnation <= 2; f.incarnation++) {
+        on_failed(&f, FLUSH_ERROR_OUTAGE, NULL, "down");
+        reconnect(&f, 0);
+    }
+    flush_session_suspect(&f.s, "new connections reach another server");
+    assert_state(&f, FLUSH_ACTIVE);
+    session_fixture_deinit(&f);
+}
+
 TEST(the_flusher_is_not_called_after_stop)
 {
     struct session_fixture f;

@@ -36,7 +36,7 @@ foreach(name key_scan_test overlay_test stamp_test upgrade_plan_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_core)
 endforeach()
 foreach(name operation_expiry_test operation_model_test operation_test operation_hash_test outcome_test
-             commit_delay_test)
+             commit_delay_test young_id_wait_test)
   wb_test(${name} SOURCES requests/test/${name}.c LIBS group_core)
 endforeach()
 foreach(name group_admin_test group_command_test group_expiry_test group_flush_rows_test group_flush_test

@@ -23,7 +23,8 @@ BEGIN
             BEGIN
                 PERFORM wb.map_mark_fork();
             EXCEPTION WHEN OTHERS THEN
-                NULL; -- an older schema, a missing right or a lock: more ids are in doubt
+                -- An older schema, a missing right or a lock.
+                RAISE LOG 'wbcache cannot tell which ids are from before a promotion: %', SQLERRM;
             END;
             INSERT INTO wb.server_mark AS m
             VALUES (our_system, our_timeline, pg_catalog.ceil(pg_catalog.random() OPERATOR(pg_catalog.*) 1e9))

@@ -150,11 +150,11 @@ static bool has_contact(const struct young_id_wait *w, const struct change_watch
            now_ms < watch->answered_ms + WATCH_SILENCE_MS;
 }
 
-/* A write is fresh until an attempt that began after it has failed, or until it is too old. */
+/* A write is fresh until an attempt that began after it has found no other server, or until it is too old. */
 static void advance_fresh_index(struct young_id_wait *w, bool had_contact, uint64_t now_ms)
 {
     struct group_context *g = w->order->context;
-    uint64_t stale = g->flush.state == FLUSH_BACKOFF ? w->attempt_index : 0;
+    uint64_t stale = g->flush.state == FLUSH_BACKOFF && !server_is_unsettled(g) ? w->attempt_index : 0;
     if (had_contact || !g->leader_ready || now_ms >= w->step_ms + 2 * (uint64_t)FRESH_STEP_MS) {
         stale = w->step_index = g->state.applied_index;
         w->step_ms = now_ms;
