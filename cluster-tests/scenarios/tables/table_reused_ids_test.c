@@ -104,7 +104,7 @@ APP_TEST(no_write_reaches_the_next_row_with_its_id)
     sql(a, "SELECT key FROM wb.dropped WHERE reason = 'in doubt' ORDER BY key COLLATE \"C\"",
         "customer:50 customer:50 customer:51 customer:52 {payments}:* {wishes:50}:bike");
     sql(a, "SELECT sums ->> 'credit', detail FROM wb.dropped WHERE key = 'customer:50' ORDER BY 1",
-        "100|sent before * 3|* never flushed*");
+        "100|sent before * unless the old server still ran * 3|* never flushed*");
 }
 
 APP_TEST(an_id_that_has_lost_against_the_copy_is_in_doubt_too)

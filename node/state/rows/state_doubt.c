@@ -72,7 +72,8 @@ static void give_up_if_doubtful(struct state *s, struct state_entry *e, const st
     if (field != NULL) {
         char detail[STATE_FAULT_MESSAGE_MAX];
         snprintf(detail, sizeof detail,
-            "sent before the failover: this is for the row that its %s meant then", field->def->name);
+            "sent before the failover: this is for the row that its %s meant then%s", field->def->name,
+            s->level >= LEVEL_FRESH_IDS ? ", unless the old server still ran after the promotion" : "");
         if (!e->has_value && field >= state_entry_row(e)->map->fields + state_entry_row(e)->map->n_keys) {
             state_before_change(s, e);
             state_last_copy_give_up(s, state_entry_row(e), DROP_IN_DOUBT, detail); /* the delete stays */
