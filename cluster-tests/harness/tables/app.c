@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-tests/harness/group_sums.h"
+#include "cluster-tests/harness/program.h"
 #include "flush/pg/test/pg_proxy.h"
 #include "proto/slot.h"
 
@@ -24,6 +25,26 @@ void app_reconnect(struct app *a)
     a->conn = sql_connect_or_fail(a->cluster->database);
     PQsetNoticeReceiver(a->conn, app_note_warning, a);
     sql_run_or_fail(a->conn, "SET TimeZone = 'UTC'; SET jit = off; SET statement_timeout = %d", APP_WAIT_MS);
+}
+
+void app_migrate(struct app *a, const char *wbnode)
+{
+    enum { ATTEMPTS = 10, SCRIPT_BYTES = 2 << 20 };
+    static char script[SCRIPT_BYTES];
+    const char *config = TEXT("%s/node-1.conf", a->cluster->dir);
+    for (int attempt = 1;; attempt++) {
+        char version[16];
+        sql_text_or_fail(a->conn, version, sizeof version, "SELECT schema_version FROM wb.meta");
+        assert_int_equal(
+            program_run(WORDS(wbnode, "--config", config, "--migration", version), script, sizeof script), 0);
+        PQclear(PQexec(a->conn, script));
+        if (attempt == ATTEMPTS || strstr(PQerrorMessage(a->conn), "due to lock timeout") == NULL) {
+            assert_string_equal(PQerrorMessage(a->conn), "");
+            return;
+        }
+        say("  the migration from version %s has met a lock", version);
+        PQclear(PQexec(a->conn, "ROLLBACK"));
+    }
 }
 
 /* Start @c for its PostgreSQL alone, and create a database of an ordinary role there. */

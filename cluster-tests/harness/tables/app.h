@@ -42,6 +42,8 @@ int app_main(struct app *a, int argc, char **argv);
 
 /* Open a new SQL session, with TimeZone UTC. */
 void app_reconnect(struct app *a);
+/* Migrate the schema by hand with the program @wbnode. As the manual says, a lock timeout means to repeat. */
+void app_migrate(struct app *a, const char *wbnode);
 /* Wait until all groups flush under the present mappings and tables. Not while the flush is paused. */
 void app_settle(struct app *a);
 /* Run @statements, which change mappings or tables, and then app_settle. */

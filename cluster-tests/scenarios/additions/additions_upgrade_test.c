@@ -87,12 +87,7 @@ static void map_too_early(struct app *a)
     sql(a, MAP_COUNTERS, "ERROR 42883 *"); /* the old schema has no such argument */
     say("the owner migrates the schema, and maps counters and events, while node 3 has the old release");
     cluster_wait(a->cluster, "each node leads a group", VISITORS_WAIT_MS, cluster_each_node_leads, NULL);
-    const char *config = TEXT("%s/node-1.conf", a->cluster->dir);
-    assert_int_equal(
-        program_run(WORDS(WBNODE, "--config", config, "--migration", "6"), output, sizeof output), 0);
-    PGresult *migrated = PQexec(a->conn, output);
-    assert_string_equal(PQresultErrorMessage(migrated), "");
-    PQclear(migrated);
+    app_migrate(a, WBNODE);
     sql(a, MAP_COUNTERS, "page:*");
     sql(a, "SELECT wb.map('views:{<page>}', 'page_view', appends => '{visit, audit}', stamps => 'at')",
         "*views:*");

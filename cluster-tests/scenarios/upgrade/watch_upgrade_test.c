@@ -167,12 +167,7 @@ static void migrate_by_hand(struct upgrade *u)
     struct app *a = u->app;
     begin_step(u, "the nodes' role migrates the schema by hand, while nodes 2 and 3 have the old release");
     sql(a, "SELECT schema_version FROM wb.meta", "7");
-    const char *config = TEXT("%s/node-1.conf", a->cluster->dir);
-    assert_int_equal(
-        program_run(WORDS(WBNODE, "--config", config, "--migration", "7"), output, sizeof output), 0);
-    PGresult *migrated = PQexec(a->conn, output);
-    assert_string_equal(PQresultErrorMessage(migrated), "");
-    PQclear(migrated);
+    app_migrate(a, WBNODE);
     app_settle(a);
     end_step(u);
 }
