@@ -77,8 +77,8 @@ def delay_shows(cluster, delay, part, command):
 
 def check(cluster):
     for path in pathlib.Path(cluster.folder).glob("**/node-*.conf"):
-        path.write_text(re.sub("slow_request_ms.*", "slow_request_ms = %d" % THRESHOLD_MS, path.read_text()) +
-                        "redis { slowlog_ms = 7 }\n")
+        text = re.sub("slow_request_ms.*", "slow_request_ms = %d" % THRESHOLD_MS, path.read_text())
+        path.write_text(text.replace("\nredis {", "\nredis {\n    slowlog_ms = 7"))
     assert "slow-request" not in logs(cluster)
     send_signal((1, 2, 3), signal.SIGHUP)
     until(lambda: logs(cluster).count(" reloaded ") == 3, lambda: logs(cluster))
