@@ -19,11 +19,12 @@ void pg_result_write_error(const PGresult *result, const char *what, struct flus
 /* Like pg_result_trigger_error, for a message that goes into the quarantine and so may quote the refused
  * values. For a row of a @mapped table, details that could show unmapped columns are left out. */
 void pg_result_refusal(const PGresult *result, bool mapped, struct flush_error *error);
-/* If a RAISE or another server has produced @error, which is of @result and not of class ROW yet, make it a
- * refusal and return true. It gets SQLSTATE_RAISED, so that nothing later takes it for a lock, a timeout or
- * an outage. An error that a bare RAISE passes on keeps its source, and so its class. Only for statements
- * that write or commit rows: in those, this cache's own functions raise nothing but refusals. A trigger of
- * table entry, which is not @mapped, may still halt the flush. */
+/* Turn @error, the error of @result, into the refusal of a row if a RAISE or another server has caused it.
+ * Returns true if that has changed its class. The error gets SQLSTATE_RAISED, so that nothing later takes it
+ * for a lock, a timeout or an outage. An error that a bare RAISE passes on keeps its class.
+ *
+ * Call this only for statements that write or commit rows: there, this cache's own functions raise nothing
+ * but refusals. A trigger of table entry (@mapped is false) may still halt the flush. */
 bool pg_result_blame_raise(const PGresult *result, bool mapped, struct flush_error *error);
 
 /* Whether the statement succeeded. */
