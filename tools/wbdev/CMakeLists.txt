@@ -1,4 +1,4 @@
-wb_program(wbdev child.c folder.c main.c maps_file.c nodes.c postgres.c schema.c)
+wb_program(wbdev child.c folder.c health.c main.c maps_file.c nodes.c options.c postgres.c schema.c)
 target_link_libraries(wbdev PRIVATE wbcache_static proto_shell PkgConfig::PQ PkgConfig::JANSSON)
 
 # demo.sql as a string of C, with '@' for the cache's schema, as schema.c wants it.

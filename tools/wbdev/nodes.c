@@ -46,12 +46,18 @@ static bool write_node_config(const char *path, unsigned id, const struct settin
         "limits { disk_free_min_bytes = \"16MiB\" }\n",
         id, id, settings->schema);
     static const char section[] =
-        "node \"%u\" { peer = \"127.0.0.1:%u\" client = \"127.0.0.1:%u\" redis = \"127.0.0.1:%u\" }\n";
-    fprintf(file, section, 1U, ports[PORT_PEER], ports[PORT_CLIENT], ports[PORT_CLUSTER]);
-    fprintf(file, section, 2U, ports[PORT_PEER_2], ports[PORT_CLIENT_2], ports[PORT_CLUSTER_2]);
-    fprintf(file, section, 3U, ports[PORT_PEER_3], ports[PORT_CLIENT_3], ports[PORT_CLUSTER_3]);
+        "node \"%u\" { peer = \"127.0.0.1:%u\" client = \"%s:%u\" redis = \"%s:%u\" }\n";
+    fprintf(file, section, 1U, ports[PORT_PEER], settings->host, ports[PORT_CLIENT], settings->host,
+        ports[PORT_CLUSTER]);
+    fprintf(file, section, 2U, ports[PORT_PEER_2], "127.0.0.1", ports[PORT_CLIENT_2], "127.0.0.1",
+        ports[PORT_CLUSTER_2]);
+    fprintf(file, section, 3U, ports[PORT_PEER_3], "127.0.0.1", ports[PORT_CLIENT_3], "127.0.0.1",
+        ports[PORT_CLUSTER_3]);
     if (id == 1) {
-        fprintf(file, "redis_plain_listen = %u\nhttp_listen = %u\n", ports[PORT_PLAIN], ports[PORT_HTTP]);
+        fprintf(file, "redis_plain_listen = \"%s:%u\"\n", settings->listen, ports[PORT_PLAIN]);
+        fprintf(file, "client_listen = \"%s:%u\"\n", settings->listen, ports[PORT_CLIENT]);
+        fprintf(file, "http_listen = \"%s:%u\"\n", settings->listen, ports[PORT_HTTP]);
+        fprintf(file, "redis_listen = \"%s:%u\"\n", settings->listen, ports[PORT_CLUSTER]);
     }
     return fclose(file) == 0 || complain("cannot write %s: %s", path, strerror(errno));
 }

@@ -17,9 +17,8 @@
 #include <unistd.h>
 
 #include "proto/base/clock.h"
-#include "tools/wbdev/wbdev.h"
 
-enum { PASSWORD_CHARS = 32, LONG_PATH = PATH_MAX + 32 };
+enum { LONG_PATH = PATH_MAX + 32 };
 
 /* Find the folder of PostgreSQL's programs: $WBCACHE_PG_BINDIR, Debian's newest version, or one in PATH. */
 static bool find_postgres_programs(char out[PATH_MAX])
@@ -59,37 +58,53 @@ static bool give_to_user(const char *path, const struct passwd *user)
     return true;
 }
 
-static bool write_new_password(const char *path)
+/* The file is made anew, since @user could have put a link in its place. */
+static bool write_line_for_user(const char *path, const char *line, const struct passwd *user)
+{
+    unlink(path);
+    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (fd < 0 || dprintf(fd, "%s\n", line) < 0 || close(fd) != 0) {
+        return complain("cannot write %s: %s", path, strerror(errno));
+    }
+    return give_to_user(path, user);
+}
+
+static bool write_new_password(const char *path, const char *given, const struct passwd *user)
 {
     uint64_t random[2];
     random_bytes(random, sizeof random);
-    int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    if (fd < 0 || dprintf(fd, "%016" PRIx64 "%016" PRIx64 "\n", random[0], random[1]) < 0 || close(fd) != 0) {
-        return complain("cannot write %s: %s", path, strerror(errno));
-    }
-    return true;
+    char drawn[PASSWORD_CHARS_MAX + 1];
+    snprintf(drawn, sizeof drawn, "%016" PRIx64 "%016" PRIx64, random[0], random[1]);
+    return write_line_for_user(path, given != NULL ? given : drawn, user);
 }
 
-static bool make_postgres_url(struct postgres *pg, const char *password_file, unsigned port)
+static bool make_postgres_url(struct postgres *pg, const char *password_file, const struct settings *settings)
 {
-    char password[PASSWORD_CHARS + 1] = "";
+    char password[PASSWORD_CHARS_MAX + 1] = "";
     FILE *file = fopen(password_file, "re");
     if (file == NULL) {
         return complain("cannot read %s: %s", password_file, strerror(errno));
     }
-    password[fread(password, 1, PASSWORD_CHARS, file)] = '\0';
+    password[fread(password, 1, PASSWORD_CHARS_MAX, file)] = '\0';
     fclose(file);
-    snprintf(pg->url, sizeof pg->url, "postgresql://wbcache:%s@127.0.0.1:%u/postgres?sslmode=disable",
-        password, port);
+    password[strcspn(password, "\n")] = '\0';
+    if (settings->postgres_password != NULL && strcmp(settings->postgres_password, password) != 0) {
+        return complain("the kept PostgreSQL has the password in %s. Give that as --postgres-password, or "
+                        "give --data a new folder",
+            password_file);
+    }
+    snprintf(pg->url, sizeof pg->url, "postgresql://wbcache:%s@%s:%u/postgres?sslmode=disable", password,
+        settings->host, settings->ports[PORT_POSTGRES]);
     return true;
 }
 
-static bool run_initdb(struct child *initdb, const char *programs, const char *password_file)
+static bool run_initdb(
+    struct child *initdb, const char *programs, const char *password_file, const char *password)
 {
     if (mkdir(initdb->folder, 0700) != 0 && errno != EEXIST) {
         return complain("cannot make the folder %s: %s", initdb->folder, strerror(errno));
     }
-    if (!write_new_password(password_file) || !give_to_user(password_file, initdb->user) ||
+    if (!write_new_password(password_file, password, initdb->user) ||
         !give_to_user(initdb->folder, initdb->user)) {
         return false;
     }
@@ -108,13 +123,19 @@ static bool run_initdb(struct child *initdb, const char *programs, const char *p
     return initdb->exit_code == 0 || child_report_end(initdb, "initdb");
 }
 
-static bool run_postgres(struct postgres *pg, const char *programs, unsigned port)
+static bool run_postgres(struct postgres *pg, const char *programs, const struct settings *settings)
 {
-    char program[LONG_PATH], port_option[32];
+    char program[LONG_PATH], rules[LONG_PATH], port_option[32], listen_option[48];
+    snprintf(rules, sizeof rules, "%s/pg_hba.conf", pg->process.folder);
+    if (settings->exposed && /* initdb's rules admit only the loopback address */
+        !write_line_for_user(rules, "host all all all scram-sha-256", pg->process.user)) {
+        return false;
+    }
+    snprintf(listen_option, sizeof listen_option, "--listen_addresses=%s", settings->listen);
     snprintf(program, sizeof program, "%s/postgres", programs);
-    snprintf(port_option, sizeof port_option, "--port=%u", port);
-    child_start(&pg->process, (const char *[]){program, "-D", CHILD_FOLDER, port_option,
-                                  "--listen_addresses=127.0.0.1", "--unix_socket_directories=", NULL});
+    snprintf(port_option, sizeof port_option, "--port=%u", settings->ports[PORT_POSTGRES]);
+    child_start(&pg->process, (const char *[]){program, "-D", CHILD_FOLDER, port_option, listen_option,
+                                  "--unix_socket_directories=", NULL});
     while (PQping(pg->url) != PQPING_OK) {
         if (child_await_signal(10, NULL)) {
             return complain("interrupted");
@@ -126,7 +147,7 @@ static bool run_postgres(struct postgres *pg, const char *programs, unsigned por
     return true;
 }
 
-bool postgres_start(struct postgres *pg, const struct folder *folder, unsigned port)
+bool postgres_start(struct postgres *pg, const struct folder *folder, const struct settings *settings)
 {
     char programs[PATH_MAX], data[LONG_PATH], version_file[LONG_PATH], password_file[LONG_PATH];
     if (!find_postgres_programs(programs)) {
@@ -145,8 +166,9 @@ bool postgres_start(struct postgres *pg, const struct folder *folder, unsigned p
         }
     }
     process->folder = data;
-    bool ok = (access(version_file, F_OK) == 0 || run_initdb(process, programs, password_file)) &&
-              make_postgres_url(pg, password_file, port) && run_postgres(pg, programs, port);
+    bool ok = (access(version_file, F_OK) == 0 ||
+                  run_initdb(process, programs, password_file, settings->postgres_password)) &&
+              make_postgres_url(pg, password_file, settings) && run_postgres(pg, programs, settings);
     process->folder = NULL;
     return ok;
 }

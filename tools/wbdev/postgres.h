@@ -4,15 +4,16 @@
 
 #include "tools/wbdev/child.h"
 #include "tools/wbdev/folder.h"
+#include "tools/wbdev/wbdev.h"
 
 struct postgres {
     struct child process;
     char url[160];
 };
 
-/* Start the server at @port, with its data in @folder, and wait until it takes connections. Complains on
- * failure, which includes a signal to stop. */
-bool postgres_start(struct postgres *pg, const struct folder *folder, unsigned port);
+/* Start the server as @settings say, with its data in @folder, and wait until it takes connections. Complains
+ * on failure, which includes a signal to stop. */
+bool postgres_start(struct postgres *pg, const struct folder *folder, const struct settings *settings);
 /* Stop what runs, also after a failed start. Without @keep_data there is no last checkpoint. */
 void postgres_stop(struct postgres *pg, bool keep_data);
 

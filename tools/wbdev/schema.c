@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "proto/base/buf.h"
+#include "proto/base/clock.h"
+#include "tools/wbdev/child.h"
 #include "tools/wbdev/wbdev.h"
 
 /* Run @sql with the schema's name in place of each '@'. The caller owns the last statement's result. */
@@ -44,7 +46,25 @@ static bool ask_about_schema(struct schema *schema, const char *sql, bool *yes)
     return ok;
 }
 
-static bool connect_to_given_database(struct schema *schema, const char *database)
+static bool try_to_connect(struct schema *schema, const char *database)
+{
+    PQfinish(schema->connection);
+    schema->connection =
+        PQconnectdbParams((const char *[]){"connect_timeout", "application_name", "dbname", NULL},
+            (const char *[]){"5", "wbdev", database, NULL}, 1);
+    return PQstatus(schema->connection) == CONNECTION_OK;
+}
+
+/* Has the server refused the login? libpq has no SQLSTATE for a failed connection, so the server's English is
+ * read. In another language, a wrong password is retried like an absent database. */
+static bool login_is_refused(const PGconn *connection)
+{
+    const char *message = PQerrorMessage(connection);
+    return PQconnectionNeedsPassword(connection) || strstr(message, "authentication failed") != NULL ||
+           strstr(message, "pg_hba.conf") != NULL;
+}
+
+static bool connect_to_given_database(struct schema *schema, const char *database, unsigned wait_s)
 {
     /* libpq's message about the syntax could quote a part of the password. */
     PQconninfoOption *options = PQconninfoParse(database, NULL);
@@ -53,14 +73,23 @@ static bool connect_to_given_database(struct schema *schema, const char *databas
                         "or 'host=HOST dbname=NAME'");
     }
     PQconninfoFree(options);
-    schema->connection =
-        PQconnectdbParams((const char *[]){"connect_timeout", "application_name", "dbname", NULL},
-            (const char *[]){"5", "wbdev", database, NULL}, 1);
-    if (PQstatus(schema->connection) != CONNECTION_OK) {
-        return complain(
-            "cannot connect to PostgreSQL: %sCorrect --database, or leave it out to get a private "
-            "PostgreSQL",
-            PQerrorMessage(schema->connection));
+    uint64_t deadline_ms = clock_boot_ms() + wait_s * UINT64_C(1000);
+    char reason[1024] = "";
+    while (!try_to_connect(schema, database)) {
+        const char *message = PQerrorMessage(schema->connection);
+        if (login_is_refused(schema->connection) || clock_boot_ms() >= deadline_ms) {
+            return complain(
+                "cannot connect to PostgreSQL: %sCorrect --database, or leave it out to get a private "
+                "PostgreSQL. --wait sets how long to wait for a database that comes later",
+                message);
+        }
+        if (strncmp(reason, message, sizeof reason - 1) != 0) {
+            snprintf(reason, sizeof reason, "%s", message);
+            complain("waiting up to %u s for the database: %.*s", wait_s, (int)strcspn(reason, "\n"), reason);
+        }
+        if (child_await_signal(200, NULL)) {
+            return complain("interrupted");
+        }
     }
     return true;
 }
@@ -82,11 +111,11 @@ static bool lock_schema(struct schema *schema)
            complain("cannot lock the schema %s: %s", schema->name, PQerrorMessage(schema->connection));
 }
 
-bool schema_open(struct schema *schema, const char *database, const char *name)
+bool schema_open(struct schema *schema, const char *database, const char *name, unsigned wait_s)
 {
     *schema = (struct schema){.name = name, .owner = SCHEMA_UNUSED};
     bool used, marked = false;
-    if (!connect_to_given_database(schema, database) || !lock_schema(schema)) {
+    if (!connect_to_given_database(schema, database, wait_s) || !lock_schema(schema)) {
         return false;
     }
     if (!ask_about_schema(schema, "SELECT to_regclass('@.flush_state') IS NOT NULL", &used) ||

@@ -17,8 +17,9 @@ struct schema {
     char owner_id[40]; /* with SCHEMA_OF_WBDEV: the id of the cluster of the run before; else "" */
 };
 
-/* Connect to @database, keep other wbdevs away from the schema until schema_close, and find the owner. */
-bool schema_open(struct schema *schema, const char *database, const char *name);
+/* Connect to @database, keep other wbdevs away from the schema until schema_close, and find the owner. Waits
+ * up to @wait_s for a server or a database that is not there yet. */
+bool schema_open(struct schema *schema, const char *database, const char *name, unsigned wait_s);
 /* Record @cluster_id, in hexadecimal digits, as wbdev's. Fails if the fence rows have another id. */
 bool schema_mark(struct schema *schema, const char *cluster_id);
 /* Run demo.sql: create and map the table demo.users, and wait until the nodes have read the mapping. */

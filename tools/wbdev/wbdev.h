@@ -21,15 +21,23 @@ enum port {
     PORTS
 };
 
+enum { PASSWORD_CHARS_MAX = 64 };
+
 struct settings {
+    const char *listen; /* the IPv4 address of the ports before PORT_PEER; the others are on 127.0.0.1 */
+    const char *host;   /* where this machine's clients find those ports */
+    bool exposed;       /* @listen is not a loopback address */
     unsigned ports[PORTS];
-    const char *database; /* the given connection string; NULL: start a private PostgreSQL */
+    const char *database;          /* the given connection string; NULL: start a private PostgreSQL */
+    const char *postgres_password; /* of the private PostgreSQL; NULL: a random one */
+    unsigned wait_s;               /* for the given database */
     const char *schema;
     const char *data; /* the given folder; NULL: keep nothing */
     const char *maps; /* the given file of SQL, or NULL */
     bool demo;
     bool until_stdin_closes;
     bool json;
+    bool health;    /* only ask whether another wbdev is ready */
     char **command; /* ends with NULL; NULL: none */
 };
 

@@ -207,6 +207,35 @@ class Test(unittest.TestCase):
         server.process.communicate(timeout=PATIENCE_S)
         self.assertEqual(server.process.returncode, 128 + signal.SIGTERM)
 
+    def test_variables_are_defaults_that_no_command_inherits(self):
+        busy = self.first.variables["WBCACHE_HTTP"].split(":")[1]
+        said = self.run_wbdev(0, "--schema", "option", "--", "sh", "-c", "! env | grep ^WBDEV_S",
+                              WBDEV_DATABASE=self.database, WBDEV_SCHEMA="variable", WBDEV_JSON="true",
+                              WBDEV_HTTP_PORT=busy, WBDEV_POSTGRES_PORT="5432", WBDEV_MAP="typo")
+        self.assertIn('{"WBCACHE_URL"', said)
+        self.assertIn("WBDEV_MAP is ignored", said)
+        self.assertNotIn("PASSWORD", said)
+        self.assertEqual(sql(self.database, "SELECT to_regnamespace('option'), to_regnamespace('variable')"),
+                         "option|")
+        for name, value in (("WBDEV_DEMO", "yes"), ("WBDEV_LISTEN", "localhost"), ("WBDEV_WAIT", "")):
+            self.assertIn(f"{name} wants", self.run_wbdev(2, **{name: value}))
+
+    def test_all_ports_are_at_the_given_address_and_health_ends_with_the_process(self):
+        options = ("--listen", "127.0.0.2", "--postgres-password", "known", "--data", ROOT / "listen")
+        server = self.start(*options)
+        port = urlsplit(server.variables["WBCACHE_URL"]).port
+        self.assertEqual([value for value in server.variables.values() if "127.0.0.2:" not in value], [])
+        self.assertEqual(urlsplit(server.database).password, "known")
+        server.redis.set("a", "1")
+        server.client("flush")
+        self.assertEqual(row(server.database, "a"), "1")
+        self.run_wbdev(0, "--health", "--port", str(port), WBDEV_LISTEN="127.0.0.2")
+        self.run_wbdev(1, "--health", "--port", str(port))
+        self.run_wbdev(2, "--health")
+        server.stop(signal.SIGKILL)
+        self.run_wbdev(1, "--health", "--port", str(port), WBDEV_LISTEN="127.0.0.2")
+        self.assertIn("has the password in", self.run_wbdev(1, *options, "--postgres-password", "another"))
+
     def test_errors_name_the_way_out(self):
         busy = self.first.variables["WBCACHE_HTTP"].split(":")[1]
         self.assertIn("Choose another with --http-port", self.run_wbdev(1, "--http-port", busy))
