@@ -23,6 +23,7 @@
 #include "node/process/service_manager.h"
 #include "proto/base/alloc.h"
 #include "proto/cluster/mode.h"
+#include "raft/libraft/disk_io.h"
 #include "rpc/server/http_server.h"
 #include "wb_version.h"
 
@@ -417,7 +418,8 @@ static bool start_node(
     struct daemon *d, struct config *config, struct data_dir_contents *folder, struct node_flags flags)
 {
     char errmsg[1024] = "";
-    bool ok = join_ask_nodes(config, folder, &d->loop, &d->stopping, d->logger, errmsg, sizeof errmsg);
+    bool ok = disk_io_check_aio(errmsg, sizeof errmsg) &&
+              join_ask_nodes(config, folder, &d->loop, &d->stopping, d->logger, errmsg, sizeof errmsg);
     if (d->stopping) {
         return true;
     }
@@ -552,6 +554,10 @@ static int print_check(struct config *config)
         }
     }
     if (!prepare_files(config, &folder.copy.members, NULL)) {
+        return EXIT_FAILURE;
+    }
+    if (!disk_io_check_aio(errmsg, sizeof errmsg)) {
+        fprintf(stderr, "wbnode: %s\n", errmsg);
         return EXIT_FAILURE;
     }
     if (config->n_nodes == 0) {

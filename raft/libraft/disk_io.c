@@ -1,5 +1,33 @@
 #include "raft/libraft/disk_io.h"
 
+#include <errno.h>
+#include <linux/aio_abi.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+enum { AIO_EVENTS_AT_START = 16 }; /* libraft takes one for each open segment */
+
+bool disk_io_check_aio(char *errmsg, size_t len)
+{
+    aio_context_t context = 0;
+    if (syscall(SYS_io_setup, (long)AIO_EVENTS_AT_START, &context) == 0) {
+        syscall(SYS_io_destroy, context);
+        return true;
+    }
+    int error = errno;
+    const char *advice =
+        "Emulators such as qemu-user lack it: use the programs or the image for this machine's processor. "
+        "A sandbox or a seccomp profile must allow io_setup, io_submit, io_getevents and io_destroy";
+    if (error == EAGAIN) {
+        advice = "This machine has used up fs.aio-max-nr: raise it with sysctl";
+    }
+    snprintf(errmsg, len, "a node needs Linux AIO, and io_setup fails: %s. %s (docs/start/requirements.md)",
+        strerror(error), advice);
+    return false;
+}
+
 static int idle_transport_init(struct raft_uv_transport *transport, raft_id id, const char *address)
 {
     return 0;

@@ -8,6 +8,11 @@
 
 #include <raft/uv.h>
 
+/* Check that this process can use Linux AIO, with which libraft writes its log. libraft itself tries that at
+ * the start only on a file system with direct I/O. Blocks for about 30 ms. Returns false with the cause and
+ * the way out in @errmsg. */
+bool disk_io_check_aio(char *errmsg, size_t len);
+
 /* Fill @io with raft_uv on @folder. @transport is memory that must live as long as @io.
  * Returns libraft's status, with a text in @io->errmsg. After success, raft_uv_close must follow. */
 int disk_io_init(

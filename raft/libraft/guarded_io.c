@@ -37,11 +37,15 @@ static struct guarded_io *guard_of(struct raft_io *io)
 
 _Noreturn static void fatal(struct guarded_io *g, const char *what, int status)
 {
+    const char *remedy = "repair the disk";
+    if (status == RAFT_TOOMANY) { /* a new segment got no context for Linux AIO */
+        remedy = "raise fs.aio-max-nr with sysctl";
+    }
     log_error(g->config.logger, "raft-disk-failed",
         "group=%" PRIu32
         " call=%s status=%d error=\"%s\" detail=\"%s\" action=\"the node stops, so that nothing is "
-        "acknowledged that is not on disk; repair the disk and start it again\"",
-        g->config.group, what, status, raft_strerror(status), g->io.errmsg);
+        "acknowledged that is not on disk; %s and start it again\"",
+        g->config.group, what, status, raft_strerror(status), g->io.errmsg, remedy);
     abort();
 }
 
