@@ -30,7 +30,8 @@
     REQUIRED(bytes, "group_bytes", "Bytes of the keys in memory.")                                           \
     REQUIRED(rows_flushed, "group_flushed_rows_total", "Rows that this node wrote to PostgreSQL.")           \
     REQUIRED(batches_flushed, "group_flushed_batches_total", "Batches that this node wrote.")                \
-    REQUIRED(writes_applied, "group_writes_total", "Writes applied; every replica counts each.")             \
+    REQUIRED(                                                                                                \
+        writes_applied, "group_writes_total", "Keys in applied log entries; every replica counts each.")     \
     REQUIRED(loads, "group_loads_total", "SELECTs for misses.")                                              \
     REQUIRED(epoch, "group_fence_epoch", "The epoch of the fence as this leader acquired it.")               \
     REQUIRED(hits, "group_hits_total", "Reads answered from memory.")                                        \
@@ -66,7 +67,8 @@
     DETAIL(write_ids, "group_write_ids", "Ids of WB.ONCE that are remembered.")                              \
     DETAIL(write_id_bytes, "group_write_id_bytes", "Their memory.")                                          \
     DETAIL(write_id_ms, "group_write_id_window_seconds", "limits.write_id_s, as it is in force.")            \
-    DETAIL(write_id_covers_ms, "group_write_id_covers_seconds", "How much of it fits into its bytes now.")
+    DETAIL(write_id_covers_ms, "group_write_id_covers_seconds", "How much of it fits into its bytes now.")   \
+    DETAIL(table_writes, "group_table_writes_total", "Writes that this node accepted as the leader.")
 
 /* Pass this to GROUP_COUNTERS for a kind of row that is not wanted. */
 #define SKIP_COUNTER(field, metric, help)

@@ -48,12 +48,14 @@ class Terminal:
 
 
 def check_rates(cluster):
-    """Reads and writes come in pairs; each write counts once, although three nodes apply it."""
+    """Reads and writes come in pairs; each write counts once, although three nodes apply it, and although
+    it shares a log entry with other writes of its key."""
+    leader = cluster.router.connections[cluster.router.leader("rate")]
     with subprocess.Popen([*TOP, "--json"], stdout=subprocess.PIPE) as top:
         def pairs_show():
-            for _ in range(5):
-                cluster.router.call("SET", "rate", 1)
-                cluster.router.call("GET", "rate")
+            leader.send(*[("SET", "rate", 1)] * 20, *[("GET", "rate")] * 20)
+            for _ in range(40):
+                leader.receive()
             sample = json.loads(top.stdout.readline())
             return sample["writes_per_s"] and sample["writes_per_s"] == sample["reads_per_s"]
         until(pairs_show, lambda: "the rates never agreed")

@@ -70,6 +70,7 @@ struct group_context {
     struct state_entry *absence;     /* what key_lookup finds for a key that is absent without a load */
     uint64_t event_ms, events_in_ms; /* the time in the last event's id, and how many ids have that time */
     uint64_t writes_accepted;        /* as the leader, before they are coalesced */
+    uint64_t table_writes;           /* those of them that the tables count: all but the inner keys */
     struct table_work uncounted;     /* see group_table_work */
 
     struct log_changes changes;

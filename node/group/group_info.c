@@ -61,6 +61,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .rows_flushed = group->flush.rows_flushed,
         .batches_flushed = group->flush.batches_flushed,
         .writes_applied = group->writes_applied,
+        .table_writes = g->table_writes,
         .skipped_waits = group->context.skipped_waits,
         .writes_per_100_rows = group->flush.coalescing.writes_per_100_rows,
         .loads = group->read_through.selects + group->collection_loads.selects,

@@ -201,9 +201,11 @@ static struct overview_rates rates_between(const Wbrpc__StatusReply *before, con
         if (a == NULL) {
             continue;
         }
-        /* Every replica applies each write, so only the leader's count is used. The node must have led at the
-         * earlier status already, or the writes that it applied while catching up would count. */
-        if (a->ready) {
+        if (b->has_table_writes) {
+            rates.writes += counter_growth(a->table_writes, b->table_writes) / seconds;
+        } else if (a->ready) {
+            /* A node before 0.6 tells only what it has applied, as every replica does. It must have led at
+             * the earlier status already, or the writes that it applied while catching up would count. */
             rates.writes += counter_growth(a->writes_applied, b->writes_applied) / seconds;
         }
         rates.reads += counter_growth(a->hits + a->misses, b->hits + b->misses) / seconds;

@@ -606,6 +606,9 @@ struct wbcache_group_details {
     /* The ids of WB.ONCE that are remembered, their memory, for how long they are to be remembered, and how
      * much of that time fits into their memory. Older nodes report all as 0. */
     uint64_t write_ids, write_id_bytes, write_id_ms, write_id_covers_ms;
+    /* The writes that the node has accepted as the leader. Unlike writes_applied, it counts each of several
+     * writes of a key that share a log entry. Older nodes report 0. */
+    uint64_t table_writes;
 };
 /* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
  * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the

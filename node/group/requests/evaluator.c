@@ -377,11 +377,13 @@ static void count_writes(struct group_context *g, const struct transaction *t)
     g->writes_accepted += t->writes.n;
     if (t->has_one_key && t->writes.n == 1 && !t->request->own) {
         group_table_work(g, t->only_map)->writes++;
+        g->table_writes++;
         return;
     }
     for (uint32_t i = 0; i < t->writes.n; i++) {
         if (!key_is_inner(t->writes.all[i].key)) {
             group_table_work(g, maps_find(g->state.maps, t->writes.all[i].key))->writes++;
+            g->table_writes++;
         }
     }
 }

@@ -551,7 +551,7 @@ GROUP_TEST(a_hot_key_is_in_an_entry_once)
     set_now(f, "a", "0");
     struct script *first = begin(f, "a", "put a 1", 1);
     fixture_turn(f); /* in flight: the others are in the next entry */
-    uint64_t writes = f->group->writes_applied;
+    uint64_t writes = f->group->writes_applied, table_writes = f->group->context.table_writes;
     struct script *more[20];
     for (int i = 0; i < 20; i += 2) {
         more[i] = begin(f, "a", i % 4 == 0 ? "get a; put a x" : "get a; put a y", (uint64_t)i);
@@ -564,6 +564,7 @@ GROUP_TEST(a_hot_key_is_in_an_entry_once)
         assert_end(more[i + 1], STATUS_OK, i % 4 == 0 ? "x " : "y ");
     }
     assert_int_equal(f->group->writes_applied - writes, 1 + 2);
+    assert_int_equal(f->group->context.table_writes - table_writes, 20);
     assert_memory_equal(state_entry_value(entry(f, "a"))->data, "y", 1);
 }
 

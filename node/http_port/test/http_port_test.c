@@ -136,6 +136,19 @@ TEST(a_write_counts_once_and_reads_on_every_node)
     overview_deinit(&o);
 }
 
+TEST(writes_that_share_a_log_entry_all_count)
+{
+    struct overview o;
+    test_overview_init(&o, 3);
+    Wbrpc__GroupStatus leader = {.ready = 1, .has_table_writes = 1};
+    test_tell(&o, 2, 0, leader);
+    leader.writes_applied = 10;
+    leader.table_writes = 300;
+    test_tell(&o, 2, 1000, leader);
+    assert_int_equal(o.samples[0].rates.writes, 300);
+    overview_deinit(&o);
+}
+
 TEST(the_newest_leader_speaks_for_a_group_until_it_is_silent)
 {
     struct overview o;

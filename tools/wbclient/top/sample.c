@@ -38,24 +38,28 @@ static void add_rates(struct top_rates *sum, const struct top_rates *part)
     sum->rows_flushed += part->rows_flushed;
 }
 
-/* Add the rates of s->status->nodes[@at] to the totals of that node, of each group, and of the cluster. Every
- * replica applies each write, so writes are counted only on the leader. */
+/* Add the rates of s->status->nodes[@at] to the totals of that node, of each group, and of the cluster. */
 static void measure_node(struct top_sample *s, size_t at, const struct top_sample *before)
 {
     const struct wbcache_node_status *node = &s->status->nodes[at], *earlier = find_earlier(before, node);
     for (uint32_t i = 0; earlier != NULL && i < s->group_count; i++) {
-        if (status_replica(s->status, at, i) == NULL ||
-            status_replica(before->status, (size_t)(earlier - before->status->nodes), i) == NULL) {
+        const struct wbcache_group_details *details = status_replica(s->status, at, i);
+        const struct wbcache_group_details *old_details =
+            status_replica(before->status, (size_t)(earlier - before->status->nodes), i);
+        if (details == NULL || old_details == NULL) {
             continue;
         }
         const struct wbcache_group_status *g = &node->groups[i], *old = &earlier->groups[i];
         struct top_group *group = &s->groups[i];
         uint64_t ms = node->uptime_ms - earlier->uptime_ms;
         struct top_rates rates = {
-            .writes = group->leader.group == g ? counter_rate(old->writes_applied, g->writes_applied, ms) : 0,
+            .writes = counter_rate(old_details->table_writes, details->table_writes, ms),
             .reads = counter_rate(old->hits + old->misses, g->hits + g->misses, ms),
             .misses = counter_rate(old->misses, g->misses, ms),
             .rows_flushed = counter_rate(old->rows_flushed, g->rows_flushed, ms)};
+        if (details->table_writes == 0 && group->leader.group == g) { /* a node before 0.6 lacks that count */
+            rates.writes = counter_rate(old->writes_applied, g->writes_applied, ms);
+        }
         add_rates(&group->rates, &rates);
         add_rates(&s->nodes[at].rates, &rates);
         add_rates(&s->rates, &rates);
