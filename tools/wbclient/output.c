@@ -94,6 +94,12 @@ int output_failure(struct session *s, int code)
     return session_report(s, code, wbcache_errmsg(s->cache));
 }
 
+int output_widen(int width, const char *cell)
+{
+    int needed = (int)strlen(cell);
+    return needed > width ? needed : width;
+}
+
 void output_value(const struct session *s, struct bytes b)
 {
     if (s->terminal) {

@@ -18,6 +18,8 @@ void output_quoted(struct bytes b);
 void output_for_terminal(struct bytes b);
 /* Print @label as it is, then the untrusted @text through output_for_terminal. */
 void output_labeled(const char *label, const char *text);
+/* The width that a column of @width needs to hold @cell, too. */
+int output_widen(int width, const char *cell);
 /* Print a value as a command's result; a newline follows on a terminal and in the shell only. */
 void output_value(const struct session *s, struct bytes b);
 /* If no key was @found and @prefix contains *, ? or [, tell the user that a prefix is not a pattern. */

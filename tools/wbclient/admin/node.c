@@ -86,20 +86,27 @@ static json_t *node_list_json(const struct wbcache_status *status)
 static void node_list_print(const struct wbcache_status *status)
 {
     bool placed = wbcache_placement(status) != NULL;
+    int zone_width = 12, peer_width = 18, client_width = 18;
+    const struct wbcache_member *m;
+    for (size_t i = 0; (m = wbcache_member(status, i)) != NULL; i++) {
+        zone_width = output_widen(zone_width, m->zone);
+        peer_width = output_widen(peer_width, m->peer_address);
+        client_width = output_widen(client_width, m->client_address);
+    }
     printf("%-5s %-8s %-8s %-7s ", "node", "state", "role", "answers");
     if (placed) {
-        printf("%-12s %5s ", "zone", "holds");
+        printf("%-*s %5s ", zone_width, "zone", "holds");
     }
-    printf("%5s %5s  %-18s %-18s %s\n", "votes", "leads", "peer", "client", "redis");
-    const struct wbcache_member *m;
+    printf("%5s %5s  %-*s %-*s %s\n", "votes", "leads", peer_width, "peer", client_width, "client",
+        "redis (cluster mode)");
     for (size_t i = 0; (m = wbcache_member(status, i)) != NULL; i++) {
         printf("%-5" PRIu64 " %-8s %-8s %-7s ", m->id, m->state, node_view_role(status, m->id),
             node_view_answer(status, m->id) != NULL ? "yes" : "no");
         if (placed) {
-            printf("%-12s %5" PRIu32 " ", m->zone, node_view_held_groups(status, m->id));
+            printf("%-*s %5" PRIu32 " ", zone_width, m->zone, node_view_held_groups(status, m->id));
         }
-        printf("%5" PRIu32 " %5" PRIu32 "  %-18s %-18s %s\n", node_view_votes(status, m->id),
-            groups_led_by(status, m->id), m->peer_address, m->client_address,
+        printf("%5" PRIu32 " %5" PRIu32 "  %-*s %-*s %s\n", node_view_votes(status, m->id),
+            groups_led_by(status, m->id), peer_width, m->peer_address, client_width, m->client_address,
             m->redis_address[0] != '\0' ? m->redis_address : "-");
     }
     advice_print(status);

@@ -110,10 +110,20 @@ static uint64_t count_connections(const struct wbcache_status *status, size_t no
     return sum > 0 ? sum : status->nodes[node].connections;
 }
 
+int status_address_width(const struct wbcache_status *status)
+{
+    int width = 24;
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        width = output_widen(width, status->nodes[i].client_address);
+    }
+    return width;
+}
+
 static void print_nodes(const struct wbcache_status *status, const struct brief *brief)
 {
-    printf("%-5s %-24s %-6s %-9s %11s %10s %18s %7s\n", "node", "address", "up", "uptime", "connections",
-        "memory", "cache", "to db");
+    int width = status_address_width(status);
+    printf("%-5s %-*s %-6s %-9s %11s %10s %18s %7s\n", "node", width, "address", "up", "uptime",
+        "connections", "memory", "cache", "to db");
     for (size_t i = 0; i < status->n_nodes; i++) {
         if (brief_hides_node(brief, i)) {
             continue;
@@ -133,11 +143,11 @@ static void print_nodes(const struct wbcache_status *status, const struct brief 
                 snprintf(database, sizeof database, "%" PRIu32 "/%" PRIu32, n->database_connections_used,
                     n->database_connections);
             }
-            printf("%-5s %-24s %-6s %-9s %11" PRIu64 " %10s %18s %7s%s\n", id, n->client_address, "yes",
+            printf("%-5s %-*s %-6s %-9s %11" PRIu64 " %10s %18s %7s%s\n", id, width, n->client_address, "yes",
                 human_ms(n->uptime_ms).s, count_connections(status, i), human_bytes(n->memory_bytes).s, cache,
                 database, node_remark(status, n));
         } else {
-            printf("%-5s %-24s no     (%s)\n", id, n->client_address, wbcache_code_name(n->code));
+            printf("%-5s %-*s no     (%s)\n", id, width, n->client_address, wbcache_code_name(n->code));
         }
     }
 }

@@ -28,6 +28,8 @@ const struct wbcache_group_details *status_replica(
     const struct wbcache_status *status, size_t node, uint32_t group);
 /* How many groups @node, an element of status->nodes, has a replica of. */
 uint32_t status_groups_held(const struct wbcache_status *status, const struct wbcache_node_status *node);
+/* The width of a column with the nodes' client addresses. */
+int status_address_width(const struct wbcache_status *status);
 /* The number of dirty keys of @group that the flush has set aside because their rows are locked. 0 if the
  * group has no leader. */
 uint64_t status_set_aside(const struct wbcache_status *status, uint32_t group);

@@ -96,12 +96,13 @@ static void upgrade_print_cell(const char *text, size_t width)
 
 static void upgrade_print_nodes(const struct wbcache_status *status)
 {
-    printf("%-5s %-24s %-12s %s\n", "node", "address", "version", "levels");
+    int width = status_address_width(status);
+    printf("%-5s %-*s %-12s %s\n", "node", width, "address", "version", "levels");
     for (size_t i = 0; i < status->n_nodes; i++) {
         const struct wbcache_node_status *node = &status->nodes[i];
         const struct wbcache_node_details *details = wbcache_node_details(status, i);
         printf("%-5" PRIu64, node->node_id);
-        upgrade_print_cell(node->client_address, 24);
+        upgrade_print_cell(node->client_address, (size_t)width);
         if (details == NULL) {
             printf(" does not answer (%s)\n", wbcache_code_name(node->code));
             continue;
