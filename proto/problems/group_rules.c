@@ -206,6 +206,22 @@ static void explain_missing_voters(const struct survey *s, struct problem *p)
         "If the nodes are lost for good, run `wbclient recover --dry-run`: see docs/operate/recovery.md.");
 }
 
+static void explain_missing_leader(const struct survey *s, struct problem *p)
+{
+    if (s->founding) {
+        buf_printf(&p->text, "The data folders are empty, so the nodes wait for every node that their "
+                             "configuration names. Changes by `wbclient node` are lost with the folders.");
+        buf_printf(&p->todo,
+            "Start all these nodes. If one was removed or replaced, list the present nodes in each node's "
+            "configuration, and restart all: see docs/operate/recovery.md#begin-again.");
+        return;
+    }
+    buf_printf(&p->text, "Those keys cannot be read or written. An election takes about a second.");
+    buf_printf(&p->todo,
+        "If this lasts, see that a majority of the nodes runs and is connected. If nodes or folders are "
+        "lost for good, run `wbclient recover --dry-run`.");
+}
+
 static void rule_leaders(const struct survey *s, struct problems *out)
 {
     struct finding f;
@@ -232,11 +248,7 @@ static void rule_leaders(const struct survey *s, struct problems *out)
     }
     if (find_groups(s, PROBLEM_NO_LEADER, is_leaderless, out, &f)) {
         buf_printf(&f.problem->title, "a leader is missing in %s", f.names.s);
-        buf_printf(
-            &f.problem->text, "Those keys cannot be read or written. An election takes about a second.");
-        buf_printf(&f.problem->todo,
-            "If this lasts, see that a majority of the nodes runs and is connected. If nodes or folders are "
-            "lost for good, run `wbclient recover --dry-run`.");
+        explain_missing_leader(s, f.problem);
     }
     if (find_groups(s, PROBLEM_LEADER_STARTING, leader_starts, out, &f)) {
         buf_printf(&f.problem->title, "a leader is not ready yet in %s", f.names.s);

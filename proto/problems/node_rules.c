@@ -53,9 +53,10 @@ static void rule_no_answer(const struct survey *s, unsigned i, struct problems *
             problem_groups(p, s).s);
     }
     quote_failure(p, s, s->answering, node_bit(i));
-    buf_printf(&p->todo, "Start it, or check its log and network. %s",
-        votes ? "Stop no other node." : "No vote is missing.");
-    buf_printf(&p->todo, " " REPLACE_ADVICE);
+    buf_printf(&p->todo, "Start it, or check its log and network.");
+    if (!s->founding) {
+        buf_printf(&p->todo, " %s " REPLACE_ADVICE, votes ? "Stop no other node." : "No vote is missing.");
+    }
 }
 
 static void rule_without_status(const struct survey *s, unsigned i, struct problems *out)
@@ -171,7 +172,9 @@ static void rule_own_words(const struct survey *s, unsigned i, struct problems *
         struct problem *p = problem_add(out, PROBLEM_NO_VOTE, s, node_bit(i));
         buf_printf(&p->title, "%s is %s", problem_nodes(p).s, status->standing);
         problem_quote(p, PROBLEM_FOR_ALL, status->majority_emptied ? NULL : status->standing_detail);
-        buf_printf(&p->todo, "Keep all nodes running until this ends.");
+        if (!s->founding) {
+            buf_printf(&p->todo, "Keep all nodes running until this ends.");
+        }
     }
     if (status->doubt != NULL) {
         struct problem *p = problem_add(out, PROBLEM_WRITES_IN_DOUBT, s, node_bit(i));

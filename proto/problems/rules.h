@@ -48,6 +48,7 @@ struct survey {
     node_set voteless; /* nodes whose standing is not "voter" */
     node_set emptied;  /* those of them that have lost their folders */
     node_set joining;
+    bool founding; /* all nodes with a status have empty folders, and know only their configuration's nodes */
     uint32_t group_count;
     struct survey_group *groups; /* group_count of them, and at least one */
 };

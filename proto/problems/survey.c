@@ -96,6 +96,9 @@ static void survey_node(struct survey *s, unsigned i)
         if (word_is(node->status->standing, "catching-up")) {
             s->emptied |= node_bit(i);
         }
+        if (!word_is(node->status->standing, "new")) {
+            s->founding = false;
+        }
     }
     for (unsigned other = 0; other < s->in->n_nodes; other++) {
         const Wbrpc__PeerStatus *said = survey_peer(s, other, i);
@@ -256,7 +259,7 @@ static void survey_replicas(struct survey *s, uint32_t group)
 void survey_take(const struct problems_input *in, struct survey *s)
 {
     CHECK(in->n_nodes <= LIMIT_NODES);
-    *s = (struct survey){.in = in};
+    *s = (struct survey){.in = in, .founding = in->members == NULL || in->members->version == 0};
     if (in->members != NULL && cluster_nodes_are_placed(in->members)) {
         s->placement = &in->members->placement;
     }
@@ -264,6 +267,7 @@ void survey_take(const struct problems_input *in, struct survey *s)
     for (unsigned i = 0; i < in->n_nodes; i++) {
         survey_node(s, i);
     }
+    s->founding = s->founding && s->answering != 0;
     s->running |= s->answering | s->heard;
     for (unsigned i = 0; i < in->n_nodes; i++) {
         if (s->running & node_bit(i)) {

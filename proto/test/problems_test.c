@@ -176,6 +176,22 @@ TEST(only_a_cluster_that_bears_a_failure_has_no_problem)
     expect_everywhere("no-answer 4, no-answer 5, no-spare", NULL);
 }
 
+TEST(nodes_with_empty_folders_may_be_waiting_for_a_node_that_was_removed)
+{
+    begin(3);
+    kill_node(2);
+    for (unsigned id = 1; id <= 3; id++) {
+        w.nodes[id].status.standing = TEXT("new");
+        for (unsigned g = 0; g < GROUPS; g++) {
+            w.nodes[id].groups[g] = (Wbrpc__GroupStatus){.group = g, .role = TEXT("follower")};
+        }
+    }
+    const char *words = "no-leader, no-answer 2, no-vote 1, no-vote 3";
+    expect(CLIENT, words, "*removed or replaced*log and network.\nnode 1 is new|||\nnode 3 is new|||\n");
+    w.list.version = 1;
+    expect(CLIENT, words, "*recover --dry-run*node replace*Keep all nodes running*");
+}
+
 TEST(a_wrong_secret_is_named_with_its_reason)
 {
     begin(3);

@@ -78,6 +78,30 @@ void advice_print(const struct wbcache_status *status)
     problems_deinit(&problems);
 }
 
+int advice_report_failure(struct session *s, int code)
+{
+    struct buf message = {0}, advice = {0};
+    buf_printf(&message, "%s", wbcache_errmsg(s->cache));
+    struct wbcache_status *status = NULL;
+    if (session_exit_code(code) == EXIT_FAILED && s->signal == 0 &&
+        wbcache_status(s->cache, &status) == WBCACHE_OK) {
+        struct problems problems;
+        advice_find(status, &problems);
+        for (size_t i = 0; i < problems.n; i++) {
+            if (problems.items[i].kind == PROBLEM_NO_LEADER && !problems.items[i].hidden) {
+                advice_write(&problems.items[i], " ", &advice);
+            }
+        }
+        problems_deinit(&problems);
+    }
+    wbcache_status_free(status);
+    int result = session_report_with_advice(s, code, text_of(&message), text_of(&advice));
+    s->last_hint = NULL; /* it may point into `advice` */
+    buf_deinit(&message);
+    buf_deinit(&advice);
+    return result;
+}
+
 static json_t *problem_json(const struct problem *p)
 {
     json_t *nodes = json_array(), *groups = json_array();

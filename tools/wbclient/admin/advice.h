@@ -7,6 +7,7 @@
 #include "proto/base/arena.h"
 #include "proto/problems/problems.h"
 #include "rpc/client/wbcache.h"
+#include "tools/wbclient/session.h"
 
 /* Decode the status reply of status->nodes[@node] into @arena. Returns NULL if the node did not answer. */
 const Wbrpc__StatusReply *advice_reply(const struct wbcache_status *status, size_t node, struct arena *arena);
@@ -17,6 +18,9 @@ void advice_find(const struct wbcache_status *status, struct problems *out);
 void advice_write(const struct problem *p, const char *separator, struct buf *out);
 /* Print a paragraph for each problem. */
 void advice_print(const struct wbcache_status *status);
+/* Report that the library's last call has failed with @code. If the cause is that a leader is missing, add
+ * what the status says about that. Returns the exit code. */
+int advice_report_failure(struct session *s, int code);
 /* The problems as a JSON array, which the caller releases. */
 json_t *advice_json(const struct wbcache_status *status);
 

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "tools/wbclient/admin/advice.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/output.h"
 
@@ -75,7 +76,7 @@ int begin_again_run(struct session *s, bool dry_run, unsigned deadline_ms, struc
     int code = wbcache_begin_again(s->cache, NULL, &owner);
     if (code != WBCACHE_OK) {
         wbcache_set_deadline(s->cache, s->deadline_ms);
-        return session_report_with_advice(s, code, wbcache_errmsg(s->cache), NULL);
+        return advice_report_failure(s, code);
     }
     /* The time is printed also after a failure: it cannot be read again later. */
     char id[2 * sizeof owner.cluster_id + 1] = "";
