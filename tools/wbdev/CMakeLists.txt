@@ -1,12 +1,14 @@
 wb_program(wbdev child.c folder.c health.c main.c maps_file.c nodes.c options.c postgres.c schema.c)
 target_link_libraries(wbdev PRIVATE wbcache_static proto_shell PkgConfig::PQ PkgConfig::JANSSON)
 
-# demo.sql as a string of C, with '@' for the cache's schema, as schema.c wants it.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS demo.sql)
-file(READ demo.sql text)
-string(REPLACE " wb." " @." text "${text}")
-string(REGEX REPLACE "([^\n]*)\n" "\"\\1\\\\n\"\n" text "${text}")
-file(CONFIGURE OUTPUT demo_sql.inc CONTENT "@text@" @ONLY)
+# The SQL files as strings of C, with '@' for the cache's schema, as schema.c wants them.
+foreach(name calls demo)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${name}.sql)
+  file(READ ${name}.sql text)
+  string(REPLACE " wb." " @." text "${text}")
+  string(REGEX REPLACE "([^\n]*)\n" "\"\\1\\\\n\"\n" text "${text}")
+  file(CONFIGURE OUTPUT ${name}_sql.inc CONTENT "@text@" @ONLY)
+endforeach()
 
 install(TARGETS wbdev RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT server)
 

@@ -44,7 +44,11 @@ bool child_await_signal(unsigned timeout_ms, siginfo_t *info)
     const sigset_t set = awaited_signals();
     const struct timespec timeout = {.tv_sec = timeout_ms / 1000, .tv_nsec = timeout_ms % 1000 * 1000000L};
     int signal = sigtimedwait(&set, info, &timeout);
-    return signal > 0 && signal != SIGCHLD;
+    bool stops = signal > 0 && signal != SIGCHLD;
+    if (stops && info == NULL) {
+        raise(signal);
+    }
+    return stops;
 }
 
 static bool open_as_descriptor(int fd, const char *path, int flags)

@@ -22,7 +22,7 @@ struct child {
 /* Block the signals that child_await_signal takes. Call this first. */
 void child_block_signals(void);
 /* Wait up to @timeout_ms, or until a child ends. Returns true if SIGINT, SIGTERM or SIGHUP came; *@info then
- * describes the signal, unless @info is NULL. */
+ * describes the signal. If @info is NULL, the signal stays pending, for a caller further up. */
 bool child_await_signal(unsigned timeout_ms, siginfo_t *info);
 
 /* Run @argv, which ends with NULL. If the program cannot be run, the child ends with 127 and a message. */

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/clock.h"
 #include "tools/wbdev/health.h"
 #include "tools/wbdev/maps_file.h"
 #include "tools/wbdev/nodes.h"
@@ -19,14 +20,24 @@
 #include "tools/wbdev/postgres.h"
 #include "tools/wbdev/schema.h"
 
+enum {
+    MAPS_RETRY_MS = 1000,
+    BESIDE_MIGRATION_LOCK_MS =
+        200, /* below PostgreSQL's deadlock_timeout: wbdev gives way, not the migration */
+    CALL_LOCK_MS = 30000,
+};
+
 struct dev_server {
     struct settings settings;
     struct folder folder;
     struct postgres postgres;
     struct schema schema;
     struct nodes nodes;
-    struct buf maps_sql;
-    const char *database; /* the given one, or the private one's URL */
+    struct maps_file maps;
+    bool mapped;                              /* the mappings have been active once */
+    uint64_t maps_retry_ms, maps_deadline_ms; /* until then */
+    char maps_wait_reason[MAPS_ERROR_BYTES];  /* as it was last printed */
+    const char *database;                     /* the given one, or the private one's URL */
 };
 
 bool complain(const char *format, ...)
@@ -90,24 +101,54 @@ static void forget_foreign_variables(void)
     }
 }
 
-static bool map_tables(struct dev_server *s)
+/* Run the file of --maps as it is now, if there is one, and wait until the nodes use all mappings. On
+ * failure, s->maps.error says why. */
+static bool map_tables(struct dev_server *s, unsigned lock_timeout_ms)
 {
-    if (s->settings.demo && !schema_add_demo(&s->schema)) {
-        return false;
-    }
-    if (s->settings.maps != NULL && !maps_file_run(s->settings.maps, &s->maps_sql, s->schema.connection)) {
-        return false;
+    if (s->maps.path != NULL) {
+        PGconn *connection = schema_connect(&s->schema);
+        bool ran = maps_file_read(&s->maps) && maps_file_run(&s->maps, connection, lock_timeout_ms);
+        PQfinish(connection);
+        if (!ran) {
+            return false;
+        }
     }
     uint64_t generation;
-    return schema_read_generation(&s->schema, &generation) && nodes_await_maps(&s->nodes, generation);
+    if (!schema_read_generation(&s->schema, &generation) || !nodes_await_maps(&s->nodes, generation)) {
+        snprintf(s->maps.error, sizeof s->maps.error, "the mappings are not active");
+        s->maps.may_fit_later = false;
+        return false;
+    }
+    s->mapped = true;
+    return true;
+}
+
+/* One try of the start to map the tables. Returns false if no further try may follow. */
+static bool map_tables_or_wait(struct dev_server *s)
+{
+    unsigned wait_s = s->settings.wait_s;
+    if (map_tables(s, wait_s > 0 ? BESIDE_MIGRATION_LOCK_MS : 0)) {
+        return true;
+    }
+    if (!s->maps.may_fit_later || clock_boot_ms() >= s->maps_deadline_ms) {
+        return complain("%s", s->maps.error);
+    }
+    if (strcmp(s->maps_wait_reason, s->maps.error) != 0) {
+        memcpy(s->maps_wait_reason, s->maps.error, sizeof s->maps_wait_reason);
+        complain("waiting up to %u s for the migrations; the mappings are NOT ACTIVE yet: %.*s", wait_s,
+            (int)strcspn(s->maps.error, "\n"), s->maps.error);
+    }
+    s->maps_retry_ms = clock_boot_ms() + MAPS_RETRY_MS;
+    return true;
 }
 
 static bool start_dev_server(struct dev_server *s)
 {
     struct settings *settings = &s->settings;
     forget_foreign_variables();
-    if (settings->maps != NULL && !maps_file_read(settings->maps, &s->maps_sql)) {
-        return false;
+    s->maps.path = settings->maps;
+    if (s->maps.path != NULL && !maps_file_read(&s->maps)) {
+        return complain("%s", s->maps.error);
     }
     if (!reserve_all_ports(settings) || !folder_open(&s->folder, settings->data)) {
         return false;
@@ -133,8 +174,13 @@ static bool start_dev_server(struct dev_server *s)
                         "Choose another --schema or --database; for a copy, see docs/start/development.md",
             settings->schema);
     }
-    return nodes_start(&s->nodes, settings, &s->folder, s->database, s->schema.owner_id) &&
-           schema_mark(&s->schema, s->nodes.cluster_id) && map_tables(s) && health_declare(settings);
+    if (!nodes_start(&s->nodes, settings, &s->folder, s->database, s->schema.owner_id) ||
+        !schema_mark(&s->schema, s->nodes.cluster_id) || (settings->demo && !schema_add_demo(&s->schema))) {
+        return false;
+    }
+    /* Health does not wait for later tries, since the migrations may wait for health. */
+    s->maps_deadline_ms = clock_boot_ms() + settings->wait_s * UINT64_C(1000);
+    return map_tables_or_wait(s) && health_declare(settings);
 }
 
 /* ---- Saying where it is ---- */
@@ -213,6 +259,18 @@ static bool dev_servers_run(struct dev_server *s)
     return nodes_run(&s->nodes);
 }
 
+static bool tend_database(struct dev_server *s)
+{
+    uint64_t call;
+    if (!schema_watch(&s->schema, &call)) {
+        return false;
+    }
+    if (call != 0) {
+        schema_answer(&s->schema, call, map_tables(s, CALL_LOCK_MS) ? "" : s->maps.error);
+    }
+    return true;
+}
+
 static bool stdin_has_ended(void)
 {
     struct pollfd input = {.fd = STDIN_FILENO, .events = POLLIN};
@@ -220,12 +278,28 @@ static bool stdin_has_ended(void)
     return poll(&input, 1, 0) > 0 && read(STDIN_FILENO, ignored, sizeof ignored) <= 0;
 }
 
-/* Wait for the end of @command, or without one for a signal. Returns false if a server ends first. */
+/* Serve until the mappings are active, or until wbdev is told to stop. Returns false on failure. */
+static bool serve_until_mapped(struct dev_server *s)
+{
+    while (!s->mapped && !(s->settings.until_stdin_closes && stdin_has_ended()) &&
+           !child_await_signal(100, NULL)) {
+        if (!dev_servers_run(s) || !tend_database(s)) {
+            return false;
+        }
+        if (!s->mapped && clock_boot_ms() >= s->maps_retry_ms && !map_tables_or_wait(s)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Wait for the end of @command, or without one for a signal. Returns false if a server or the schema goes
+ * first. */
 static bool serve_until_end(struct dev_server *s, struct child *command)
 {
     bool has_command = s->settings.command != NULL;
     while (!has_command || child_runs(command)) {
-        if (!dev_servers_run(s)) {
+        if (!dev_servers_run(s) || !tend_database(s)) {
             child_signal(command, SIGTERM);
             child_finish(command);
             return false;
@@ -247,14 +321,25 @@ static bool serve_until_end(struct dev_server *s, struct child *command)
     return true;
 }
 
+static bool serve_when_mapped(struct dev_server *s, struct child *command)
+{
+    if (!serve_until_mapped(s)) {
+        return false;
+    }
+    if (!s->mapped) {
+        return s->settings.command == NULL || complain("interrupted");
+    }
+    announce_dev_server(s);
+    if (s->settings.command != NULL) {
+        start_given_command(s, command);
+    }
+    return serve_until_end(s, command);
+}
+
 static int run_dev_server(struct dev_server *s)
 {
-    announce_dev_server(s);
     struct child command = {.orphan_signal = SIGTERM};
-    if (s->settings.command != NULL) {
-        start_given_command(s, &command);
-    }
-    if (!serve_until_end(s, &command)) {
+    if (!serve_when_mapped(s, &command)) {
         return EXIT_FAILURE;
     }
     bool database_stays = s->settings.database != NULL || s->settings.data != NULL;
@@ -281,6 +366,6 @@ int main(int argc, char **argv)
     schema_close(&s.schema);
     postgres_stop(&s.postgres, s.settings.data != NULL);
     folder_close(&s.folder);
-    buf_deinit(&s.maps_sql);
+    buf_deinit(&s.maps.sql);
     return exit_code;
 }

@@ -1,6 +1,7 @@
-/* The queries about the owner of the cache's schema, and the table of --demo. */
+/* The queries about the owner of the cache's schema, the calls of calls.sql, and the table of --demo. */
 #include "tools/wbdev/schema.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -46,12 +47,16 @@ static bool ask_about_schema(struct schema *schema, const char *sql, bool *yes)
     return ok;
 }
 
-static bool try_to_connect(struct schema *schema, const char *database)
+PGconn *schema_connect(const struct schema *schema)
+{
+    return PQconnectdbParams((const char *[]){"connect_timeout", "application_name", "dbname", NULL},
+        (const char *[]){"5", "wbdev", schema->database, NULL}, 1);
+}
+
+static bool try_to_connect(struct schema *schema)
 {
     PQfinish(schema->connection);
-    schema->connection =
-        PQconnectdbParams((const char *[]){"connect_timeout", "application_name", "dbname", NULL},
-            (const char *[]){"5", "wbdev", database, NULL}, 1);
+    schema->connection = schema_connect(schema);
     return PQstatus(schema->connection) == CONNECTION_OK;
 }
 
@@ -64,10 +69,10 @@ static bool login_is_refused(const PGconn *connection)
            strstr(message, "pg_hba.conf") != NULL;
 }
 
-static bool connect_to_given_database(struct schema *schema, const char *database, unsigned wait_s)
+static bool connect_to_given_database(struct schema *schema, unsigned wait_s)
 {
     /* libpq's message about the syntax could quote a part of the password. */
-    PQconninfoOption *options = PQconninfoParse(database, NULL);
+    PQconninfoOption *options = PQconninfoParse(schema->database, NULL);
     if (options == NULL) {
         return complain("--database wants a connection string, such as postgresql://USER:PASSWORD@HOST/NAME "
                         "or 'host=HOST dbname=NAME'");
@@ -75,7 +80,7 @@ static bool connect_to_given_database(struct schema *schema, const char *databas
     PQconninfoFree(options);
     uint64_t deadline_ms = clock_boot_ms() + wait_s * UINT64_C(1000);
     char reason[1024] = "";
-    while (!try_to_connect(schema, database)) {
+    while (!try_to_connect(schema)) {
         const char *message = PQerrorMessage(schema->connection);
         if (login_is_refused(schema->connection) || clock_boot_ms() >= deadline_ms) {
             return complain(
@@ -113,9 +118,9 @@ static bool lock_schema(struct schema *schema)
 
 bool schema_open(struct schema *schema, const char *database, const char *name, unsigned wait_s)
 {
-    *schema = (struct schema){.name = name, .owner = SCHEMA_UNUSED};
+    *schema = (struct schema){.name = name, .database = database, .owner = SCHEMA_UNUSED};
     bool used, marked = false;
-    if (!connect_to_given_database(schema, database, wait_s) || !lock_schema(schema)) {
+    if (!connect_to_given_database(schema, wait_s) || !lock_schema(schema)) {
         return false;
     }
     if (!ask_about_schema(schema, "SELECT to_regclass('@.flush_state') IS NOT NULL", &used) ||
@@ -150,7 +155,61 @@ bool schema_mark(struct schema *schema, const char *cluster_id)
         "SET client_min_messages = warning; CREATE TABLE IF NOT EXISTS @.wbdev (cluster_id uuid PRIMARY KEY);"
         "DELETE FROM @.wbdev; INSERT INTO @.wbdev VALUES ('%s') RETURNING true",
         cluster_id);
-    return ask_about_schema(schema, sql, &own);
+    snprintf(schema->mark, sizeof schema->mark, "%s", cluster_id);
+    static const char calls_sql[] =
+#include "tools/wbdev/calls_sql.inc"
+        "SELECT true";
+    return ask_about_schema(schema, sql, &own) && ask_about_schema(schema, calls_sql, &own);
+}
+
+bool schema_watch(struct schema *schema, uint64_t *call)
+{
+    *call = 0;
+    if (PQstatus(schema->connection) != CONNECTION_OK) {
+        return !try_to_connect(schema) || lock_schema(schema) ||
+               PQstatus(schema->connection) != CONNECTION_OK;
+    }
+    if (PQtransactionStatus(schema->connection) == PQTRANS_IDLE) {
+        char sql[384];
+        snprintf(sql, sizeof sql,
+            "SELECT (SELECT min(id) FROM \"%s\".wbdev_calls WHERE error IS NULL) FROM \"%s\".wbdev "
+            "WHERE cluster_id = '%s'",
+            schema->name, schema->name, schema->mark);
+        PQsendQuery(schema->connection, sql);
+    }
+    bool is_gone = false;
+    PGresult *result;
+    while (PQconsumeInput(schema->connection) && !PQisBusy(schema->connection) &&
+           (result = PQgetResult(schema->connection)) != NULL) {
+        const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+        if (PQntuples(result) > 0) {
+            *call = strtoull(PQgetvalue(result, 0, 0), NULL, 10);
+        } else if (PQresultStatus(result) == PGRES_TUPLES_OK ||
+                   (state != NULL && strcmp(state, "42P01") == 0)) {
+            is_gone = true;
+        }
+        PQclear(result);
+    }
+    return !is_gone ||
+           complain(
+               "the database or its schema %s was dropped, emptied or replaced while wbdev ran. Start wbdev "
+               "again. Let your test runner keep the database, or create it before wbdev starts",
+               schema->name);
+}
+
+void schema_answer(struct schema *schema, uint64_t call, const char *error)
+{
+    char sql[192];
+    snprintf(
+        sql, sizeof sql, "UPDATE \"%s\".wbdev_calls SET error = $1 WHERE id = %" PRIu64, schema->name, call);
+    PGresult *result = PQexecParams(schema->connection, sql, 1, NULL, &error, NULL, NULL, 0);
+    if (PQresultStatus(result) != PGRES_COMMAND_OK &&
+        error[0] != '\0') { /* as for a text in another encoding */
+        complain("%s", error);
+        error = "the mappings have failed: see the output of wbdev";
+        PQclear(PQexecParams(schema->connection, sql, 1, NULL, &error, NULL, NULL, 0));
+    }
+    PQclear(result);
 }
 
 bool schema_add_demo(struct schema *schema)

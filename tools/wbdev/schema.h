@@ -12,7 +12,9 @@ enum schema_owner { SCHEMA_UNUSED, SCHEMA_OF_WBDEV, SCHEMA_OF_ANOTHER };
 
 struct schema {
     const char *name; /* has only lower case letters, digits and '_' */
+    const char *database;
     PGconn *connection;
+    char mark[40]; /* the id that schema_mark has recorded */
     enum schema_owner owner;
     char owner_id[40]; /* with SCHEMA_OF_WBDEV: the id of the cluster of the run before; else "" */
 };
@@ -20,12 +22,20 @@ struct schema {
 /* Connect to @database, keep other wbdevs away from the schema until schema_close, and find the owner. Waits
  * up to @wait_s for a server or a database that is not there yet. */
 bool schema_open(struct schema *schema, const char *database, const char *name, unsigned wait_s);
-/* Record @cluster_id, in hexadecimal digits, as wbdev's. Fails if the fence rows have another id. */
+/* Another connection to the database, perhaps a failed one. The caller owns it. */
+PGconn *schema_connect(const struct schema *schema);
+/* Record @cluster_id, in hexadecimal digits, as wbdev's, and run calls.sql. Fails if the fence rows have
+ * another id. */
 bool schema_mark(struct schema *schema, const char *cluster_id);
 /* Run demo.sql: create and map the table demo.users, and wait until the nodes have read the mapping. */
 bool schema_add_demo(struct schema *schema);
 /* The generation of the mappings; 0 if there has been none. */
 bool schema_read_generation(struct schema *schema, uint64_t *generation);
+/* Call this every moment after schema_mark. Fails if the schema was dropped or replaced; an outage is no
+ * failure. *@call is a call of wbdev_await_maps that needs an answer, or 0. Does not wait for its query. */
+bool schema_watch(struct schema *schema, uint64_t *call);
+/* Answer the @call that schema_watch has just given. An empty @error means success. */
+void schema_answer(struct schema *schema, uint64_t call, const char *error);
 /* Also after a failure, or without schema_open if @schema is zeroed. */
 void schema_close(struct schema *schema);
 

@@ -30,7 +30,7 @@ struct settings {
     unsigned ports[PORTS];
     const char *database;          /* the given connection string; NULL: start a private PostgreSQL */
     const char *postgres_password; /* of the private PostgreSQL; NULL: a random one */
-    unsigned wait_s;               /* for the given database */
+    unsigned wait_s;               /* for the given database, and again for the tables of @maps */
     const char *schema;
     const char *data; /* the given folder; NULL: keep nothing */
     const char *maps; /* the given file of SQL, or NULL */

@@ -10,14 +10,15 @@ process.env.TZ = 'America/St_Johns';
 
 const WIDE = 'w:<n>:<u>:<d>:<b>:<t>|<z>';
 const MAPS = `
-  CREATE TABLE wide (n bigint, u uuid, d date, b bytea, t text, z timestamptz, views int,
+  CREATE TABLE IF NOT EXISTS wide (n bigint, u uuid, d date, b bytea, t text, z timestamptz, views int,
     PRIMARY KEY (n, u, d, b, t, z));
   SELECT wb.map('${WIDE}', 'wide', adds => '{views}');
-  CREATE TABLE tally (id int PRIMARY KEY, n bigint, f float8, name text DEFAULT 'Ann');
+  CREATE TABLE IF NOT EXISTS tally (id int PRIMARY KEY, n bigint, f float8, name text DEFAULT 'Ann');
   SELECT wb.map('tally:<id>', 'tally', adds => '{n, f}', reads => '{name}');
-  CREATE TABLE log (yes bool, doc jsonb, at timestamptz, n numeric, f float8, b bytea, t text DEFAULT '-');
+  CREATE TABLE IF NOT EXISTS log (yes bool, doc jsonb, at timestamptz, n numeric, f float8, b bytea,
+    t text DEFAULT '-');
   SELECT wb.map('log', 'log', appends => '{*}');
-  CREATE TABLE times (d date, l timestamp, z timestamptz);
+  CREATE TABLE IF NOT EXISTS times (d date, l timestamp, z timestamptz);
   SELECT wb.map('times', 'times', appends => '{*}');`;
 
 describe('the package', () => {
@@ -27,6 +28,7 @@ describe('the package', () => {
   before(async () => {
     execFileSync('createdb', ['package']);
     writeFileSync('maps.sql', MAPS);
+    process.env.WBDEV_DEMO = '1'; // wbdev would refuse to start with it
     wbdev = await DevServer.start('dbname=package', 'maps.sql', { dates: 'local' });
   });
   afterEach(() => wbdev.reset());
@@ -101,6 +103,20 @@ describe('the package', () => {
   it('refuses wrong arguments at once', async () => {
     assert.throws(() => new Cache(wbdev.url, { patienceMs: '15000' }), /positive numbers/);
     await assert.rejects(wbdev.cache.call('GET', 'a'), /takes an array/);
+  });
+
+  it('uses a wbdev that already runs', async (test) => {
+    test.after(() => delete process.env.WBCACHE_TEST_URL);
+    process.env.WBCACHE_TEST_URL = wbdev.url;
+    await assert.rejects(DevServer.start('dbname=template1', 'maps.sql'), /no wbdev uses the database/);
+    for (const [table, database, execute] of [['by_psql', 'dbname=package'], ['by_pg', 'unused', query]]) {
+      writeFileSync('late.sql', `CREATE TABLE ${table} (id int PRIMARY KEY, n int);
+        SELECT wb.map('${table}:<id>', '${table}', adds => '{n}')`);
+      const running = await DevServer.start(database, 'late.sql', { execute });
+      await running.cache.add(`${table}:1`, { n: 2 });
+      await running.stop();
+      assert.deepEqual(await query(`SELECT n FROM ${table}`), [{ n: 2 }]);
+    }
   });
 
   it('says why wbdev has not started', async (test) => {

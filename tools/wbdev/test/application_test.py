@@ -1,9 +1,12 @@
 #!/usr/bin/python3
 """What an application's tests and deployments rely on: the file of mappings, and WB.RESET.
 The programs are in $WBCACHE_BUILD. Usage: application_test.py [-k PART_OF_A_NAME]."""
+import json
 import os
+import socket
 import subprocess
 import unittest
+from urllib.parse import urlsplit
 
 import psycopg2
 import redis
@@ -76,8 +79,8 @@ class Test(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         return database
 
-    def failure_of_wbdev(self, *options):
-        done = subprocess.run([*WBDEV, *options, "--", "true"], text=True, capture_output=True)
+    def failure_of_wbdev(self, *options, **run):
+        done = subprocess.run([*WBDEV, *options, "--", "true"], text=True, capture_output=True, **run)
         self.assertEqual(done.returncode, 1, done.stderr)
         return done.stderr
 
@@ -210,6 +213,63 @@ class Test(unittest.TestCase):
             database, "DELETE FROM wb.meta; SELECT wb.unmap('visits')").stderr)
         older = self.new_database("older", dump + "DROP FUNCTION wb.begin_if_empty")
         self.assertIn("drop it with CASCADE", self.failure_of_wbdev("--database", older))
+
+    def start_waiting(self, database, *options):
+        """A wbdev that is not ready yet, as in a container. Returns its process, and its --health."""
+        reserved = socket.socket()
+        self.addCleanup(reserved.close)
+        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserved.bind(("127.0.0.1", 0))
+        command = [*WBDEV, "--port", str(reserved.getsockname()[1]), "--json", *options]
+        env = {**os.environ, "WBDEV_DATABASE": database, "WBDEV_WAIT": str(PATIENCE_S)}
+        process = subprocess.Popen(command, env=env, text=True, stdout=subprocess.PIPE,
+                                   stderr=subprocess.PIPE)
+        self.addCleanup(process.__exit__, None, None, None)
+        self.addCleanup(process.kill)
+        return process, lambda: subprocess.run([*command, "--health"], capture_output=True).returncode == 0
+
+    def test_the_database_and_the_migrations_come_later_and_again(self):
+        database = self.database.replace("/postgres?", "/later?")
+        process, is_healthy = self.start_waiting(database, "--maps", write_file(MAPS.encode()))
+        self.assertRegex(process.stderr.readline(), 'waiting up to .* "later" does not exist')
+        self.assertFalse(is_healthy())
+        self.cursor.execute("CREATE DATABASE later")
+        self.assertRegex(process.stderr.readline(), 'NOT ACTIVE yet: .*"page" does not exist')
+        wait_until(is_healthy)
+        call = "CALL wb.wbdev_await_maps();"
+        self.assertRegex(run_script(database, call).stderr, 'ERROR:  wbdev: .*"page" does not exist')
+
+        self.assertEqual(run_script(database, TABLES).stderr, "")
+        cache = redis.Redis.from_url(json.loads(process.stdout.readline())["WBCACHE_URL"])
+        sql(database, "INSERT INTO page (views) VALUES (5)")
+        self.assertEqual(cache.hget("page:1", "views"), b"5")
+
+        # As `prisma migrate reset` does. One of the new migrations maps a table itself, and the file changes.
+        write_file(MAPS.replace("creates => false", "replaces => true").encode())
+        done = run_script(database, "DROP SCHEMA public CASCADE; CREATE SCHEMA public;" + TABLES +
+                          "INSERT INTO page (views) VALUES (7);"
+                          "SELECT wb.map('other:<id>', 'other', adds => '{a}');" + call)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        cache.execute_command("WB.ADD", "other:1", "a", 1)
+        self.assertEqual(cache.hincrby("page:1", "views"), 8)
+        cache.execute_command("WB.RESET")
+        self.assertEqual(sql(database, "SELECT views, a FROM page, other"), "8|1")
+        self.assertIn("do not fit their tables: other:<id>",
+                      run_script(database, "DROP TABLE other;" + call).stderr)
+
+        self.cursor.execute("DROP DATABASE later WITH (FORCE)")
+        self.cursor.execute("CREATE DATABASE later")
+        self.assertIn("was dropped", process.communicate(timeout=PATIENCE_S)[1])
+        self.assertEqual(process.returncode, 1)
+
+    def test_waiting_has_an_end_and_is_not_for_a_wrong_password(self):
+        wrong = self.database.replace(urlsplit(self.database).password, "wrong")
+        self.assertNotIn("waiting", self.failure_of_wbdev("--wait", "60", "--database", wrong))
+        said = self.failure_of_wbdev("--wait", "1", "--database", "host=/missing")
+        self.assertRegex(said, "^wbdev: waiting up to 1 s.*\nwbdev: cannot connect")
+        said = self.failure_of_wbdev("--wait", "1", "--database", self.new_database("never", ""),
+                                     "--maps", "/dev/stdin", input=MAPS)  # a pipe can be read only once
+        self.assertEqual((said.count("NOT ACTIVE"), said.count("does not exist")), (1, 2), said)
 
     def test_unreadable_files_are_refused(self):
         self.assertIn("cannot read", self.failure_of_wbdev("--maps", ROOT))

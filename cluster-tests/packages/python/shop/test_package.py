@@ -7,6 +7,7 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
+from pathlib import Path
 from unittest import mock
 
 from django.db import connection
@@ -32,12 +33,12 @@ def query(statement, *values):
 
 class PackageTest(CacheTestCase):
     more_maps = f"""
-        CREATE TABLE wide (n bigint, u uuid, d date, b bytea, t text, z timestamptz, l timestamp, views int,
-            PRIMARY KEY (n, u, d, b, t, z, l));
+        CREATE TABLE IF NOT EXISTS wide (n bigint, u uuid, d date, b bytea, t text, z timestamptz,
+            l timestamp, views int, PRIMARY KEY (n, u, d, b, t, z, l));
         SELECT wb.map('{WIDE}', 'wide', adds => '{{views}}');
-        CREATE TABLE tally (id int PRIMARY KEY, n bigint, f float8, name text DEFAULT 'Ann');
+        CREATE TABLE IF NOT EXISTS tally (id int PRIMARY KEY, n bigint, f float8, name text DEFAULT 'Ann');
         SELECT wb.map('tally:<id>', 'tally', adds => '{{n, f}}', reads => '{{name}}');
-        CREATE TABLE log (yes bool, doc jsonb, at timestamptz, n numeric, f float8, b bytea,
+        CREATE TABLE IF NOT EXISTS log (yes bool, doc jsonb, at timestamptz, n numeric, f float8, b bytea,
             t text DEFAULT '-');
         SELECT wb.map('log', 'log', appends => '{{*}}');"""
 
@@ -125,6 +126,28 @@ class PackageTest(CacheTestCase):
     def test_connections_share_their_tls_context(self):
         cache = wbcache.AsyncCache("rediss://one,two")
         self.assertIs(cache._new_connection(0).ssl_context, cache._new_connection(1).ssl_context)
+
+    def test_the_fixtures_use_a_wbdev_that_already_runs(self):
+        late = ("CREATE TABLE {0} (id int PRIMARY KEY, n int);"
+                "SELECT wb.map('{0}:<id>', '{0}', adds => '{{n}}')")
+        with mock.patch.dict(os.environ, WBCACHE_TEST_URL=self.wbdev.url):
+            self.assertRaisesRegex(wbcache.Error, "no wbdev uses", DevServer, "dbname=template1", os.devnull)
+            Path("late.sql").write_text(late.format("by_psql"))
+            with DevServer(connection.settings_dict["NAME"], "late.sql") as running:
+                running.cache.add("by_psql:1", {"n": 2})
+
+            case = type("Case", (CacheTestCase,), {"more_maps": late.format("by_django")})
+            with mock.patch.dict(os.environ, PATH=""):
+                case.setUpClass()
+            case.wbdev.cache.add("by_django:1", {"n": 3})
+            case.doClassCleanups()
+        self.assertEqual(query("SELECT * FROM by_psql, by_django"), [(1, 2, 1, 3)])
+
+    @mock.patch.dict(os.environ, WBDEV_DEMO="wrong usage")
+    def test_the_fixture_gives_wbdev_no_inherited_options(self):
+        with mock.patch("subprocess.Popen", side_effect=FileNotFoundError) as popen:
+            self.assertRaises(wbcache.Error, DevServer, "", os.devnull, {"WBDEV_WAIT": "1"})
+        self.assertEqual([name for name in popen.call_args.kwargs["env"] if "WBDEV" in name], ["WBDEV_WAIT"])
 
     def test_the_fixture_says_why_it_has_not_started(self):
         self.assertRaisesRegex(wbcache.Error, "has not started", DevServer, "dbname=missing", os.devnull)

@@ -11,6 +11,11 @@ from .counters import cached_database
 from .maps import maps_sql
 
 
+def _execute(sql: str) -> None:
+    with connections[cached_database()].cursor() as cursor:
+        cursor.execute(sql)
+
+
 class CacheTestCase(TransactionTestCase):
     """Starts wbdev on the test database, with the models' mappings, and those in the SQL of `more_maps`."""
 
@@ -26,7 +31,7 @@ class CacheTestCase(TransactionTestCase):
         name = database["NAME"].replace("\\", "\\\\").replace("'", "\\'")
         with tempfile.NamedTemporaryFile("w", encoding="utf-8", prefix="maps-", suffix=".sql") as maps:
             print(maps_sql(), cls.more_maps, file=maps, flush=True)
-            cls.wbdev = DevServer(f"dbname='{name}'", maps.name, login)
+            cls.wbdev = DevServer(f"dbname='{name}'", maps.name, login, execute=_execute)
         cls.addClassCleanup(cls.wbdev.stop)
         override = override_settings(WBCACHE_OF_TEST=cls.wbdev.cache)
         override.enable()
