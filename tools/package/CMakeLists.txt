@@ -19,6 +19,8 @@ add_custom_command(
           ../../node/wbnode.conf.example ../../rpc/client/wbcache.h ../../docs/start/install.md
   COMMENT "Generating man pages and completion" VERBATIM)
 add_custom_target(manuals ALL DEPENDS ${out}/stamp)
+# The generator runs the programs.
+set_target_properties(manuals PROPERTIES EXCLUDE_FROM_ALL ${CMAKE_CROSSCOMPILING})
 # Generate the manuals during the installation if only the programs were built.
 install(CODE "if(NOT EXISTS [[${out}/stamp]])
   execute_process(COMMAND [[${CMAKE_COMMAND}]] --build [[${CMAKE_BINARY_DIR}]] --target manuals
@@ -72,4 +74,6 @@ if(BUILD_TESTING)
   add_library(shop OBJECT EXCLUDE_FROM_ALL test/shop/shop.c)
   target_include_directories(shop PRIVATE ${CMAKE_SOURCE_DIR}/rpc/client)
   wb_on_each_debian(test/package_test)
+  add_test(NAME tarball_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/tarball_test ${CMAKE_BINARY_DIR})
+  set_tests_properties(tarball_test PROPERTIES LABELS "cluster;long" SKIP_RETURN_CODE 77)
 endif()
