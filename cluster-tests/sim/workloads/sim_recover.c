@@ -468,7 +468,9 @@ static bool ask_for(struct sim *sim, uint64_t ms)
 static bool recover_beside_lost_nodes(struct sim *sim, enum sim_loss loss)
 {
     if (sim_chance(&sim->clock, 500)) {
-        crash_for_a_while(find_best_survivor(sim), sim_between(&sim->clock, DOWN_MAX_MS / 3, DOWN_MAX_MS));
+        /* Two draws in one call would be made in another order on arm64, or by clang. */
+        uint64_t down_ms = sim_between(&sim->clock, DOWN_MAX_MS / 3, DOWN_MAX_MS);
+        crash_for_a_while(find_best_survivor(sim), down_ms);
     }
     bool accepted = ask_for(sim, CUT_OFF_MS);
     if (accepted && loss == SIM_LOSS_FROZEN) {
