@@ -166,8 +166,11 @@ bool schema_watch(struct schema *schema, uint64_t *call)
 {
     *call = 0;
     if (PQstatus(schema->connection) != CONNECTION_OK) {
-        return !try_to_connect(schema) || lock_schema(schema) ||
-               PQstatus(schema->connection) != CONNECTION_OK;
+        /* The lost session may still have the lock. A wbdev that has come meanwhile has changed the mark. */
+        if (try_to_connect(schema)) {
+            PQclear(run_in_schema(schema, "SELECT pg_try_advisory_lock(hashtextextended('wbdev @', 0))"));
+        }
+        return true;
     }
     if (PQtransactionStatus(schema->connection) == PQTRANS_IDLE) {
         char sql[384];
