@@ -562,7 +562,7 @@ static int print_check(struct config *config)
     }
     if (config->n_nodes == 0) {
         printf("%s: node %llu, to join cluster \"%s\" through %s: fine\n", config->path,
-            (unsigned long long)config->node_id, config->cluster, config->join);
+            (unsigned long long)config->node_id, config->cluster, join_first_address(config));
         return EXIT_SUCCESS;
     }
     printf("%s: node %llu of cluster \"%s\", %u nodes, %u groups: fine\n", config->path,

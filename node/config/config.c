@@ -170,6 +170,7 @@ static int parse_number_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, voi
     if (strcmp(opt->name, "node_id") == 0) {
         reader_of(cfg)->node_id_line = cfg->line;
         if (strcmp(text, "ordinal") == 0) {
+            reader_of(cfg)->ordinal = true;
             return parse_ordinal(cfg, result);
         }
     }
@@ -506,6 +507,7 @@ static bool read_config(struct config_reader *reader, cfg_t *cfg, struct config 
     read_number_options(cfg, out);
     config_derive_limits(out, reader->memory_bytes);
     out->variable_line = reader->findings.variable_line;
+    out->ordinal = reader->ordinal;
     out->allow_few_nodes = cfg_getbool(cfg, "allow_few_nodes") == cfg_true;
     out->allow_flushdb = cfg_getbool(cfg, "allow_flushdb") == cfg_true;
     out->delete_on_refused_set = cfg_getbool(cfg, "delete_on_refused_set") == cfg_true;
@@ -590,6 +592,9 @@ void config_deinit(struct config *config)
 {
     config_free_nodes(config);
     free(config->join);
+    for (unsigned i = 0; i < config->n_founders; i++) {
+        free(config->founders[i]);
+    }
     for (unsigned i = 0; i < CONFIG_PORTS; i++) {
         free(config->listen[i]);
     }

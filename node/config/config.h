@@ -114,7 +114,11 @@ struct config {
     char *cluster;
     char *redis_plain_announce; /* "": see config_plain_address */
     uint64_t node_id;           /* 0: not given; allowed only in a file without node sections */
+    bool ordinal;               /* node_id follows from the host name */
     char *join;                 /* a member's peer address, or NULL */
+    /* The peer addresses of the node sections, if an ordinal node has no section: it joins through them. */
+    char *founders[LIMIT_REPLICAS];
+    unsigned n_founders;
     char *data_dir;
     unsigned groups;
     char *database; /* a connection string for libpq */

@@ -36,6 +36,7 @@ struct config_reader {
     uint64_t memory_bytes;
     struct buf secret; /* the content of the secret's file that was read last */
     int node_id_line;
+    bool ordinal; /* node_id = ordinal */
     struct seen_address addresses[ADDRESSES_MAX];
     unsigned n_addresses;
     const cfg_opt_t *given[GIVEN_MAX]; /* options that the file has set so far */

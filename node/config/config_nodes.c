@@ -143,10 +143,26 @@ static bool read_listen_addresses(struct config_reader *reader, cfg_t *cfg, stru
     return true;
 }
 
+/* All pods of a StatefulSet have the same settings. So a pod that is added later finds only the first ones in
+ * the node sections, and joins their cluster. */
+static void join_if_added_later(struct config *c)
+{
+    if (c->ordinal && config_self(c) == NULL) {
+        for (; c->n_founders < c->n_nodes; c->n_founders++) {
+            c->founders[c->n_founders] = xstrdup(c->nodes[c->n_founders].peer);
+        }
+        config_free_nodes(c);
+        c->n_nodes = 0;
+    }
+}
+
 bool config_read_nodes(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
-    return read_node_sections(reader, cfg, out) && check_node_list(reader, out) &&
-           read_listen_addresses(reader, cfg, out);
+    if (!read_node_sections(reader, cfg, out)) {
+        return false;
+    }
+    join_if_added_later(out);
+    return check_node_list(reader, out) && read_listen_addresses(reader, cfg, out);
 }
 
 void config_free_nodes(struct config *config)
@@ -176,7 +192,7 @@ bool config_node_equals(const struct config_node *node, const struct cluster_nod
 
 bool config_set_nodes(struct config *config, const struct cluster_nodes *list)
 {
-    bool differs = config->n_nodes > 0 && config->n_nodes != list->n_nodes;
+    bool differs = config->n_nodes > 0 && !config->ordinal && config->n_nodes != list->n_nodes;
     for (unsigned i = 0; i < config->n_nodes; i++) {
         if (!config_node_equals(&config->nodes[i], cluster_nodes_find(list, config->nodes[i].id))) {
             differs = true;

@@ -43,14 +43,25 @@ static unsigned serve_ready(struct visit *v)
     return visit_say(v, 200, "ready");
 }
 
-static unsigned serve_settled(struct visit *v)
+static unsigned serve_probe_with_reason(
+    struct visit *v, bool (*passes)(void *data, struct buf *why), const char *yes, const char *no)
 {
-    buf_printf(&v->body, "unsettled: ");
-    if (!v->port->ops->settled(v->port->data, &v->body)) {
+    buf_printf(&v->body, "%s: ", no);
+    if (!passes(v->port->data, &v->body)) {
         return visit_say(v, 503, "");
     }
     buf_clear(&v->body);
-    return visit_say(v, 200, "settled");
+    return visit_say(v, 200, yes);
+}
+
+static unsigned serve_caught_up(struct visit *v)
+{
+    return serve_probe_with_reason(v, v->port->ops->caught_up, "caught up", "behind");
+}
+
+static unsigned serve_settled(struct visit *v)
+{
+    return serve_probe_with_reason(v, v->port->ops->settled, "settled", "unsettled");
 }
 
 static unsigned serve_metrics(struct visit *v)
@@ -89,6 +100,7 @@ static const struct route {
 } routes[] = {
     {"/live", true, serve_live, NULL},
     {"/ready", true, serve_ready, NULL},
+    {"/caught-up", true, serve_caught_up, NULL},
     {"/settled", true, serve_settled, NULL},
     {"/metrics", false, serve_metrics, "text/plain; version=0.0.4; charset=utf-8"},
     {"/", false, serve_page, "text/html; charset=utf-8"},
@@ -131,7 +143,8 @@ static unsigned visit_serve_user(struct visit *v)
             "without a password, ask for an IP address, localhost, or a host of this node's configuration");
     }
     if (v->route == NULL) {
-        return visit_say(v, 404, "no such path: there are /, /metrics, /live, /ready and /settled");
+        return visit_say(
+            v, 404, "no such path: there are /, /metrics, /live, /ready, /caught-up and /settled");
     }
     return v->route->serve(v);
 }

@@ -13,6 +13,7 @@ struct http_port_ops {
     bool (*ready)(void *data);
     /* If the result is false, the reason is appended to @why. The reason is shown without a login. */
     bool (*settled)(void *data, struct buf *why);
+    bool (*caught_up)(void *data, struct buf *why);
     void (*write_metrics)(void *data, struct buf *out);
     void (*write_overview)(void *data, const struct overview_viewer *viewer, struct buf *out);
 };

@@ -78,12 +78,23 @@ static bool leader_follows_list(const Wbrpc__GroupStatus *leader, const struct c
     return !leader->changing && voters == leader->n_voters;
 }
 
-static bool check_group(const struct settled_view *view, uint32_t group, struct buf *why)
+static const Wbrpc__GroupStatus *require_leader(
+    const struct settled_view *view, uint32_t group, struct buf *why)
 {
     const Wbrpc__GroupStatus *leader = heard_leader(view, group);
     if (leader == NULL) {
         buf_printf(why, "this node hears no ready leader of group %" PRIu32, group);
-    } else if (!leader_follows_list(leader, view->list)) {
+    }
+    return leader;
+}
+
+static bool check_group(const struct settled_view *view, uint32_t group, struct buf *why)
+{
+    const Wbrpc__GroupStatus *leader = require_leader(view, group, why);
+    if (leader == NULL) {
+        return false;
+    }
+    if (!leader_follows_list(leader, view->list)) {
         buf_printf(why, "group %" PRIu32 " is changing its voters", group);
     } else if (leader->n_voters < VOTERS_MIN) {
         buf_printf(why, "group %" PRIu32 " has only %zu voters, and needs them all", group, leader->n_voters);
@@ -94,13 +105,16 @@ static bool check_group(const struct settled_view *view, uint32_t group, struct 
 }
 
 /* Check that the replica of @group on @node is up to date. The caller has checked that the node has a fresh
- * status, and that the group has a leader. */
+ * status. */
 static bool check_replica(
     const struct settled *s, const struct settled_view *view, unsigned node, uint32_t group, struct buf *why)
 {
     uint64_t id = view->list->nodes[node].id;
     const Wbrpc__GroupStatus *replica = status_reply_group(view->nodes[node].status, group);
-    const Wbrpc__GroupStatus *leader = heard_leader(view, group);
+    const Wbrpc__GroupStatus *leader = require_leader(view, group, why);
+    if (leader == NULL) {
+        return false;
+    }
     bool answered_newest = view->nodes[node].heard_ms >= s->newest.noted_ms;
     uint64_t goal = answered_newest ? s->newest.indexes[group] : s->previous.indexes[group];
     if (replica == NULL || replica->term != leader->term || replica->leader_id == 0 ||
@@ -165,4 +179,9 @@ bool settled_check(const struct settled *s, const struct settled_view *view, str
         }
     }
     return true;
+}
+
+bool settled_check_self(const struct settled *s, const struct settled_view *view, struct buf *why)
+{
+    return check_node(s, view, view->self, why);
 }

@@ -1,5 +1,6 @@
-/* Decides the probe /settled: may the next node be restarted? The rules are those of `wbclient ready`
- * (tools/wbclient/admin/node_wait.c), applied to the statuses that this node gets every second.
+/* Decides the probes /caught-up (is this node up to date?) and /settled (may the next node be restarted?).
+ * The rules are those of `wbclient ready` (tools/wbclient/admin/node_wait.c), applied to the statuses that
+ * this node gets every second.
  *
  * The hard part is whether a follower is up to date. Its own commit index does not tell, because that never
  * exceeds the end of its own log. The leader's current commit index does not tell either, because in a busy
@@ -40,5 +41,7 @@ void settled_tick(struct settled *s, const struct settled_view *view);
 /* Return whether the cluster is settled. If not, append the reason to @why. The reason is public, so it
  * contains no keys, names or addresses. */
 bool settled_check(const struct settled *s, const struct settled_view *view, struct buf *why);
+/* The same for this node alone: other followers may be away, and groups may be changing their voters. */
+bool settled_check_self(const struct settled *s, const struct settled_view *view, struct buf *why);
 
 #endif

@@ -10,6 +10,11 @@
  * have applied the list that names this node. */
 enum { JOIN_TIMEOUT_MS = 30 * 1000, JOIN_PAUSE_MS = 200 };
 
+const char *join_first_address(const struct config *config)
+{
+    return config->join != NULL ? config->join : config->founders[0];
+}
+
 bool join_read_folder(struct config *config, struct data_dir_contents *out, char *errmsg, size_t len)
 {
     const struct data_dir_owner owner = {
@@ -19,7 +24,7 @@ bool join_read_folder(struct config *config, struct data_dir_contents *out, char
         snprintf(errmsg, len, "data_dir: %s", why);
         return false;
     }
-    if (config->n_nodes == 0 && config->join == NULL && out->copy.members.version == 0) {
+    if (config->n_nodes == 0 && join_first_address(config) == NULL && out->copy.members.version == 0) {
         snprintf(errmsg, len,
             "%s. To join a running cluster, give a member's peer address with --join, or as the key join",
             config->from_environment ? "WBNODE_NODES is missing: a new cluster needs the hosts of its nodes"
@@ -41,6 +46,9 @@ static void choose_addresses(
     }
     if (known->version == 0) {
         config_nodes(config, known);
+        for (unsigned i = 0; i < config->n_founders; i++) {
+            query->addresses[query->n_addresses++] = config->founders[i];
+        }
     }
     for (unsigned i = 0; i < known->n_nodes; i++) {
         if (known->nodes[i].id != config->node_id) {
@@ -59,6 +67,7 @@ static bool explain_join_failure(const struct cluster_nodes_query *query, char *
         advice = "; it must be the peer address of a member that runs";
     } else if (query->verdict == HANDSHAKE_SENDER) {
         why = "it knows no other node with this id: run wbclient node add first";
+        advice = "; if all nodes have lost their folders, see docs/operate/recovery.md#begin-again";
     } else if (query->verdict == HANDSHAKE_PROOF) {
         advice = "; also check the cluster's name, and that wbclient node add was run for this id and host";
     } else if (query->verdict == HANDSHAKE_ACCEPTED) {
@@ -90,7 +99,8 @@ bool join_ask_nodes(const struct config *config, struct data_dir_contents *folde
     };
     choose_addresses(config, &known, &query);
     bool is_new = folder->node_id == 0;
-    bool list_may_exist = is_new || folder->level >= LEVEL_NODES || known.version > 0 || config->join != NULL;
+    bool list_may_exist =
+        is_new || folder->level >= LEVEL_NODES || known.version > 0 || join_first_address(config) != NULL;
     /* A voter that knows neither a cluster tag nor a list may have founded a second cluster of the same name.
      * Such a voter must not ask: the query carries no folder id, so the voter would be given the first
      * cluster's tag. */

@@ -9,6 +9,9 @@
 #include "node/config/config.h"
 #include "raft/disk/data_dir.h"
 
+/* The member that a node without node sections asks first, or NULL. */
+const char *join_first_address(const struct config *config);
+
 /* Read the data folder into @out, and take the node's id from it if @config has none. Returns false, with
  * @errmsg, if the folder cannot be used, or if neither the folder nor @config says which node this is and
  * where the other nodes are. */

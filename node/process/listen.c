@@ -9,6 +9,16 @@
 #include "proto/address.h"
 #include "proto/base/check.h"
 
+int listen_probe_address(const struct sockaddr *address, socklen_t len)
+{
+    int fd = socket(address->sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int error = fd < 0 || bind(fd, address, len) != 0 ? errno : 0;
+    if (fd >= 0) {
+        close(fd);
+    }
+    return error;
+}
+
 /* Return why no socket can be bound to @host, or NULL. */
 static const char *bind_error(const char *host)
 {
@@ -19,15 +29,7 @@ static const char *bind_error(const char *host)
     }
     int error = EADDRNOTAVAIL;
     for (const struct addrinfo *a = found; a != NULL && error != 0; a = a->ai_next) {
-        int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-        if (fd < 0 || bind(fd, a->ai_addr, a->ai_addrlen) != 0) {
-            error = errno;
-        } else {
-            error = 0;
-        }
-        if (fd >= 0) {
-            close(fd);
-        }
+        error = listen_probe_address(a->ai_addr, a->ai_addrlen);
     }
     freeaddrinfo(found);
     return error == 0 ? NULL : strerror(error);
@@ -79,6 +81,21 @@ bool listen_is_loopback(int fd)
 {
     char bound[ADDRESS_TEXT_BYTES];
     return bound_address(fd, bound) && config_host_kind(bound) == HOST_LOOPBACK;
+}
+
+bool listen_address_is_lost(int fd, char bound[ADDRESS_TEXT_BYTES])
+{
+    union {
+        struct sockaddr any;
+        struct sockaddr_in v4;
+        struct sockaddr_in6 v6;
+    } address = {0};
+    socklen_t len = sizeof address;
+    if (getsockname(fd, &address.any, &len) != 0) {
+        return false;
+    }
+    *(address.any.sa_family == AF_INET6 ? &address.v6.sin6_port : &address.v4.sin_port) = 0;
+    return listen_probe_address(&address.any, len) == EADDRNOTAVAIL && bound_address(fd, bound);
 }
 
 void listen_log(const struct config *config, enum config_port port, int fd, const struct logger *logger)

@@ -2,7 +2,12 @@
 #ifndef WB_NODE_LISTEN_H
 #define WB_NODE_LISTEN_H
 
+#include <sys/socket.h>
+
 #include "node/config/config.h"
+
+/* Bind a socket to @address, whose port must be 0, and close it again. Returns 0, or the errno. */
+int listen_probe_address(const struct sockaddr *address, socklen_t len);
 
 /* Return false, with @errmsg, if this machine does not have the address that @port is to listen on. A port
  * without a *_listen setting is not checked if it announces a host name, because the name may resolve only
@@ -13,5 +18,7 @@ bool listen_check(const struct config *config, enum config_port port, char *errm
  * machines need to reach the port. */
 void listen_log(const struct config *config, enum config_port port, int fd, const struct logger *logger);
 bool listen_is_loopback(int fd);
+/* Whether this machine no longer has the address that @fd is bound to. If so, @bound is that address. */
+bool listen_address_is_lost(int fd, char bound[ADDRESS_TEXT_BYTES]);
 
 #endif

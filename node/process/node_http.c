@@ -6,6 +6,7 @@
 #include "node/http_port/http_port.h"
 #include "node/http_port/metrics.h"
 #include "node/http_port/settled.h"
+#include "node/process/listen.h"
 #include "node/process/log_queue.h"
 #include "node/process/node_internal.h"
 #include "proto/base/alloc.h"
@@ -24,6 +25,7 @@ struct node_http {
     struct settled settled;
     uv_timer_t timer;
     uint64_t led_ms; /* when a group last had a leader; 0: never */
+    bool address_lost;
     void (*close_cb)(void *node);
 };
 
@@ -140,20 +142,35 @@ static void node_on_http_tick(uv_timer_t *timer)
 
 /* ---- What the port can ask ---- */
 
-/* Decide the probe /ready: the node is not stopping, may vote, and has recently known a leader of some
- * group. */
+static bool node_has_its_addresses(struct node *n)
+{
+    char lost[ADDRESS_TEXT_BYTES];
+    bool was_lost = n->http->address_lost;
+    n->http->address_lost = listen_address_is_lost(raft_host_listener(n->raft), lost) ||
+                            listen_address_is_lost(rpc_server_info(n->server).listener, lost);
+    if (n->http->address_lost && !was_lost) {
+        log_warn(n->logger, "address-lost",
+            "bound=%s detail=\"this machine no longer has the address: restart the node, and set peer_listen, "
+            "client_listen and redis_listen to 0.0.0.0:PORT if the address may change again\"",
+            lost);
+    }
+    return !n->http->address_lost;
+}
+
+/* Decide the probe /ready: the node is not stopping, may vote, has recently known a leader of some group, and
+ * can be reached where it listens. */
 static bool node_is_ready(void *data)
 {
     struct node *n = data;
     node_note_any_leader(n);
     uint64_t grace_ms = LEADERLESS_MS + LEADERLESS_TIMEOUTS * (uint64_t)n->config->raft.election_timeout_ms;
     return !n->stopping && raft_host_roster(n->raft)->identity.standing == STANDING_VOTER &&
-           n->http->led_ms != 0 && clock_boot_ms() - n->http->led_ms < grace_ms;
+           n->http->led_ms != 0 && clock_boot_ms() - n->http->led_ms < grace_ms && node_has_its_addresses(n);
 }
 
-static bool node_is_settled(void *data, struct buf *why)
+static bool node_passes(struct node *n,
+    bool (*check)(const struct settled *s, const struct settled_view *view, struct buf *why), struct buf *why)
 {
-    struct node *n = data;
     if (n->stopping) {
         buf_printf(why, "this node is stopping");
         return false;
@@ -164,7 +181,17 @@ static bool node_is_settled(void *data, struct buf *why)
     }
     node_show_groups(n, &n->http->overview);
     const struct settled_view view = node_settled_view(n);
-    return settled_check(&n->http->settled, &view, why);
+    return check(&n->http->settled, &view, why);
+}
+
+static bool node_is_settled(void *data, struct buf *why)
+{
+    return node_passes(data, settled_check, why);
+}
+
+static bool node_is_caught_up(void *data, struct buf *why)
+{
+    return node_passes(data, settled_check_self, why);
 }
 
 static struct metric_extras node_metric_extras(struct node *n, const Wbrpc__StatusReply *status)
@@ -241,6 +268,7 @@ enum status node_start_http(struct node *n, char *errmsg, size_t len)
     static const struct links_status_ops status_ops = {.write = node_pack_status, .receive = node_on_status};
     static const struct http_port_ops ops = {.ready = node_is_ready,
         .settled = node_is_settled,
+        .caught_up = node_is_caught_up,
         .write_metrics = node_write_metrics,
         .write_overview = node_write_overview};
     links_serve_status(raft_host_links(n->raft), &status_ops, n);

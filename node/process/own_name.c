@@ -5,9 +5,9 @@
 #include <net/if.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "node/config/config_values.h"
+#include "node/process/listen.h"
 #include "proto/address.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -27,17 +27,6 @@ struct name_wait {
     char cause[256];                /* of the last failure; "" before the first */
 };
 
-static bool machine_has_address(const struct addrinfo *a)
-{
-    int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (fd < 0) {
-        return false;
-    }
-    bool bound = bind(fd, a->ai_addr, a->ai_addrlen) == 0; /* to port 0 */
-    close(fd);
-    return bound;
-}
-
 static void on_own_name_resolved(void *data, struct addrinfo *found, const char *error)
 {
     struct name_wait *w = data;
@@ -49,7 +38,7 @@ static void on_own_name_resolved(void *data, struct addrinfo *found, const char 
     for (const struct addrinfo *a = found; a != NULL && w->found[0] == '\0'; a = a->ai_next) {
         char ip[INET6_ADDRSTRLEN + IF_NAMESIZE];
         CHECK(getnameinfo(a->ai_addr, a->ai_addrlen, ip, sizeof ip, NULL, 0, NI_NUMERICHOST) == 0);
-        if (machine_has_address(a)) {
+        if (listen_probe_address(a->ai_addr, a->ai_addrlen) == 0) {
             snprintf(
                 w->found, sizeof w->found, a->ai_family == AF_INET6 ? "[%s]:%s" : "%s:%s", ip, w->name.port);
         } else {

@@ -20,6 +20,9 @@ x-node: &node
     WBNODE_WATCH: "true"
     WBNODE_FLUSH_AGE_MAX_MS: "2000"
     WBNODE_REDIS_REQUEST_TIMEOUT_MS: "4000"
+    WBNODE_PEER_LISTEN: 0.0.0.0:7201 # a container's address may change while it runs
+    WBNODE_CLIENT_LISTEN: 0.0.0.0:7101
+    WBNODE_REDIS_LISTEN: 0.0.0.0:6380
     WBNODE_REDIS_PLAIN_LISTEN: 0.0.0.0:6379
     WBNODE_HTTP_LISTEN: 0.0.0.0:7301
     WBNODE_DATABASE: host=postgres dbname=wbcache user=wbcache

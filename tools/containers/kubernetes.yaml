@@ -1,5 +1,5 @@
 # Three nodes in Kubernetes. Applications connect to wbcache:6379. The Secret wbcache and PostgreSQL are not
-# in this file; docs/start/containers.md has the steps.
+# in this file; docs/start/kubernetes.md has the steps.
 
 # Gives each pod its name, also while the pod is not ready: the nodes get ready only by reaching each other.
 apiVersion: v1
@@ -41,11 +41,11 @@ metadata:
   name: wbcache
 spec:
   serviceName: wbcache-nodes
-  replicas: 3 # as many as in WBNODE_NODES; this number alone adds or removes no node
+  replicas: 3 # this number alone adds or removes no node
   # With OrderedReady, the first pod would wait for the others, and they for the first.
   podManagementPolicy: Parallel
   # A RollingUpdate of Parallel pods deletes the highest outdated pod even if a lower one is down, and ignores
-  # the disruption budget. That can stop the majority. docs/start/containers.md has the steps of an update.
+  # the disruption budget. That can stop the majority. docs/start/kubernetes.md has the steps of an update.
   updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app.kubernetes.io/name: wbcache}
@@ -80,6 +80,7 @@ spec:
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - {name: DOMAIN, value: wbcache-nodes.$(NAMESPACE).svc}
+            # The nodes that found the cluster. Later pods join through them.
             - {name: WBNODE_NODES, value: "wbcache-0.$(DOMAIN),wbcache-1.$(DOMAIN),wbcache-2.$(DOMAIN)"}
             - {name: WBNODE_NODE_ID, value: ordinal}
             - {name: WBNODE_GROUPS, value: "1"}
@@ -87,6 +88,9 @@ spec:
             - {name: WBNODE_WATCH, value: "true"}
             - {name: WBNODE_FLUSH_AGE_MAX_MS, value: "2000"}
             - {name: WBNODE_REDIS_REQUEST_TIMEOUT_MS, value: "4000"}
+            - {name: WBNODE_PEER_LISTEN, value: "0.0.0.0:7201"}
+            - {name: WBNODE_CLIENT_LISTEN, value: "0.0.0.0:7101"}
+            - {name: WBNODE_REDIS_LISTEN, value: "0.0.0.0:6380"}
             - {name: WBNODE_REDIS_PLAIN_LISTEN, value: "0.0.0.0:6379"}
             - {name: WBNODE_HTTP_LISTEN, value: "0.0.0.0:7301"}
             - {name: WBNODE_DATABASE_FILE, value: /run/wbcache/database}
@@ -106,9 +110,9 @@ spec:
             - {name: peer, containerPort: 7201}
             - {name: http, containerPort: 7301}
           # A drain goes on only when the new pod has caught up. The other probes begin then. The
-          # threshold keeps a pod alive that waits for another pod, or loads a large snapshot.
+          # threshold keeps a pod alive that waits for a leader, or loads a large snapshot.
           startupProbe:
-            httpGet: {path: /settled, port: http}
+            httpGet: {path: /caught-up, port: http}
             periodSeconds: 2
             failureThreshold: 1000000
           readinessProbe:

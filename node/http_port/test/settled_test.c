@@ -1,4 +1,4 @@
-/* The probe /settled, as node 1 answers it. Node 2 leads both groups. */
+/* The probes /settled and /caught-up, as node 1 answers them. Node 2 leads both groups. */
 #include "node/http_port/settled.h"
 #include "proto/test/test.h"
 
@@ -59,13 +59,18 @@ static void start(struct cluster *c, unsigned nodes, unsigned voters)
     }
 }
 
-/* @reason "": it is settled. */
-static void assert_reason(const struct cluster *c, const char *reason)
+/* @reason "": the check passes. */
+static void assert_check(const struct cluster *c, __typeof__(settled_check) *check, const char *reason)
 {
     struct buf why = {0};
-    bool settled = settled_check(&c->settled, &c->view, &why);
-    assert_string_equal(settled ? "" : (const char *)why.data, reason);
+    bool passes = check(&c->settled, &c->view, &why);
+    assert_string_equal(passes ? "" : (const char *)why.data, reason);
     buf_deinit(&why);
+}
+
+static void assert_reason(const struct cluster *c, const char *reason)
+{
+    assert_check(c, settled_check, reason);
 }
 
 static void start_settled(struct cluster *c, unsigned nodes, unsigned voters)
@@ -92,6 +97,23 @@ TEST(a_restarted_node_must_reach_the_commit_index_of_the_leader)
     assert_reason(&c, "node 3 is 1900 log entries behind in group 0");
     hear(&c, 2, 2000);
     assert_reason(&c, "");
+}
+
+TEST(a_node_catches_up_without_the_other_followers)
+{
+    struct cluster c;
+    start(&c, 3, 3);
+    hear(&c, 0, 100);
+    assert_check(&c, settled_check_self, "this node hears no ready leader of group 0");
+    hear(&c, LEADER, 2000);
+    tick(&c);
+    hear(&c, 0, 100);
+    assert_check(&c, settled_check_self, "node 1 is 1900 log entries behind in group 0");
+    hear(&c, 0, 2000);
+    c.replicas[LEADER][0].changing = true;
+    assert_check(&c, settled_check_self, "");
+    c.statuses[0].standing = TEXT("catching-up");
+    assert_check(&c, settled_check_self, "node 1 began with an empty folder, and may not vote yet");
 }
 
 TEST(followers_of_a_busy_leader_may_be_a_round_behind_and_no_more)
