@@ -352,6 +352,7 @@ static bool prepare_files(
     }
     if (limit.rlim_cur < wanted) {
         config->limits.connections = (unsigned)((limit.rlim_cur - own) / ports);
+        config->few_files = true;
         log_warn(logger, "few-files",
             "allowed=%llu wanted=%llu connections=%u detail=\"raise the hard limit of open files "
             "(LimitNOFILE= of systemd, ulimit -Hn), or lower connections in the section limits\"",

@@ -29,6 +29,7 @@ struct raft_host_config {
     unsigned election_timeout_ms;
     unsigned heartbeat_ms;
     uint64_t snapshot_log_bytes;
+    bool short_log;
     unsigned snapshot_trailing;
     /* With less free space the node hands its groups over, and replica_propose answers NO_SPACE. */
     uint64_t disk_free_min_bytes;

@@ -166,6 +166,7 @@ enum status raft_host_init_group(struct raft_host *host, uint32_t group, char *e
         .election_timeout_ms = c->election_timeout_ms,
         .heartbeat_ms = c->heartbeat_ms,
         .snapshot_log_bytes = c->snapshot_log_bytes,
+        .short_log = c->short_log,
         .snapshot_trailing = c->snapshot_trailing,
         .replay_slice_bytes = REPLAY_TURN_BYTES / c->group_count,
         .snapshot_step_work = SNAPSHOT_STEP_WORK,

@@ -63,7 +63,7 @@ static const struct number_option numbers[] = {
     {IN(flush, age_max_ms), NUMBER_MS, 0, 0, DAY_MS},
     {IN(flush, batch_rows), NUMBER_COUNT, 5000, 1, 100 * 1000},
     {IN(flush, table_batch_rows), NUMBER_COUNT, DERIVED, 1, 100 * 1000},
-    {IN(flush, batch_bytes), NUMBER_SIZE, 4 * MIB, 4 * KIB, 128 * MIB},
+    {IN(flush, batch_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, 128 * MIB},
     {IN(flush, in_flight), NUMBER_COUNT, 2, 1, 16},
     {IN(flush, retry_min_ms), NUMBER_MS, 50, 1, DAY_MS},
     {IN(flush, retry_max_ms), NUMBER_MS, 3000, 1, DAY_MS},
@@ -88,10 +88,10 @@ static const struct number_option numbers[] = {
     {IN(limits, session_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
     {IN(limits, write_id_s), NUMBER_COUNT, 60, 1, DAY_MS / 1000},
     {IN(limits, write_id_bytes), NUMBER_SIZE, DERIVED, 256 * KIB, 1024 * MIB},
-    {IN(limits, connections), NUMBER_COUNT, 10000, 1, 1000 * 1000},
+    {IN(limits, connections), NUMBER_COUNT, DERIVED, 1, 1000 * 1000},
     {IN(limits, requests_per_connection), NUMBER_COUNT, 4096, 1, 1000 * 1000},
-    {IN(limits, output_bytes), NUMBER_SIZE, 8 * MIB, 4 * KIB, TIB},
-    {IN(limits, client_bytes), NUMBER_SIZE, 256 * MIB, MIB, TIB},
+    {IN(limits, output_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
+    {IN(limits, client_bytes), NUMBER_SIZE, DERIVED, MIB, TIB},
     {IN(limits, idle_timeout_ms), NUMBER_MS, 0, 0, DAY_MS},
     {IN(limits, frame_timeout_ms), NUMBER_MS, 10000, 0, DAY_MS},
     {IN(limits, disk_free_min_bytes), NUMBER_SIZE, 256 * MIB, 0, TIB},
@@ -505,7 +505,7 @@ static bool parse_config_text(struct config_reader *reader, cfg_t *cfg, struct b
 static bool read_config(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
     read_number_options(cfg, out);
-    config_derive_limits(out, reader->memory_bytes);
+    config_derive_limits(out, reader->memory);
     out->variable_line = reader->findings.variable_line;
     out->ordinal = reader->ordinal;
     out->allow_few_nodes = cfg_getbool(cfg, "allow_few_nodes") == cfg_true;
@@ -528,12 +528,12 @@ static bool read_config(struct config_reader *reader, cfg_t *cfg, struct config 
 }
 
 /* Load the file @path; or, if @environment is not NULL, its variables, which messages then call @path. */
-static enum status load_from_source(const char *path, char *const *environment, uint64_t memory_bytes,
+static enum status load_from_source(const char *path, char *const *environment, struct config_memory memory,
     struct config *out, char *errmsg, size_t len)
 {
     struct config config = {.from_environment = environment != NULL};
     struct config_reader reader = {
-        .path = path, .errmsg = errmsg, .len = len, .config = &config, .memory_bytes = memory_bytes};
+        .path = path, .errmsg = errmsg, .len = len, .config = &config, .memory = memory};
     struct buf text;
     buf_init(&text);
     enum status status = environment != NULL ? STATUS_OK : read_config_file(&reader, &text);
@@ -570,9 +570,9 @@ enum status config_load(const char *path, struct config *out, char *errmsg, size
 }
 
 enum status config_load_for_memory(
-    const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len)
+    const char *path, struct config_memory memory, struct config *out, char *errmsg, size_t len)
 {
-    return load_from_source(path, NULL, memory_bytes, out, errmsg, len);
+    return load_from_source(path, NULL, memory, out, errmsg, len);
 }
 
 enum status config_load_environment(char *const *environment, struct config *out, char *errmsg, size_t len)

@@ -85,6 +85,17 @@ struct config_limits {
     uint64_t disk_free_min_bytes;
 };
 
+/* Limits without a setting. They follow the limit of a small cgroup: see derive_buffers. */
+struct config_bounds {
+    bool memory_is_short;        /* false: all the following are 0, and each module has its usual limit */
+    uint64_t request_bytes;      /* of one request, and of what it writes */
+    uint64_t reply_bytes;        /* of one reply; 0: the usual limit */
+    uint64_t script_bytes;       /* the memory of one running script */
+    uint64_t script_store_bytes; /* see SCRIPT_STORE_BYTES */
+    uint64_t log_entry_bytes;    /* see propose_fillers */
+    uint64_t trim_bytes; /* above this resident memory, the holes in the heap are returned to the system */
+};
+
 /* An option that the file sets. A reload compares the hashes to find what has changed. */
 struct config_key {
     char name[128]; /* KEY, SECTION.KEY or SECTION.TITLE.KEY */
@@ -145,6 +156,8 @@ struct config {
     struct config_flush flush;
     struct config_redis redis;
     struct config_limits limits;
+    struct config_bounds bounds;
+    bool few_files; /* limits.connections was lowered to fit the limit of open files */
 };
 
 /* Read and check the file at @path. Returns OK with *@out set, which owns its strings until config_deinit.
@@ -152,9 +165,14 @@ struct config {
  * error in the file; IO, without a line, if it cannot be read. One thread at a time: libconfuse's scanner has
  * global state. */
 enum status config_load(const char *path, struct config *out, char *errmsg, size_t len);
-/* Like config_load, for a process that may use @memory_bytes. */
+/* The memory that a process may use. */
+struct config_memory {
+    uint64_t bytes;  /* UINT64_MAX: not known */
+    bool is_limited; /* by a cgroup, to less than the machine has */
+};
+/* Like config_load, for a process that has @memory. */
 enum status config_load_for_memory(
-    const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len);
+    const char *path, struct config_memory memory, struct config *out, char *errmsg, size_t len);
 /* Like config_load, from the variables WBNODE_* of @environment, which has the form of `environ`. Messages
  * begin with "VARIABLE: " instead of "FILE:LINE: ". */
 enum status config_load_environment(char *const *environment, struct config *out, char *errmsg, size_t len);
@@ -164,11 +182,13 @@ enum status config_load_environment(char *const *environment, struct config *out
  * port. */
 enum status config_load_instance(
     const char *path, const char *name, struct config *out, char *errmsg, size_t len);
+/* The size of the longest Redis command. */
+size_t config_command_bytes(const struct config *c);
 /* For a reload: like config_load, from the file of @old, or from this process's environment. */
 enum status config_load_again(const struct config *old, struct config *out, char *errmsg, size_t len);
-/* The least of the machine's memory and the limits of this process's cgroups; UINT64_MAX: not known. /proc
- * and /sys are looked for in @root, which is "" outside of tests. */
-uint64_t config_available_memory(const char *root);
+/* The least of the machine's memory and the limits of this process's cgroups. /proc and /sys are
+ * looked for in @root, which is "" outside of tests. */
+struct config_memory config_available_memory(const char *root);
 /* Log each advice as the event config-advice. */
 void config_log_advice(const struct config *config, const struct logger *logger);
 /* Free the strings of a loaded configuration. */

@@ -33,7 +33,7 @@ struct config_reader {
     bool failed;
     char *warning; /* owned; see struct config */
     struct config *config;
-    uint64_t memory_bytes;
+    struct config_memory memory;
     struct buf secret; /* the content of the secret's file that was read last */
     int node_id_line;
     bool ordinal; /* node_id = ordinal */
@@ -133,7 +133,7 @@ bool config_read_peers(struct config_reader *reader, cfg_t *cfg, struct config *
 
 /* ---- config_rules.c ---- */
 
-void config_derive_limits(struct config *c, uint64_t memory_bytes);
+void config_derive_limits(struct config *c, struct config_memory memory);
 bool config_check_numbers(struct config_reader *reader, cfg_t *cfg, const struct config *c);
 
 #endif

@@ -7,6 +7,7 @@
 
 #include "node/config/config_internal.h"
 #include "node/config/config_values.h"
+#include "proto/limits.h"
 
 /* ---- The memory that this process may use ----
  *
@@ -63,13 +64,14 @@ static void lower_by_cgroup(const char *root, const char *mount, const char *cgr
     }
 }
 
-uint64_t config_available_memory(const char *root)
+struct config_memory config_available_memory(const char *root)
 {
     uint64_t bytes = UINT64_MAX;
     lower_by_file(root, "proc/meminfo", "MemTotal:", KIB, &bytes);
+    const uint64_t machine_bytes = bytes;
     FILE *file = open_in(root, "proc/self/cgroup");
     if (file == NULL) {
-        return bytes;
+        return (struct config_memory){bytes, false};
     }
     char line[PATH_MAX];
     while (fgets(line, sizeof line, file) != NULL) { /* ID:CONTROLLERS:PATH */
@@ -84,7 +86,7 @@ uint64_t config_available_memory(const char *root)
         }
     }
     fclose(file);
-    return bytes;
+    return (struct config_memory){bytes, bytes < machine_bytes};
 }
 
 /* ---- Defaults and rules ---- */
@@ -105,6 +107,25 @@ static uint64_t clamp_u64(uint64_t least, uint64_t n, uint64_t most)
 
 #define MEMORY_MAX_STANDARD (2048 * MIB)
 #define PROGRAM_BYTES       (16 * MIB)
+/* The least memory in which all defaults have their standard values: 4.6 GiB. */
+#define MEMORY_STANDARD (PROGRAM_BYTES + (MEMORY_MAX_STANDARD + 9) / 10 * 23)
+/* The program, and the buffers that do not shrink with a cgroup's limit, such as those of loads. */
+#define FIXED_BYTES (64 * MIB)
+
+static bool memory_is_short(struct config_memory memory)
+{
+    return memory.is_limited && memory.bytes < MEMORY_STANDARD;
+}
+
+/* @standard, lowered in the proportion in which a cgroup's limit is below MEMORY_STANDARD, but not below
+ * @least. */
+static uint64_t scale_to_memory(struct config_memory memory, uint64_t standard, uint64_t least)
+{
+    if (!memory_is_short(memory)) {
+        return standard;
+    }
+    return clamp_u64(least, standard * (memory.bytes / KIB) / (MEMORY_STANDARD / KIB), standard);
+}
 
 /* The memory that the process can need: 1.6 x memory_max, plus 1.4 x the dirty budgets of all groups. That is
  * 2.3 x memory_max if the budgets add up to half of memory_max. See "Memory" in docs/operate/sizing.md. */
@@ -113,16 +134,56 @@ static uint64_t memory_needed(const struct config *c)
     return PROGRAM_BYTES + c->limits.memory_max / 10 * 16 + c->limits.dirty_bytes * c->groups / 10 * 14;
 }
 
-/* The largest memory_max that fits into @memory_bytes, rounded down so that machines of about one size get
+/* The largest memory_max that fits into @memory, rounded down so that machines of about one size get
  * the same value. It is never less than config_check_numbers demands, so that a file which is valid on a
  * large machine is also valid on a small one. */
-static uint64_t default_memory_max(const struct config *c, uint64_t memory_bytes)
+static uint64_t default_memory_max(const struct config *c, struct config_memory memory)
 {
-    uint64_t fits = memory_bytes > PROGRAM_BYTES ? (memory_bytes - PROGRAM_BYTES) / 23 * 10 : 0;
+    uint64_t fits = memory.bytes > PROGRAM_BYTES ? (memory.bytes - PROGRAM_BYTES) / 23 * 10 : 0;
+    if (memory_is_short(memory)) { /* leave room for the buffers, too: one byte too many kills the node */
+        fits = memory.bytes > FIXED_BYTES ? (memory.bytes - FIXED_BYTES) / 3 : 0;
+    }
     uint64_t dirty = clamp_u64(64 * KIB, c->limits.dirty_bytes, TIB) * c->groups;
     uint64_t least = clamp_u64((dirty + 2) / 3 * 4, c->flush.retention_bytes * c->groups * 4, UINT64_MAX);
     least = clamp_u64(MEMORY_MAX_LEAST, least, MEMORY_MAX_STANDARD);
     return clamp_u64(least, fits - fits % MEMORY_MAX_LEAST, MEMORY_MAX_STANDARD);
+}
+
+/* All that grows with clients and load, beside the keys, has one rule: scale_to_memory. The bounds of one
+ * request follow client_bytes, so that a setting can raise them. */
+static void derive_buffers(struct config *c, struct config_memory memory)
+{
+    if (c->limits.client_bytes == DERIVED) {
+        c->limits.client_bytes = scale_to_memory(memory, 256 * MIB, 12 * MIB) / MIB * MIB;
+    }
+    if (c->limits.output_bytes == DERIVED) {
+        c->limits.output_bytes = scale_to_memory(memory, 8 * MIB, 256 * KIB) / KIB * KIB;
+    }
+    if (c->limits.connections == DERIVED) {
+        c->limits.connections = (unsigned)scale_to_memory(memory, 10000, 500);
+    }
+    if (c->flush.batch_bytes == DERIVED) {
+        c->flush.batch_bytes = scale_to_memory(memory, 4 * MIB, MIB) / KIB * KIB;
+    }
+    if (!memory_is_short(memory)) {
+        return;
+    }
+    uint64_t client_bytes = c->limits.client_bytes;
+    c->bounds = (struct config_bounds){
+        .memory_is_short = true,
+        .request_bytes = config_command_bytes(c),
+        .reply_bytes = client_bytes < LIMIT_READ_BYTES ? clamp_u64(8 * MIB, client_bytes, TIB) : 0,
+        .script_bytes = clamp_u64(8 * MIB, client_bytes / 3, 64 * MIB) / MIB * MIB,
+        .script_store_bytes = clamp_u64(2 * MIB, client_bytes / 16, 16 * MIB),
+        .log_entry_bytes = scale_to_memory(memory, LIMIT_VALUE_BYTES, LIMIT_ENTRY_TARGET_BYTES),
+        .trim_bytes = memory.bytes / 8 * 5,
+    };
+}
+
+/* The buffer for a command can have twice its size, and must fit into limits.client_bytes. */
+size_t config_command_bytes(const struct config *c)
+{
+    return clamp_u64(LIMIT_FRAME_BYTES, c->limits.client_bytes / 3, LIMIT_TRANSACTION_BYTES);
 }
 
 /* Compute the limits that the file does not set from the memory per group (memory_max / groups):
@@ -134,12 +195,13 @@ static uint64_t default_memory_max(const struct config *c, uint64_t memory_bytes
  *     snapshot_log_bytes  a sixty-fourth, raised to 8 MiB but not above a sixteenth, for the log in memory
  *     retention_bytes     a thirty-second, raised to 1 MiB but not above a quarter, for flushed keys, which
  *                         are written again when the database goes back in time */
-void config_derive_limits(struct config *c, uint64_t memory_bytes)
+void config_derive_limits(struct config *c, struct config_memory memory)
 {
     if (c->limits.memory_max == DERIVED) {
-        c->limits.memory_max = default_memory_max(c, memory_bytes);
-        c->memory_bytes = c->limits.memory_max < MEMORY_MAX_STANDARD ? memory_bytes : 0;
+        c->limits.memory_max = default_memory_max(c, memory);
+        c->memory_bytes = c->limits.memory_max < MEMORY_MAX_STANDARD ? memory.bytes : 0;
     }
+    derive_buffers(c, memory);
     uint64_t each = c->limits.memory_max / c->groups;
     if (c->limits.dirty_bytes == DERIVED) {
         c->limits.dirty_bytes = clamp_u64(64 * KIB, each / 2, 256 * MIB);
@@ -196,12 +258,12 @@ bool config_check_numbers(struct config_reader *reader, cfg_t *cfg, const struct
             "retry_max_ms (%u) must not be less than retry_min_ms (%u)", c->flush.retry_max_ms,
             c->flush.retry_min_ms);
     }
-    if (memory_needed(c) > reader->memory_bytes) {
+    if (memory_needed(c) > reader->memory.bytes) {
         config_advise(reader, section_line(cfg, "limits"),
             "with a memory_max of %" PRIu64 " MiB the process can need %" PRIu64 " MiB of memory, but its "
             "machine or cgroup has %" PRIu64 " MiB, so the kernel may kill it: add memory, or lower "
             "memory_max, dirty_bytes and retention_bytes",
-            c->limits.memory_max / MIB, memory_needed(c) / MIB, reader->memory_bytes / MIB);
+            c->limits.memory_max / MIB, memory_needed(c) / MIB, reader->memory.bytes / MIB);
     }
     return true;
 }

@@ -82,10 +82,12 @@ struct group_config {
     unsigned table_batch_rows; /* rows of mapped tables in one batch; 0: by the time of the last batch */
     uint64_t dirty_bytes_max;
     uint64_t dirty_entries_max;
-    unsigned entry_target_bytes; /* target size of a log entry; 0: LIMIT_ENTRY_TARGET_BYTES */
-    unsigned gather_ms;          /* the longest group-commit delay (commit_delay.h); 0: none */
-    unsigned entries_in_flight;  /* log entries that may be proposed and not applied; 0: the default */
-    unsigned change_bytes_min;   /* smaller values are always logged whole; 0: VALUE_TRAILER_FROM_BYTES */
+    size_t transaction_bytes_max; /* what one transaction may write; 0: LIMIT_TRANSACTION_BYTES */
+    size_t filler_bytes;          /* see propose_fillers; 0: LIMIT_VALUE_BYTES */
+    unsigned entry_target_bytes;  /* target size of a log entry; 0: LIMIT_ENTRY_TARGET_BYTES */
+    unsigned gather_ms;           /* the longest group-commit delay (commit_delay.h); 0: none */
+    unsigned entries_in_flight;   /* log entries that may be proposed and not applied; 0: the default */
+    unsigned change_bytes_min;    /* smaller values are always logged whole; 0: VALUE_TRAILER_FROM_BYTES */
     /* Limits that a leader sets for all replicas through the log. */
     uint64_t sessions_max; /* see sessions.h; 0: set none of these limits */
     uint64_t session_bytes_max;

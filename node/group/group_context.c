@@ -27,6 +27,12 @@ void group_context_init(
     if (config->entries_in_flight == 0) {
         g->config.entries_in_flight = ENTRIES_IN_FLIGHT;
     }
+    if (config->transaction_bytes_max == 0) {
+        g->config.transaction_bytes_max = LIMIT_TRANSACTION_BYTES;
+    }
+    if (config->filler_bytes == 0) {
+        g->config.filler_bytes = LIMIT_VALUE_BYTES;
+    }
     state_init(&g->state, config->hash_seed);
     overlay_init(&g->overlay, config->hash_seed);
     list_init(&g->refreshes.all);
@@ -129,7 +135,7 @@ void group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BYTES])
 /* ---- Proposing ---- */
 
 /* libraft counts entries, not bytes: it keeps 64 of them in memory behind a snapshot, and sends 32 at a time.
- * So a large entry, of @bytes, is preceded by empty entries, about one for each MiB. */
+ * So a large entry, of @bytes, is preceded by empty entries, about one for each filler_bytes. */
 static enum status propose_fillers(struct group_context *g, size_t bytes, enum log_priority priority)
 {
     enum { FILLERS_MAX = 15 }; /* fewer than 32 entries may be in flight */
@@ -142,7 +148,7 @@ static enum status propose_fillers(struct group_context *g, size_t bytes, enum l
     log_entry_encode(filler, &encoded);
     enum status status = STATUS_OK;
     uint64_t index;
-    for (size_t i = 0; i < bytes / LIMIT_VALUE_BYTES && i < FILLERS_MAX && status == STATUS_OK; i++) {
+    for (size_t i = 0; i < bytes / g->config.filler_bytes && i < FILLERS_MAX && status == STATUS_OK; i++) {
         status = g->env.propose(g->env.data, buf_bytes(&encoded), priority == LOG_ESSENTIAL, &index);
     }
     buf_deinit(&encoded);
@@ -158,7 +164,7 @@ enum status group_propose(
     buf_clear(&g->encode_buf);
     log_entry_encode(entry, &g->encode_buf);
     uint64_t index;
-    bool is_large = g->encode_buf.len >= 2 * LIMIT_VALUE_BYTES;
+    bool is_large = g->encode_buf.len >= 2 * g->config.filler_bytes;
     enum status status = is_large ? propose_fillers(g, g->encode_buf.len, priority) : STATUS_OK;
     if (status == STATUS_OK) {
         status = g->env.propose(g->env.data, buf_bytes(&g->encode_buf), priority == LOG_ESSENTIAL, &index);

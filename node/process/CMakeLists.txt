@@ -18,7 +18,7 @@ if(BUILD_TESTING)
   add_dependencies(wbnode_test wbnode)
   set_tests_properties(wbnode_test PROPERTIES REQUIRED_FILES $<TARGET_FILE:wbnode>)
   foreach(test addresses_test full_port_test in_memory_test no_aio_test pods_test silent_server_test
-               status_test)
+               small_memory_test status_test)
     add_test(NAME ${test}
              COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/${test} ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
     set_tests_properties(${test} PROPERTIES LABELS cluster SKIP_RETURN_CODE 77)

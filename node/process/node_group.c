@@ -477,6 +477,8 @@ static struct group_config node_group_config(const struct config *config, uint32
         .dirty_bytes_max = config->limits.dirty_bytes,
         .collection_bytes_max = config->limits.memory_max / COLLECTION_DIVISOR,
         .dirty_entries_max = config->limits.dirty_entries,
+        .transaction_bytes_max = config->bounds.request_bytes,
+        .filler_bytes = config->bounds.log_entry_bytes,
         .retention_ms = (uint64_t)config->flush.retention_s * 1000,
         .retention_bytes = config->flush.retention_s == 0 ? 0 : config->flush.retention_bytes,
         .quarantine_retry_min_ms = config->flush.quarantine_retry_min_ms,
@@ -644,6 +646,7 @@ void node_on_replica_dropped(void *node, uint32_t group)
 bool node_create_groups(struct node *n)
 {
     const struct config *config = n->config;
+    node_keep_small_heap(config);
     pg_site_init(&n->site, config->database);
     struct pg_loader_config loader = {
         .dsn = config->database,

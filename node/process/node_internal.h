@@ -110,6 +110,8 @@ struct node_quiet {
     uint64_t writes_released; /* the count of applied writes when memory was last released */
     uint64_t list_version;    /* of the list of members at the last check */
     uint64_t list_trim_ms;    /* see return_memory_of_greetings; 0: nothing is due */
+    uint64_t holes_check_ms;  /* see return_holes: when to check next */
+    uint64_t least_bytes;     /* the least resident memory since the holes were last returned */
 };
 
 /* The counts of refusals, by status, at the last two runs of node_age_refusals. */
@@ -277,6 +279,8 @@ void node_fill_tls_status(const struct node *n, Wbrpc__StatusReply *out);
 
 /* Return the bytes that all groups hold in memory for keys. */
 uint64_t node_memory(const struct node *n);
+/* Call this at the start, before the logs are read. */
+void node_keep_small_heap(const struct config *config);
 /* Evict clean keys while the groups hold more than memory_max, as far as one turn of the loop allows. Returns
  * true if there is more to evict. */
 bool node_evict(struct node *n);

@@ -113,6 +113,37 @@ static void keep_large_heap(struct node_quiet *q, uint64_t memory_max)
     }
 }
 
+/* With little memory, malloc must return large blocks at once. Otherwise the holes that a burst of large
+ * values leaves in the heap would add to the next snapshot. Setting a threshold also keeps malloc from
+ * raising it. */
+void node_keep_small_heap(const struct config *config)
+{
+    if (config->bounds.memory_is_short) {
+        mallopt(M_MMAP_THRESHOLD, (int)(4 * config->bounds.log_entry_bytes));
+        mallopt(M_TRIM_THRESHOLD, (int)(64 * config->bounds.log_entry_bytes));
+        mallopt(M_TOP_PAD, (int)(4 * config->bounds.log_entry_bytes));
+    }
+}
+
+/* Small values that were evicted for large ones leave holes in the heap, which malloc does not use for the
+ * large ones. Return the holes when the process nears its limit, and again whenever it has grown by a
+ * twentieth. A node whose memory is steady thus pays nothing. */
+static void return_holes(struct node_quiet *q, uint64_t trim_bytes, uint64_t now_ms)
+{
+    enum { CHECK_MS = 20, GROWTH_DIVISOR = 20 };
+    if (trim_bytes == 0 || now_ms < q->holes_check_ms) {
+        return;
+    }
+    q->holes_check_ms = now_ms + CHECK_MS;
+    uint64_t bytes = node_resident_bytes();
+    if (bytes < q->least_bytes) {
+        q->least_bytes = bytes;
+    } else if (bytes > trim_bytes && bytes - q->least_bytes > trim_bytes / GROWTH_DIVISOR) {
+        malloc_trim(0);
+        q->least_bytes = node_resident_bytes();
+    }
+}
+
 /* When many nodes start or join, each has dozens of handshakes at once, and each handshake has room for two
  * lists of members. Return that memory when the list has stopped changing, and the node is idle. */
 static void return_memory_of_greetings(struct node *n, uint64_t now_ms)
@@ -130,11 +161,14 @@ static void return_memory_of_greetings(struct node *n, uint64_t now_ms)
 void node_release_memory(struct node *n, uint64_t now_ms)
 {
     struct node_quiet *q = &n->quiet;
+    return_holes(q, n->config->bounds.trim_bytes, now_ms);
     if (now_ms < q->check_ms) {
         return;
     }
     q->check_ms = now_ms + 1000;
-    keep_large_heap(q, n->config->limits.memory_max);
+    if (!n->config->bounds.memory_is_short) {
+        keep_large_heap(q, n->config->limits.memory_max);
+    }
     uint64_t writes = 0, pinned = 0;
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct state *s = group_state(n->groups[i].group);

@@ -444,13 +444,6 @@ enum config_port node_redis_config_port(enum redis_listener listener)
     return listener == REDIS_PLAIN_LISTENER ? CONFIG_REDIS_PLAIN : CONFIG_REDIS;
 }
 
-/* The buffer for a command can have twice its size, and must fit into limits.client_bytes. */
-static size_t redis_command_bytes_max(uint64_t client_bytes)
-{
-    size_t fits = client_bytes / 3 > LIMIT_FRAME_BYTES ? client_bytes / 3 : LIMIT_FRAME_BYTES;
-    return fits < LIMIT_TRANSACTION_BYTES ? fits : LIMIT_TRANSACTION_BYTES;
-}
-
 static enum status start_redis_listener(
     struct node *n, enum redis_listener listener, char *errmsg, size_t len)
 {
@@ -466,7 +459,9 @@ static enum status start_redis_listener(
         .requests_max = config->limits.requests_per_connection,
         .output_max = config->limits.output_bytes,
         .client_bytes_max = config->limits.client_bytes,
-        .command_bytes_max = redis_command_bytes_max(config->limits.client_bytes),
+        .command_bytes_max = config_command_bytes(config),
+        .small_sockets = config->bounds.memory_is_short,
+        .few_files = config->few_files,
         .idle_timeout_ms = config->limits.idle_timeout_ms,
         .frame_timeout_ms = config->limits.frame_timeout_ms,
         .tls = &n->tls,
@@ -508,6 +503,9 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
         .logger = n->logger,
         .script_ms = config->redis.script_ms,
         .client_bytes = config->limits.client_bytes,
+        .reply_bytes_max = config->bounds.reply_bytes,
+        .script_bytes_max = config->bounds.script_bytes,
+        .script_store_bytes = config->bounds.script_store_bytes,
         .round_bytes = REDIS_ROUND_BYTES,
         .allow_flushdb = config->allow_flushdb,
         .delete_on_refused_set = config->delete_on_refused_set,

@@ -307,6 +307,8 @@ static void add_port_status(
     port->name = (char *)(uintptr_t)config_port_name(which);
     port->connections = info.counts.connections;
     port->full = info.full;
+    port->has_few_files = 1;
+    port->few_files = info.few_files;
 }
 
 static void fill_ports_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)

@@ -276,6 +276,12 @@ static void write_job_log(struct redis_job *job)
 
 /* ---- One run ---- */
 
+static size_t job_memory_bytes(const struct redis_job *job)
+{
+    size_t most = job->all->context->config.script_bytes_max;
+    return most > 0 ? most : SCRIPT_MEMORY_BYTES;
+}
+
 static const char *explain_job_end(const struct redis_job *job)
 {
     switch (job->end) {
@@ -284,6 +290,10 @@ static const char *explain_job_end(const struct redis_job *job)
                    ? "ERR Script killed by user with SCRIPT KILL; nothing was done"
                    : "ERR the script ran for longer than redis.script_ms allows; nothing was done";
     case SCRIPT_NO_MEMORY:
+        if (job_memory_bytes(job) < SCRIPT_MEMORY_BYTES) {
+            return "ERR the script needs too much memory: a third of limits.client_bytes is possible, which "
+                   "follows the node's memory; nothing was done";
+        }
         return "ERR the script needs too much memory: at most 64 MiB are possible, 16 MiB in one string, "
                "table or command; nothing was done";
     case SCRIPT_TOO_MANY_KEYS:
@@ -315,7 +325,7 @@ static void run_job(struct redis_job *job, struct transaction *t, struct script_
 {
     struct script_engine *own = NULL;
     if (engine == NULL) {
-        own = script_engine_create(SCRIPT_MEMORY_BYTES, SCRIPT_BLOCK_BYTES);
+        own = script_engine_create(job_memory_bytes(job), SCRIPT_BLOCK_BYTES);
         engine = own;
     }
     job->engine = engine;

@@ -132,12 +132,13 @@ enum status redis_run_keyed(struct redis_pending *p, const struct redis_command 
         .t = t,
         .out = w,
         .random = p->random,
+        .reply_bytes_max = p->d.context->config.reply_bytes_max,
         .plain = p->d.conn->client->plain,
         .deletes_refused = p->d.context->config.delete_on_refused_set};
     struct group_event_id *event =
         command->run == redis_xadd ? redis_find_event_id(p->r.transaction.write_ids, args, n) : NULL;
     if (!(event != NULL ? run_xadd_once(&call, event) : redis_command_run(&call))) {
-        return redis_pending_exceeds(p, "the reply has", call.reply_bytes, REDIS_REPLY_BYTES_MAX);
+        return redis_pending_reply_exceeds(p, call.reply_bytes);
     }
     return STATUS_OK;
 }

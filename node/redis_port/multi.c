@@ -270,8 +270,8 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
     for (struct redis_queued *q = e->queue; q != NULL && status == STATUS_OK; q = q->next) {
         q->reply_at = w.out->len;
         uint64_t work = t != NULL ? transaction_work(t) : local_work * LOCAL_WORK_BYTES;
-        if (w.out->len > REDIS_REPLY_BYTES_MAX) {
-            return redis_pending_exceeds(p, "the reply has", w.out->len, REDIS_REPLY_BYTES_MAX);
+        if (w.out->len > redis_pending_reply_max(p)) {
+            return redis_pending_reply_exceeds(p, w.out->len);
         }
         if (work > REDIS_WORK_MAX_BYTES) {
             return redis_pending_exceeds(p, "the transaction reads and writes", work, REDIS_WORK_MAX_BYTES);

@@ -189,6 +189,21 @@ enum status redis_pending_exceeds(struct redis_pending *p, const char *what, uin
     return STATUS_TOO_BIG;
 }
 
+size_t redis_pending_reply_max(const struct redis_pending *p)
+{
+    const size_t most = p->d.context->config.reply_bytes_max;
+    return most > 0 ? most : REDIS_REPLY_BYTES_MAX;
+}
+
+enum status redis_pending_reply_exceeds(struct redis_pending *p, uint64_t size)
+{
+    const size_t most = redis_pending_reply_max(p);
+    return redis_pending_exceeds(p,
+        most < REDIS_REPLY_BYTES_MAX ? "the reply must fit into limits.client_bytes: it has"
+                                     : "the reply has",
+        size, most);
+}
+
 enum status redis_pending_refuse(struct redis_pending *p, struct bytes reply)
 {
     const struct bytes text = redis_error_text(reply);
@@ -220,6 +235,11 @@ enum status redis_pending_count_reply(struct redis_pending *p, enum status statu
     all->reply_bytes -= p->reply_bytes; /* first drop this command's share from an earlier evaluation */
     p->reply_bytes = 0;
     p->no_reply_memory = false;
+    const size_t len = reply->len, most = all->context->config.reply_bytes_max;
+    if (status == STATUS_OK && most > 0 && len > most) {
+        buf_deinit(reply);
+        return redis_pending_reply_exceeds(p, len);
+    }
     if (status == STATUS_OK && reply->len > SMALL_BYTES &&
         all->reply_bytes > all->context->config.client_bytes) {
         buf_deinit(reply);

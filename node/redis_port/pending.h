@@ -137,6 +137,9 @@ enum status redis_pending_count_reply(struct redis_pending *p, enum status statu
 
 /* Explain that the @size bytes of @what, such as "the reply has", exceed @limit. Returns STATUS_TOO_BIG. */
 enum status redis_pending_exceeds(struct redis_pending *p, const char *what, uint64_t size, uint64_t limit);
+/* The limit of a reply's size, and redis_pending_exceeds for it. */
+size_t redis_pending_reply_max(const struct redis_pending *p);
+enum status redis_pending_reply_exceeds(struct redis_pending *p, uint64_t size);
 /* Let the error @reply of one command be that of all. Returns STATUS_TOO_BIG. */
 enum status redis_pending_refuse(struct redis_pending *p, struct bytes reply);
 

@@ -93,6 +93,9 @@ struct redis_port *redis_port_create(const struct redis_port_config *config)
         (struct redis_context){.config = *config, .now_ms = clock_boot_ms(), .random = config->random_seed};
     context->map = (struct slot_map){config->group_count, config->group_count};
     script_store_init(&context->scripts, redis_next_random(context));
+    if (config->script_store_bytes > 0) {
+        context->scripts.bytes_max = config->script_store_bytes;
+    }
     redis_meter_init(&port->meter, context);
     port->view = (struct redis_view){.context = context,
         .conns = &port->conns,

@@ -67,6 +67,8 @@ struct redis_port_config {
      * replies that wait for their group, or for other groups; the keys that unfinished SCAN and KEYS commands
      * have found; the commands that other nodes have relayed; the unsent bytes of each relay connection. */
     size_t client_bytes;
+    /* Lower limits for a node with little memory, or 0: see struct config_bounds. */
+    size_t reply_bytes_max, script_bytes_max, script_store_bytes;
     size_t round_bytes; /* the large replies of one round (relay/lane.h); not 0 */
     uint64_t random_seed;
     bool allow_flushdb, delete_on_refused_set;

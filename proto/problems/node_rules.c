@@ -445,24 +445,40 @@ static void rule_refusals(const struct survey *s, struct problems *out)
     }
 }
 
-static bool has_full_port(const struct problems_node *node, const char *name)
+enum port_limit { PORT_HAS_ROOM, PORT_AT_CONNECTIONS, PORT_AT_FILES, PORT_AT_EITHER };
+
+static enum port_limit port_limit_of(const struct problems_node *node, const char *name)
 {
     if (node->status == NULL) { /* a full client port refuses the question, too */
-        return node->code == STATUS_OVERLOADED && word_is(name, "client");
+        return node->code == STATUS_OVERLOADED && word_is(name, "client") ? PORT_AT_EITHER : PORT_HAS_ROOM;
     }
     for (size_t i = 0; i < node->status->n_ports; i++) {
-        if (word_is(node->status->ports[i]->name, name)) {
-            return node->status->ports[i]->full;
+        const Wbrpc__PortStatus *port = node->status->ports[i];
+        if (word_is(port->name, name) && port->full) {
+            if (!port->has_few_files) { /* an older node */
+                return PORT_AT_EITHER;
+            }
+            return port->few_files ? PORT_AT_FILES : PORT_AT_CONNECTIONS;
         }
     }
-    return false;
+    return PORT_HAS_ROOM;
 }
 
 static void rule_full_port(const struct survey *s, const char *name, struct problems *out)
 {
+    static const char *const remedies[] = {
+        [PORT_AT_CONNECTIONS] = "raise limits.connections",
+        [PORT_AT_FILES] = "raise the hard limit of open files (LimitNOFILE= of systemd, --ulimit nofile of "
+                          "Docker) and restart: it allows no more connections",
+        [PORT_AT_EITHER] = "raise limits.connections; if the node has logged few-files, raise its hard limit "
+                           "of open files instead",
+    };
     node_set nodes = 0;
+    enum port_limit limit = PORT_HAS_ROOM;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
-        if (has_full_port(&s->in->nodes[i], name)) {
+        enum port_limit own = port_limit_of(&s->in->nodes[i], name);
+        if (own != PORT_HAS_ROOM) {
+            limit = nodes == 0 || limit == own ? own : PORT_AT_EITHER;
             nodes |= node_bit(i);
         }
     }
@@ -472,8 +488,9 @@ static void rule_full_port(const struct survey *s, const char *name, struct prob
     struct problem *p = problem_add(out, PROBLEM_PORT_FULL, s, nodes);
     buf_printf(&p->title, "the %s port of %s is full, or was in the last 20 s", name, problem_nodes(p).s);
     buf_printf(&p->text, "A full port refuses new connections.");
-    buf_printf(&p->todo, "Close unused connections%s, or raise limits.connections.",
-        word_is(name, "client") ? "" : " (`CLIENT LIST` and `CLIENT KILL` cover both Redis ports)");
+    buf_printf(&p->todo, "Close unused connections%s, or %s.",
+        word_is(name, "client") ? "" : " (`CLIENT LIST` and `CLIENT KILL` cover both Redis ports)",
+        remedies[limit]);
 }
 
 /* ---- Clients that scaling has broken ---- */

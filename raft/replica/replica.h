@@ -79,6 +79,7 @@ struct replica_config {
     /* A snapshot is due when the log since the last snapshot is larger than this, and larger than that
      * snapshot. */
     uint64_t snapshot_log_bytes;
+    bool short_log; /* to save memory, only half of the last snapshot's size counts for that */
     /* How many entries stay in the log after a snapshot, for slow followers. Fewer stay if they would take
      * more than about half of snapshot_log_bytes. */
     unsigned snapshot_trailing;

@@ -52,8 +52,8 @@ void replica_snapshot_check_due(struct replica *r)
         p->snapshot_index = applied;
     }
     uint64_t entries = applied > p->snapshot_index ? applied - p->snapshot_index : 0;
-    uint64_t limit =
-        r->config.snapshot_log_bytes > p->snapshot_bytes ? r->config.snapshot_log_bytes : p->snapshot_bytes;
+    uint64_t by_snapshot = r->config.short_log ? p->snapshot_bytes / 2 : p->snapshot_bytes;
+    uint64_t limit = r->config.snapshot_log_bytes > by_snapshot ? r->config.snapshot_log_bytes : by_snapshot;
     /* Raise the limit by 0 to 3/8, depending on group and node. Each snapshot slows the loop a little, so
      * replicas should not all take theirs at the same moment. */
     limit += limit / 8 * ((r->config.group + r->config.node_id) % 4);

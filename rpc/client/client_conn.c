@@ -75,7 +75,7 @@ void client_conn_lose(
         return;
     }
     snprintf(conn->error, sizeof conn->error, "%s",
-        conn->port_full ? "its client port is full (limits.connections)" : why);
+        conn->port_full ? "its client port is full (limits.connections, or open files)" : why);
     conn->retry_at_ms = now_ms;
     if (failed) {
         conn->retry_at_ms += backoff_ms(

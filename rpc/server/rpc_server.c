@@ -7,6 +7,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/base/varint.h"
 #include "proto/frame.h"
 #include "proto/limits.h"
 #include "proto/pb.h"
@@ -22,6 +23,13 @@ struct rpc_server {
     void (*on_error)(void *data, const Wbrpc__Request *request, const Wbrpc__Response *response);
     void (*on_close)(void *data, struct conn_gate *gate);
     void *data;
+    size_t request_bytes_max;
+};
+
+struct port_conn {
+    struct server_conn base;
+    size_t skip_bytes; /* what is still to come of a request that is too long */
+    uint64_t skipped_id;
 };
 
 struct port_request {
@@ -154,8 +162,51 @@ static void port_handle_payload(struct server_conn *conn, struct bytes payload, 
     server_request_free(&request->base);
 }
 
+/* If the input begins with a request above request_bytes_max, skip it from now on. Its id is its first field,
+ * as protobuf's encoders write it; without one, the request is received whole. */
+static void port_skip_if_too_long(struct port_conn *conn)
+{
+    enum { ID_TAG = 1 << 3 };
+    const size_t most = ((const struct rpc_server *)(const void *)conn->base.server)->request_bytes_max;
+    struct bytes rest = conn_input_rest(&conn->base.in), payload;
+    size_t frame_bytes;
+    if (most == 0 || conn->base.gate.unauthenticated ||
+        frame_parse(rest, LIMIT_LARGE_FRAME_BYTES, &payload, &frame_bytes) != STATUS_AGAIN ||
+        frame_bytes <= FRAME_HEADER_BYTES + most) {
+        return;
+    }
+    uint64_t tag;
+    payload = bytes_of(rest.data + FRAME_HEADER_BYTES, rest.len - FRAME_HEADER_BYTES);
+    if (varint_read(&payload, &tag) && tag == ID_TAG && varint_read(&payload, &conn->skipped_id)) {
+        conn->skip_bytes = frame_bytes;
+    }
+}
+
+/* Discard what has arrived of a request that is too long. At its end, answer it and return true. */
+static bool port_skip(struct port_conn *conn)
+{
+    size_t pending = conn_input_pending(&conn->base.in);
+    size_t n = pending < conn->skip_bytes ? pending : conn->skip_bytes;
+    conn_input_consume(&conn->base.in, n);
+    conn->skip_bytes -= n;
+    if (conn->skip_bytes > 0) {
+        return false;
+    }
+    char words[LIMIT_REFUSAL_BYTES];
+    snprintf(words, sizeof words,
+        "the request is too long: the limit is %zu bytes, by limits.client_bytes, which follows the "
+        "node's memory",
+        ((const struct rpc_server *)(const void *)conn->base.server)->request_bytes_max);
+    port_answer_words(&conn->base, NULL, conn->skipped_id, STATUS_TOO_BIG, words);
+    return true;
+}
+
 static bool port_handle_message(struct server_conn *conn, uint64_t boot_ms)
 {
+    struct port_conn *own = (struct port_conn *)(void *)conn;
+    if (own->skip_bytes > 0) {
+        return port_skip(own);
+    }
     struct bytes payload;
     enum status s = conn_input_next(&conn->in, &payload);
     if (s == STATUS_OK) {
@@ -163,25 +214,29 @@ static bool port_handle_message(struct server_conn *conn, uint64_t boot_ms)
     } else if (s == STATUS_TOO_BIG) {
         server_conn_refuse(conn, STATUS_TOO_BIG,
             "a message has no acceptable length (1 byte to 20 MiB); the connection will be closed");
+    } else {
+        port_skip_if_too_long(own);
     }
     return s == STATUS_OK;
 }
 
 static bool port_message_begun(const struct server_conn *conn)
 {
-    return conn_input_pending(&conn->in) > 0;
+    return conn_input_pending(&conn->in) > 0 ||
+           ((const struct port_conn *)(const void *)conn)->skip_bytes > 0;
 }
 
 static bool port_message_complete(struct server_conn *conn)
 {
-    return conn_input_whole(&conn->in);
+    const size_t skip_bytes = ((const struct port_conn *)(const void *)conn)->skip_bytes;
+    return skip_bytes > 0 ? conn_input_pending(&conn->in) >= skip_bytes : conn_input_whole(&conn->in);
 }
 
 /* ---- The rest of the codec ---- */
 
 static void port_conn_opened(struct server_conn *conn)
 {
-    (void)conn; /* the client port keeps nothing beside struct server_conn */
+    (void)conn; /* struct port_conn begins as zeros */
 }
 
 static void port_conn_closed(struct server_conn *conn)
@@ -246,7 +301,7 @@ static void port_request_handle(struct server_request *base)
 
 static const struct server_codec client_codec = {
     .log_prefix = "",
-    .conn_bytes = sizeof(struct server_conn),
+    .conn_bytes = sizeof(struct port_conn),
     .conn_opened = port_conn_opened,
     .conn_closed = port_conn_closed,
     .handle_message = port_handle_message,
@@ -289,6 +344,7 @@ enum status rpc_server_start(uv_loop_t *loop, const struct rpc_server_config *co
     server->on_close = config->on_close;
     server->base.keeper = config->keeper;
     server->data = config->data;
+    server->request_bytes_max = config->request_bytes_max;
     struct server_limits limits = {
         .connections_max = config->connections_max,
         .requests_max = config->requests_max,
@@ -297,6 +353,8 @@ enum status rpc_server_start(uv_loop_t *loop, const struct rpc_server_config *co
         .idle_timeout_ms = config->idle_timeout_ms,
         .frame_timeout_ms = config->frame_timeout_ms,
         .tls = config->tls,
+        .small_sockets = config->small_sockets,
+        .few_files = config->few_files,
         .message_bytes_max = LIMIT_LARGE_FRAME_BYTES,
     };
     enum status status = server_start(

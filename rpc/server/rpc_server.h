@@ -41,13 +41,17 @@ struct rpc_server_config {
     /* The memory of all connections together, for unfinished input, unanswered requests and unsent answers;
      * 0: no limit. A connection's share is client_bytes_max / connections_max, but at least 32 KiB. While the
      * limit is exceeded:
-     * - a connection that holds more than its share is not read;
+     * - a connection that holds more than its share is not read, except for one at a time, which may finish
+     *   its message;
      * - a request that would exceed the share is refused with OVERLOADED, and an answer that would is
      *   replaced as described at output_max;
      * - connections that have stalled for a second within a message or an answer are closed, the largest
      *   first.
-     * The total can exceed the limit by one share for each connection. */
+     * The total can exceed the limit by one share for each connection, and by one message. */
     size_t client_bytes_max;
+    size_t request_bytes_max; /* a longer request is skipped, and answered with TOO_BIG; 0: no such limit */
+    bool small_sockets;       /* limit the kernel's buffers of each connection */
+    bool few_files;           /* connections_max is what the limit of open files allows */
     /* Close a connection that has no pending request and has sent no complete message for this long; 0:
      * never. The client gets a goodbye, unless it has stopped reading its answers. */
     unsigned idle_timeout_ms;

@@ -8,6 +8,9 @@
  *   - a connection that holds less than its share is served as usual;
  *   - the others are not read, and requests and answers that are longer than the share become OVERLOADED.
  *     So the total exceeds the limit by at most one share and one TLS state per connection;
+ *   - one connection at a time, the *finisher*, may receive the rest of its message, so that half-received
+ *     messages do not block each other. The next one follows when that request is answered. So the total
+ *     exceeds the limit by one message more;
  *   - connections that could make progress and do not (an unfinished message, an answer that the client
  *     does not read) are closed, the largest first. Otherwise many of them could keep all others at their
  *     share forever.
@@ -35,6 +38,9 @@ bool server_conn_may_hold(const struct server_conn *conn, size_t more)
     if (limits->client_bytes_max == 0 || conn->server->held <= limits->client_bytes_max) {
         return true;
     }
+    if (conn == conn->server->finisher && conn->server->finisher_reads) {
+        return true;
+    }
     size_t share = limits->client_bytes_max / (limits->connections_max > 0 ? limits->connections_max : 1);
     /* OpenSSL's memory does not count against the share, because the connection cannot reduce it. */
     return conn->held - conn->tls_bytes + more <=
@@ -49,6 +55,41 @@ void server_conn_wait_for_room(struct server_conn *conn)
     }
 }
 
+void server_budget_handled(struct server_conn *conn)
+{
+    struct server *server = conn->server;
+    if (conn == server->finisher && server->finisher_reads) {
+        server->finisher_reads = false;
+        server->finished_ms = uv_now(server->loop);
+    }
+}
+
+static bool server_conn_holds_only_input(const struct server_conn *conn)
+{
+    return conn->requests_pending == 0 && server_conn_unsent(conn) == 0;
+}
+
+static void budget_choose_finisher(struct server *server)
+{
+    const struct server_conn *last = server->finisher;
+    if (last != NULL && last->state == CONN_SERVING &&
+        (server->finisher_reads || last->requests_pending > 0)) {
+        return;
+    }
+    server->finisher = NULL;
+    list_for_each (it, tmp, &server->waiting) {
+        struct server_conn *conn = list_entry(it, struct server_conn, waiting_link);
+        if (conn->frame_begun_ms != 0 && server_conn_holds_only_input(conn)) {
+            server->finisher = conn;
+            server->finisher_reads = true;
+            conn->received_ms = uv_now(server->loop); /* the wait was not the client's fault */
+            list_remove(it);
+            server_conn_schedule(conn);
+            return;
+        }
+    }
+}
+
 void server_budget_turn(struct server *server)
 {
     size_t max = server->limits.client_bytes_max;
@@ -57,6 +98,9 @@ void server_budget_turn(struct server *server)
         struct list *first = list_pop_front(&server->waiting);
         server_conn_schedule(list_entry(first, struct server_conn, waiting_link));
         held += CONN_INPUT_KEEP_BYTES;
+    }
+    if (server->held > max) {
+        budget_choose_finisher(server);
     }
 }
 
@@ -70,8 +114,9 @@ struct candidate {
 static bool server_conn_is_stalled(const struct server_conn *conn, uint64_t now_ms)
 {
     /* `in_frame` also covers a connection that we have stopped reading for lack of memory. That happens only
-     * to one that would exceed its share. */
-    bool in_frame = conn->frame_begun_ms != 0 && now_ms - conn->received_ms >= SERVER_STALL_MS;
+     * to one that would exceed its share. It may wait for its turn while others finish their messages. */
+    bool in_line = !list_empty(&conn->waiting_link) && now_ms - conn->server->finished_ms < SERVER_STALL_MS;
+    bool in_frame = conn->frame_begun_ms != 0 && now_ms - conn->received_ms >= SERVER_STALL_MS && !in_line;
     bool in_answer = server_conn_unsent(conn) > 0 && now_ms - conn->sent_ms >= SERVER_STALL_MS;
     return conn->state < CONN_CLOSING && (in_frame || in_answer);
 }

@@ -55,6 +55,9 @@ void server_conn_close(struct server_conn *conn)
         return;
     }
     server_conn_move(conn, CONN_CLOSING);
+    if (conn->server->finisher == conn) {
+        conn->server->finisher = NULL;
+    }
     list_remove(&conn->scheduled_link);
     list_remove(&conn->waiting_link);
     list_remove(&conn->handshake_link);
@@ -344,6 +347,7 @@ static void server_conn_process(struct server_conn *conn)
            (conn->refusing || server_conn_has_room(conn, 0)) && codec->handle_message(conn, boot_ms)) {
         conn->last_frame_ms = uv_now(conn->server->loop);
         server_conn_count_turn_bytes(conn, SERVER_TURN_REQUEST_BYTES);
+        server_budget_handled(conn);
         handled = true;
     }
     if (conn->state != CONN_SERVING) {
@@ -586,8 +590,15 @@ bool server_may_end_another(struct server *server)
 static void server_conn_sweep_frame(struct server_conn *conn, uint64_t now_ms)
 {
     unsigned timeout_ms = conn->server->limits.frame_timeout_ms;
-    if (conn->state == CONN_SERVING && timeout_ms > 0 && conn->frame_begun_ms != 0 &&
-        now_ms - conn->frame_begun_ms >= timeout_ms && server_may_end_another(conn->server)) {
+    if (conn->state != CONN_SERVING || timeout_ms == 0 || conn->frame_begun_ms == 0 ||
+        now_ms - conn->frame_begun_ms < timeout_ms || !server_may_end_another(conn->server)) {
+        return;
+    }
+    if (conn->wait_begun_ms >= conn->frame_begun_ms) {
+        server_conn_refuse(conn, STATUS_OVERLOADED,
+            "the node's memory for clients is used up, and this message has waited too long for it; the "
+            "connection will be closed");
+    } else {
         server_conn_refuse(conn, STATUS_TIMEOUT,
             "a message was begun and not finished in time; the connection will be closed");
     }
@@ -700,6 +711,15 @@ static void server_set_keepalive(int fd)
     setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on);
 }
 
+/* The kernel lets a socket's buffers grow to megabytes, and a cgroup counts them as the node's memory. Keep
+ * the receive buffer at its usual first size (the kernel doubles the number), and unsent answers with us. */
+static void server_keep_socket_small(int fd)
+{
+    const int receive_bytes = 64 * 1024, unsent_bytes = 64 * 1024;
+    setsockopt(fd, SOL_SOCKET, SO_RCVBUF, &receive_bytes, sizeof receive_bytes);
+    setsockopt(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent_bytes, sizeof unsent_bytes);
+}
+
 void server_conn_open(struct server *server, int fd)
 {
     struct server_conn *conn = xcalloc(1, server->codec->conn_bytes);
@@ -719,6 +739,9 @@ void server_conn_open(struct server *server, int fd)
     CHECK(rc == 0); /* the socket is ours, and no other handle has it */
     uv_tcp_nodelay(&conn->tcp, 1);
     server_set_keepalive(fd);
+    if (server->limits.small_sockets) {
+        server_keep_socket_small(fd);
+    }
     server_gate_open(conn);
     server->codec->conn_opened(conn);
     server_conn_set_reading(conn, true);

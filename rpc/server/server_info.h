@@ -19,7 +19,8 @@ struct server_counts {
 struct server_info {
     int listener; /* the socket, borrowed */
     unsigned port;
-    bool full; /* has connections_max now, or has refused a connection in the last 20 s */
+    bool full;      /* has connections_max now, or has refused a connection in the last 20 s */
+    bool few_files; /* see struct rpc_server_config */
     struct server_counts counts;
 };
 

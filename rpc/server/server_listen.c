@@ -52,8 +52,10 @@ static void server_accept_socket(struct server *server, int fd)
     if (!server->at_capacity) {
         server->at_capacity = true;
         server->refused = 0;
-        server_log(server, LOG_WARN, "clients-at-capacity", "connections=%u detail=\"more are refused\"",
-            server->n_conns);
+        server_log(server, LOG_WARN, "clients-at-capacity", "connections=%u detail=\"more are refused: %s\"",
+            server->n_conns,
+            server->limits.few_files ? "raise the hard limit of open files, and restart the node"
+                                     : "the port is at its limit of connections");
     }
     server->refused++;
     server->full_until_ms = uv_now(server->loop) + FULL_REPORT_MS;

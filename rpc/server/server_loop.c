@@ -259,6 +259,9 @@ struct server_info server_get_info(const struct server *server)
     };
     bool full =
         server->n_conns >= server->limits.connections_max || uv_now(server->loop) < server->full_until_ms;
-    return (struct server_info){
-        .listener = server->listen_fd, .port = server->port, .full = full, .counts = counts};
+    return (struct server_info){.listener = server->listen_fd,
+        .port = server->port,
+        .full = full,
+        .few_files = server->limits.few_files,
+        .counts = counts};
 }

@@ -114,6 +114,7 @@ struct server_limits {
     unsigned idle_timeout_ms;
     unsigned frame_timeout_ms;
     size_t message_bytes_max; /* of one message of the input */
+    bool small_sockets, few_files;
     struct port_tls *tls;
 };
 
@@ -155,6 +156,10 @@ struct server {
     size_t held;       /* the sum of server_conn.held */
     uint64_t turn;     /* the number of this turn of the loop, from 1 */
     size_t turn_bytes; /* input handled in this turn */
+    /* The connection that may finish its message although client_bytes_max is exceeded, or NULL. */
+    struct server_conn *finisher;
+    bool finisher_reads;  /* its message is not handled yet */
+    uint64_t finished_ms; /* when the message of a finisher was last handled */
     /* The request whose handler is running; NULL once it is answered. */
     struct server_request *in_handler;
     /* These flags keep the log short: one line when a condition begins, and one when it ends. */
@@ -373,6 +378,8 @@ void server_conn_recount(struct server_conn *conn);
 /* May @conn hold @more bytes? False only when all connections together hold too much already, and @conn would
  * hold more than its share: client_bytes_max / connections_max, or SERVER_SHARE_MIN_BYTES if that is more. */
 bool server_conn_may_hold(const struct server_conn *conn, size_t more);
+/* @conn has had a message handled. */
+void server_budget_handled(struct server_conn *conn);
 /* Queue @conn, which may not hold more memory, to be read again when other connections hold less. */
 void server_conn_wait_for_room(struct server_conn *conn);
 /* At the end of a turn: let waiting connections continue, as many as there is room for. */

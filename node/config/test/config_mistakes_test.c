@@ -27,7 +27,8 @@ static const char *verdict_of(const void *text, size_t len)
     assert_int_equal(write(fileno(file), text, len), len);
     int skip = snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
     struct config c = {0};
-    if (config_load_for_memory(path, UINT64_MAX, &c, errmsg, sizeof errmsg) != STATUS_OK) {
+    if (config_load_for_memory(
+            path, (struct config_memory){.bytes = UINT64_MAX}, &c, errmsg, sizeof errmsg) != STATUS_OK) {
         snprintf(verdict, sizeof verdict, "error%s", errmsg + skip);
     } else if (c.warning != NULL) {
         snprintf(verdict, sizeof verdict, "warning%s", c.warning + skip);

@@ -36,12 +36,12 @@ static void file_write(struct file *f, const char *text)
 }
 
 static enum status load_for_memory(
-    const char *text, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len)
+    const char *text, struct config_memory memory, struct config *out, char *errmsg, size_t len)
 {
     struct file f;
     file_write(&f, text);
     char message[512] = "";
-    enum status status = config_load_for_memory(f.path, memory_bytes, out, message, sizeof message);
+    enum status status = config_load_for_memory(f.path, memory, out, message, sizeof message);
     unlink(f.path);
     if (status == STATUS_OK) {
         snprintf(errmsg, len, "%s", message);
@@ -54,7 +54,7 @@ static enum status load_for_memory(
 
 static enum status load_text(const char *text, struct config *out, char *errmsg, size_t len)
 {
-    return load_for_memory(text, UINT64_MAX, out, errmsg, len);
+    return load_for_memory(text, (struct config_memory){.bytes = UINT64_MAX}, out, errmsg, len);
 }
 
 TEST(minimal_file_gets_all_defaults)
@@ -671,12 +671,42 @@ TEST(default_of_memory_max_follows_the_memory)
         char text[1024], errmsg[512];
         struct config c;
         snprintf(text, sizeof text, GOOD "%s\n", rows[i].text);
-        if (load_for_memory(text, rows[i].memory_mib << 20, &c, errmsg, sizeof errmsg) != STATUS_OK) {
+        const struct config_memory machine = {.bytes = rows[i].memory_mib << 20};
+        if (load_for_memory(text, machine, &c, errmsg, sizeof errmsg) != STATUS_OK) {
             fail_msg("row %zu: %s", i, errmsg);
         }
         assert_int_equal(c.limits.memory_max >> 20, rows[i].memory_max_mib);
+        assert_int_equal(c.limits.client_bytes >> 20, 256);
+        assert_false(c.bounds.memory_is_short);
         assert_int_equal(c.n_advice, rows[i].advised);
         assert_null(c.warning);
+        config_deinit(&c);
+    }
+}
+
+TEST(buffers_follow_the_limit_of_a_cgroup_unless_they_are_set)
+{
+    static const struct {
+        const char *text;
+        uint64_t limit_mib, memory_max_mib, client_mib, connections, request_kib;
+    } rows[] = {
+        {"", 4727, 2048, 256, 10000, 0},
+        {"", 1024, 320, 55, 2166, 18773},
+        {"", 256, 64, 13, 541, 4437},
+        {"", 0, 16, 12, 500, 4096},
+        {"limits { memory_max = 32MiB }", 256, 32, 13, 541, 4437},
+        {"limits { client_bytes = 30MiB connections = 5000 }", 256, 64, 30, 5000, 10240},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        char text[1024], errmsg[512];
+        struct config c;
+        snprintf(text, sizeof text, GOOD "%s\n", rows[i].text);
+        const struct config_memory cgroup = {.bytes = rows[i].limit_mib << 20, .is_limited = true};
+        assert_int_equal(load_for_memory(text, cgroup, &c, errmsg, sizeof errmsg), STATUS_OK);
+        assert_int_equal(c.limits.memory_max >> 20, rows[i].memory_max_mib);
+        assert_int_equal(c.limits.client_bytes >> 20, rows[i].client_mib);
+        assert_int_equal(c.limits.connections, rows[i].connections);
+        assert_int_equal(c.bounds.request_bytes >> 10, rows[i].request_kib);
         config_deinit(&c);
     }
 }
@@ -723,7 +753,8 @@ TEST(memory_is_the_least_of_machine_and_cgroups)
     assert_true(mkdtemp(root) != NULL && chdir(root) == 0);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         write_with_folders(rows[i].path, rows[i].text);
-        assert_int_equal(config_available_memory(root), rows[i].bytes);
+        assert_int_equal(config_available_memory(root).bytes, rows[i].bytes);
+        assert_int_equal(config_available_memory(root).is_limited, rows[i].bytes < 10240);
     }
     assert_true(chdir("/") == 0 && nftw(root, remove_one, 16, FTW_DEPTH | FTW_PHYS) == 0);
 }

@@ -206,7 +206,7 @@ static bool need_is_within_limits(struct transaction *t, struct entry_need need)
             writes_max, transaction_level_cause(t));
     } else if (need.bytes > transaction_bytes_max(t)) {
         transaction_refuse_size(t, "the command or transaction writes too many bytes", need.bytes,
-            transaction_bytes_max(t), transaction_level_cause(t));
+            transaction_bytes_max(t), transaction_bytes_cause(t));
     } else {
         return true;
     }

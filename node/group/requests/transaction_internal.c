@@ -45,7 +45,7 @@ bool transaction_check_written_bytes(struct transaction *t)
         return true;
     }
     transaction_refuse_size(t, "the command or transaction writes too many bytes", t->writes.value_bytes,
-        transaction_bytes_max(t), transaction_level_cause(t));
+        transaction_bytes_max(t), transaction_bytes_cause(t));
     return false;
 }
 
@@ -85,7 +85,16 @@ void transaction_refuse_size(
 
 size_t transaction_bytes_max(const struct transaction *t)
 {
-    return transaction_may_be_large(t) ? LIMIT_TRANSACTION_BYTES : LIMIT_SMALL_TRANSACTION_BYTES;
+    return transaction_may_be_large(t) ? t->context->config.transaction_bytes_max
+                                       : LIMIT_SMALL_TRANSACTION_BYTES;
+}
+
+const char *transaction_bytes_cause(const struct transaction *t)
+{
+    if (transaction_may_be_large(t) && transaction_bytes_max(t) < LIMIT_TRANSACTION_BYTES) {
+        return ", by limits.client_bytes, which follows the node's memory";
+    }
+    return transaction_level_cause(t);
 }
 
 /* Is a delete of @parent retained that was flushed after the last known flush of its @child (may be NULL)?

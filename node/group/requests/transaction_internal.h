@@ -75,6 +75,8 @@ void transaction_refuse_size(
     struct transaction *t, const char *what, uint64_t size, uint64_t limit, const char *cause);
 /* The present limit of all that @t writes: keys, values, and their framing in the log entry. */
 size_t transaction_bytes_max(const struct transaction *t);
+/* Why the limit is no higher, for transaction_refuse_size. */
+const char *transaction_bytes_cause(const struct transaction *t);
 static inline bool transaction_may_be_large(const struct transaction *t)
 {
     return t->context->state.level >= LEVEL_LARGE_WRITES;

@@ -35,7 +35,8 @@ struct redis_call {
     bool plain;           /* from the plain port: the keys in `args` have their database's prefix */
     bool deletes_refused; /* the setting delete_on_refused_set */
     bool of_script;
-    uint64_t reply_bytes; /* out: the size of the reply, if redis_command_run returns false */
+    uint64_t reply_bytes_max; /* 0: REDIS_REPLY_BYTES_MAX */
+    uint64_t reply_bytes;     /* out: the size of the reply, if redis_command_run returns false */
 };
 
 /* One call of a local command, which may change its client's settings. */

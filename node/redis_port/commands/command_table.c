@@ -169,7 +169,7 @@ bool redis_command_run(struct redis_call *call)
             composed += v.value->len;
         }
     }
-    if (composed > REDIS_REPLY_BYTES_MAX) {
+    if (composed > (call->reply_bytes_max > 0 ? call->reply_bytes_max : REDIS_REPLY_BYTES_MAX)) {
         call->reply_bytes = composed;
         return false;
     }

@@ -2,6 +2,7 @@
  * connections. Other clients must not notice. */
 #include "rpc/server/test/server_test_help.h"
 
+#include <errno.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/resource.h>
@@ -227,6 +228,62 @@ TEST(over_the_budget_the_largest_connection_is_closed_first)
     client_expect(small, 7, STATUS_OK);
     buf_deinit(&message);
     close(small);
+    fixture_stop(f);
+}
+
+/* Append to the socket what it accepts of @message, from *@sent on. */
+static void send_what_fits(int fd, const struct buf *message, size_t *sent)
+{
+    ssize_t n = send(fd, message->data + *sent, message->len - *sent, MSG_DONTWAIT | MSG_NOSIGNAL);
+    assert_true(n >= 0 || errno == EAGAIN);
+    *sent += n > 0 ? (size_t)n : 0;
+}
+
+TEST(half_received_messages_that_fill_the_budget_are_finished_in_turn)
+{
+    enum { N = 12, HALF = 100 * KIB, MAX = MIB };
+    struct fixture *f = fixture_create(false, 5);
+    fixture_start(f, &(struct rpc_server_config){.client_bytes_max = MAX, .small_sockets = true});
+    struct buf message = {0};
+    client_put_set(&message, 7, 6 * HALF);
+    int fds[N];
+    size_t sent[N] = {0};
+    for (int i = 0; i < N; i++) {
+        fds[i] = client_dial(f);
+        client_send(fds[i], message.data, sent[i] = HALF);
+    }
+    fixture_await_bytes_at_least(f, MAX + 1);
+    for (size_t total = 0; total < N * message.len;) {
+        total = 0;
+        for (int i = 0; i < N; i++) {
+            send_what_fits(fds[i], &message, &sent[i]);
+            total += sent[i];
+        }
+    }
+    for (int i = 0; i < N; i++) {
+        Wbrpc__Response *response = client_receive(fds[i]);
+        assert_non_null(response);
+        assert_int_equal(response->id, 7); /* not 0, with which a connection is closed */
+        wbrpc__response__free_unpacked(response, NULL);
+        close(fds[i]);
+    }
+    assert_true(fixture_bytes_max(f) <= MAX + N * 32 * KIB + 3 * MIB);
+    buf_deinit(&message);
+    fixture_stop(f);
+}
+
+TEST(a_request_above_the_limit_is_skipped_and_refused)
+{
+    struct fixture *f = fixture_create(false, 5);
+    fixture_start(f, &(struct rpc_server_config){.request_bytes_max = 200 * KIB});
+    int fd = client_dial(f);
+    client_send_set(fd, 1, MIB);
+    client_send_set(fd, 2, 199 * KIB);
+    client_expect(fd, 1, STATUS_TOO_BIG);
+    client_expect(fd, 2, STATUS_OK);
+    assert_int_equal(fixture_handled(f), 1);
+    assert_true(fixture_bytes_max(f) < MIB);
+    close(fd);
     fixture_stop(f);
 }
 

@@ -97,7 +97,7 @@ static bool parse_shebang(struct script *script, struct resp_writer *w)
 
 void script_store_init(struct script_store *s, uint64_t hash_seed)
 {
-    *s = (struct script_store){.hash_seed = hash_seed};
+    *s = (struct script_store){.bytes_max = SCRIPT_STORE_BYTES, .hash_seed = hash_seed};
     list_init(&s->by_use[false]);
     list_init(&s->by_use[true]);
 }
@@ -201,7 +201,7 @@ struct script *script_store_add(struct script_store *s, struct bytes text, bool 
     if (script != NULL) {
         /* The script is new, or SCRIPT LOAD moves it out of the scripts from EVAL. */
         script_store_remove(s, script);
-        shrink_script_store(s, loaded, SCRIPT_STORE_BYTES - script->bytes);
+        shrink_script_store(s, loaded, s->bytes_max - script->bytes);
         script->loaded = loaded;
         s->bytes[loaded] += script->bytes;
         list_push_back(&s->by_use[loaded], &script_ref(script)->by_use);

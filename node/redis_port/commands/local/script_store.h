@@ -34,6 +34,7 @@ struct script_store {
     struct hash_table table;
     struct list by_use[2]; /* indexed by script.loaded; least recently used first */
     size_t bytes[2];
+    size_t bytes_max; /* of each of the two; SCRIPT_STORE_BYTES at first */
     uint64_t hash_seed;
 };
 
