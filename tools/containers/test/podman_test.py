@@ -244,7 +244,7 @@ class Development(InBox):
             head -n 1 <&3"""))
         self.write("Dockerfile", 'FROM postgres:17\nCOPY migrate app /\nCMD ["bash", "/app"]\n')
         self.assertIn(":11", self.shell(example(page, "docker compose up app")))
-        self.shell("docker compose stop cache")
+        self.shell(f"docker compose stop --timeout {PATIENCE_S} cache")
         self.assertEqual(self.shell("docker compose exec db psql -At -U shop -c 'TABLE posts'"), "1|11")
 
 
