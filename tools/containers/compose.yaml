@@ -80,7 +80,16 @@ services:
   balancer:
     image: haproxy:lts
     restart: unless-stopped
-    depends_on: [wbcache-0, wbcache-1, wbcache-2]
+    # With this and the health check, `up --wait` ends only when the first command will get through.
+    depends_on:
+      wbcache-0: {condition: service_healthy}
+      wbcache-1: {condition: service_healthy}
+      wbcache-2: {condition: service_healthy}
+    healthcheck: # any reply comes from a node
+      test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/6379 && echo PING >&3 && read -r <&3"]
+      interval: 2s
+      timeout: 3s
+      start_period: 1m
     volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
     ports: ["127.0.0.1:6379:6379"]
 
