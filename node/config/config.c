@@ -88,7 +88,7 @@ static const struct number_option numbers[] = {
     {IN(limits, session_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
     {IN(limits, write_id_s), NUMBER_COUNT, 60, 1, DAY_MS / 1000},
     {IN(limits, write_id_bytes), NUMBER_SIZE, DERIVED, 256 * KIB, 1024 * MIB},
-    {IN(limits, connections), NUMBER_COUNT, DERIVED, 1, 1000 * 1000},
+    {IN(limits, connections), NUMBER_COUNT, 10000, 1, 1000 * 1000},
     {IN(limits, requests_per_connection), NUMBER_COUNT, 4096, 1, 1000 * 1000},
     {IN(limits, output_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
     {IN(limits, client_bytes), NUMBER_SIZE, DERIVED, MIB, TIB},

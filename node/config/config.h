@@ -88,6 +88,7 @@ struct config_limits {
 /* Limits without a setting. They follow the limit of a small cgroup: see derive_buffers. */
 struct config_bounds {
     bool memory_is_short;        /* false: all the following are 0, and each module has its usual limit */
+    uint64_t limit_bytes;        /* the cgroup's */
     uint64_t request_bytes;      /* of one request, and of what it writes */
     uint64_t reply_bytes;        /* of one reply; 0: the usual limit */
     uint64_t script_bytes;       /* the memory of one running script */

@@ -110,7 +110,9 @@ static uint64_t clamp_u64(uint64_t least, uint64_t n, uint64_t most)
 /* The least memory in which all defaults have their standard values: 4.6 GiB. */
 #define MEMORY_STANDARD (PROGRAM_BYTES + (MEMORY_MAX_STANDARD + 9) / 10 * 23)
 /* The program, and the buffers that do not shrink with a cgroup's limit, such as those of loads. */
-#define FIXED_BYTES (64 * MIB)
+#define FIXED_BYTES (96 * MIB)
+/* Under a cgroup's limit below this, the usual memory_max leaves too little for snapshots and buffers. */
+#define TIGHT_BYTES (1536 * MIB)
 
 static bool memory_is_short(struct config_memory memory)
 {
@@ -140,8 +142,9 @@ static uint64_t memory_needed(const struct config *c)
 static uint64_t default_memory_max(const struct config *c, struct config_memory memory)
 {
     uint64_t fits = memory.bytes > PROGRAM_BYTES ? (memory.bytes - PROGRAM_BYTES) / 23 * 10 : 0;
-    if (memory_is_short(memory)) { /* leave room for the buffers, too: one byte too many kills the node */
-        fits = memory.bytes > FIXED_BYTES ? (memory.bytes - FIXED_BYTES) / 3 : 0;
+    if (memory.is_limited && memory.bytes < TIGHT_BYTES) { /* one byte too many kills the node */
+        fits = memory.bytes > FIXED_BYTES ? (memory.bytes - FIXED_BYTES) / 21 * 10 : 0;
+        fits = clamp_u64(0, fits, memory.bytes / 5 * 2);
     }
     uint64_t dirty = clamp_u64(64 * KIB, c->limits.dirty_bytes, TIB) * c->groups;
     uint64_t least = clamp_u64((dirty + 2) / 3 * 4, c->flush.retention_bytes * c->groups * 4, UINT64_MAX);
@@ -159,9 +162,6 @@ static void derive_buffers(struct config *c, struct config_memory memory)
     if (c->limits.output_bytes == DERIVED) {
         c->limits.output_bytes = scale_to_memory(memory, 8 * MIB, 256 * KIB) / KIB * KIB;
     }
-    if (c->limits.connections == DERIVED) {
-        c->limits.connections = (unsigned)scale_to_memory(memory, 10000, 500);
-    }
     if (c->flush.batch_bytes == DERIVED) {
         c->flush.batch_bytes = scale_to_memory(memory, 4 * MIB, MIB) / KIB * KIB;
     }
@@ -171,6 +171,7 @@ static void derive_buffers(struct config *c, struct config_memory memory)
     uint64_t client_bytes = c->limits.client_bytes;
     c->bounds = (struct config_bounds){
         .memory_is_short = true,
+        .limit_bytes = memory.bytes,
         .request_bytes = config_command_bytes(c),
         .reply_bytes = client_bytes < LIMIT_READ_BYTES ? clamp_u64(8 * MIB, client_bytes, TIB) : 0,
         .script_bytes = clamp_u64(8 * MIB, client_bytes / 3, 64 * MIB) / MIB * MIB,

@@ -212,7 +212,7 @@ static enum status node_start_client_port(struct node *n, char *errmsg, size_t l
         .output_max = config->limits.output_bytes,
         .client_bytes_max = config->limits.client_bytes,
         .request_bytes_max = config->bounds.request_bytes,
-        .small_sockets = config->bounds.memory_is_short,
+        .short_memory_bytes = config->bounds.limit_bytes,
         .few_files = config->few_files,
         .idle_timeout_ms = config->limits.idle_timeout_ms,
         .frame_timeout_ms = config->limits.frame_timeout_ms,

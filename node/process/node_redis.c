@@ -460,7 +460,7 @@ static enum status start_redis_listener(
         .output_max = config->limits.output_bytes,
         .client_bytes_max = config->limits.client_bytes,
         .command_bytes_max = config_command_bytes(config),
-        .small_sockets = config->bounds.memory_is_short,
+        .short_memory_bytes = config->bounds.limit_bytes,
         .few_files = config->few_files,
         .idle_timeout_ms = config->limits.idle_timeout_ms,
         .frame_timeout_ms = config->limits.frame_timeout_ms,

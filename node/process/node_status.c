@@ -309,6 +309,8 @@ static void add_port_status(
     port->full = info.full;
     port->has_few_files = 1;
     port->few_files = info.few_files;
+    port->has_full_of_tls = 1;
+    port->full_of_tls = info.full_of_tls;
 }
 
 static void fill_ports_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)

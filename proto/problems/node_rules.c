@@ -445,18 +445,21 @@ static void rule_refusals(const struct survey *s, struct problems *out)
     }
 }
 
-enum port_limit { PORT_HAS_ROOM, PORT_AT_CONNECTIONS, PORT_AT_FILES, PORT_AT_EITHER };
+enum port_limit { PORT_HAS_ROOM, PORT_AT_CONNECTIONS, PORT_AT_FILES, PORT_AT_MEMORY, PORT_AT_ANY };
 
 static enum port_limit port_limit_of(const struct problems_node *node, const char *name)
 {
     if (node->status == NULL) { /* a full client port refuses the question, too */
-        return node->code == STATUS_OVERLOADED && word_is(name, "client") ? PORT_AT_EITHER : PORT_HAS_ROOM;
+        return node->code == STATUS_OVERLOADED && word_is(name, "client") ? PORT_AT_ANY : PORT_HAS_ROOM;
     }
     for (size_t i = 0; i < node->status->n_ports; i++) {
         const Wbrpc__PortStatus *port = node->status->ports[i];
         if (word_is(port->name, name) && port->full) {
             if (!port->has_few_files) { /* an older node */
-                return PORT_AT_EITHER;
+                return PORT_AT_ANY;
+            }
+            if (port->full_of_tls) {
+                return PORT_AT_MEMORY;
             }
             return port->few_files ? PORT_AT_FILES : PORT_AT_CONNECTIONS;
         }
@@ -470,15 +473,17 @@ static void rule_full_port(const struct survey *s, const char *name, struct prob
         [PORT_AT_CONNECTIONS] = "raise limits.connections",
         [PORT_AT_FILES] = "raise the hard limit of open files (LimitNOFILE= of systemd, --ulimit nofile of "
                           "Docker) and restart: it allows no more connections",
-        [PORT_AT_EITHER] = "raise limits.connections; if the node has logged few-files, raise its hard limit "
-                           "of open files instead",
+        [PORT_AT_MEMORY] = "raise the memory limit of the container and restart: it allows no more "
+                           "connections with TLS",
+        [PORT_AT_ANY] = "raise limits.connections; if the node's log names open files (few-files) or memory "
+                        "(clients-at-capacity) as the cause, raise that limit instead",
     };
     node_set nodes = 0;
     enum port_limit limit = PORT_HAS_ROOM;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
         enum port_limit own = port_limit_of(&s->in->nodes[i], name);
         if (own != PORT_HAS_ROOM) {
-            limit = nodes == 0 || limit == own ? own : PORT_AT_EITHER;
+            limit = nodes == 0 || limit == own ? own : PORT_AT_ANY;
             nodes |= node_bit(i);
         }
     }

@@ -586,7 +586,7 @@ enum status resp_server_start(uv_loop_t *loop, const struct resp_server_config *
         .idle_timeout_ms = config->idle_timeout_ms,
         .frame_timeout_ms = config->frame_timeout_ms,
         .tls = config->tls,
-        .small_sockets = config->small_sockets,
+        .short_memory_bytes = config->short_memory_bytes,
         .few_files = config->few_files,
         .message_bytes_max = config->command_bytes_max,
     };

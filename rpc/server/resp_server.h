@@ -51,7 +51,8 @@ struct resp_server_config {
     size_t output_max;
     size_t client_bytes_max;
     size_t command_bytes_max; /* with its headers; a longer command is skipped, and answered "-ERR ..." */
-    bool small_sockets, few_files;
+    size_t short_memory_bytes;
+    bool few_files;
     unsigned idle_timeout_ms;
     /* As in rpc_server_config. Also: a client that has closed its side while commands are pending is
      * disconnected after this long without progress. */

@@ -353,7 +353,7 @@ enum status rpc_server_start(uv_loop_t *loop, const struct rpc_server_config *co
         .idle_timeout_ms = config->idle_timeout_ms,
         .frame_timeout_ms = config->frame_timeout_ms,
         .tls = config->tls,
-        .small_sockets = config->small_sockets,
+        .short_memory_bytes = config->short_memory_bytes,
         .few_files = config->few_files,
         .message_bytes_max = LIMIT_LARGE_FRAME_BYTES,
     };

@@ -50,8 +50,10 @@ struct rpc_server_config {
      * The total can exceed the limit by one share for each connection, and by one message. */
     size_t client_bytes_max;
     size_t request_bytes_max; /* a longer request is skipped, and answered with TOO_BIG; 0: no such limit */
-    bool small_sockets;       /* limit the kernel's buffers of each connection */
-    bool few_files;           /* connections_max is what the limit of open files allows */
+    /* The memory limit of the process, if it is too small for a share and a TLS state for each connection;
+     * else 0. It bounds their sums (see server_budget.c), and keeps the kernel's buffers small. */
+    size_t short_memory_bytes;
+    bool few_files; /* connections_max is what the limit of open files allows */
     /* Close a connection that has no pending request and has sent no complete message for this long; 0:
      * never. The client gets a goodbye, unless it has stopped reading its answers. */
     unsigned idle_timeout_ms;

@@ -15,18 +15,46 @@
  *     does not read) are closed, the largest first. Otherwise many of them could keep all others at their
  *     share forever.
  *
+ * A process with short_memory_bytes cannot afford a share and a TLS state for each connection. There,
+ *   - the shares together may exceed the limit by a twentieth of that memory. Beyond that, only the finisher
+ *     gets more memory, and the others wait;
+ *   - the state of established TLS connections has a budget of its own, a sixth of that memory, so that idle
+ *     connections do not keep the port over its limit. When that budget is used up, the port is full.
+ *
  * The overload ends by itself as pending requests are answered and clients read their answers. */
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
 #include "rpc/server/server_private.h"
 
+enum { SHARES_DIVISOR = 20, TLS_DIVISOR = 6 };
+
+void server_budget_set_tls_apart(struct server_conn *conn, size_t bytes)
+{
+    struct server *server = conn->server;
+    if (server->limits.short_memory_bytes != 0) {
+        server->tls_apart_bytes = server->tls_apart_bytes - conn->tls_apart_bytes + bytes;
+        conn->tls_apart_bytes = bytes;
+    }
+}
+
+bool server_budget_tls_is_full(const struct server *server)
+{
+    return server->tls_apart_bytes > server->limits.short_memory_bytes / TLS_DIVISOR;
+}
+
+/* The part of the connection's TLS state that counts against client_bytes_max. */
+static size_t server_conn_tls_held(const struct server_conn *conn)
+{
+    return conn->tls_bytes > conn->tls_apart_bytes ? conn->tls_bytes - conn->tls_apart_bytes : 0;
+}
+
 void server_conn_recount(struct server_conn *conn)
 {
     size_t held = conn->request_bytes + conn->codec_bytes;
     if (!conn->closed) {
         held += conn->in.buf.cap + conn->backlog.bytes.cap + conn->out.cap + conn->leaving.cap +
-                conn->wire.cap + conn->tls_bytes;
+                conn->wire.cap + server_conn_tls_held(conn);
     }
     conn->server->held = conn->server->held - conn->held + held;
     conn->held = held;
@@ -41,10 +69,14 @@ bool server_conn_may_hold(const struct server_conn *conn, size_t more)
     if (conn == conn->server->finisher && conn->server->finisher_reads) {
         return true;
     }
-    size_t share = limits->client_bytes_max / (limits->connections_max > 0 ? limits->connections_max : 1);
     /* OpenSSL's memory does not count against the share, because the connection cannot reduce it. */
-    return conn->held - conn->tls_bytes + more <=
-           (share > SERVER_SHARE_MIN_BYTES ? share : SERVER_SHARE_MIN_BYTES);
+    size_t own = conn->held - server_conn_tls_held(conn);
+    if (limits->short_memory_bytes != 0 &&
+        conn->server->held - limits->client_bytes_max > limits->short_memory_bytes / SHARES_DIVISOR) {
+        return more == 0 && own <= CONN_INPUT_FIRST_BYTES; /* a small request that was read is handled */
+    }
+    size_t share = limits->client_bytes_max / (limits->connections_max > 0 ? limits->connections_max : 1);
+    return own + more <= (share > SERVER_SHARE_MIN_BYTES ? share : SERVER_SHARE_MIN_BYTES);
 }
 
 void server_conn_wait_for_room(struct server_conn *conn)

@@ -739,7 +739,7 @@ void server_conn_open(struct server *server, int fd)
     CHECK(rc == 0); /* the socket is ours, and no other handle has it */
     uv_tcp_nodelay(&conn->tcp, 1);
     server_set_keepalive(fd);
-    if (server->limits.small_sockets) {
+    if (server->limits.short_memory_bytes != 0) {
         server_keep_socket_small(fd);
     }
     server_gate_open(conn);

@@ -19,8 +19,9 @@ struct server_counts {
 struct server_info {
     int listener; /* the socket, borrowed */
     unsigned port;
-    bool full;      /* has connections_max now, or has refused a connection in the last 20 s */
-    bool few_files; /* see struct rpc_server_config */
+    bool full;        /* has no room now, or has refused a connection in the last 20 s */
+    bool full_of_tls; /* the cause is the memory of TLS connections */
+    bool few_files;   /* see struct rpc_server_config */
     struct server_counts counts;
 };
 

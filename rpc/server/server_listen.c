@@ -2,7 +2,7 @@
  * before it returns to the loop, and spins when there are no file descriptors left.
  *
  * Happy path: the socket is readable -> some connections are accepted, and each becomes a server_conn.
- * Above connections_max a client is told so, and its connection is closed. Without file descriptors (or
+ * If the port is full, a client is told so, and its connection is closed. Without file descriptors (or
  * kernel memory) accepting pauses until the next sweep; new clients wait in the kernel's queue. */
 #include <errno.h>
 #include <netdb.h>
@@ -27,7 +27,6 @@ static void server_refuse_socket(struct server *server, int fd)
 {
     struct buf out;
     buf_init(&out);
-    server->refused_total++;
     server->codec->write_refusal(&out);
     CHECK(!out.failed);
     if (send(fd, out.data, out.len, MSG_DONTWAIT | MSG_NOSIGNAL) >= 0) {
@@ -43,23 +42,42 @@ static void server_refuse_socket(struct server *server, int fd)
     buf_deinit(&out);
 }
 
-static void server_accept_socket(struct server *server, int fd)
+static bool server_has_room(const struct server *server)
 {
-    if (server->n_conns < server->limits.connections_max) {
-        server_conn_open(server, fd);
-        return;
+    return server->n_conns < server->limits.connections_max && !server_budget_tls_is_full(server);
+}
+
+static const char *server_why_full(const struct server *server)
+{
+    if (server->full_of_tls) {
+        return "TLS connections have used up their part of the memory limit: raise that limit";
     }
+    return server->limits.few_files ? "raise the hard limit of open files, and restart the node"
+                                    : "the port is at its limit of connections";
+}
+
+void server_note_full(struct server *server)
+{
+    server->full_of_tls = server_budget_tls_is_full(server);
     if (!server->at_capacity) {
         server->at_capacity = true;
         server->refused = 0;
         server_log(server, LOG_WARN, "clients-at-capacity", "connections=%u detail=\"more are refused: %s\"",
-            server->n_conns,
-            server->limits.few_files ? "raise the hard limit of open files, and restart the node"
-                                     : "the port is at its limit of connections");
+            server->n_conns, server_why_full(server));
     }
     server->refused++;
+    server->refused_total++;
     server->full_until_ms = uv_now(server->loop) + FULL_REPORT_MS;
-    server_refuse_socket(server, fd);
+}
+
+static void server_accept_socket(struct server *server, int fd)
+{
+    if (server_has_room(server)) {
+        server_conn_open(server, fd);
+    } else {
+        server_note_full(server);
+        server_refuse_socket(server, fd);
+    }
 }
 
 /* Does @error concern only the connection that was being accepted? (accept(2), "Error handling") */
@@ -117,7 +135,7 @@ void server_listen_sweep(struct server *server)
     if (server->out_of_files) {
         uv_poll_start(&server->listener, UV_READABLE, server_on_acceptable);
     }
-    if (server->at_capacity && server->n_conns < server->limits.connections_max) {
+    if (server->at_capacity && server_has_room(server)) {
         server->at_capacity = false;
         server_log(server, LOG_INFO, "clients-below-capacity", "connections=%u refused=%llu", server->n_conns,
             (unsigned long long)server->refused);

@@ -257,11 +257,13 @@ struct server_info server_get_info(const struct server *server)
         .input_bytes = server->input_bytes_total,
         .output_bytes = server->output_bytes_total,
     };
-    bool full =
-        server->n_conns >= server->limits.connections_max || uv_now(server->loop) < server->full_until_ms;
+    bool has_refused = uv_now(server->loop) < server->full_until_ms;
+    bool full_of_tls = server_budget_tls_is_full(server) || (has_refused && server->full_of_tls);
+    bool full = server->n_conns >= server->limits.connections_max || has_refused || full_of_tls;
     return (struct server_info){.listener = server->listen_fd,
         .port = server->port,
         .full = full,
+        .full_of_tls = full_of_tls,
         .few_files = server->limits.few_files,
         .counts = counts};
 }

@@ -114,7 +114,8 @@ struct server_limits {
     unsigned idle_timeout_ms;
     unsigned frame_timeout_ms;
     size_t message_bytes_max; /* of one message of the input */
-    bool small_sockets, few_files;
+    size_t short_memory_bytes;
+    bool few_files;
     struct port_tls *tls;
 };
 
@@ -153,9 +154,10 @@ struct server {
     uint64_t refused_total;                         /* connections */
     uint64_t received_us; /* CLOCK_BOOTTIME when the handling of the current input began */
     uint64_t requests_live;
-    size_t held;       /* the sum of server_conn.held */
-    uint64_t turn;     /* the number of this turn of the loop, from 1 */
-    size_t turn_bytes; /* input handled in this turn */
+    size_t held;            /* the sum of server_conn.held */
+    size_t tls_apart_bytes; /* the sum of server_conn.tls_apart_bytes */
+    uint64_t turn;          /* the number of this turn of the loop, from 1 */
+    size_t turn_bytes;      /* input handled in this turn */
     /* The connection that may finish its message although client_bytes_max is exceeded, or NULL. */
     struct server_conn *finisher;
     bool finisher_reads;  /* its message is not handled yet */
@@ -167,6 +169,7 @@ struct server {
     bool out_of_files_logged; /* the beginning is logged, the end not yet */
     uint64_t out_of_files_ms; /* when files ran out last; 0: never */
     uint64_t full_until_ms;   /* for server_info.full */
+    bool full_of_tls;         /* the cause of the last refusal */
     bool at_capacity;
     uint64_t refused; /* connections refused since at_capacity was set */
     bool over_budget;
@@ -238,6 +241,7 @@ struct server_conn {
     struct list handshake_link;
     struct tls_stream *tls; /* from the first step of the handshake on */
     size_t tls_bytes;       /* the memory that `tls` holds */
+    size_t tls_apart_bytes; /* of them, those that have a budget of their own: see server_budget.c */
     struct buf wire;        /* TLS records to send: `out` is encrypted into this buffer */
     size_t requests_pending;
     size_t frame_bytes;   /* input that the pending requests came from */
@@ -294,6 +298,8 @@ void server_maybe_dismantle(struct server *server);
 
 /* Open the listening socket. OK: server->listener is initialised and accepts, and server->port is set. */
 enum status server_listen(struct server *server, const char *address, char *errmsg, size_t errmsg_len);
+/* Count and log that a connection is refused because the port is full. */
+void server_note_full(struct server *server);
 /* Accept again if file descriptors had run out; log when connections are no longer refused. */
 void server_listen_sweep(struct server *server);
 void server_listen_close(struct server *server, uv_close_cb cb);
@@ -376,8 +382,12 @@ void server_tls_deinit(struct server_conn *conn);
 /* Update how much memory @conn holds. Call it after each change of its buffers or requests. */
 void server_conn_recount(struct server_conn *conn);
 /* May @conn hold @more bytes? False only when all connections together hold too much already, and @conn would
- * hold more than its share: client_bytes_max / connections_max, or SERVER_SHARE_MIN_BYTES if that is more. */
+ * hold more than its share: client_bytes_max / connections_max, or SERVER_SHARE_MIN_BYTES if that is more.
+ * With short_memory_bytes, the shares can be used up, too. */
 bool server_conn_may_hold(const struct server_conn *conn, size_t more);
+/* With short_memory_bytes: count @bytes of @conn's TLS state against the budget for TLS from now on. */
+void server_budget_set_tls_apart(struct server_conn *conn, size_t bytes);
+bool server_budget_tls_is_full(const struct server *server);
 /* @conn has had a message handled. */
 void server_budget_handled(struct server_conn *conn);
 /* Queue @conn, which may not hold more memory, to be read again when other connections hold less. */

@@ -37,6 +37,7 @@ void server_tls_deinit(struct server_conn *conn)
     tls_stream_destroy(conn->tls);
     conn->tls = NULL;
     conn->tls_bytes = 0;
+    server_budget_set_tls_apart(conn, 0);
     buf_deinit(&conn->wire);
 }
 
@@ -111,6 +112,8 @@ static void server_tls_continue_handshake(struct server_conn *conn)
     }
     if (tls_stream_established(conn->tls)) {
         server_tls_move(conn, TRANSPORT_TLS);
+        server_budget_set_tls_apart(conn, conn->tls_bytes);
+        server_conn_recount(conn);
         server_conn_schedule(conn); /* to handle requests that came with the handshake, and to read on */
     } else if (conn->peer_ended) {
         server_conn_close(conn);
@@ -125,6 +128,11 @@ static void server_tls_begin_handshake(struct server_conn *conn)
     const struct tls_policy *policy = policy_of(conn);
     /* Skip a client that has already given up: time spent on it would make the next clients give up too. */
     if (policy->mode == TLS_OFF || server_conn_peer_has_ended(conn)) {
+        server_conn_close(conn);
+        return;
+    }
+    if (server_budget_tls_is_full(conn->server)) { /* the port has filled since it accepted @conn */
+        server_note_full(conn->server);
         server_conn_close(conn);
         return;
     }

@@ -691,10 +691,13 @@ TEST(buffers_follow_the_limit_of_a_cgroup_unless_they_are_set)
         uint64_t limit_mib, memory_max_mib, client_mib, connections, request_kib;
     } rows[] = {
         {"", 4727, 2048, 256, 10000, 0},
-        {"", 1024, 320, 55, 2166, 18773},
-        {"", 256, 64, 13, 541, 4437},
-        {"", 0, 16, 12, 500, 4096},
-        {"limits { memory_max = 32MiB }", 256, 32, 13, 541, 4437},
+        {"", 2048, 880, 110, 10000, 20480},
+        {"", 1536, 656, 83, 10000, 20480},
+        {"", 1024, 400, 55, 10000, 18773},
+        {"", 512, 192, 27, 10000, 9216},
+        {"", 256, 64, 13, 10000, 4437},
+        {"", 0, 16, 12, 10000, 4096},
+        {"limits { memory_max = 32MiB }", 256, 32, 13, 10000, 4437},
         {"limits { client_bytes = 30MiB connections = 5000 }", 256, 64, 30, 5000, 10240},
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {

@@ -243,7 +243,8 @@ TEST(half_received_messages_that_fill_the_budget_are_finished_in_turn)
 {
     enum { N = 12, HALF = 100 * KIB, MAX = MIB };
     struct fixture *f = fixture_create(false, 5);
-    fixture_start(f, &(struct rpc_server_config){.client_bytes_max = MAX, .small_sockets = true});
+    fixture_start(
+        f, &(struct rpc_server_config){.client_bytes_max = MAX, .short_memory_bytes = (size_t)256 * MIB});
     struct buf message = {0};
     client_put_set(&message, 7, 6 * HALF);
     int fds[N];
@@ -268,6 +269,41 @@ TEST(half_received_messages_that_fill_the_budget_are_finished_in_turn)
         close(fds[i]);
     }
     assert_true(fixture_bytes_max(f) <= MAX + N * 32 * KIB + 3 * MIB);
+    buf_deinit(&message);
+    fixture_stop(f);
+}
+
+TEST(with_short_memory_the_shares_together_are_bounded)
+{
+    enum { N = 200, MAX = 256 * KIB, SHARES = 256 * KIB, SIZE = 16 * KIB };
+    struct fixture *f = fixture_create(false, 5);
+    fixture_start(
+        f, &(struct rpc_server_config){
+               .connections_max = N, .client_bytes_max = MAX, .short_memory_bytes = (size_t)20 * SHARES});
+    struct buf message = {0};
+    client_put_set(&message, 7, SIZE);
+    int fds[N];
+    for (int i = 0; i < N; i++) {
+        fds[i] = client_dial(f);
+    }
+    fixture_await_connections(f, N);
+    fixture_pause(f);
+    for (int i = 0; i < N; i++) {
+        client_send(fds[i], message.data, SIZE / 2);
+    }
+    fixture_resume(f);
+    fixture_await_bytes_at_least(f, MAX + SHARES);
+    for (int i = 0; i < N; i++) {
+        client_send(fds[i], message.data + SIZE / 2, message.len - SIZE / 2);
+    }
+    for (int i = 0; i < N; i++) { /* nobody waits for ever */
+        Wbrpc__Response *response = client_receive(fds[i]);
+        assert_non_null(response);
+        assert_true(response->status == STATUS_OK || response->status == STATUS_OVERLOADED);
+        wbrpc__response__free_unpacked(response, NULL);
+        close(fds[i]);
+    }
+    assert_true(fixture_bytes_max(f) <= MAX + SHARES + 128 * KIB);
     buf_deinit(&message);
     fixture_stop(f);
 }

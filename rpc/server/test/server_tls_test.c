@@ -203,6 +203,40 @@ TEST(handshakes_wait_for_memory)
     stop(f);
 }
 
+TEST(with_short_memory_idle_connections_fill_the_port_and_not_client_bytes)
+{
+    enum { N = 4, STATE_BYTES = 16 * 1024 };
+    struct fixture *f = fixture_create(false, 1);
+    fixture_watch_log(f);
+    start(f, TLS_REQUIRED, (struct rpc_server_config){.short_memory_bytes = (size_t)6 * N * STATE_BYTES - 6});
+    struct client clients[N], early, late;
+    dial(&early, f);
+    for (unsigned i = 0; i < N; i++) {
+        dial(&clients[i], f);
+        put_get(&clients[i], 1);
+        expect(&clients[i], 1, STATUS_OK);
+    }
+    fixture_await_bytes_at_most(f, 0);
+    flush(&early);
+    assert_int_equal(receive(&early), STATUS_IO);
+    fixture_await_log(f, "TLS connections have used up", NULL);
+    int refused = client_dial(f);
+    client_expect(refused, 0, STATUS_OVERLOADED);
+    close(refused);
+    hang_up(&early);
+    hang_up(&clients[0]);
+    fixture_await_log(f, "clients-below-capacity", NULL);
+    dial(&late, f);
+    put_get(&late, 1);
+    expect(&late, 1, STATUS_OK);
+    hang_up(&late);
+    for (unsigned i = 1; i < N; i++) {
+        hang_up(&clients[i]);
+    }
+    fixture_await_connections(f, 0);
+    stop(f);
+}
+
 TEST(a_full_node_is_not_taken_for_one_without_tls)
 {
     struct fixture *f =
