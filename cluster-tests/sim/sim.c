@@ -145,7 +145,13 @@ static void draw_configuration(struct sim *sim)
         sim->group_config.sessions_max = sim_between(c, 1, 6);
         sim->group_config.session_bytes_max = sim_between(c, 1, 3000);
     }
+    /* As on nodes with little memory. The seed itself decides, so that all other draws stay as they are. */
+    const bool memory_is_short = sim->config->seed % 7 == 4;
+    if (memory_is_short) {
+        sim->group_config.filler_bytes = (size_t)40 << (sim->config->seed / 7 % 4);
+    }
     sim->replica_config = (struct replica_config){
+        .short_log = memory_is_short,
         .election_timeout_ms = 300,
         .heartbeat_ms = 30,
         .snapshot_log_bytes = sim_between(c, 500, 20000),

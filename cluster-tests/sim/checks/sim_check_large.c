@@ -129,8 +129,8 @@ void sim_large_applying(const struct sim_replica *s, uint64_t index, struct byte
         const struct large_proposal *p = &l->proposals[i];
         if (p->group != s->index || p->index > index) {
             l->proposals[kept++] = *p;
-        } else if (p->index == index && p->term == entry->term &&
-                   entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
+        } else if (p->index == index && p->term == entry->term && entry->proposal != 0 &&
+                   entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) { /* a filler is no proposal */
             add_large_moment(l, p);
         }
     }

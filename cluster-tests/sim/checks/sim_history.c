@@ -448,6 +448,12 @@ static void check_stamp(
     g->stamp_ms = entry->stamp_ms;
 }
 
+/* Is this entry of writes an empty one before a large entry? That one's writes were evaluated earlier. */
+static bool is_filler(const Wblog__Entry *entry)
+{
+    return entry->proposal == 0 && entry->writes->n_writes == 0 && entry->writes->n_outcomes == 0;
+}
+
 static void add_entry(
     struct sim_history *h, uint32_t group, uint64_t index, struct bytes raw, const struct state *state)
 {
@@ -463,7 +469,7 @@ static void add_entry(
     check_stamp(h, g, index, entry);
     if (entry->command_case == WBLOG__ENTRY__COMMAND_GENESIS && g->version_base == 0) {
         g->version_base = entry->genesis->version_base;
-    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
+    } else if (entry->command_case == WBLOG__ENTRY__COMMAND_WRITES && !is_filler(entry)) {
         add_writes(h, group, index, entry->stamp_ms, entry->writes);
         g->after_ms = entry->stamp_ms;
     }

@@ -83,7 +83,7 @@ TEST(runs_with_ids_reach_every_count)
 TEST(runs_with_a_bad_table_reach_every_count)
 {
     struct sim_result sum = {0};
-    run_seeds((struct sim_config){.tables = true, .bad_table = true}, 1, 12, &sum);
+    run_seeds((struct sim_config){.tables = true, .bad_table = true}, 20, 31, &sum);
     SIM_BAD_TABLE_COUNTS(ASSERT_REACHED)
 }
 
