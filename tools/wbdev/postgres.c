@@ -7,6 +7,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <glob.h>
 #include <inttypes.h>
 #include <libpq-fe.h>
@@ -98,10 +99,18 @@ static bool make_postgres_url(struct postgres *pg, const char *password_file, co
     return true;
 }
 
+static int remove_entry(const char *path, const struct stat *status, int kind, struct FTW *walk)
+{
+    (void)status, (void)kind, (void)walk;
+    return remove(path);
+}
+
+/* Fill initdb.folder, which may have the remains of an initdb that was killed. */
 static bool run_initdb(
     struct child *initdb, const char *programs, const char *password_file, const char *password)
 {
-    if (mkdir(initdb->folder, 0700) != 0 && errno != EEXIST) {
+    nftw(initdb->folder, remove_entry, 8, FTW_DEPTH | FTW_PHYS);
+    if (mkdir(initdb->folder, 0700) != 0) {
         return complain("cannot make the folder %s: %s", initdb->folder, strerror(errno));
     }
     if (!write_new_password(password_file, password, initdb->user) ||
@@ -149,12 +158,12 @@ static bool run_postgres(struct postgres *pg, const char *programs, const struct
 
 bool postgres_start(struct postgres *pg, const struct folder *folder, const struct settings *settings)
 {
-    char programs[PATH_MAX], data[LONG_PATH], version_file[LONG_PATH], password_file[LONG_PATH];
+    char programs[PATH_MAX], data[LONG_PATH], unfinished[LONG_PATH], password_file[LONG_PATH];
     if (!find_postgres_programs(programs)) {
         return false;
     }
     snprintf(data, sizeof data, "%s/postgres", folder->path);
-    snprintf(version_file, sizeof version_file, "%s/postgres/PG_VERSION", folder->path);
+    snprintf(unfinished, sizeof unfinished, "%s/postgres.new", folder->path);
     snprintf(password_file, sizeof password_file, "%s/postgres.password", folder->path);
     struct child *process = &pg->process;
     snprintf(process->log, sizeof process->log, "%s/postgres.log", folder->path);
@@ -165,10 +174,12 @@ bool postgres_start(struct postgres *pg, const struct folder *folder, const stru
             process->user = getpwnam("nobody");
         }
     }
+    process->folder = unfinished;
+    bool ok = access(data, F_OK) == 0 ||
+              (run_initdb(process, programs, password_file, settings->postgres_password) &&
+                  (rename(unfinished, data) == 0 || complain("cannot make %s: %s", data, strerror(errno))));
     process->folder = data;
-    bool ok = (access(version_file, F_OK) == 0 ||
-                  run_initdb(process, programs, password_file, settings->postgres_password)) &&
-              make_postgres_url(pg, password_file, settings) && run_postgres(pg, programs, settings);
+    ok = ok && make_postgres_url(pg, password_file, settings) && run_postgres(pg, programs, settings);
     process->folder = NULL;
     return ok;
 }

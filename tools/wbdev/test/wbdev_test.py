@@ -130,6 +130,14 @@ class Test(unittest.TestCase):
                              f"Paris|{visits}")
             self.assertEqual(server.stop(), 0, server.errors)
 
+    def test_a_folder_is_of_use_after_an_unfinished_initdb(self):
+        initdb = ROOT / "bin/initdb"
+        initdb.write_text('#!/bin/sh\necho 15 >"$2/PG_VERSION" && echo half done >&2; exit 1\n')
+        initdb.chmod(0o755)
+        said = self.run_wbdev(1, "--data", ROOT / "half", WBCACHE_PG_BINDIR=initdb.parent)
+        self.assertIn("half done", said)
+        self.run_wbdev(0, "--data", ROOT / "half", "--", "true")
+
     def test_a_signal_flushes_and_the_next_run_goes_on(self):
         for count, number in enumerate((signal.SIGINT, signal.SIGTERM), 1):
             server = self.start("--database", self.database, "--schema", "order")
