@@ -338,6 +338,8 @@ void node_note_moves(struct node *n, uint64_t now_ms);
 void node_age_refusals(struct node *n, uint64_t now_ms);
 /* Fill in the status except for the hashes of the states, which take milliseconds to compute. */
 void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);
+/* The cluster's id in hex. Returns false, and leaves @out as it is, if no group of this node knows it yet. */
+bool node_cluster_id(const struct node *n, char out[2 * CLUSTER_ID_BYTES + 1]);
 /* Return a port's refusals and latencies. A connection that the port has refused at limits.connections counts
  * as one OVERLOADED. */
 struct outcomes node_client_outcomes(const struct node *n);

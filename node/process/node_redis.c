@@ -313,6 +313,7 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         .cpu_user_s = seconds(usage.ru_utime),
         .cpu_system_s = seconds(usage.ru_stime),
     };
+    (void)node_cluster_id(n, out->cluster_id);
 }
 
 static uint64_t node_redis_leader_id(void *data, uint32_t group)

@@ -219,6 +219,18 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     return out;
 }
 
+bool node_cluster_id(const struct node *n, char out[2 * CLUSTER_ID_BYTES + 1])
+{
+    for (const struct node_group *g = n->groups; g < n->groups + n->slot_map.groups; g++) {
+        struct flush_identity id;
+        if (node_group_replica(g) != NULL && group_identity(g->group, &id)) {
+            bytes_to_hex(bytes_of(id.cluster_id, CLUSTER_ID_BYTES), out);
+            return true;
+        }
+    }
+    return false;
+}
+
 static void fill_held_groups(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
 {
     out->groups = arena_alloc(arena, n->slot_map.groups * sizeof(Wbrpc__GroupStatus *));
@@ -227,12 +239,9 @@ static void fill_held_groups(const struct node *n, struct arena *arena, Wbrpc__S
             continue;
         }
         out->groups[out->n_groups++] = pack_group_status(g, arena);
-        struct flush_identity id;
-        if (out->cluster_id == NULL && group_identity(g->group, &id)) {
-            out->cluster_id = arena_alloc(arena, 2 * CLUSTER_ID_BYTES + 1);
-            bytes_to_hex(bytes_of(id.cluster_id, CLUSTER_ID_BYTES), out->cluster_id);
-        }
     }
+    char *id = arena_alloc(arena, 2 * CLUSTER_ID_BYTES + 1);
+    out->cluster_id = node_cluster_id(n, id) ? id : NULL;
 }
 
 static void fill_roster_status(const struct roster *roster, struct arena *arena, Wbrpc__StatusReply *out)

@@ -8,11 +8,19 @@ CREATE TABLE IF NOT EXISTS wb.wbdev_calls (
 CREATE OR REPLACE PROCEDURE wb.wbdev_await_maps() LANGUAGE plpgsql AS $$
 DECLARE
     own bigint := txid_current();
-    deadline timestamptz := clock_timestamp() + interval '100 s';
+    began timestamptz := clock_timestamp();
+    patience interval := '3 s';
     answer text;
 BEGIN
     INSERT INTO wb.wbdev_calls VALUES (own, NULL) ON CONFLICT (id) DO UPDATE SET error = NULL;
-    WHILE answer IS NULL AND clock_timestamp() < deadline LOOP
+    WHILE answer IS NULL AND clock_timestamp() < began + patience LOOP
+        PERFORM FROM pg_locks -- of a wbdev that runs; its file of mappings may take long
+         WHERE locktype = 'advisory' AND granted
+           AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+           AND (classid::bigint << 32) | objid::bigint = hashtextextended('wbdev @', 0);
+        IF FOUND THEN
+            patience := least(clock_timestamp() - began + interval '3 s', '100 s');
+        END IF;
         COMMIT;
         PERFORM pg_sleep(0.02);
         SELECT error INTO answer FROM wb.wbdev_calls WHERE id = own;

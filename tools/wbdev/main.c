@@ -101,8 +101,8 @@ static void forget_foreign_variables(void)
     }
 }
 
-/* Run the file of --maps as it is now, if there is one, and wait until the nodes use all mappings. On
- * failure, s->maps.error says why. */
+/* Run the file of --maps as it is now, if there is one, wait until the nodes use all mappings, and let
+ * clients in. On failure, s->maps.error says why. */
 static bool map_tables(struct dev_server *s, unsigned lock_timeout_ms)
 {
     if (s->maps.path != NULL) {
@@ -114,7 +114,8 @@ static bool map_tables(struct dev_server *s, unsigned lock_timeout_ms)
         }
     }
     uint64_t generation;
-    if (!schema_read_generation(&s->schema, &generation) || !nodes_await_maps(&s->nodes, generation)) {
+    if (!schema_read_generation(&s->schema, &generation) || !nodes_await_maps(&s->nodes, generation) ||
+        !nodes_open(&s->nodes)) {
         snprintf(s->maps.error, sizeof s->maps.error, "the mappings are not active");
         s->maps.may_fit_later = false;
         return false;
@@ -135,8 +136,9 @@ static bool map_tables_or_wait(struct dev_server *s)
     }
     if (strcmp(s->maps_wait_reason, s->maps.error) != 0) {
         memcpy(s->maps_wait_reason, s->maps.error, sizeof s->maps_wait_reason);
-        complain("waiting up to %u s for the migrations; the mappings are NOT ACTIVE yet: %.*s", wait_s,
-            (int)strcspn(s->maps.error, "\n"), s->maps.error);
+        complain(
+            "waiting up to %u s for the migrations; the Redis port is closed, and the mappings are NOT ACTIVE yet: %.*s",
+            wait_s, (int)strcspn(s->maps.error, "\n"), s->maps.error);
     }
     s->maps_retry_ms = clock_boot_ms() + MAPS_RETRY_MS;
     return true;
@@ -174,8 +176,11 @@ static bool start_dev_server(struct dev_server *s)
                         "Choose another --schema or --database; for a copy, see docs/start/development.md",
             settings->schema);
     }
-    if (!nodes_start(&s->nodes, settings, &s->folder, s->database, s->schema.owner_id) ||
-        !schema_mark(&s->schema, s->nodes.cluster_id) || (settings->demo && !schema_add_demo(&s->schema))) {
+    /* Clients stay out until the mappings are active, because an earlier write would go to wb.entry. */
+    const struct nodes_setup setup = {settings, &s->folder, s->database, s->schema.owner_id,
+        .is_open = !settings->demo && settings->maps == NULL};
+    if (!nodes_start(&s->nodes, setup) || !schema_mark(&s->schema, s->nodes.cluster_id) ||
+        (settings->demo && !schema_add_demo(&s->schema))) {
         return false;
     }
     /* Health does not wait for later tries, since the migrations may wait for health. */

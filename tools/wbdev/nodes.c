@@ -30,7 +30,7 @@ static bool find_wbnode(char out[LONG_PATH])
 
 /* The folder and the database come from the environment: so they need no quoting, and no file has the
  * password. */
-static bool write_node_config(const char *path, unsigned id, const struct settings *settings)
+static bool write_node_config(const char *path, unsigned id, const struct settings *settings, bool is_open)
 {
     FILE *file = fopen(path, "we");
     if (file == NULL) {
@@ -53,8 +53,10 @@ static bool write_node_config(const char *path, unsigned id, const struct settin
         ports[PORT_CLUSTER_2]);
     fprintf(file, section, 3U, ports[PORT_PEER_3], "127.0.0.1", ports[PORT_CLIENT_3], "127.0.0.1",
         ports[PORT_CLUSTER_3]);
-    if (id == 1) {
+    if (id == 1 && is_open) {
         fprintf(file, "redis_plain_listen = \"%s:%u\"\n", settings->listen, ports[PORT_PLAIN]);
+    }
+    if (id == 1) {
         fprintf(file, "client_listen = \"%s:%u\"\n", settings->listen, ports[PORT_CLIENT]);
         fprintf(file, "http_listen = \"%s:%u\"\n", settings->listen, ports[PORT_HTTP]);
         fprintf(file, "redis_listen = \"%s:%u\"\n", settings->listen, ports[PORT_CLUSTER]);
@@ -138,7 +140,8 @@ static bool await_serving_nodes(struct nodes *nodes, const struct settings *sett
     while (!news.serves) {
         if (news.halted && had_data) {
             return complain("the nodes cannot use the database: %s\nIf %s was made with another database, or "
-                            "another run has used this one since, delete the folders node-* there",
+                            "another run has used this one since, delete the folders node-* there, or the "
+                            "container's volume",
                 news.flush_error, settings->data);
         }
         if (news.halted) {
@@ -162,31 +165,49 @@ static bool await_serving_nodes(struct nodes *nodes, const struct settings *sett
     return true;
 }
 
-bool nodes_start(struct nodes *nodes, const struct settings *settings, const struct folder *folder,
-    const char *database, const char *adopt_id)
+static bool start_one_node(struct nodes *nodes, unsigned id)
 {
+    const struct nodes_setup *setup = &nodes->setup;
     char program[LONG_PATH], config[LONG_PATH], adopt[64];
-    snprintf(adopt, sizeof adopt, "--adopt=%s", adopt_id);
-    if (!find_wbnode(program)) {
+    snprintf(adopt, sizeof adopt, "--adopt=%s", setup->adopt_id);
+    snprintf(config, sizeof config, "%s/node-%u.conf", setup->folder->path, id);
+    if (!find_wbnode(program) || !write_node_config(config, id, setup->settings, setup->is_open)) {
         return false;
     }
-    bool had_data = nodes_have_data(folder);
-    setenv("WBDEV_FOLDER", folder->path, 1);
-    setenv("WBDEV_DATABASE", database, 1);
-    for (unsigned id = 1; id <= NODES; id++) {
-        struct child *process = &nodes->processes[id - 1];
-        snprintf(config, sizeof config, "%s/node-%u.conf", folder->path, id);
-        if (!write_node_config(config, id, settings)) {
-            return false;
-        }
-        snprintf(process->log, sizeof process->log, "%s/node-%u.log", folder->path, id);
-        process->orphan_signal = SIGKILL;
-        child_start(
-            process, (const char *[]){program, "--config", config, *adopt_id != '\0' ? adopt : NULL, NULL});
-    }
+    struct child *process = &nodes->processes[id - 1];
+    *process = (struct child){.orphan_signal = SIGKILL};
+    snprintf(process->log, sizeof process->log, "%s/node-%u.log", setup->folder->path, id);
+    setenv("WBDEV_FOLDER", setup->folder->path, 1);
+    setenv("WBDEV_DATABASE", setup->database, 1);
+    child_start(process,
+        (const char *[]){program, "--config", config, *setup->adopt_id != '\0' ? adopt : NULL, NULL});
     unsetenv("WBDEV_FOLDER");
     unsetenv("WBDEV_DATABASE");
-    return await_serving_nodes(nodes, settings, had_data);
+    return true;
+}
+
+bool nodes_start(struct nodes *nodes, struct nodes_setup setup)
+{
+    nodes->setup = setup;
+    bool had_data = nodes_have_data(setup.folder);
+    for (unsigned id = 1; id <= NODES; id++) {
+        if (!start_one_node(nodes, id)) {
+            return false;
+        }
+    }
+    return await_serving_nodes(nodes, setup.settings, had_data);
+}
+
+/* A reload cannot open a port, and a new cluster needs all its nodes. So node 1 starts a second time. */
+bool nodes_open(struct nodes *nodes)
+{
+    if (nodes->setup.is_open) {
+        return true;
+    }
+    nodes->setup.is_open = true;
+    child_signal(&nodes->processes[0], SIGKILL);
+    child_finish(&nodes->processes[0]);
+    return start_one_node(nodes, 1) && await_serving_nodes(nodes, nodes->setup.settings, false);
 }
 
 bool nodes_await_maps(struct nodes *nodes, uint64_t generation)

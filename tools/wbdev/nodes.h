@@ -11,7 +11,17 @@
 
 enum { NODES = 3, CLUSTER_ID_CHARS = 32 };
 
+/* All pointers are borrowed until nodes_stop. */
+struct nodes_setup {
+    const struct settings *settings;
+    const struct folder *folder;
+    const char *database;
+    const char *adopt_id; /* the nodes may take the database over from this cluster, unless it is "" */
+    bool is_open;         /* false: the plain port stays closed until nodes_open */
+};
+
 struct nodes {
+    struct nodes_setup setup;
     struct child processes[NODES];
     struct wbcache *cache;
     char cluster_id[CLUSTER_ID_CHARS + 1]; /* set by nodes_start */
@@ -19,10 +29,11 @@ struct nodes {
 
 /* Does @folder have the nodes' data from an earlier run? */
 bool nodes_have_data(const struct folder *folder);
-/* Start the nodes, and wait until they serve clients and hold the fence of @database. A signal to stop is a
- * failure. They may take the database over from the cluster @adopt_id, unless that is "". */
-bool nodes_start(struct nodes *nodes, const struct settings *settings, const struct folder *folder,
-    const char *database, const char *adopt_id);
+/* Start the nodes, and wait until they serve and hold the fence of the database. A signal to stop is a
+ * failure. */
+bool nodes_start(struct nodes *nodes, struct nodes_setup setup);
+/* Open the plain port if it is closed, and wait as nodes_start does. */
+bool nodes_open(struct nodes *nodes);
 /* Wait until the leader uses the mappings of @generation. */
 bool nodes_await_maps(struct nodes *nodes, uint64_t generation);
 bool nodes_run(struct nodes *nodes);

@@ -250,7 +250,7 @@ static bool check_dev_settings(const struct settings *settings)
         return complain("--schema wants 1 to 63 lower case letters, digits or '_', and no digit first");
     }
     if (settings->database != NULL && settings->database[0] == '\0') {
-        return complain("--database is empty. Leave it out to get a private PostgreSQL");
+        return complain("--database (WBDEV_DATABASE) is empty. Leave it out to get a private PostgreSQL");
     }
     if (settings->database != NULL &&
         (settings->ports[PORT_POSTGRES] != 0 || settings->postgres_password != NULL)) {

@@ -148,7 +148,8 @@ bool schema_mark(struct schema *schema, const char *cluster_id)
         return false;
     }
     if (!own) {
-        return complain("the schema %s is not that of the nodes in --data: delete the folders node-* there",
+        return complain("the schema %s is not that of the nodes in --data: delete the folders node-* there, "
+                        "or the container's volume",
             schema->name);
     }
     snprintf(sql, sizeof sql,
@@ -196,7 +197,7 @@ bool schema_watch(struct schema *schema, uint64_t *call)
     return !is_gone ||
            complain(
                "the database or its schema %s was dropped, emptied or replaced while wbdev ran. Start wbdev "
-               "again. Let your test runner keep the database, or create it before wbdev starts",
+               "again, with a new --data or volume. Let your test runner keep the database, or create it before wbdev starts",
                schema->name);
 }
 

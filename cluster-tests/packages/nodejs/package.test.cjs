@@ -109,6 +109,13 @@ describe('the package', () => {
     test.after(() => delete process.env.WBCACHE_TEST_URL);
     process.env.WBCACHE_TEST_URL = wbdev.url;
     await assert.rejects(DevServer.start('dbname=template1', 'maps.sql'), /no wbdev uses the database/);
+    execFileSync('createdb', ['another']);
+    writeFileSync('none.sql', '');
+    delete process.env.WBCACHE_TEST_URL;
+    const another = await DevServer.start('dbname=another', 'none.sql');
+    test.after(() => another.stop());
+    process.env.WBCACHE_TEST_URL = wbdev.url;
+    await assert.rejects(DevServer.start('dbname=another', 'none.sql'), /does not serve the database another/);
     for (const [table, database, execute] of [['by_psql', 'dbname=package'], ['by_pg', 'unused', query]]) {
       writeFileSync('late.sql', `CREATE TABLE ${table} (id int PRIMARY KEY, n int);
         SELECT wb.map('${table}:<id>', '${table}', adds => '{n}')`);

@@ -16,6 +16,11 @@ const REQUIRE_WBDEV = `DO $$ BEGIN IF to_regclass('wb.wbdev_calls') IS NULL THEN
     'Give wbdev the test database, and let the test runner keep it.';
 END IF; END $$`;
 
+const requireCluster = (id: string) => `DO $$ BEGIN
+IF NOT EXISTS (SELECT FROM wb.wbdev WHERE cluster_id = '${id}') THEN
+  RAISE 'the cache at WBCACHE_TEST_URL does not serve the database %', current_database();
+END IF; END $$`;
+
 function runPsql(database: string, input: string): void {
   const done = spawnSync('psql', ['-Xqw', '-v', 'ON_ERROR_STOP=1', '-d', database],
     { input, env: { ...process.env, PGCLIENTENCODING: 'UTF8' }, stdio: ['pipe', 'ignore', 'pipe'] });
@@ -52,6 +57,8 @@ export class DevServer {
     if (sql) await execute(sql);
     await execute('CALL wb.wbdev_await_maps()');
     const server = new DevServer({ WBCACHE_URL: url }, options);
+    const found = /wbcache_cluster_id:([0-9a-f]{32})/.exec(String(await server.ask('INFO', 'server')));
+    await execute(requireCluster(found?.[1] ?? '0'.repeat(32)));
     await server.reset();
     return server;
   }

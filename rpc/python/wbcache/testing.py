@@ -3,6 +3,7 @@
 import functools
 import json
 import os
+import re
 import shlex
 import subprocess
 from collections.abc import Callable, Mapping
@@ -17,6 +18,10 @@ from .client import Cache
 _REQUIRE_WBDEV = """DO $$ BEGIN IF to_regclass('wb.wbdev_calls') IS NULL THEN
     RAISE 'WBCACHE_TEST_URL is set, but no wbdev uses the database %', current_database() USING HINT =
         'Give wbdev the test database, and let the test runner keep it (Django: --keepdb).';
+END IF; END $$"""
+
+_REQUIRE_CLUSTER = """DO $$ BEGIN IF NOT EXISTS (SELECT FROM wb.wbdev WHERE cluster_id = '{}') THEN
+    RAISE 'the cache at WBCACHE_TEST_URL does not serve the database %', current_database();
 END IF; END $$"""
 
 
@@ -58,6 +63,8 @@ class DevServer:
         if (sql := maps.read_text("utf-8-sig")).strip():
             execute(sql)
         execute("CALL wb.wbdev_await_maps()")
+        found = re.search(rb"wbcache_cluster_id:([0-9a-f]{32})", self._ask("INFO", "server"))
+        execute(_REQUIRE_CLUSTER.format(found[1].decode() if found else "0" * 32))
         self.reset()
 
     def _start(self, database: str, maps: str | os.PathLike[str], env: Mapping[str, str]) -> None:
@@ -108,6 +115,7 @@ class DevServer:
 
     def _ask(self, *command: str | int) -> Any:
         client: Any = redis.Redis.from_url(self.url, socket_timeout=60)
+        client.set_response_callback("INFO", lambda text, **_: text)
         try:
             return client.execute_command(*command)
         finally:

@@ -225,7 +225,7 @@ class Development(InBox):
         until_healthy("cache")
 
         sql(database, MIGRATION)
-        until("the mapping", lambda: sql(database, "SELECT acquired FROM wb.maps") == "t")
+        until_logged("cache", "wbdev is ready")
         self.assertEqual(connect().hincrby("post:1", "views"), 11)
         self.stop()  # flushes
         self.assertEqual(sql(database, "SELECT views FROM posts"), "11")

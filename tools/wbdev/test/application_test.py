@@ -236,6 +236,8 @@ class Test(unittest.TestCase):
         self.cursor.execute("CREATE DATABASE later")
         self.assertRegex(process.stderr.readline(), 'NOT ACTIVE yet: .*"page" does not exist')
         wait_until(is_healthy)
+        early = redis.Redis(port=process.args[process.args.index("--port") + 1])
+        self.assertRaises(redis.ConnectionError, early.hincrby, "page:1", "views")  # it would go to wb.entry
         call = "CALL wb.wbdev_await_maps();"
         self.assertRegex(run_script(database, call).stderr, 'ERROR:  wbdev: .*"page" does not exist')
 
@@ -261,6 +263,12 @@ class Test(unittest.TestCase):
         self.cursor.execute("CREATE DATABASE later")
         self.assertIn("was dropped", process.communicate(timeout=PATIENCE_S)[1])
         self.assertEqual(process.returncode, 1)
+
+    def test_a_call_fails_if_wbdev_has_ended(self):
+        database = self.new_database("deserted", "")
+        subprocess.run([*WBDEV, "--database", database, "--", "true"], check=True, capture_output=True)
+        said = run_script(database, "SET statement_timeout = '60s'; CALL wb.wbdev_await_maps();").stderr
+        self.assertIn("no wbdev has answered", said)
 
     def test_waiting_has_an_end_and_is_not_for_a_wrong_password(self):
         wrong = self.database.replace(urlsplit(self.database).password, "wrong")

@@ -143,6 +143,13 @@ class PackageTest(CacheTestCase):
             case.doClassCleanups()
         self.assertEqual(query("SELECT * FROM by_psql, by_django"), [(1, 2, 1, 3)])
 
+    def test_the_fixture_refuses_the_cache_of_another_database(self):
+        connection.cursor().execute("CREATE DATABASE another")
+        self.addCleanup(connection.cursor().execute, "DROP DATABASE another WITH (FORCE)")
+        with DevServer("dbname=another", os.devnull):
+            with self.assertRaisesRegex(wbcache.Error, "does not serve the database another"):
+                DevServer("dbname=another", os.devnull, {"WBCACHE_TEST_URL": self.wbdev.url})
+
     @mock.patch.dict(os.environ, WBDEV_DEMO="wrong usage")
     def test_the_fixture_gives_wbdev_no_inherited_options(self):
         with mock.patch("subprocess.Popen", side_effect=FileNotFoundError) as popen:

@@ -106,6 +106,9 @@ static void print_server(struct buf *out, const struct redis_node_view *view, co
         "server_time_usec:%" PRIu64 "\r\nuptime_in_seconds:%" PRIu64 "\r\nuptime_in_days:%" PRIu64 "\r\n",
         view->now_us, view->uptime_s, view->uptime_s / 86400);
     buf_printf(out, "config_file:%s\r\nio_threads_active:0\r\n", view->config_file);
+    if (view->cluster_id[0] != '\0') {
+        buf_printf(out, "wbcache_cluster_id:%s\r\n", view->cluster_id);
+    }
 }
 
 static void count_blocked(void *data, const struct redis_view_client *client)

@@ -111,6 +111,7 @@ struct redis_node_view {
     unsigned replicas_acknowledged; /* the followers that have every acknowledged write: quorum - 1 */
     unsigned slot_shift;            /* the offset of this node's advance slot; see cluster_view.h */
     const char *cluster_name;
+    char cluster_id[32 + 1]; /* hex; "" until the cluster has reached PostgreSQL */
     struct redis_plain_nodes *plain_nodes;
     /* the node */
     const char *version; /* of wbcache */
