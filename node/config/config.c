@@ -82,6 +82,7 @@ static const struct number_option numbers[] = {
     {IN(redis, slowlog_ms), NUMBER_MS, 10, 1, DAY_MS},
     {IN(redis, script_ms), NUMBER_MS, 100, 10, MINUTE_MS},
     {IN(limits, memory_max), NUMBER_SIZE, DERIVED, MEMORY_MAX_LEAST, TIB},
+    {IN(limits, nodes_in_cgroup), NUMBER_COUNT, 1, 1, 1000},
     {IN(limits, dirty_bytes), NUMBER_SIZE, DERIVED, 64 * KIB, TIB},
     {IN(limits, dirty_entries), NUMBER_COUNT, DERIVED, 1, UINT64_C(1000) * 1000 * 1000},
     {IN(limits, sessions), NUMBER_COUNT, 10000, 1, 1000 * 1000},
@@ -505,6 +506,9 @@ static bool parse_config_text(struct config_reader *reader, cfg_t *cfg, struct b
 static bool read_config(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
     read_number_options(cfg, out);
+    if (reader->memory.is_limited) {
+        reader->memory.bytes /= out->limits.nodes_in_cgroup;
+    }
     config_derive_limits(out, reader->memory);
     out->variable_line = reader->findings.variable_line;
     out->ordinal = reader->ordinal;

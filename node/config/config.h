@@ -76,6 +76,7 @@ struct config_limits {
     uint64_t session_bytes; /* of each group */
     uint64_t write_id_s;
     uint64_t write_id_bytes; /* of each group */
+    unsigned nodes_in_cgroup;
     unsigned connections;
     unsigned requests_per_connection;
     uint64_t output_bytes;     /* of each connection */

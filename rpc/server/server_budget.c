@@ -179,7 +179,7 @@ static void budget_close_stalled(struct server_conn *conn)
 {
     if (conn->state == CONN_SERVING && server_conn_unsent(conn) == 0) {
         server_conn_refuse(conn, STATUS_OVERLOADED,
-            "the node's memory for clients is used up, and this connection does not get on with its message; "
+            "the node's memory for clients is used up, and the rest of a request has not arrived in time; "
             "the connection will be closed");
     } else {
         server_conn_close(conn); /* the client does not read, so a message would not reach it */

@@ -43,8 +43,8 @@ static bool write_node_config(const char *path, unsigned id, const struct settin
         "database = \"${WBDEV_DATABASE}\"\nschema = \"%s\"\n"
         "groups = 1\nallow_flushdb = true\nwatch = true\nsole_writer = true\n"
         "flush { age_max_ms = 2000 }\nredis { request_timeout_ms = 4000 }\n"
-        "limits { disk_free_min_bytes = \"16MiB\" }\n",
-        id, id, settings->schema);
+        "limits { disk_free_min_bytes = \"16MiB\" nodes_in_cgroup = %d }\n",
+        id, id, settings->schema, NODES + 1 /* a part for PostgreSQL */);
     static const char section[] =
         "node \"%u\" { peer = \"127.0.0.1:%u\" client = \"%s:%u\" redis = \"%s:%u\" }\n";
     fprintf(file, section, 1U, ports[PORT_PEER], settings->host, ports[PORT_CLIENT], settings->host,

@@ -697,6 +697,7 @@ TEST(buffers_follow_the_limit_of_a_cgroup_unless_they_are_set)
         {"", 512, 192, 27, 10000, 9216},
         {"", 256, 64, 13, 10000, 4437},
         {"", 0, 16, 12, 10000, 4096},
+        {"limits { nodes_in_cgroup = 4 }", 1024, 64, 13, 10000, 4437},
         {"limits { memory_max = 32MiB }", 256, 32, 13, 10000, 4437},
         {"limits { client_bytes = 30MiB connections = 5000 }", 256, 64, 30, 5000, 10240},
     };
