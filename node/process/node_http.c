@@ -150,8 +150,8 @@ static bool node_has_its_addresses(struct node *n)
                             listen_address_is_lost(rpc_server_info(n->server).listener, lost);
     if (n->http->address_lost && !was_lost) {
         log_warn(n->logger, "address-lost",
-            "bound=%s detail=\"this machine no longer has the address: restart the node, and set peer_listen, "
-            "client_listen and redis_listen to 0.0.0.0:PORT if the address may change again\"",
+            "bound=%s detail=\"this machine no longer has the address: restart the node, and set "
+            "peer_listen, client_listen and redis_listen to 0.0.0.0:PORT if the address may change again\"",
             lost);
     }
     return !n->http->address_lost;

@@ -136,8 +136,8 @@ static bool map_tables_or_wait(struct dev_server *s)
     }
     if (strcmp(s->maps_wait_reason, s->maps.error) != 0) {
         memcpy(s->maps_wait_reason, s->maps.error, sizeof s->maps_wait_reason);
-        complain(
-            "waiting up to %u s for the migrations; the Redis port is closed, and the mappings are NOT ACTIVE yet: %.*s",
+        complain("waiting up to %u s for the migrations; the Redis port is closed, and the mappings are "
+                 "NOT ACTIVE yet: %.*s",
             wait_s, (int)strcspn(s->maps.error, "\n"), s->maps.error);
     }
     s->maps_retry_ms = clock_boot_ms() + MAPS_RETRY_MS;

@@ -197,7 +197,8 @@ bool schema_watch(struct schema *schema, uint64_t *call)
     return !is_gone ||
            complain(
                "the database or its schema %s was dropped, emptied or replaced while wbdev ran. Start wbdev "
-               "again, with a new --data or volume. Let your test runner keep the database, or create it before wbdev starts",
+               "again, with a new --data or volume. Let your test runner keep the database, or create it "
+               "before wbdev starts",
                schema->name);
 }
 

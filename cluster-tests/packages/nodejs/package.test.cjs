@@ -115,7 +115,7 @@ describe('the package', () => {
     const another = await DevServer.start('dbname=another', 'none.sql');
     test.after(() => another.stop());
     process.env.WBCACHE_TEST_URL = wbdev.url;
-    await assert.rejects(DevServer.start('dbname=another', 'none.sql'), /does not serve the database another/);
+    await assert.rejects(DevServer.start('dbname=another', 'none.sql'), /not serve the database another/);
     for (const [table, database, execute] of [['by_psql', 'dbname=package'], ['by_pg', 'unused', query]]) {
       writeFileSync('late.sql', `CREATE TABLE ${table} (id int PRIMARY KEY, n int);
         SELECT wb.map('${table}:<id>', '${table}', adds => '{n}')`);

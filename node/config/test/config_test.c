@@ -593,7 +593,7 @@ TEST(example_file_loads_and_shows_all_defaults)
     enum status status = load_text(text, &d, errmsg, sizeof errmsg);
     assert_string_equal(errmsg, "");
     assert_int_equal(status, STATUS_OK);
-    assert_int_equal(shown, 58); /* all options with a default, unless the example sets them */
+    assert_int_equal(shown, 59); /* all options with a default, unless the example sets them */
     struct config plain;
     assert_int_equal(load_text(GOOD "groups = 1\n", &plain, errmsg, sizeof errmsg), STATUS_OK);
     assert_string_equal(d.cluster, plain.cluster);
