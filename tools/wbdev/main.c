@@ -34,6 +34,7 @@ struct dev_server {
     struct schema schema;
     struct nodes nodes;
     struct maps_file maps;
+    int health_listener;
     bool mapped;                              /* the mappings have been active once */
     uint64_t maps_retry_ms, maps_deadline_ms; /* until then */
     char maps_wait_reason[MAPS_ERROR_BYTES];  /* as it was last printed */
@@ -176,6 +177,12 @@ static bool start_dev_server(struct dev_server *s)
                         "Choose another --schema or --database; for a copy, see docs/start/development.md",
             settings->schema);
     }
+    if (s->schema.is_copy && nodes_have_data(&s->folder)) {
+        return complain(
+            "the database was restored or copied since the nodes in %s used it, and they would write "
+            "their old keys to it. Delete the folders node-* there, or the container's volume",
+            settings->data);
+    }
     /* Clients stay out until the mappings are active, because an earlier write would go to wb.entry. */
     const struct nodes_setup setup = {settings, &s->folder, s->database, s->schema.owner_id,
         .is_open = !settings->demo && settings->maps == NULL};
@@ -185,7 +192,7 @@ static bool start_dev_server(struct dev_server *s)
     }
     /* Health does not wait for later tries, since the migrations may wait for health. */
     s->maps_deadline_ms = clock_boot_ms() + settings->wait_s * UINT64_C(1000);
-    return map_tables_or_wait(s) && health_declare(settings);
+    return map_tables_or_wait(s) && health_listen(settings, &s->health_listener);
 }
 
 /* ---- Saying where it is ---- */
@@ -264,8 +271,9 @@ static bool dev_servers_run(struct dev_server *s)
     return nodes_run(&s->nodes);
 }
 
-static bool tend_database(struct dev_server *s)
+static bool answer_calls(struct dev_server *s)
 {
+    health_answer(s->health_listener, &s->nodes);
     uint64_t call;
     if (!schema_watch(&s->schema, &call)) {
         return false;
@@ -288,7 +296,7 @@ static bool serve_until_mapped(struct dev_server *s)
 {
     while (!s->mapped && !(s->settings.until_stdin_closes && stdin_has_ended()) &&
            !child_await_signal(100, NULL)) {
-        if (!dev_servers_run(s) || !tend_database(s)) {
+        if (!dev_servers_run(s) || !answer_calls(s)) {
             return false;
         }
         if (!s->mapped && clock_boot_ms() >= s->maps_retry_ms && !map_tables_or_wait(s)) {
@@ -304,7 +312,7 @@ static bool serve_until_end(struct dev_server *s, struct child *command)
 {
     bool has_command = s->settings.command != NULL;
     while (!has_command || child_runs(command)) {
-        if (!dev_servers_run(s) || !tend_database(s)) {
+        if (!dev_servers_run(s) || !answer_calls(s)) {
             child_signal(command, SIGTERM);
             child_finish(command);
             return false;

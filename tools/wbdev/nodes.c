@@ -83,7 +83,8 @@ bool nodes_run(struct nodes *nodes)
 
 /* What the nodes say about their group. */
 struct group_news {
-    bool serves; /* all nodes know a leader that is ready and holds the fence */
+    bool is_led; /* all nodes know a leader that is ready */
+    bool serves; /* and it holds the fence */
     bool halted;
     uint64_t unwritten;  /* keys that PostgreSQL lacks */
     uint64_t generation; /* of the mappings */
@@ -107,7 +108,8 @@ static struct group_news ask_for_group_news(struct wbcache *cache)
         }
         if (g->leader_id == status->nodes[i].node_id) {
             bool flushes = strcmp(g->flush_state, "active") == 0 || strcmp(g->flush_state, "paused") == 0;
-            news.serves = g->ready && flushes && g->epoch > 0;
+            news.is_led = g->ready;
+            news.serves = flushes && g->epoch > 0;
             news.generation = wbcache_maps(status)->generation;
             news.halted = strcmp(g->flush_state, "halted") == 0;
             news.unwritten = g->dirty_entries + g->quarantined;
@@ -115,9 +117,15 @@ static struct group_news ask_for_group_news(struct wbcache *cache)
             snprintf(news.cluster_id, sizeof news.cluster_id, "%s", status->nodes[i].cluster_id);
         }
     }
-    news.serves = news.serves && with_leader == NODES;
+    news.is_led = news.is_led && with_leader == NODES;
+    news.serves = news.serves && news.is_led;
     wbcache_status_free(status);
     return news;
+}
+
+bool nodes_have_leader(struct nodes *nodes)
+{
+    return ask_for_group_news(nodes->cache).is_led;
 }
 
 /* Connect through node 2, whose port no other program can have had. */
@@ -229,6 +237,8 @@ bool nodes_await_maps(struct nodes *nodes, uint64_t generation)
 
 bool nodes_flush(struct nodes *nodes, bool kept)
 {
+    child_signal(&nodes->processes[0], SIGTERM); /* it has the clients, who may still write */
+    child_finish(&nodes->processes[0]);
     int code = wbcache_flush(nodes->cache);
     struct group_news news = ask_for_group_news(nodes->cache);
     if (code == WBCACHE_OK && news.unwritten == 0) {

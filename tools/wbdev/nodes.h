@@ -37,7 +37,9 @@ bool nodes_open(struct nodes *nodes);
 /* Wait until the leader uses the mappings of @generation. */
 bool nodes_await_maps(struct nodes *nodes, uint64_t generation);
 bool nodes_run(struct nodes *nodes);
-/* Wait until PostgreSQL has all writes. @kept: the nodes' folders will be kept. */
+/* Does not complain. */
+bool nodes_have_leader(struct nodes *nodes);
+/* Stop node 1, and wait until PostgreSQL has all writes. @kept: the nodes' folders will be kept. */
 bool nodes_flush(struct nodes *nodes, bool kept);
 /* Stop what runs, also after a failed start. */
 void nodes_stop(struct nodes *nodes);

@@ -10,8 +10,14 @@
 #include "tools/wbdev/child.h"
 #include "tools/wbdev/wbdev.h"
 
-/* Run @sql with the schema's name in place of each '@'. The caller owns the last statement's result. */
-static PGresult *run_in_schema(struct schema *schema, const char *sql)
+/* A restore, or a copy from a template, changes one of these object ids. wbdev notes them in a comment. */
+#define PLACE                                                                                                \
+    "(SELECT oid || '/' || to_regclass('@.wbdev_calls')::oid FROM pg_database "                              \
+    "WHERE datname = current_database())"
+#define IS_COPY "coalesce(obj_description(to_regclass('@.wbdev_calls'), 'pg_class') <> " PLACE ", false)"
+
+/* @sql with the schema's name in place of each '@', and a NUL. */
+static struct buf text_in_schema(const struct schema *schema, const char *sql)
 {
     struct buf text = {0};
     for (const char *c = sql; *c != '\0'; c++) {
@@ -22,6 +28,13 @@ static PGresult *run_in_schema(struct schema *schema, const char *sql)
         }
     }
     buf_append_u8(&text, 0);
+    return text;
+}
+
+/* The caller owns the last statement's result. */
+static PGresult *run_in_schema(struct schema *schema, const char *sql)
+{
+    struct buf text = text_in_schema(schema, sql);
     PGresult *result = PQexec(schema->connection, (const char *)text.data);
     buf_deinit(&text);
     return result;
@@ -129,7 +142,8 @@ bool schema_open(struct schema *schema, const char *database, const char *name, 
         (marked &&
             !ask_about_schema(schema,
                 "SELECT bool_and(cluster_id IN (SELECT w.cluster_id FROM @.wbdev w)) FROM @.flush_state",
-                &marked))) {
+                &marked)) ||
+        !ask_about_schema(schema, "SELECT " IS_COPY, &schema->is_copy)) {
         return false;
     }
     if (used) {
@@ -159,7 +173,7 @@ bool schema_mark(struct schema *schema, const char *cluster_id)
     snprintf(schema->mark, sizeof schema->mark, "%s", cluster_id);
     static const char calls_sql[] =
 #include "tools/wbdev/calls_sql.inc"
-        "SELECT true";
+        "DO $$ BEGIN EXECUTE format('COMMENT ON TABLE @.wbdev_calls IS %L', " PLACE "); END $$; SELECT true";
     return ask_about_schema(schema, sql, &own) && ask_about_schema(schema, calls_sql, &own);
 }
 
@@ -174,12 +188,14 @@ bool schema_watch(struct schema *schema, uint64_t *call)
         return true;
     }
     if (PQtransactionStatus(schema->connection) == PQTRANS_IDLE) {
-        char sql[384];
+        char sql[512];
         snprintf(sql, sizeof sql,
-            "SELECT (SELECT min(id) FROM \"%s\".wbdev_calls WHERE error IS NULL) FROM \"%s\".wbdev "
-            "WHERE cluster_id = '%s'",
-            schema->name, schema->name, schema->mark);
-        PQsendQuery(schema->connection, sql);
+            "SELECT (SELECT min(id) FROM @.wbdev_calls WHERE error IS NULL) FROM @.wbdev "
+            "WHERE cluster_id = '%s' AND NOT " IS_COPY,
+            schema->mark);
+        struct buf text = text_in_schema(schema, sql);
+        PQsendQuery(schema->connection, (const char *)text.data);
+        buf_deinit(&text);
     }
     bool is_gone = false;
     PGresult *result;

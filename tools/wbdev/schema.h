@@ -14,6 +14,7 @@ struct schema {
     const char *name; /* has only lower case letters, digits and '_' */
     const char *database;
     PGconn *connection;
+    bool is_copy;  /* the database was restored, or copied, since a wbdev has marked it */
     char mark[40]; /* the id that schema_mark has recorded */
     enum schema_owner owner;
     char owner_id[40]; /* with SCHEMA_OF_WBDEV: the id of the cluster of the run before; else "" */

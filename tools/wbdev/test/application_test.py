@@ -3,6 +3,7 @@
 The programs are in $WBCACHE_BUILD. Usage: application_test.py [-k PART_OF_A_NAME]."""
 import json
 import os
+import signal
 import socket
 import subprocess
 import unittest
@@ -236,6 +237,11 @@ class Test(unittest.TestCase):
         self.cursor.execute("CREATE DATABASE later")
         self.assertRegex(process.stderr.readline(), 'NOT ACTIVE yet: .*"page" does not exist')
         wait_until(is_healthy)
+        nodes = subprocess.check_output(["pgrep", "-P", str(process.pid), "wbnode"]).split()
+        for number, health in ((signal.SIGSTOP, False), (signal.SIGCONT, True)):
+            for pid in nodes[1:]:
+                os.kill(int(pid), number)
+            wait_until(lambda: is_healthy() == health)
         early = redis.Redis(port=process.args[process.args.index("--port") + 1])
         self.assertRaises(redis.ConnectionError, early.hincrby, "page:1", "views")  # it would go to wb.entry
         call = "CALL wb.wbdev_await_maps();"
@@ -263,6 +269,16 @@ class Test(unittest.TestCase):
         self.cursor.execute("CREATE DATABASE later")
         self.assertIn("was dropped", process.communicate(timeout=PATIENCE_S)[1])
         self.assertEqual(process.returncode, 1)
+
+    def test_kept_nodes_do_not_write_to_a_copy_of_their_database(self):
+        database = self.new_database("original", "")
+        options = ("--data", ROOT / "kept", "--database")
+        for _ in range(2):
+            subprocess.run([*WBDEV, *options, database, "--", "true"], check=True, capture_output=True)
+        self.cursor.execute("CREATE DATABASE replica TEMPLATE original")
+        copy = database.replace("original", "replica")
+        self.assertIn("restored or copied", self.failure_of_wbdev(*options, copy))
+        subprocess.run([*WBDEV, "--database", copy, "--", "true"], check=True, capture_output=True)
 
     def test_a_call_fails_if_wbdev_has_ended(self):
         database = self.new_database("deserted", "")

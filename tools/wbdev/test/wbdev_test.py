@@ -149,6 +149,16 @@ class Test(unittest.TestCase):
             self.assertEqual(row(self.database, "runs", '"order"'), str(count))
             self.assertEqual(os.listdir(server.tmp), [])
 
+    def test_a_stop_keeps_each_write_of_a_client_that_goes_on(self):
+        server, count = self.start("--database", self.database, "--schema", "busy"), 0
+        with self.assertRaises(redis.RedisError):
+            while True:
+                count = server.redis.incr("n")
+                if count == 10:
+                    server.process.terminate()
+        self.assertEqual(server.process.wait(PATIENCE_S), 0)
+        self.assertIn(int(row(self.database, "n", "busy")) - count, (0, 1))  # the last one is in doubt
+
     def test_a_refused_write_is_reported_and_another_cluster_is_left_alone(self):
         options = ("--database", self.database, "--schema", "real", "--data", ROOT / "real")
         server = self.start(*options)
