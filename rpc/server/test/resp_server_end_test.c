@@ -179,9 +179,8 @@ TEST(over_the_budget_unfinished_commands_end_their_connections)
     for (int i = 0; i < 100; i++) {
         client_ping(other);
     }
-    client_expect_last(large, "-OOM the node's memory for clients is used up, and this connection does not "
-                              "get on with its message; the "
-                              "connection will be closed\r\n");
+    client_expect_last(large, "-OOM the node's memory for clients is used up, and the rest of a request "
+                              "has not arrived in time; the connection will be closed\r\n");
     fixture_await_bytes_at_most(r->f, MAX);
     client_ping(other);
     close(other);
