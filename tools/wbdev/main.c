@@ -22,8 +22,7 @@
 
 enum {
     MAPS_RETRY_MS = 1000,
-    BESIDE_MIGRATION_LOCK_MS =
-        200, /* below PostgreSQL's deadlock_timeout: wbdev gives way, not the migration */
+    BESIDE_MIGRATION_LOCK_MS = 200,
     CALL_LOCK_MS = 30000,
 };
 
@@ -104,11 +103,13 @@ static void forget_foreign_variables(void)
 
 /* Run the file of --maps as it is now, if there is one, wait until the nodes use all mappings, and let
  * clients in. On failure, s->maps.error says why. */
-static bool map_tables(struct dev_server *s, unsigned lock_timeout_ms)
+static bool map_tables(struct dev_server *s, unsigned lock_timeout_ms, bool gives_way)
 {
     if (s->maps.path != NULL) {
         PGconn *connection = schema_connect(&s->schema);
-        bool ran = maps_file_read(&s->maps) && maps_file_run(&s->maps, connection, lock_timeout_ms);
+        PGconn *guard = gives_way ? schema_connect(&s->schema) : NULL;
+        bool ran = maps_file_read(&s->maps) && maps_file_run(&s->maps, connection, lock_timeout_ms, guard);
+        PQfinish(guard);
         PQfinish(connection);
         if (!ran) {
             return false;
@@ -129,11 +130,14 @@ static bool map_tables(struct dev_server *s, unsigned lock_timeout_ms)
 static bool map_tables_or_wait(struct dev_server *s)
 {
     unsigned wait_s = s->settings.wait_s;
-    if (map_tables(s, wait_s > 0 ? BESIDE_MIGRATION_LOCK_MS : 0)) {
+    if (map_tables(s, wait_s > 0 ? BESIDE_MIGRATION_LOCK_MS : 0, wait_s > 0)) {
         return true;
     }
     if (!s->maps.may_fit_later || clock_boot_ms() >= s->maps_deadline_ms) {
         return complain("%s", s->maps.error);
+    }
+    if (s->maps_wait_reason[0] == '\0' && s->settings.database == NULL) {
+        complain("run the migrations on %s", s->database);
     }
     if (strcmp(s->maps_wait_reason, s->maps.error) != 0) {
         memcpy(s->maps_wait_reason, s->maps.error, sizeof s->maps_wait_reason);
@@ -279,7 +283,7 @@ static bool answer_calls(struct dev_server *s)
         return false;
     }
     if (call != 0) {
-        schema_answer(&s->schema, call, map_tables(s, CALL_LOCK_MS) ? "" : s->maps.error);
+        schema_answer(&s->schema, call, map_tables(s, CALL_LOCK_MS, false) ? "" : s->maps.error);
     }
     return true;
 }

@@ -7,7 +7,7 @@
 
 #include "tools/wbdev/child.h"
 
-enum { FILE_BYTES_MAX = 16 * 1024 * 1024 };
+enum { FILE_BYTES_MAX = 16 * 1024 * 1024, GUARD_PAUSE_MS = 20 };
 
 /* Returns false. */
 __attribute__((format(printf, 2, 3))) static bool note_file_error(
@@ -54,12 +54,27 @@ bool maps_file_read(struct maps_file *file)
     return file->was_read || note_file_error(file, "%s is not UTF-8: save it as that", path);
 }
 
+/* Cancel the statement of @connection if it waits for one session while it blocks another. In a deadlock,
+ * PostgreSQL would end the migration instead, because wb.map waits for longer than deadlock_timeout. */
+static void give_way(PGconn *guard, const PGconn *connection)
+{
+    char pid[16];
+    snprintf(pid, sizeof pid, "%d", PQbackendPID(connection));
+    PQclear(PQexecParams(guard,
+        "SELECT pg_cancel_backend($1) WHERE pg_blocking_pids($1) <> '{}' "
+        "AND EXISTS (SELECT FROM pg_locks WHERE NOT granted AND $1 = ANY (pg_blocking_pids(pid)))",
+        1, NULL, (const char *[]){pid}, NULL, NULL, 0));
+}
+
 /* Wait until the next result has come, or the connection has failed. */
-static bool await_result(struct maps_file *file, PGconn *connection)
+static bool await_result(struct maps_file *file, PGconn *connection, PGconn *guard)
 {
     while (PQconsumeInput(connection) && PQisBusy(connection)) {
-        if (child_await_signal(2, NULL)) {
+        if (child_await_signal(guard != NULL ? GUARD_PAUSE_MS : 2, NULL)) {
             return note_file_error(file, "interrupted");
+        }
+        if (guard != NULL) {
+            give_way(guard, connection);
         }
     }
     return true;
@@ -86,7 +101,7 @@ static bool check_result(struct maps_file *file, unsigned statement, const PGres
     return note_file_error(file, "%s, statement %u: %.*s", path, statement, len, message);
 }
 
-bool maps_file_run(struct maps_file *file, PGconn *connection, unsigned lock_timeout_ms)
+bool maps_file_run(struct maps_file *file, PGconn *connection, unsigned lock_timeout_ms, PGconn *guard)
 {
     const char *path = file->path;
     file->may_fit_later = false;
@@ -100,7 +115,7 @@ bool maps_file_run(struct maps_file *file, PGconn *connection, unsigned lock_tim
         file->may_fit_later = true;
         return note_file_error(file, "cannot run %s: %s", path, PQerrorMessage(connection));
     }
-    for (unsigned statement = 1; await_result(file, connection); statement++) {
+    for (unsigned statement = 1; await_result(file, connection, guard); statement++) {
         PGresult *result = PQgetResult(connection);
         if (result == NULL) {
             return PQtransactionStatus(connection) == PQTRANS_IDLE ||

@@ -19,7 +19,8 @@ struct maps_file {
 /* Read the file as it is now. A pipe, or a file that was deleted, keeps the text of the first call. */
 bool maps_file_read(struct maps_file *file);
 /* Run what was read last. PostgreSQL's warnings go to standard error. A signal to stop is a failure. A
- * @lock_timeout_ms of 0 is no limit. @connection is of no further use. */
-bool maps_file_run(struct maps_file *file, PGconn *connection, unsigned lock_timeout_ms);
+ * @lock_timeout_ms of 0 is no limit. @connection is of no further use. With a second connection as @guard,
+ * the file fails instead of getting into a deadlock. */
+bool maps_file_run(struct maps_file *file, PGconn *connection, unsigned lock_timeout_ms, PGconn *guard);
 
 #endif

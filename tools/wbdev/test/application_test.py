@@ -270,6 +270,22 @@ class Test(unittest.TestCase):
         self.assertIn("was dropped", process.communicate(timeout=PATIENCE_S)[1])
         self.assertEqual(process.returncode, 1)
 
+    def test_the_tries_of_the_file_give_way_to_a_migration(self):
+        database = self.new_database("migrating", "CREATE TABLE a (id int PRIMARY KEY, n int);"
+                                                  "CREATE TABLE b (id int PRIMARY KEY, n int)")
+        maps = "".join(f"SELECT wb.map('{name}:<id>', '{name}', adds => '{{n}}');" for name in "ab")
+        migration = psycopg2.connect(database)
+        self.addCleanup(migration.close)
+        cursor = migration.cursor()
+        self.cursor.execute("ALTER DATABASE migrating SET deadlock_timeout = '1h'")  # wbdev is no victim
+        cursor.execute("SET deadlock_timeout = '1500ms'; ALTER TABLE b ADD more int")
+        process, _ = self.start_waiting(database, "--maps", write_file(maps.encode()))
+        wait_until(lambda: sql(database, "SELECT count(*) FROM pg_locks WHERE relation = 'b'::regclass "
+                                         "AND NOT granted") != "0")
+        cursor.execute("ALTER TABLE a ADD more int")
+        migration.commit()
+        self.assertIn("WBCACHE_URL", process.stdout.readline())
+
     def test_kept_nodes_do_not_write_to_a_copy_of_their_database(self):
         database = self.new_database("original", "")
         options = ("--data", ROOT / "kept", "--database")
