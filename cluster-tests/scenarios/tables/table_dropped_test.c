@@ -588,6 +588,37 @@ DROPPED_TEST(erasing_a_key_reaches_the_quarantine_and_the_records)
     sql(a, jobs, "2 2 2 2 2 2");
 }
 
+static void *erase_job(void *data)
+{
+    static char output[1024];
+    return program_wbclient(data, WORDS("erase", "job:1"), output, sizeof output) == 0 ? NULL : output;
+}
+
+DROPPED_TEST(erasing_does_not_take_the_refusal_of_an_earlier_write_for_that_of_its_delete)
+{
+    struct app *a = *state;
+    app_change(a, JOBS
+        "ALTER TABLE job ADD CHECK (steps < 10); CREATE TABLE gate ();"
+        "CREATE FUNCTION wait_at_gate() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN"
+        " WHILE EXISTS (SELECT FROM public.gate) LOOP PERFORM pg_sleep(0.01); END LOOP; RETURN NEW; END';"
+        "CREATE TRIGGER gate BEFORE UPDATE ON job FOR EACH ROW EXECUTE FUNCTION wait_at_gate();" MAP_JOBS(
+            ""));
+    cache(a, "HINCRBY job:1 steps 11", "11");
+    quarantined(a, "job:1", "23514*");
+    sql(a, "INSERT INTO gate DEFAULT VALUES", "");
+    assert_int_equal(wbcache_quarantine_retry(a->library, NULL, 0, NULL), WBCACHE_OK);
+    sql_soon(a, "SELECT count(*) > 0 FROM pg_stat_activity WHERE wait_event = 'PgSleep'", "t");
+    pthread_t thread;
+    assert_int_equal(pthread_create(&thread, NULL, erase_job, a->cluster), 0);
+    cache_soon(a, "EXISTS job:1", "0");
+    sql(a, "DELETE FROM gate", "");
+    void *failure;
+    pthread_join(thread, &failure);
+    assert_null(failure);
+    sql(a, "SELECT id FROM job ORDER BY id", "2 3");
+    recorded(a, "");
+}
+
 static void change_the_mapping_of_dirty_rows(struct app *a, const char *statement)
 {
     app_change(a, JOBS MAP_JOBS(""));

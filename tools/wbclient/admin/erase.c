@@ -125,6 +125,8 @@ static int erase_refused_rows(struct session *s, const struct erasure *e, size_t
     bool has_delete = false;
     *found = 0;
     while (!list.done && result == EXIT_DONE) {
+        /* Taken before the request, so that an older refusal never seems to be of this command's time. */
+        const uint64_t running_ms = session_now_ms() - e->started_ms;
         result = erase_check(s, wbcache_quarantine_list(s->cache, &list));
         for (size_t i = 0; i < list.n && result == EXIT_DONE; i++) {
             const struct wbcache_quarantined *row = &list.rows[i];
@@ -132,7 +134,7 @@ static int erase_refused_rows(struct session *s, const struct erasure *e, size_t
                 continue;
             }
             has_delete = has_delete || row->deleted;
-            if (row->deleted && row->refused_ms < session_now_ms() - e->started_ms) {
+            if (row->deleted && row->refused_version == row->version && row->refused_ms < running_ms) {
                 result = session_fail(s, WBCACHE_QUARANTINED,
                     "erase: PostgreSQL refuses a delete; remove the cause, and repeat the command: %s",
                     row->message);
