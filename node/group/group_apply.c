@@ -482,7 +482,7 @@ static void apply_genesis(struct group *group, const Wblog__Entry *entry)
         state_apply_level(&g->state, genesis->level);
     }
     if (entry_is_ours(g, entry) && level_max() > g->state.level) {
-        /* Raise the level without the usual wait: a new cluster has no older release to return to. */
+        /* The level is about to rise, so commands that need a higher one are to be repeated. */
         cluster_commands_urge_upgrade(&group->cluster);
     }
 }

@@ -34,7 +34,8 @@ struct upgrade_plan upgrade_plan(const struct upgrade_view *view)
         return plan;
     }
     plan.level = common;
-    if (answered_ms < view->wait_ms) {
+    /* The wait is time for a rollback, and a new cluster has no older release to return to. */
+    if (answered_ms < view->wait_ms && view->level != LEVEL_OF_GENESIS) {
         plan.state = UPGRADE_WAITING;
         plan.left_ms = view->wait_ms - answered_ms;
         return plan;

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/group/admin/upgrade.h"
+#include "proto/level.h"
 #include "proto/test/test.h"
 
 TEST(the_level_rises_only_when_nothing_is_in_the_way)
@@ -42,4 +43,22 @@ TEST(the_level_rises_only_when_nothing_is_in_the_way)
         assert_int_equal(upgrade_plan(&view).schema_version, cases[i].schema_wanted);
         assert_non_null(strstr(words, cases[i].words));
     }
+}
+
+/* However late its schema comes, and whichever node leads by then. */
+TEST(a_new_cluster_does_not_wait_for_nodes_that_have_just_started)
+{
+    struct upgrade_view view = {
+        .level = LEVEL_OF_GENESIS,
+        .wait_ms = 60000,
+        .schema_version = level_schema_version(level_max()),
+        .nodes = {{1, level_max(), true, UINT64_MAX}, {2, level_max(), true, 1}, {3, level_max(), true, 0}},
+        .n_nodes = 3,
+    };
+    assert_int_equal(upgrade_plan(&view).state, UPGRADE_RISING);
+    view.held = true;
+    assert_int_equal(upgrade_plan(&view).state, UPGRADE_HELD);
+    view.held = false;
+    view.level++;
+    assert_int_equal(upgrade_plan(&view).state, UPGRADE_WAITING);
 }
