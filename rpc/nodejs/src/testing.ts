@@ -11,10 +11,19 @@ interface Variables { WBCACHE_URL: string; WBCACHE_CLUSTER?: string }
 
 type Execute = (sql: string) => unknown;
 
-const REQUIRE_WBDEV = `DO $$ BEGIN IF to_regclass('wb.wbdev_calls') IS NULL THEN
-  RAISE 'WBCACHE_TEST_URL is set, but no wbdev uses the database %', current_database() USING HINT =
-    'Give wbdev the test database, and let the test runner keep it.';
-END IF; END $$`;
+// A wbdev that has waited for a new database needs some seconds to start.
+const REQUIRE_WBDEV = `DO $$ BEGIN
+FOR tries IN 1..600 LOOP
+  IF EXISTS (SELECT FROM pg_tables WHERE schemaname = 'wb' AND tablename = 'wbdev_calls') THEN
+    RETURN;
+  END IF;
+  PERFORM pg_sleep(0.1), pg_stat_clear_snapshot();
+  EXIT WHEN tries > 30 AND NOT EXISTS (
+    SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'wbdev');
+END LOOP;
+RAISE 'WBCACHE_TEST_URL is set, but no wbdev uses the database %', current_database() USING HINT =
+  'Give wbdev the test database, and let the test runner keep it.';
+END $$`;
 
 const requireCluster = (id: string) => `DO $$ BEGIN
 IF NOT EXISTS (SELECT FROM wb.wbdev WHERE cluster_id = '${id}') THEN

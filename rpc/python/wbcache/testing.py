@@ -15,10 +15,19 @@ import redis
 from .call import Error
 from .client import Cache
 
-_REQUIRE_WBDEV = """DO $$ BEGIN IF to_regclass('wb.wbdev_calls') IS NULL THEN
-    RAISE 'WBCACHE_TEST_URL is set, but no wbdev uses the database %', current_database() USING HINT =
-        'Give wbdev the test database, and let the test runner keep it (Django: --keepdb).';
-END IF; END $$"""
+# A wbdev that has waited for a new database needs some seconds to start.
+_REQUIRE_WBDEV = """DO $$ BEGIN
+FOR tries IN 1..600 LOOP
+    IF EXISTS (SELECT FROM pg_tables WHERE schemaname = 'wb' AND tablename = 'wbdev_calls') THEN
+        RETURN;
+    END IF;
+    PERFORM pg_sleep(0.1), pg_stat_clear_snapshot();
+    EXIT WHEN tries > 30 AND NOT EXISTS (
+        SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'wbdev');
+END LOOP;
+RAISE 'WBCACHE_TEST_URL is set, but no wbdev uses the database %', current_database() USING HINT =
+    'Give wbdev the test database, and let the test runner keep it (Django: --keepdb).';
+END $$"""
 
 _REQUIRE_CLUSTER = """DO $$ BEGIN IF NOT EXISTS (SELECT FROM wb.wbdev WHERE cluster_id = '{}') THEN
     RAISE 'the cache at WBCACHE_TEST_URL does not serve the database %', current_database();

@@ -3,6 +3,8 @@
 import asyncio
 import enum
 import os
+import socket
+import subprocess
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, datetime, timedelta, timezone
@@ -142,6 +144,19 @@ class PackageTest(CacheTestCase):
             case.wbdev.cache.add("by_django:1", {"n": 3})
             case.doClassCleanups()
         self.assertEqual(query("SELECT * FROM by_psql, by_django"), [(1, 2, 1, 3)])
+
+    def test_the_fixture_waits_for_a_wbdev_whose_database_is_new(self):
+        with socket.create_server(("127.0.0.1", 0)) as probe:
+            port = probe.getsockname()[1]
+        command = ["wbdev", "--free-ports", f"--port={port}", "--wait=120", "--database=dbname=fresh"]
+        wbdev = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
+        self.addCleanup(connection.cursor().execute, "DROP DATABASE IF EXISTS fresh WITH (FORCE)")
+        self.addCleanup(wbdev.communicate)
+        self.addCleanup(wbdev.terminate)
+        self.assertIn(b"waiting", wbdev.stderr.readline())
+        connection.cursor().execute("CREATE DATABASE fresh")
+        with DevServer("dbname=fresh", os.devnull, {"WBCACHE_TEST_URL": f"redis://127.0.0.1:{port}"}) as new:
+            self.assertEqual(new.cache.call("INCR", "first"), 1)
 
     def test_the_fixture_refuses_the_cache_of_another_database(self):
         connection.cursor().execute("CREATE DATABASE another")
