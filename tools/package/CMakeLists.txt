@@ -53,7 +53,7 @@ install(CODE "set(WB_SBINDIR \"${CMAKE_INSTALL_SBINDIR}\")" CODE "set(WB_UNITDIR
 foreach(path README.md docs tools/monitoring node/wbnode.conf.example rpc/client/wbcache.h
              proto/base/status.h proto/client.proto proto/maps.proto proto/members.proto
              tools/containers/Containerfile tools/containers/compose.yaml tools/containers/haproxy.cfg
-             tools/containers/kubernetes.yaml tools/advise.sql)
+             tools/containers/postgres.sql tools/containers/kubernetes.yaml tools/advise.sql)
   set(kind FILES)
   if(IS_DIRECTORY ${CMAKE_SOURCE_DIR}/${path})
     set(kind DIRECTORY)
