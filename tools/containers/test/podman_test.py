@@ -333,6 +333,15 @@ class Compose(InBox):
         until("the new containers behind the balancer", balancer_reaches_all)
         self.check_logs(secrets.values())
 
+        self.shell("cd tools/containers\n" + example("start/containers.md", "volume rm"))
+
+        def is_healthy(service):
+            check = ["podman", "healthcheck", "run", self.compose("ps", "--quiet", service)]
+            return subprocess.run(check, capture_output=True).returncode == 0
+        until("health", lambda: is_healthy("wbcache-0") and is_healthy("balancer"))
+        self.compose("stop", "wbcache-1", "wbcache-2")
+        until("no health without a majority", lambda: not (is_healthy("wbcache-0") or is_healthy("balancer")))
+
         # An .env of release 0.4 is enough.
         (folder / ".env").write_text(re.sub("POSTGRES_PASSWORD=.*\n", "", (folder / ".env").read_text()))
         self.assertIn(f"POSTGRES_PASSWORD: {secrets['DATABASE_PASSWORD']}", self.compose("config"))
