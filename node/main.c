@@ -166,6 +166,14 @@ static bool parse_cluster_id(const char *text, uint8_t id[CLUSTER_ID_BYTES])
     return n / 2 == CLUSTER_ID_BYTES;
 }
 
+/* wbdev draws the id of its cluster, so that it can record the id before the nodes claim the database. */
+static const uint8_t *cluster_id_from_wbdev(void)
+{
+    static uint8_t id[CLUSTER_ID_BYTES];
+    const char *text = getenv("WBDEV_CLUSTER_ID");
+    return text != NULL && parse_cluster_id(text, id) ? id : NULL;
+}
+
 /* Parse the command line. Returns an exit status, or -1 to go on. */
 static int parse_arguments(int argc, char **argv, struct arguments *out)
 {
@@ -647,6 +655,7 @@ int main(int argc, char **argv)
     } else if (arguments.migration != NULL) {
         status = print_migration(&config, arguments.migration);
     } else {
+        arguments.flags.new_cluster_id = cluster_id_from_wbdev();
         status = run_node(&config, arguments.flags);
     }
     config_deinit(&config);

@@ -96,9 +96,10 @@ struct group_config {
     uint64_t retention_bytes;
     /* back-off of the retries of a refused row; 0: 1 s and 5 min */
     unsigned quarantine_retry_min_ms, quarantine_retry_max_ms;
-    unsigned expiry_sweep_ms; /* how often the database is searched for expired rows; 0: never */
-    uint32_t genesis_level;   /* the feature level of a new cluster; 0: LEVEL_MIN */
-    unsigned state_check_ms;  /* how often the replicas compare their states; 0: never */
+    unsigned expiry_sweep_ms;      /* how often the database is searched for expired rows; 0: never */
+    const uint8_t *new_cluster_id; /* the id if the cluster is new; NULL: a random one. Never freed */
+    uint32_t genesis_level;        /* the feature level of a new cluster; 0: LEVEL_MIN */
+    unsigned state_check_ms;       /* how often the replicas compare their states; 0: never */
     /* The key filter of the node: see database/key_filter.h. */
     bool sole_writer;                                    /* no other program writes to wb.entry */
     uint64_t key_filter_bytes_min, key_filter_bytes_max; /* at least 1; both 0: there is no filter */

@@ -262,6 +262,7 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     n->logger = logger;
     n->slot_map = (struct slot_map){.born = config->groups};
     n->adopt = flags.adopt;
+    n->new_cluster_id = flags.new_cluster_id;
     n->started_ms = clock_boot_ms();
     n->access = access_create(loop, logger);
     n->client_port = (struct client_port){.ops = &node_client_port_ops,

@@ -18,6 +18,7 @@ struct node_flags {
     bool adopt;      /* the bare flag */
     bool adopts_one; /* --adopt=ID */
     uint8_t adopt_id[CLUSTER_ID_BYTES];
+    const uint8_t *new_cluster_id; /* as in struct group_config */
     bool accept_loss;
     const struct stored_nodes *copy; /* the list of members from join.h; borrowed during the start */
 };

@@ -540,6 +540,7 @@ static void node_create_group(struct node *n, uint32_t i)
     g->node = n;
     g->index = i;
     struct group_config group = node_group_config(n->config, i, n->adopt);
+    group.new_cluster_id = n->new_cluster_id;
     configure_key_filter(n->config, &group);
     struct pg_flusher_config flusher = node_flusher_config(n->config, i, &n->slots, n->logger);
     flusher.site = &n->site;

@@ -148,7 +148,8 @@ struct node {
     struct raft_host *raft;
     struct cluster_nodes members; /* the list in force; version 0 is the list from the configuration file */
     bool adopt;                   /* see group_config */
-    struct group_config budgets;  /* of each group, as they are in force; see group_set_budgets */
+    const uint8_t *new_cluster_id;
+    struct group_config budgets; /* of each group, as they are in force; see group_set_budgets */
     struct placement_pace pace;
     uint64_t resting_version;     /* a list that the planner has nothing to do for */
     struct node_group *splitting; /* was told to split in the last turn; NULL: none */

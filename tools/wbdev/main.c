@@ -175,7 +175,7 @@ static bool start_dev_server(struct dev_server *s)
     if (!schema_open(&s->schema, s->database, settings->schema, settings->wait_s)) {
         return false;
     }
-    /* Nodes with data may own the schema, if their run was killed before schema_mark. Else they halt. */
+    /* Nodes with data may own the schema without a mark. Else they halt. */
     if (s->schema.owner == SCHEMA_OF_ANOTHER && !nodes_have_data(&s->folder)) {
         return complain("the schema %s belongs to a cluster that wbdev did not start, and is left alone. "
                         "Choose another --schema or --database; for a copy, see docs/start/development.md",
@@ -187,8 +187,11 @@ static bool start_dev_server(struct dev_server *s)
             "their old keys to it. Delete the folders node-* there, or the container's volume",
             settings->data);
     }
+    if (s->schema.owner != SCHEMA_OF_ANOTHER && !schema_draw_cluster_id(&s->schema)) {
+        return false;
+    }
     /* Clients stay out until the mappings are active, because an earlier write would go to wb.entry. */
-    const struct nodes_setup setup = {settings, &s->folder, s->database, s->schema.owner_id,
+    const struct nodes_setup setup = {settings, &s->folder, s->database, s->schema.owner_id, s->schema.new_id,
         .is_open = !settings->demo && settings->maps == NULL};
     if (!nodes_start(&s->nodes, setup) || !schema_mark(&s->schema, s->nodes.cluster_id) ||
         (settings->demo && !schema_add_demo(&s->schema))) {

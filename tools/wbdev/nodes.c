@@ -8,9 +8,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "proto/base/buf.h"
 #include "proto/base/clock.h"
+#include "proto/level.h"
 
-enum { START_PATIENCE_MS = 60000, FLUSH_PATIENCE_MS = 10000, LONG_PATH = PATH_MAX + 32 };
+enum { START_PATIENCE_MS = 60000, FLUSH_PATIENCE_MS = 10000, REFUSALS_SHOWN = 5, LONG_PATH = PATH_MAX + 32 };
 
 /* wbnode is beside wbdev in the build, and in sbin once it is installed. */
 static bool find_wbnode(char out[LONG_PATH])
@@ -84,7 +86,7 @@ bool nodes_run(struct nodes *nodes)
 /* What the nodes say about their group. */
 struct group_news {
     bool is_led; /* all nodes know a leader that is ready */
-    bool serves; /* and it holds the fence */
+    bool serves; /* and it holds the fence, and a new cluster has raised its level */
     bool halted;
     uint64_t unwritten;  /* keys that PostgreSQL lacks */
     uint64_t generation; /* of the mappings */
@@ -109,7 +111,8 @@ static struct group_news ask_for_group_news(struct wbcache *cache)
         if (g->leader_id == status->nodes[i].node_id) {
             bool flushes = strcmp(g->flush_state, "active") == 0 || strcmp(g->flush_state, "paused") == 0;
             news.is_led = g->ready;
-            news.serves = flushes && g->epoch > 0;
+            bool has_risen = wbcache_group_details(status, i, 0)->level > LEVEL_OF_GENESIS;
+            news.serves = flushes && g->epoch > 0 && has_risen;
             news.generation = wbcache_maps(status)->generation;
             news.halted = strcmp(g->flush_state, "halted") == 0;
             news.unwritten = g->dirty_entries + g->quarantined;
@@ -149,15 +152,16 @@ static bool await_serving_nodes(struct nodes *nodes, const struct settings *sett
         if (news.halted && had_data) {
             return complain("the nodes cannot use the database: %s\nIf %s was made with another database, or "
                             "another run has used this one since, delete the folders node-* there, or the "
-                            "container's volume",
+                            "container's volume. Their unflushed writes are then lost",
                 news.flush_error, settings->data);
         }
         if (news.halted) {
             return complain("the nodes cannot use the database: %s", news.flush_error);
         }
         if (clock_boot_ms() > deadline_ms) {
-            return complain(
-                "the nodes are not ready after a minute; --data keeps their logs. %s", news.flush_error);
+            return complain("the nodes are not ready after a minute; their logs are in %s. %s",
+                settings->data != NULL ? settings->data : "the folder of --data, if you give one",
+                news.flush_error);
         }
         if (child_await_signal(20, NULL)) {
             return complain("interrupted");
@@ -187,10 +191,12 @@ static bool start_one_node(struct nodes *nodes, unsigned id)
     snprintf(process->log, sizeof process->log, "%s/node-%u.log", setup->folder->path, id);
     setenv("WBDEV_FOLDER", setup->folder->path, 1);
     setenv("WBDEV_DATABASE", setup->database, 1);
+    setenv("WBDEV_CLUSTER_ID", setup->new_id, 1);
     child_start(process,
         (const char *[]){program, "--config", config, *setup->adopt_id != '\0' ? adopt : NULL, NULL});
     unsetenv("WBDEV_FOLDER");
     unsetenv("WBDEV_DATABASE");
+    unsetenv("WBDEV_CLUSTER_ID");
     return true;
 }
 
@@ -235,6 +241,21 @@ bool nodes_await_maps(struct nodes *nodes, uint64_t generation)
     return false;
 }
 
+static void name_refused_rows(struct wbcache *cache)
+{
+    struct wbcache_quarantine list = {.count = REFUSALS_SHOWN};
+    wbcache_quarantine_list(cache, &list); /* on failure, the list is empty */
+    for (size_t i = 0; i < list.n; i++) {
+        struct buf key = {0};
+        for (size_t at = 0; at < list.rows[i].key_len; at++) {
+            uint8_t c = ((const uint8_t *)list.rows[i].key)[at];
+            buf_printf(&key, c >= ' ' && c < 0x7f ? "%c" : "\\x%02x", c);
+        }
+        complain("PostgreSQL refuses the key %.*s: %s", (int)key.len, key.data, list.rows[i].message);
+        buf_deinit(&key);
+    }
+}
+
 bool nodes_flush(struct nodes *nodes, bool kept)
 {
     child_signal(&nodes->processes[0], SIGTERM); /* it has the clients, who may still write */
@@ -244,6 +265,7 @@ bool nodes_flush(struct nodes *nodes, bool kept)
     if (code == WBCACHE_OK && news.unwritten == 0) {
         return true;
     }
+    name_refused_rows(nodes->cache);
     const char *cause = news.flush_error;
     if (cause[0] == '\0') {
         cause =

@@ -17,6 +17,7 @@ struct nodes_setup {
     const struct folder *folder;
     const char *database;
     const char *adopt_id; /* the nodes may take the database over from this cluster, unless it is "" */
+    const char *new_id;   /* the cluster's id, unless the folder has a cluster already */
     bool is_open;         /* false: the plain port stays closed until nodes_open */
 };
 

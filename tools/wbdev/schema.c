@@ -15,6 +15,8 @@
     "(SELECT oid || '/' || to_regclass('@.wbdev_calls')::oid FROM pg_database "                              \
     "WHERE datname = current_database())"
 #define IS_COPY "coalesce(obj_description(to_regclass('@.wbdev_calls'), 'pg_class') <> " PLACE ", false)"
+#define CREATE_MARKS                                                                                         \
+    "SET client_min_messages = warning; CREATE TABLE IF NOT EXISTS @.wbdev (cluster_id uuid PRIMARY KEY);"
 
 /* @sql with the schema's name in place of each '@', and a NUL. */
 static struct buf text_in_schema(const struct schema *schema, const char *sql)
@@ -149,8 +151,17 @@ bool schema_open(struct schema *schema, const char *database, const char *name, 
     if (used) {
         schema->owner = marked ? SCHEMA_OF_WBDEV : SCHEMA_OF_ANOTHER;
     }
-    return !marked || read_from_schema(schema, "SELECT min(cluster_id::text) FROM @.wbdev", schema->owner_id,
-                          sizeof schema->owner_id);
+    return !marked || read_from_schema(schema, "SELECT min(cluster_id::text) FROM @.flush_state",
+                          schema->owner_id, sizeof schema->owner_id);
+}
+
+/* CREATE SCHEMA IF NOT EXISTS would need the right to create one, also if the schema is there. */
+bool schema_draw_cluster_id(struct schema *schema)
+{
+    return read_from_schema(schema,
+        "DO $$ BEGIN IF to_regnamespace('@') IS NULL THEN CREATE SCHEMA @; END IF; END $$;" CREATE_MARKS
+        "INSERT INTO @.wbdev VALUES (gen_random_uuid()) RETURNING cluster_id",
+        schema->new_id, sizeof schema->new_id);
 }
 
 bool schema_mark(struct schema *schema, const char *cluster_id)
@@ -167,9 +178,7 @@ bool schema_mark(struct schema *schema, const char *cluster_id)
             schema->name);
     }
     snprintf(sql, sizeof sql,
-        "SET client_min_messages = warning; CREATE TABLE IF NOT EXISTS @.wbdev (cluster_id uuid PRIMARY KEY);"
-        "DELETE FROM @.wbdev; INSERT INTO @.wbdev VALUES ('%s') RETURNING true",
-        cluster_id);
+        CREATE_MARKS "DELETE FROM @.wbdev; INSERT INTO @.wbdev VALUES ('%s') RETURNING true", cluster_id);
     snprintf(schema->mark, sizeof schema->mark, "%s", cluster_id);
     static const char calls_sql[] =
 #include "tools/wbdev/calls_sql.inc"
@@ -212,9 +221,9 @@ bool schema_watch(struct schema *schema, uint64_t *call)
     }
     return !is_gone ||
            complain(
-               "the database or its schema %s was dropped, emptied or replaced while wbdev ran. Start wbdev "
-               "again, with a new --data or volume. Let your test runner keep the database, or create it "
-               "before wbdev starts",
+               "the database or its schema %s was dropped, emptied or replaced while wbdev ran, or another "
+               "wbdev has taken it. Start wbdev again, with a new --data or volume. Let your test runner "
+               "keep the database, or create it before wbdev starts",
                schema->name);
 }
 

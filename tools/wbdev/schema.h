@@ -18,6 +18,7 @@ struct schema {
     char mark[40]; /* the id that schema_mark has recorded */
     enum schema_owner owner;
     char owner_id[40]; /* with SCHEMA_OF_WBDEV: the id of the cluster of the run before; else "" */
+    char new_id[40];   /* from schema_draw_cluster_id; else "" */
 };
 
 /* Connect to @database, keep other wbdevs away from the schema until schema_close, and find the owner. Waits
@@ -25,8 +26,11 @@ struct schema {
 bool schema_open(struct schema *schema, const char *database, const char *name, unsigned wait_s);
 /* Another connection to the database, perhaps a failed one. The caller owns it. */
 PGconn *schema_connect(const struct schema *schema);
-/* Record @cluster_id, in hexadecimal digits, as wbdev's, and run calls.sql. Fails if the fence rows have
- * another id. */
+/* Draw the id for a new cluster, and record it as wbdev's. So a start that ends at any moment after the nodes
+ * have claimed the schema leaves it to the next wbdev. */
+bool schema_draw_cluster_id(struct schema *schema);
+/* Record @cluster_id, in hexadecimal digits, as wbdev's only one, and run calls.sql. Fails if the fence
+ * rows have another id. */
 bool schema_mark(struct schema *schema, const char *cluster_id);
 /* Run demo.sql: create and map the table demo.users, and wait until the nodes have read the mapping. */
 bool schema_add_demo(struct schema *schema);

@@ -34,7 +34,8 @@ void flush_driver_on_leader_ready(struct flush_driver *d)
     uint8_t new_cluster_id[CLUSTER_ID_BYTES]; /* used only if the cluster turns out to be new */
     d->commands_in_flight = 0;
     g->env.random(g->env.data, new_cluster_id, sizeof new_cluster_id);
-    flush_session_start(&g->flush, g->term, new_cluster_id, g->now_ms);
+    const uint8_t *given = g->config.new_cluster_id;
+    flush_session_start(&g->flush, g->term, given != NULL ? given : new_cluster_id, g->now_ms);
 }
 
 /* The session is stopped only in the next turn, so that an event that has arrived already still counts. */

@@ -166,6 +166,7 @@ class Test(unittest.TestCase):
         server.redis.set("bad", "1")
         self.assertEqual(server.stop(), 1)
         self.assertIn("keys that PostgreSQL lacks: 1 ", server.errors)
+        self.assertRegex(server.errors, "refuses the key bad: .*check constraint")
 
         # The rows are as another cluster leaves them that has adopted the schema, or has made it.
         sql(self.database, "UPDATE real.flush_state SET cluster_id = gen_random_uuid()")
@@ -175,6 +176,23 @@ class Test(unittest.TestCase):
         sql(self.database, "DROP TABLE real.wbdev")
         self.assertIn("is left alone", self.run_wbdev(1, *options[:4], "--", "true"))
         self.assertEqual(sql(self.database, "TABLE real.flush_state"), fence)
+
+    def test_a_start_that_is_killed_after_the_nodes_claim_leaves_the_schema_to_the_next(self):
+        options = ("--database", self.database, "--schema", "cut")
+        self.run_wbdev(0, *options, "--", "true")
+        owner = sql(self.database, "SELECT cluster_id FROM cut.flush_state")
+        sql(self.database, """CREATE FUNCTION hang() RETURNS trigger LANGUAGE plpgsql
+                                  AS 'BEGIN PERFORM pg_sleep(600); RETURN NULL; END';
+                              CREATE TRIGGER hang BEFORE DELETE ON cut.wbdev EXECUTE FUNCTION hang()""")
+        hanging = "FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+        cut = subprocess.Popen([*WBDEV, *options], stdout=subprocess.DEVNULL)
+        self.addCleanup(cut.kill)
+        wait_until(lambda: sql(self.database, f"SELECT 1 {hanging}"))
+        cut.kill()
+        cut.wait()
+        sql(self.database, f"SELECT pg_terminate_backend(pid) {hanging}; DROP FUNCTION hang CASCADE")
+        self.assertNotEqual(sql(self.database, "SELECT cluster_id FROM cut.flush_state"), owner)
+        self.run_wbdev(0, *options, "--", "true")
 
     def test_data_is_kept_when_a_node_dies(self):
         parent = Path(tempfile.mkdtemp(dir=ROOT))  # which PostgreSQL's user cannot enter
