@@ -291,7 +291,7 @@ TEST(a_follower_far_behind_comes_back_by_a_snapshot)
     TEST_WAIT(&c, test_applied(&c, 0, 5));
     test_node_close(behind);
     uint64_t count = 5;
-    for (unsigned round = 1; leader->groups[0].snapshots < 2; round++) {
+    while (leader->groups[0].snapshots < 2) {
         test_propose(&c, 0, 50, 1024);
         count += 50;
         TEST_WAIT(&c, test_applied(&c, 0, count));
