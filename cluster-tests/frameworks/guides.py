@@ -28,7 +28,6 @@ PATIENCE_S = 600
 REPLACED = {
     "bundle add redis": "printf 'gem \"%s\"\\n' rails pg redis listen >Gemfile",
     "npm install knex pg": "npm install knex@3.3.0 pg@8.23.1",
-    "pip install": 'python3 -m pip install --no-deps --target "$PYTHONPATH"',
 }
 
 # What db:migrate calls with schema_format = :sql. A task saves another start of Rails.
@@ -104,9 +103,13 @@ def pass_on(project, *prefixes):
 
 
 def use_pip(project, build):
+    """A virtual environment of the python3 on the PATH, with the pinned libraries."""
+    venv = project.folder.parent / "venv"
+    install.run("python3", "-m", "venv", venv)
+    install.run(venv / "bin/pip", "install", "--no-compile", install.REDIS_PY, *install.DJANGO)
     pass_on(project, "PIP_", "REQUESTS_")
     project.env.update(HOME=os.environ["HOME"], WBCACHE_SOURCE=str(install.RPC.parent),
-                       PYTHONPATH=str(project.folder.parent / "packages"))
+                       PATH="%s/bin:%s" % (venv, project.env["PATH"]))
 
 
 def use_npm(project, build):
@@ -150,7 +153,7 @@ class Guide(NamedTuple):
 
 
 GUIDES = {
-    "django": Guide("django-admin", r"^Ran (\d+) tests", 21, use_pip),
+    "django": Guide("python3", r"^Ran (\d+) tests", 21, use_pip),
     "rails": Guide("rails", r"^(\d+) runs", 21),
     "nodejs": Guide("npm", r"^. pass (\d+)", 21, use_npm),
     "spring": Guide("mvn", r"Tests run: (\d+)", 2, use_maven),

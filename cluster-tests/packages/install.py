@@ -8,8 +8,8 @@ import tempfile
 from pathlib import Path
 
 RPC = Path(__file__).resolve().parents[2] / "rpc"
-DEBIANS_PYTHON = "/usr/bin/python3"
-NEWEST_REDIS_PY = "redis==8.2.1"
+REDIS_PY = "redis==8.2.1"
+DJANGO = ("django==6.1.4", "asgiref==3.14.1", "sqlparse==0.6.1", "psycopg[binary]==3.3.11")
 
 
 def run(*command, cwd=None):
@@ -18,9 +18,10 @@ def run(*command, cwd=None):
     return done.stdout
 
 
-def python_package(target, *others, python=DEBIANS_PYTHON):
-    """Into the folder `target`, for PYTHONPATH. What `others` does not name must come from Debian."""
-    run(python, "-m", "pip", "install", "--upgrade", "--no-deps", "--target", target, RPC / "python", *others)
+def python_package(target):
+    """Into the folder `target`, for the python3 on the PATH: Debian's own is too old for the package."""
+    run("python3", "-m", "pip", "install", "--no-compile", "--upgrade", "--target", target,
+        "%s[django]" % (RPC / "python"), REDIS_PY, *DJANGO)
 
 
 def copy_node_package(target):
@@ -43,16 +44,3 @@ def packed_node_package(build):
 
 def node_packages(folder, *packages):
     run("npm", "install", "--prefix", folder, "--prefer-offline", "--no-audit", "--no-fund", *packages)
-
-
-def newest_python(build):
-    """Returns a Python for the newest Django, which Debian 12 does not have, or None."""
-    own = Path(build, "packages/python/bin/python3")
-    for python in DEBIANS_PYTHON, own, "python3.14", "python3.13", "python3.12":
-        check = [python, "-c", "import pip, sys; assert sys.version_info >= (3, 12)"]
-        if shutil.which(python) and subprocess.run(check, capture_output=True).returncode == 0:
-            return python
-    if not shutil.which("micromamba"):
-        return None
-    run("micromamba", "create", "--yes", "-p", own.parents[1], "-c", "conda-forge", "python=3.13", "pip")
-    return own

@@ -20,17 +20,13 @@ import faults  # noqa: E402
 import install  # noqa: E402
 from plain import PASSWORD, Site, until  # noqa: E402
 
-NEWEST = (install.NEWEST_REDIS_PY, "django==6.1.4", "asgiref==3.14.0", "sqlparse==0.6.1",
-          "psycopg2-binary==2.9.13")
-SKIPPED = 77
 
-
-def python_commands(python, folder, *others):
+def python_commands(folder):
     """Installs the package. Returns the commands of the drivers, and that of the package's other tests."""
     shutil.copytree(HERE / "python", folder, dirs_exist_ok=True)
-    install.python_package(folder, *others, python=python)
-    return ([[python, "driver.py", kind] for kind in ("Cache", "AsyncCache")],
-            [python, "-m", "django", "test", "--settings", "settings", "shop"])
+    install.python_package(folder)
+    return ([["python3", "driver.py", kind] for kind in ("Cache", "AsyncCache")],
+            ["python3", "-m", "django", "test", "--settings", "settings", "shop"])
 
 
 def node_commands(build, folder):
@@ -72,7 +68,7 @@ def play(site, folder, drivers, other_tests, patterns):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=os.path.abspath, help="the folder with wbnode and wbdev")
-    parser.add_argument("package", choices=["python-debian", "python-newest", "nodejs"])
+    parser.add_argument("package", choices=["python", "nodejs"])
     parser.add_argument("patterns", nargs="*", help="only these tests of faults.py, such as '*doubt*'")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
@@ -81,13 +77,8 @@ def main():
         folder = Path(name)
         if arguments.package == "nodejs":
             commands = node_commands(arguments.build, folder)
-        elif arguments.package == "python-debian":
-            commands = python_commands(install.DEBIANS_PYTHON, folder)
-        elif python := install.newest_python(arguments.build):
-            commands = python_commands(python, folder, *NEWEST)
         else:
-            print("skipped: the newest Django needs Python 3.12, or micromamba to install that")
-            sys.exit(SKIPPED)
+            commands = python_commands(folder)
         (folder / "password").write_text(PASSWORD + "\n")
         os.environ.update(WBCACHE_USER="app", WBCACHE_PASSWORD=PASSWORD)
         site = Site(arguments.build, "user.app.password_file=%s/password" % folder, "allow_flushdb=true",

@@ -20,14 +20,14 @@ COPY_JARS = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-depende
 JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", ".:jars/*", "Count"]
 # client: its language, and the command that runs it
 CLIENTS = {
-    "redis-py": ("python", ["env", "PYTHONPATH=python", "/usr/bin/python3", "-B", "count.py"]),
+    "redis-py": ("python", ["env", "PYTHONPATH=python", "python3", "-B", "count.py"]),
     "node-redis": ("node", ["node", "count.mjs"]),
     "ioredis": ("node", ["node", "count.mjs"]),
     "go-redis": ("go", ["./count"]),
     "jedis": ("java", JAVA),
     "lettuce": ("java", JAVA),
-    "python": ("python", ["env", "PYTHONPATH=python", "/usr/bin/python3", "-B", "package.py"]),
-    "asyncio": ("python", ["env", "PYTHONPATH=python", "/usr/bin/python3", "-B", "package.py"]),
+    "python": ("python", ["env", "PYTHONPATH=python", "python3", "-B", "package.py"]),
+    "asyncio": ("python", ["env", "PYTHONPATH=python", "python3", "-B", "package.py"]),
     "nodejs": ("node", ["node", "package.mjs"]),
     "rails": ("ruby", ["ruby", "count.rb"]),
 }
@@ -43,8 +43,8 @@ def without_too_new(names):
 
 def build_commands(language, folder):
     return {
-        "python": [["/usr/bin/python3", "-m", "pip", "install", "--upgrade", "--no-deps",
-                    "--target", "python", install.NEWEST_REDIS_PY, install.RPC / "python"]],
+        "python": [["python3", "-m", "pip", "install", "--upgrade",
+                    "--target", "python", install.REDIS_PY, install.RPC / "python"]],
         "node": [["npm", "install", "--no-package-lock", "--no-audit", "--no-fund", "--ignore-scripts",
                   "./wbcache.tgz"]],
         "ruby": [["ruby", "-c", "wbcache.rb"]],

@@ -6,5 +6,3 @@ WBCACHE_URL = "redis://127.0.0.1:%d" % PRODUCTION.getsockname()[1]
 
 INSTALLED_APPS = ["wbcache", "shop"]
 DATABASES = {name: {"ENGINE": "django.db.backends.postgresql", "NAME": name} for name in ("default", "other")}
-DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
-USE_TZ = True

@@ -15,9 +15,6 @@ log = logging.getLogger("wbcache")
 # The words of docs/reference/errors.md. NODE_FAULTS need another node; the others may pass with time.
 NODE_FAULTS = ("CLUSTERDOWN", "UNKNOWN")
 PASSING_FAULTS = (*NODE_FAULTS, "DATABASEDOWN", "NOSPACE", "OOM", "TIMEOUT", "TRYAGAIN")
-# Some versions of redis-py turn these words into classes, and remove them from the message.
-WORD_OF_CLASS = {"ClusterDownError": "CLUSTERDOWN", "OutOfMemoryError": "OOM", "TryAgainError": "TRYAGAIN",
-                 "MaxClientsReachedError": "OOM"}
 PAUSE_S = 0.1  # between two tries
 SKIP_S = 5.0   # for which calls with SQL skip the cache after all nodes have failed
 
@@ -36,6 +33,15 @@ class Unavailable(Error):
 
 class InDoubt(Error):
     """The write may have run. Do not repeat it with SQL, or with another id."""
+
+
+def _first_word(error: Exception) -> str | None:
+    """Of the node's reply. None if the error is not a reply."""
+    if isinstance(error, redis.exceptions.MaxClientsReachedError):
+        return "OOM"
+    if isinstance(error, (redis.ResponseError, redis.AuthenticationError)):
+        return error.status_code or "ERR"
+    return None
 
 
 class Nodes:
@@ -87,9 +93,7 @@ class Call:
         """Returns if the call should be tried again. Else raises an Error."""
         if isinstance(error, redis.DataError):
             raise TypeError(error)
-        is_reply = isinstance(error, redis.ResponseError) or type(error).__name__ in (
-            "AuthenticationError", "MaxClientsReachedError")
-        word = WORD_OF_CLASS.get(type(error).__name__, str(error).partition(" ")[0]) if is_reply else None
+        word = _first_word(error)
         self.reason = f"{urlsplit(self.nodes.urls[self.node]).netloc.rpartition('@')[2]}: {error}"
         if self.writes and self.is_sent and word in (None, "UNKNOWN"):
             self.is_in_doubt = True

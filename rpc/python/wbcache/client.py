@@ -8,7 +8,7 @@ import uuid
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from decimal import Decimal
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import redis
 import redis.asyncio
@@ -19,11 +19,10 @@ from .spelling import parse_count, spell_value
 KEYS_MAX = 10_000  # in one call of counts
 CONNECTIONS_MAX = 32  # of an AsyncCache, in use at once
 FAILURES = (redis.RedisError, OSError)
-Word = str | bytes | int | float
-Commands = list[tuple[Word, ...]]
-Fields = Mapping[str, object]
-Counts = list[dict[str, int | Decimal]]
-T = TypeVar("T")
+type Word = str | bytes | int | float
+type Commands = list[tuple[Word, ...]]
+type Fields = Mapping[str, object]
+type Counts = list[dict[str, int | Decimal]]
 
 
 def _write(command: Sequence[Word], fields: Fields, write_id: str | None, sql: object) -> Commands:
@@ -54,7 +53,7 @@ async def _result(value: Any) -> Any:
     return await value if inspect.isawaitable(value) else value
 
 
-def _finish(steps: Coroutine[Any, Any, T]) -> T:
+def _finish[T](steps: Coroutine[Any, Any, T]) -> T:
     """Run a coroutine that blocks, and so never suspends."""
     try:
         steps.send(None)
@@ -125,12 +124,11 @@ class _Client:
     def _new_connection(self, node: int) -> Any:
         options = {"socket_timeout": self._timeout, "socket_connect_timeout": max(self._timeout / 5, 1),
                    "decode_responses": True}
-        if self._nodes.urls[node].startswith("rediss:"):
-            options["ssl_check_hostname"] = True  # off by default before redis-py 6
         options |= self._connections.parse_url(self._nodes.urls[node])
         make: Any = options.pop("connection_class", self._connections.Connection)
         connection = make(**options)
-        if hasattr(connection, "ssl_context"):  # each new one would block an event loop for 50 ms
+        # redis-py drops a TLS context with its last connection. A new one blocks an event loop for 50 ms.
+        if hasattr(connection, "ssl_context"):
             connection.ssl_context = self._tls = self._tls or connection.ssl_context
         return connection
 
@@ -142,9 +140,8 @@ class _Client:
 
     async def _find_open_connection(self, node: int) -> Any:
         for connection in self._take_idle(node):
-            with suppress(*FAILURES):  # for asyncio, redis-py 4.4 to 7 have only the second name
-                has_ended = getattr(connection, "can_read", None) or connection.can_read_destructive
-                if not await _result(has_ended()):
+            with suppress(*FAILURES):
+                if not await _result(connection.can_read()):  # else the node has closed it
                     return connection
             await self._disconnect(connection)
         return None
@@ -173,8 +170,8 @@ class Cache(_Client):
         """Insert a row, in which a field that is None gets its DEFAULT. Or call `sql`, but never both."""
         self._run(_write(("XADD", stream, "*"), _without_none(fields), id, sql), True, sql, list)
 
-    def counts(self, keys: Iterable[str], fields: Sequence[str], *,
-               sql: Callable[[], T] | None = None) -> Counts | T:
+    def counts[T](self, keys: Iterable[str], fields: Sequence[str], *,
+                  sql: Callable[[], T] | None = None) -> Counts | T:
         """Read the fresh counts of each key, without those that are NULL or have no row. Or return sql()."""
         return cast(T, self._run(_reads(keys, fields), False, sql, lambda rows: _counts(fields, rows)))
 
@@ -208,8 +205,8 @@ class AsyncCache(_Client):
                     id: str | None = None) -> None:
         await self._run(_write(("XADD", stream, "*"), _without_none(fields), id, sql), True, sql, list)
 
-    async def counts(self, keys: Iterable[str], fields: Sequence[str], *,
-                     sql: Callable[[], Awaitable[T]] | None = None) -> Counts | T:
+    async def counts[T](self, keys: Iterable[str], fields: Sequence[str], *,
+                        sql: Callable[[], Awaitable[T]] | None = None) -> Counts | T:
         return cast(T, await self._run(_reads(keys, fields), False, sql, lambda rows: _counts(fields, rows)))
 
     async def call(self, *command: Word, id: str | None = None) -> Any:

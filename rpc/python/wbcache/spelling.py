@@ -2,7 +2,7 @@
 
 import json
 import re
-from datetime import date, datetime, time, timezone
+from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from enum import Enum
 from uuid import UUID
@@ -30,7 +30,7 @@ def _spell_key_part(value: object) -> str | None:
     if isinstance(value, datetime):
         is_aware = value.utcoffset() is not None
         if is_aware:
-            value = value.astimezone(timezone.utc).replace(tzinfo=None)
+            value = value.astimezone(UTC).replace(tzinfo=None)
         return value.isoformat(" ", "microseconds").rstrip("0").rstrip(".") + ("+00" if is_aware else "")
     if isinstance(value, (bytes, memoryview)):
         return value.hex()
@@ -44,12 +44,12 @@ def spell_value(field: str, value: object) -> str | bytes:
         value = value.value
     if isinstance(value, (str, bytes, bytearray, memoryview)):
         return value if isinstance(value, str) else bytes(value)
-    if isinstance(value, (bool, dict)):
+    if isinstance(value, (bool, dict, frozendict)):
         return json.dumps(value, allow_nan=False)
     if isinstance(value, (float, Decimal)) and Decimal(value).is_finite():
         return format(Decimal(str(value)), "f")
     if isinstance(value, datetime) and value.utcoffset() is not None:
-        value = value.astimezone(timezone.utc)  # a column without a zone would just drop the offset
+        value = value.astimezone(UTC)  # a column without a zone would just drop the offset
     if isinstance(value, (int, UUID, date, time)):
         return str(value)
     raise TypeError(f"the field {field} cannot be {value!r}: pass the text that PostgreSQL reads")

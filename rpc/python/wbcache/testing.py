@@ -8,7 +8,7 @@ import shlex
 import subprocess
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
 import redis
 
@@ -54,7 +54,7 @@ class DevServer:
     If the variable WBCACHE_TEST_URL is set, the wbdev that already runs there is used instead. `execute` then
     runs SQL on the database, outside a transaction; without it, psql does."""
 
-    def __init__(self, database: str, maps: str | os.PathLike[str], env: Mapping[str, str] = {}, *,
+    def __init__(self, database: str, maps: str | os.PathLike[str], env: Mapping[str, str] = frozendict(), *,
                  execute: Callable[[str], object] | None = None) -> None:
         # The variables WBDEV_* are meant for another wbdev.
         env = {name: value for name, value in os.environ.items() if not name.startswith("WBDEV_")} | dict(env)
@@ -94,8 +94,7 @@ class DevServer:
         """Wait until PostgreSQL has all writes. Raises an Error if it refuses one."""
         if self._ask("WB.WAITFLUSH", "any", 30_000) != 1:
             raise Error("the flush has not ended in 30 s: does an open transaction lock a row?")
-        lag = self._ask("WB.LAG", "any")  # a dict with RESP3
-        if (lag if isinstance(lag, dict) else dict(zip(lag[::2], lag[1::2])))[b"quarantined"]:
+        if self._ask("WB.LAG", "any")[b"quarantined"]:
             raise Error(f"PostgreSQL has not taken a write: {self._list_quarantine()}")
 
     def reset(self) -> None:
@@ -111,7 +110,7 @@ class DevServer:
         self._process.terminate()  # a forked process may keep its input open
         self._process.communicate()
 
-    def __enter__(self) -> "DevServer":
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -123,9 +122,6 @@ class DevServer:
         return subprocess.getoutput(f"wbclient --cluster {shlex.quote(self._cluster)} quarantine list")
 
     def _ask(self, *command: str | int) -> Any:
-        client: Any = redis.Redis.from_url(self.url, socket_timeout=60)
-        client.set_response_callback("INFO", lambda text, **_: text)
-        try:
+        with redis.Redis.from_url(self.url, socket_timeout=60) as client:
+            client.set_response_callback("INFO", lambda text, **_: text)
             return client.execute_command(*command)
-        finally:
-            client.connection_pool.disconnect()

@@ -1,6 +1,5 @@
 import uuid
 
-import django
 from django.db import models
 
 from wbcache.django import Counters
@@ -31,7 +30,7 @@ class Review(Article):
 
 class Link(Counters):
     id = models.UUIDField(primary_key=True, default=uuid.uuid4)
-    clicks = models.BigIntegerField(**{"db_default" if django.VERSION >= (5,) else "default": 0})
+    clicks = models.BigIntegerField(db_default=0)
     counters = ["clicks"]
     key_pattern = "link:<id>"
 

@@ -58,10 +58,13 @@ class SaveTest(TestCase):
             stale.save()
         self.assertEqual((views(self.article), Link.objects.get().clicks), (30, 30))
 
-    def test_an_expression_is_written(self):
+    def test_an_expression_is_written_once(self):
         self.article.views = F("views") + 1
         self.article.save()
         self.assertEqual(views(self.article), 21)
+        self.article.add(views=1)
+        self.article.save()
+        self.assertEqual(views(self.article), 22)
 
     def test_an_assigned_count_is_written_once(self):
         self.article.views = 0

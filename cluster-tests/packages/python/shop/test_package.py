@@ -69,6 +69,9 @@ class PackageTest(CacheTestCase):
         self.wbdev.flush()
         found = query("SELECT yes, doc::text, at, n, f, encode(b, 'hex'), t FROM log")
         self.assertEqual(found, [(False, '{"a": [null, "é"]}', event["at"], 10**30, 1e-9, "005c", "-")])
+        self.wbdev.cache.event("log", {"doc": frozendict(frozen=1)})
+        self.wbdev.flush()
+        self.assertEqual(query("DELETE FROM log WHERE yes IS NULL RETURNING doc::text"), [('{"frozen": 1}',)])
         for wrong in None, float("nan"), [1]:
             self.assertRaisesRegex(TypeError, "field n", self.wbdev.cache.add, "tally:1", {"n": wrong})
         self.assertRaises(TypeError, self.wbdev.cache.call, "GET", None)

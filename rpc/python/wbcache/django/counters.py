@@ -1,10 +1,11 @@
 """The mixin for models with counters, and the cache of the settings."""
 
 import functools
+import itertools
 import sys
 import weakref
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar
 
 from asgiref.sync import sync_to_async
 from django.conf import settings
@@ -18,7 +19,6 @@ from ..spelling import spell_value
 from .keys import counter_fields, keys_of
 
 _connect = functools.cache(Cache)
-Row = TypeVar("Row", bound="Counters")
 
 
 def cache() -> Cache:
@@ -44,11 +44,6 @@ def _on_rollback(action: Callable[[], None], database: str) -> None:
 
     finalizer = weakref.finalize(hook, action)
     transaction.on_commit(hook, database)
-
-
-def _is_formula(value: Any) -> bool:
-    """Before Django 6, each save() applies an F() again. bulk_create can leave a db_default in its field."""
-    return hasattr(value, "resolve_expression") and type(value).__name__ != "DatabaseDefault"
 
 
 class Counters(models.Model):
@@ -156,8 +151,7 @@ class Counters(models.Model):
     def _do_update(self, base_qs: Any, using: Any, pk_val: Any, values: Any, *more: Any, **named: Any) -> Any:
         if using in (self._state.db, cached_database()):  # else this is a copy to another database
             stale = {name for name in self.counters if not self._assigned.get(name, self._state.adding)}
-            values = [(field, model, value) for field, model, value in values
-                      if field.name not in stale or _is_formula(value)]
+            values = [(field, model, value) for field, model, value in values if field.name not in stale]
         return super()._do_update(base_qs, using, pk_val, values, *more, **named)
 
     def _mark(self, names: Iterable[str], is_assigned: bool) -> None:
@@ -167,7 +161,7 @@ class Counters(models.Model):
 del Counters.Meta  # so that a model inherits the Meta of its other parents
 
 
-def prefetch_counts(objects: Iterable[Row]) -> list[Row]:
+def prefetch_counts[Row: Counters](objects: Iterable[Row]) -> list[Row]:
     """Read and keep `fresh_counts`, in one round trip for 10,000 objects of a model. Returns a list."""
     objects = list(objects)
     groups: dict[tuple[Any, str], list[Row]] = {}
@@ -175,8 +169,7 @@ def prefetch_counts(objects: Iterable[Row]) -> list[Row]:
         model = obj._meta.model  # type() would not see through request.user
         groups.setdefault((model, router.db_for_write(model, instance=obj)), []).append(obj)
     for (model, database), group in groups.items():
-        for start in range(0, len(group), KEYS_MAX):
-            batch = group[start:start + KEYS_MAX]
+        for batch in itertools.batched(group, KEYS_MAX):
             for obj, counts in zip(batch, _read_counts(model, database, batch)):
                 obj._prefetched_counts = counts
     return objects

@@ -17,7 +17,7 @@ def counter_fields(model: Any) -> list[Any]:
     fields, label = [found[name] for name in model.counters if name in found], model._meta.label
     if not fields or len(fields) != len(model.counters):
         raise ImproperlyConfigured(f"{label}.counters must be a list of its numeric fields: {list(found)}")
-    for owner in {field.model for field in fields} | set(model._meta.get_parent_list()):
+    for owner in {field.model for field in fields} | set(model._meta.all_parents):
         theirs = set(getattr(owner, "counters", ())), getattr(owner, "key_pattern", None)
         is_involved = theirs[0] or any(field.model is owner for field in fields)
         if is_involved and theirs != (set(model.counters), model.key_pattern):
@@ -31,8 +31,7 @@ def counter_fields(model: Any) -> list[Any]:
 
 
 def _key_fields(counters: list[Any]) -> list[Any]:
-    table = counters[0].model._meta
-    return getattr(table, "pk_fields", [table.pk])
+    return counters[0].model._meta.pk_fields
 
 
 def pattern_of(model: Any) -> str:

@@ -33,9 +33,7 @@ class CacheTestCase(TransactionTestCase):
             print(maps_sql(), cls.more_maps, file=maps, flush=True)
             cls.wbdev = DevServer(f"dbname='{name}'", maps.name, login, execute=_execute)
         cls.addClassCleanup(cls.wbdev.stop)
-        override = override_settings(WBCACHE_OF_TEST=cls.wbdev.cache)
-        override.enable()
-        cls.addClassCleanup(override.disable)
+        cls.enterClassContext(override_settings(WBCACHE_OF_TEST=cls.wbdev.cache))
 
     def _fixture_teardown(self) -> Any:
         """Django truncates the tables here, whether or not a subclass's tearDown calls super()."""
