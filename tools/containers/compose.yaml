@@ -36,9 +36,11 @@ x-node: &node
     WBCACHE_CLUSTER: wbcache-0:7101,wbcache-1:7101,wbcache-2:7101
     WBCACHE_USER: admin
     WBCACHE_PASSWORD: ${ADMIN_PASSWORD:?see docs/start/containers.md}
-  healthcheck: # asks /ready; the image has no curl. No list with CMD: Podman would split its items at spaces
+  # Asks /ready; the image has no curl. Podman 4.3 splits the items of a list with CMD at spaces, and does not
+  # end a check that hangs.
+  healthcheck:
     test: >-
-      bash -c 'exec 3<>/dev/tcp/127.0.0.1/7301 &&
+      timeout 3 bash -c 'exec 3<>/dev/tcp/127.0.0.1/7301 &&
       printf "GET /ready HTTP/1.0\r\n\r\n" >&3 && grep -qx ready <&3'
     interval: 2s
     timeout: 3s
@@ -84,7 +86,7 @@ services:
       wbcache-1: {condition: service_healthy}
       wbcache-2: {condition: service_healthy}
     healthcheck: # any reply comes from a node
-      test: bash -c 'exec 3<>/dev/tcp/127.0.0.1/6379 && echo PING >&3 && read -r <&3'
+      test: timeout 3 bash -c 'exec 3<>/dev/tcp/127.0.0.1/6379 && echo PING >&3 && read -r <&3'
       interval: 2s
       timeout: 3s
       start_period: 1m
