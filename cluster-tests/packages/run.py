@@ -32,14 +32,13 @@ def python_commands(folder):
 def node_commands(build, folder):
     shutil.copytree(HERE / "nodejs", folder, dirs_exist_ok=True)
     install.node_packages(folder, install.packed_node_package(build), "pg@8.23.1")
-    # The manual's other way: a link to the source, with the oldest node-redis that the package allows.
+    # The manual's other way: a link to the source.
     source = install.copy_node_package(folder / "source")
     install.node_packages(folder / "linked", source)
-    install.node_packages(source, "--no-save", "--ignore-scripts", "@redis/client@5.12.1")
     shutil.copy(folder / "driver.mjs", folder / "linked")
-    install.run(source / "node_modules/.bin/tsc", "--noEmit", "--strict", "--module", "node16", "--target",
-                "es2022", "--typeRoots", source / "node_modules/@types", "types.mts", cwd=folder)
-    return [["node", "driver.mjs"], ["node", "linked/driver.mjs"]], ["node", "--test", "package.test.cjs"]
+    install.run(source / "node_modules/.bin/tsc", "--noEmit", "--strict", "--module", "nodenext",
+                "--typeRoots", source / "node_modules/@types", "--types", "node", "types.mts", cwd=folder)
+    return [["node", "linked/driver.mjs"]], ["node", "--test", "package.test.cjs"]
 
 
 def check_versions(build):

@@ -32,11 +32,7 @@ function spellKeyPart(value: unknown): string | undefined {
 
 /** The date of a moment in a time zone, such as 2026-05-01. */
 export function day(moment: Date, timeZone = 'UTC'): string {
-  if (timeZone === 'UTC') return moment.toISOString().slice(0, 10);
-  const digits = { year: 'numeric', month: '2-digit', day: '2-digit' } as const;
-  const format = new Intl.DateTimeFormat('en', { timeZone, ...digits });
-  const parts = Object.fromEntries(format.formatToParts(moment).map(({ type, value }) => [type, value]));
-  return `${parts.year}-${parts.month}-${parts.day}`;
+  return moment.toTemporalInstant().toZonedDateTimeISO(timeZone).toPlainDate().toString();
 }
 
 /** A uuid in lower case with dashes, however it was written. */
