@@ -35,7 +35,7 @@ sentinel = import_sentinel_clients()
 LOADS = {
     "spring": ("Load.java", "src/main/java/blog", "mvn -q package -Dstart-class=blog.Load",
                ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dspring.main.banner-mode=off",
-                "-Dlogging.threshold.console=off", "-jar", "target/blog-4.2.0.jar"]),
+                "-Dlogging.threshold.console=off", "-jar", "target/blog-4.2.1.jar"]),
     "go": ("load_test.go", ".", "go vet && go test -c -o load", ["./load", "-test.run=TestLoad"]),
 }
 
@@ -120,9 +120,6 @@ def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     for name in arguments.guides:
         guides.require(guides.GUIDES[name].program)
-    names = [name for name in arguments.guides if name != "go" or not guides.go_is_too_old()]
-    if not names:
-        return
     folder = Path(tempfile.mkdtemp(prefix="wb-guide-faults-"))
     (folder / "password").write_text(sentinel.PASSWORD + "\n")
     (folder / "password").chmod(0o600)
@@ -132,7 +129,7 @@ def main():
     run.counters = []
     try:
         run.start_nodes()
-        play(run, names, folder)
+        play(run, arguments.guides, folder)
     except BaseException:
         print("FAILED; the logs are in %s and %s" % (run.folder, folder))
         run.stop()

@@ -49,8 +49,7 @@ class Project:
         self.folder = parent / "blog"
         server = urlsplit(database_url)
         self.env = {
-            # Debian's own python3 comes first, because Debian's Django works with no other.
-            "PATH": "%s:/usr/bin:%s" % (build, os.environ["PATH"]),
+            "PATH": "%s:%s" % (build, os.environ["PATH"]),
             "HOME": str(parent), "LANG": "C.UTF-8",
             "PGHOST": server.hostname, "PGPORT": str(server.port),
             "PGUSER": server.username, "PGPASSWORD": server.password,
@@ -126,21 +125,11 @@ def use_maven(project, build):
     project.env["JAVA_TOOL_OPTIONS"] = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 
 
-def go_is_too_old():
-    """Debian 12 has Go 1.19."""
-    needed = int(re.search(r"You need Go 1\.(\d+)", (manual.DOCS / "go.md").read_text())[1])
-    found = int(re.search(r"go1\.(\d+)", subprocess.check_output(["go", "version"], text=True))[1])
-    if found < needed:
-        print("skipped: the guide needs Go 1.%d" % needed)
-    return found < needed
-
-
 def use_go(project, build):
     """The user's own Go, with its settings and caches."""
     pass_on(project, "GO")
     project.env.update(json.loads(subprocess.check_output(
-        ["go", "env", "-json", "GOROOT", "GOENV", "GOPATH", "GOMODCACHE", "GOCACHE"])))
-    project.env["PATH"] = "%s/bin:%s" % (project.env["GOROOT"], project.env["PATH"])
+        ["go", "env", "-json", "GOENV", "GOPATH", "GOMODCACHE", "GOCACHE"])))
 
 
 class Guide(NamedTuple):
@@ -246,8 +235,6 @@ def main():
     sys.stdout.reconfigure(line_buffering=True)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     require(GUIDES[arguments.guide].program)
-    if arguments.guide == "go" and go_is_too_old():
-        return
     build = arguments.build.resolve()
     folder = Path(tempfile.mkdtemp(prefix="wb-guide-"))
     print("the project stays in %s if the test fails" % folder)

@@ -1,37 +1,32 @@
-import java.util.Arrays;
-import java.util.UUID;
-import java.util.function.ToLongBiFunction;
+// Count with the lines of frameworks.md: see README.md.
 
-/** Count with the lines of frameworks.md: see README.md. */
-class Count {
-    static long countOnce(ToLongBiFunction<String, String> countView, String id, String page)
-            throws InterruptedException {
-        while (true) {
-            try {
-                return countView.applyAsLong(id, page);
-            } catch (RuntimeException error) {
-                System.err.println(error);
-                Thread.sleep(100);
-            }
-        }
-    }
-
-    static void count(ToLongBiFunction<String, String> countView, String page, long pauseMs) {
+long countOnce(ToLongBiFunction<String, String> countView, String id, String page)
+        throws InterruptedException {
+    while (true) {
         try {
-            while (true) {
-                System.out.println(page + " " + countOnce(countView, UUID.randomUUID().toString(), page));
-                Thread.sleep(pauseMs);
-            }
-        } catch (InterruptedException error) {
-            throw new IllegalStateException(error);
+            return countView.applyAsLong(id, page);
+        } catch (RuntimeException error) {
+            System.err.println(error);
+            Thread.sleep(100);
         }
     }
+}
 
-    public static void main(String[] args) {
-        ToLongBiFunction<String, String> countView =
-            args[0].equals("jedis") ? WithJedis::countView : WithLettuce::countView;
-        for (String page : Arrays.copyOfRange(args, 2, args.length)) {
-            new Thread(() -> count(countView, page, Long.parseLong(args[1]))).start();
+void count(ToLongBiFunction<String, String> countView, String page, long pauseMs) {
+    try {
+        while (true) {
+            IO.println(page + " " + countOnce(countView, UUID.randomUUID().toString(), page));
+            Thread.sleep(pauseMs);
         }
+    } catch (InterruptedException error) {
+        throw new IllegalStateException(error);
+    }
+}
+
+void main(String[] args) {
+    ToLongBiFunction<String, String> countView =
+        args[0].equals("jedis") ? WithJedis::countView : WithLettuce::countView;
+    for (String page : Arrays.copyOfRange(args, 2, args.length)) {
+        new Thread(() -> count(countView, page, Long.parseLong(args[1]))).start();
     }
 }

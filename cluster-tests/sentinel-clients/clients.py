@@ -13,10 +13,10 @@ import manual
 
 HERE = Path(__file__).resolve().parent
 GO_MODULE = """module count
-go 1.26
+go 1.27
 require github.com/redis/go-redis/v9 v9.24.1
 """
-COPY_JARS = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies"
+COPY_JARS = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies"
 JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", ".:jars/*", "Count"]
 # client: its language, and the command that runs it
 CLIENTS = {
@@ -33,14 +33,6 @@ CLIENTS = {
 }
 
 
-def without_too_new(names):
-    """Debian 12 has Go 1.19."""
-    if "go-redis" in names and int(subprocess.check_output(["go", "env", "GOVERSION"]).split(b".")[1]) < 26:
-        print("skipped: go-redis needs Go 1.26")
-        return [name for name in names if name != "go-redis"]
-    return names
-
-
 def build_commands(language, folder):
     return {
         "python": [["python3", "-m", "pip", "install", "--upgrade",
@@ -50,7 +42,8 @@ def build_commands(language, folder):
         "ruby": [["ruby", "-c", "wbcache.rb"]],
         "go": [["go", "get", "count"], ["go", "vet", "count"], ["go", "build", "count"]],
         "java": [["mvn", "--batch-mode", COPY_JARS, "-DoutputDirectory=jars"],
-                 ["javac", "-Xlint:all,-path", "-Werror", "-cp", "jars/*", *folder.glob("*.java")]],
+                 ["javac", "--release", "25", "-Xlint:all,-path", "-Werror", "-cp", "jars/*",
+                  *folder.glob("*.java")]],
     }[language]
 
 

@@ -157,7 +157,6 @@ def main():
     parser.add_argument("--increments", type=int, default=100000, help="at least so many of each client")
     parser.add_argument("--pause-ms", type=int, default=0, help="between two increments of a loop")
     arguments = parser.parse_args()
-    arguments.clients = clients.without_too_new(arguments.clients)
     sys.stdout.reconfigure(line_buffering=True)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     os.environ.update(CACHE_PASSWORD=PASSWORD, WBCACHE_USER="app", WBCACHE_PASSWORD=PASSWORD)

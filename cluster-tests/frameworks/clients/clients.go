@@ -11,7 +11,7 @@ import (
 	"gopkg.in/redis.v5"
 )
 
-func expect(wanted string, got interface{}, err error) {
+func expect(wanted string, got any, err error) {
 	if err != nil || fmt.Sprint(got) != wanted {
 		log.Panicf("wanted %s, got %v, error %v", wanted, got, err)
 	}

@@ -4,9 +4,9 @@ import org.springframework.boot.SpringApplication;
 
 /** Counts with the classes of spring.md: see ../README.md. An error ends the process. */
 class Load {
-    public static void main(String[] args) {
+    static void main(String[] args) {
         Views views = SpringApplication.run(Blog.class).getBean(Views.class);
-        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+        Thread.setDefaultUncaughtExceptionHandler((_, error) -> {
             error.printStackTrace();
             System.exit(1);
         });
@@ -15,7 +15,7 @@ class Load {
             new Thread(() -> {
                 while (true) {
                     views.count(id);
-                    System.out.println(key + " " + views.current(id));
+                    IO.println(key + " " + views.current(id));
                 }
             }).start();
         }
