@@ -1,6 +1,6 @@
-// ioredis with default options. script.js describes the functions.
+// ioredis 5 with default options. script.js describes the functions.
 'use strict';
-const Redis = require('ioredis');
+const Redis = require('ioredis-5');
 
 let cluster;
 
@@ -25,7 +25,7 @@ async function scan(pattern) {
 }
 
 module.exports = {
-    version: `ioredis ${require('ioredis/package.json').version}`,
+    version: `ioredis ${require('ioredis-5/package.json').version}`,
     connect: async (nodes) => {
         cluster = new Redis.Cluster(nodes);
         cluster.on('error', () => {}); // each command reports its own error

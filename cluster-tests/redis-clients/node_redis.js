@@ -1,10 +1,10 @@
-// node-redis (the package `redis`) with default options. script.js describes the functions.
+// node-redis 5 (the package `redis`) with default options. script.js describes the functions.
 //
 // It keeps the commands for a dead node until that node is back, because it updates its view of the cluster
 // only after MOVED. With WB_LISTENER it has the listener with which an application avoids that: see
 // README.md.
 'use strict';
-const { createCluster, RESP_TYPES } = require('redis');
+const { createCluster, RESP_TYPES } = require('redis-5');
 
 let cluster;
 let bytes; // the same connections; replies are buffers
@@ -52,7 +52,7 @@ function call(words) {
 }
 
 module.exports = {
-    version: `node-redis ${require('redis/package.json').version}`,
+    version: `node-redis ${require('redis-5/package.json').version}`,
     connect: async (nodes) => {
         const rootNodes = nodes.map(({ host, port }) => ({ url: `redis://${host}:${port}` }));
         cluster = createCluster({ rootNodes });

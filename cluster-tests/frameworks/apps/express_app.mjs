@@ -53,7 +53,7 @@ express()
     .use(['/calls', '/session'], sessions)
     .use('/api', limiter)
     .use('/limit', rateLimit({ store, limit: 1e6, windowMs: DAY_S * 1000, keyGenerator: keyOf }))
-    .get('/:name', (request, response, next) => {
-        routes[request.params.name](request).then((result) => response.end(String(result)), next);
+    .get('/:name', async (request, response) => {
+        response.end(String(await routes[request.params.name](request)));
     })
     .listen(Number(process.argv[2]), '127.0.0.1');
