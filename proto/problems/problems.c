@@ -201,9 +201,7 @@ struct problem *problems_sum_up(struct problems *out, enum problem_kind kind, co
     return &out->items[first];
 }
 
-/* Make @text one printable line. Each run of white space becomes one blank. Control characters, and bytes
- * that are not UTF-8, become \xHH. */
-static void make_printable(struct buf *text)
+void problem_make_printable(struct buf *text)
 {
     struct buf line = {0};
     for (size_t i = 0; i < text->len;) {
@@ -240,10 +238,10 @@ void problems_find(const struct problems_input *in, struct problems *out)
     causes_apply(&survey, out);
     survey_deinit(&survey);
     for (size_t i = 0; i < out->n; i++) {
-        make_printable(&out->items[i].title);
-        make_printable(&out->items[i].text);
-        make_printable(&out->items[i].quote);
-        make_printable(&out->items[i].todo);
+        problem_make_printable(&out->items[i].title);
+        problem_make_printable(&out->items[i].text);
+        problem_make_printable(&out->items[i].quote);
+        problem_make_printable(&out->items[i].todo);
     }
 }
 

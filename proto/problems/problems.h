@@ -150,4 +150,8 @@ const char *problem_flush_advice(const char *class, const char *error);
  * NULL if @word does not blame a node. */
 const char *problem_change_obstacle(const char *word);
 
+/* Make @text one printable line. Each run of white space becomes one blank. Control characters, and bytes
+ * that are not UTF-8, become \xHH. */
+void problem_make_printable(struct buf *text);
+
 #endif

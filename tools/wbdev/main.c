@@ -122,6 +122,9 @@ static bool map_tables(struct dev_server *s, unsigned lock_timeout_ms, bool give
         s->maps.may_fit_later = false;
         return false;
     }
+    if (!s->mapped) {
+        schema_note_unflushed(&s->schema, true);
+    }
     s->mapped = true;
     return true;
 }
@@ -175,7 +178,7 @@ static bool start_dev_server(struct dev_server *s)
     if (!schema_open(&s->schema, s->database, settings->schema, settings->wait_s)) {
         return false;
     }
-    /* Nodes with data may own the schema without a mark. Else they halt. */
+    /* Nodes with data may own the schema although its mark is missing. If they do not, they halt. */
     if (s->schema.owner == SCHEMA_OF_ANOTHER && !nodes_have_data(&s->folder)) {
         return complain("the schema %s belongs to a cluster that wbdev did not start, and is left alone. "
                         "Choose another --schema or --database; for a copy, see docs/start/development.md",
@@ -186,6 +189,10 @@ static bool start_dev_server(struct dev_server *s)
             "the database was restored or copied since the nodes in %s used it, and they would write "
             "their old keys to it. Delete the folders node-* there, or the container's volume",
             settings->data);
+    }
+    if (s->schema.was_left_unflushed && !nodes_have_data(&s->folder)) {
+        complain("the last wbdev on this database was killed, or could not flush. "
+                 "Any of its writes that PostgreSQL lacks are LOST");
     }
     if (s->schema.owner != SCHEMA_OF_ANOTHER && !schema_draw_cluster_id(&s->schema)) {
         return false;
@@ -363,9 +370,10 @@ static int run_dev_server(struct dev_server *s)
         return EXIT_FAILURE;
     }
     bool database_stays = s->settings.database != NULL || s->settings.data != NULL;
-    if (database_stays && !nodes_flush(&s->nodes, s->settings.data != NULL) && command.exit_code == 0) {
-        return EXIT_FAILURE;
+    if (database_stays && !nodes_flush(&s->nodes, s->settings.data != NULL)) {
+        return command.exit_code != 0 ? command.exit_code : EXIT_FAILURE;
     }
+    schema_note_unflushed(&s->schema, false);
     return command.exit_code;
 }
 

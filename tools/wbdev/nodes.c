@@ -11,6 +11,7 @@
 #include "proto/base/buf.h"
 #include "proto/base/clock.h"
 #include "proto/level.h"
+#include "proto/problems/problems.h"
 
 enum { START_PATIENCE_MS = 60000, FLUSH_PATIENCE_MS = 10000, REFUSALS_SHOWN = 5, LONG_PATH = PATH_MAX + 32 };
 
@@ -159,9 +160,9 @@ static bool await_serving_nodes(struct nodes *nodes, const struct settings *sett
             return complain("the nodes cannot use the database: %s", news.flush_error);
         }
         if (clock_boot_ms() > deadline_ms) {
-            return complain("the nodes are not ready after a minute; their logs are in %s. %s",
-                settings->data != NULL ? settings->data : "the folder of --data, if you give one",
-                news.flush_error);
+            return complain("the nodes are not ready after a minute; %s%s. %s",
+                settings->data != NULL ? "their logs are in " : "--data keeps their logs",
+                settings->data != NULL ? settings->data : "", news.flush_error);
         }
         if (child_await_signal(20, NULL)) {
             return complain("interrupted");
@@ -246,13 +247,12 @@ static void name_refused_rows(struct wbcache *cache)
     struct wbcache_quarantine list = {.count = REFUSALS_SHOWN};
     wbcache_quarantine_list(cache, &list); /* on failure, the list is empty */
     for (size_t i = 0; i < list.n; i++) {
-        struct buf key = {0};
-        for (size_t at = 0; at < list.rows[i].key_len; at++) {
-            uint8_t c = ((const uint8_t *)list.rows[i].key)[at];
-            buf_printf(&key, c >= ' ' && c < 0x7f ? "%c" : "\\x%02x", c);
-        }
-        complain("PostgreSQL refuses the key %.*s: %s", (int)key.len, key.data, list.rows[i].message);
-        buf_deinit(&key);
+        struct buf text = {0};
+        buf_append(&text, list.rows[i].key, list.rows[i].key_len);
+        buf_printf(&text, ": %s", list.rows[i].message);
+        problem_make_printable(&text);
+        complain("PostgreSQL refuses the key %s", (const char *)text.data);
+        buf_deinit(&text);
     }
 }
 

@@ -145,6 +145,8 @@ bool schema_open(struct schema *schema, const char *database, const char *name, 
             !ask_about_schema(schema,
                 "SELECT bool_and(cluster_id IN (SELECT w.cluster_id FROM @.wbdev w)) FROM @.flush_state",
                 &marked)) ||
+        !ask_about_schema(
+            schema, "SELECT to_regclass('@.wbdev_unflushed') IS NOT NULL", &schema->was_left_unflushed) ||
         !ask_about_schema(schema, "SELECT " IS_COPY, &schema->is_copy)) {
         return false;
     }
@@ -261,6 +263,12 @@ bool schema_read_generation(struct schema *schema, uint64_t *generation)
         read_from_schema(schema, "SELECT (SELECT to_jsonb(m) ->> 'maps' FROM @.meta m)", text, sizeof text);
     *generation = strtoull(text, NULL, 10);
     return ok;
+}
+
+void schema_note_unflushed(struct schema *schema, bool unflushed)
+{
+    PQclear(run_in_schema(schema, unflushed ? "CREATE TABLE IF NOT EXISTS @.wbdev_unflushed ()"
+                                            : "SET LOCAL lock_timeout = '1s'; DROP TABLE @.wbdev_unflushed"));
 }
 
 void schema_close(struct schema *schema)

@@ -14,8 +14,9 @@ struct schema {
     const char *name; /* has only lower case letters, digits and '_' */
     const char *database;
     PGconn *connection;
-    bool is_copy;  /* the database was restored, or copied, since a wbdev has marked it */
-    char mark[40]; /* the id that schema_mark has recorded */
+    bool is_copy;            /* the database was restored, or copied, since a wbdev has marked it */
+    bool was_left_unflushed; /* see schema_note_unflushed */
+    char mark[40];           /* the id that schema_mark has recorded */
     enum schema_owner owner;
     char owner_id[40]; /* with SCHEMA_OF_WBDEV: the id of the cluster of the run before; else "" */
     char new_id[40];   /* from schema_draw_cluster_id; else "" */
@@ -41,6 +42,8 @@ bool schema_read_generation(struct schema *schema, uint64_t *generation);
 bool schema_watch(struct schema *schema, uint64_t *call);
 /* Answer the @call that schema_watch has just given. An empty @error means success. */
 void schema_answer(struct schema *schema, uint64_t call, const char *error);
+/* Record for the next wbdev whether PostgreSQL may lack writes of this one. Does not complain. */
+void schema_note_unflushed(struct schema *schema, bool unflushed);
 /* Also after a failure, or without schema_open if @schema is zeroed. */
 void schema_close(struct schema *schema);
 

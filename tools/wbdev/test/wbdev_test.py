@@ -146,6 +146,7 @@ class Test(unittest.TestCase):
             self.assertNotEqual(row(self.database, "runs", '"order"'), str(count))
             self.assertEqual(server.stop(number), 0, server.errors)
             self.assertIn("not for production", server.errors)
+            self.assertNotIn("LOST", server.errors)
             self.assertEqual(row(self.database, "runs", '"order"'), str(count))
             self.assertEqual(os.listdir(server.tmp), [])
 
@@ -193,6 +194,15 @@ class Test(unittest.TestCase):
         sql(self.database, f"SELECT pg_terminate_backend(pid) {hanging}; DROP FUNCTION hang CASCADE")
         self.assertNotEqual(sql(self.database, "SELECT cluster_id FROM cut.flush_state"), owner)
         self.run_wbdev(0, *options, "--", "true")
+
+    def test_the_next_run_warns_of_the_writes_of_a_killed_one_unless_it_has_their_data(self):
+        options = ("--database", self.database, "--schema", "killed", "--data", ROOT / "killed")
+        self.start(*options).stop(signal.SIGKILL)
+        again = self.start(*options)
+        again.stop(signal.SIGKILL)
+        self.assertNotIn("LOST", again.errors)
+        self.assertIn("LOST", self.run_wbdev(0, *options[:4], "--", "true"))
+        self.assertNotIn("LOST", self.run_wbdev(0, *options[:4], "--", "true"))
 
     def test_data_is_kept_when_a_node_dies(self):
         parent = Path(tempfile.mkdtemp(dir=ROOT))  # which PostgreSQL's user cannot enter
