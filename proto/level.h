@@ -178,6 +178,8 @@ enum {
     LEVEL_RECORD_EVIDENCE = 8,
     /* An operator can erase the records of a key from wb.dropped. */
     LEVEL_ERASURES = 8,
+    /* A mapping can give its copies a maximum age (copy_ages.h). */
+    LEVEL_MAX_AGES = 8,
 };
 
 /* These are functions, not constants, so that a test build can replace them at link time and add a level. */

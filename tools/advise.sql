@@ -14,6 +14,7 @@
     \set seconds 30
 \endif
 \set flush_age_s 0.5
+\set other_share_max 0.1
 \set tables_max 20
 \set partitions_max 8
 \set pages_per_table 2000
@@ -117,7 +118,7 @@ SELECT coalesce(jsonb_agg(s), '[]') AS statements FROM (
     ORDER BY n DESC LIMIT 200) s \gset
 
 -- A mapped table has the cache's trigger, which every role can see. Tables of events and those mapped with
--- watch => false have none: only table mapping, in a schema of the cache, names them.
+-- max_age or watch => false have none: only table mapping, in a schema of the cache, names them.
 SELECT concat($$SELECT tgrelid FROM pg_trigger WHERE tgname = 'wbcache_changed'$$, string_agg(format($$
             UNION SELECT c.oid FROM %s JOIN pg_namespace n ON nspname = table_schema
                 JOIN pg_class c ON relnamespace = n.oid AND relname = table_name$$, oid::regclass), '')
@@ -210,6 +211,9 @@ WITH samples AS ( -- rows as shares of the writes; step - 1 allows for rows that
         least(greatest(changed, ins / writes), 1) AS loaded_share,
         greatest(per_commit, per_call, writes / :xids, 1) AS per_commit,
         per_commit IS NULL AND per_call IS NULL AS unseen,
+        -- The writes that would stay in SQL. Without statements, all updates look alike.
+        CASE WHEN said.kind IN ('adds', 'highest', 'lowest') THEN 1 - said.merged / writes
+            WHEN upd > 0 THEN (ins + del) / writes END AS other_share,
         coalesce(problem, CASE
             WHEN per_call IS NULL AND del > 2 * (ins + upd) THEN 'mostly deletes'
             WHEN per_commit IS NULL AND del = 0 AND NOT thinned THEN 'no written row was found'
@@ -222,6 +226,7 @@ WITH samples AS ( -- rows as shares of the writes; step - 1 allows for rows that
         -- Statements count only if they explain the writes: some are hidden, or mean another schema's table.
         LEFT JOIN LATERAL (
             SELECT sum(s.n) / sum(calls) AS per_call,
+                sum(s.n) FILTER (WHERE kind IN ('adds', 'highest', 'lowest')) AS merged,
                 (array_agg(kind ORDER BY s.n DESC) FILTER (WHERE kind IS NOT NULL))[1] AS kind
             FROM jsonb_to_recordset(:'statements') s (target name[], calls int8, n int8, kind text)
             WHERE target IN (ARRAY[relname], ARRAY[nspname, relname])
@@ -275,6 +280,9 @@ SELECT (SELECT coalesce(jsonb_agg(report), '[]') FROM report) AS report, concat_
                 ELSE 'Not worth it.' END) END,
     nullif(:unlisted, 0) || ' tables with fewer writes were not judged.',
     'Without SELECT on ' || nullif(:'unread_mappings', '') || ', some mapped tables look unmapped.',
+    (SELECT 'Map with max_age, so that no trigger slows their other writes: '
+            || string_agg(name, ', ' ORDER BY name)
+        FROM savings WHERE saved_us > 0 AND other_share >= :other_share_max AND net_us >= :group_us),
     CASE WHEN net_us >= :group_us THEN 'The mapping is only a hint. With the cache installed, '
         'wb.suggest(''table'', ''{columns}'') proposes a call.' END) AS summary
 FROM total \gset

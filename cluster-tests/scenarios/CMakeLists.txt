@@ -123,7 +123,7 @@ wb_scenario(redis redis_promises cluster_redis_callers)
 wb_scenario(redis redis_transactions cluster_redis_callers)
 
 foreach(name apart columns constraints dropped first_start large_members members merges migration options
-             restore reused_ids shared staleness under_fire unwatched watch)
+             max_age restore reused_ids shared staleness under_fire unwatched watch)
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
 wb_long(table_first_start_test)

@@ -18,7 +18,7 @@ add_library(sim_cluster STATIC
             checks/sim_check_transaction.c checks/sim_check_whole.c checks/sim_fault_free.c
             checks/sim_history.c checks/sim_recover_check.c
             tables/sim_tables.c tables/table_calls.c tables/table_clients.c tables/table_commands.c
-            tables/table_resends.c
+            tables/table_ages.c tables/table_resends.c
             tables/table_copies.c tables/table_events.c tables/table_model.c tables/table_native.c
             tables/table_oracle.c tables/table_records.c tables/table_schema.c tables/table_watch.c
             tables/table_trouble.c tables/table_writers.c
@@ -34,7 +34,7 @@ target_link_libraries(sim_cluster PUBLIC
 foreach(source sim_cases.c sim_defects.c checks/sim_check_relay.c tables/table_calls.c tables/table_watch.c
         workloads/sim_recover_defects.c workloads/sim_relay.c workloads/sim_relay_defects.c
         workloads/sim_script.c workloads/sim_large.c tables/sim_tables.c tables/table_native.c
-        tables/table_trouble.c)
+        tables/table_trouble.c tables/table_ages.c)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} text)
   string(REGEX MATCHALL "__wrap_[a-z_]+\\(" wrappers "${text}")

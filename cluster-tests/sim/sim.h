@@ -36,7 +36,8 @@ enum { SIM_TRACE_BYTES = 512, SIM_ACTS_MAX = 1 << 16 };
     X(slow_connects, "slow-connects", 50, "connections to the database that open slowly")                    \
     X(lean, "lean", 80, "few requests, and faults of nodes and network only")                                \
     X(ids, "ids", 400, "with --tables: commands with ids, which their clients send again")                   \
-    X(bad_table, "bad-table", 300, "with --tables: a table that refuses all rows, and a small dirty budget")
+    X(bad_table, "bad-table", 300, "with --tables: a table that refuses all rows, and a small dirty budget") \
+    X(max_age, "max-age", 300, "with --tables: tables without triggers, whose copies have a maximum age")
 
 /* What may go wrong: see sim_faults.c. */
 enum sim_fault {
@@ -275,6 +276,12 @@ struct sim_config {
     X(rows_untried, "rows that went to quarantine without a try")                                            \
     X(shares_used_up, "times that a table had no room, although the budget had")
 
+/* The same for copies with a maximum age. */
+#define SIM_MAX_AGE_COUNTS(X)                                                                                \
+    X(age_waits, "times that a request waited for the load of an old copy")                                  \
+    X(early_loads, "uses of a copy while some waited for their background load")                             \
+    X(old_copies_used, "requests that used a copy beyond its maximum age")
+
 /* The same for recoveries. */
 #define SIM_RECOVER_COUNTS(X)                                                                                \
     X(recoveries, "recoveries")                                                                              \
@@ -341,6 +348,7 @@ struct sim_config {
     SIM_RECOVER_COUNTS(X)                                                                                    \
     SIM_ID_COUNTS(X)                                                                                         \
     SIM_BAD_TABLE_COUNTS(X)                                                                                  \
+    SIM_MAX_AGE_COUNTS(X)                                                                                    \
     SIM_SCRIPT_COUNTS(X)                                                                                     \
     SIM_RELAY_COUNTS(X)                                                                                      \
     SIM_FILTER_COUNTS(X)                                                                                     \

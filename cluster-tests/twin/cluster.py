@@ -14,7 +14,7 @@ from typing import Any, Callable, Iterator
 from connections import Postgres, Redis
 from program import Command
 from reference import RUN
-from tables import Schema
+from tables import MAX_AGE_S, Schema
 
 TOOL = Path(__file__).resolve().parents[2] / "tools/cluster"
 CONNECTIONS = 24  # A command that waits holds up the later ones of its connection.
@@ -124,8 +124,12 @@ class Cluster:
     def catch_up(self) -> None:
         """Wait until the leaders know of all SQL commits.
 
-        A write without an effect waits for that, but gives up after half a second.
+        A write without an effect waits for that, but gives up after half a second. Tables without
+        triggers promise it after their maximum age.
         """
+        if self.schema and self.schema.has_max_age:
+            time.sleep(MAX_AGE_S)
+
         def is_in_time() -> bool:
             began = time.monotonic()
             return set(self.in_all_groups("SREM", "0")) == {0} and time.monotonic() - began < 0.5

@@ -5,10 +5,10 @@ import random
 from typing import Callable, Iterable
 
 from program import FAR_MS, SOON_MS, Command, Step
-from tables import Column, Row, Schema, Table, Values, quote
+from tables import MAX_AGE_S, Column, Row, Schema, Table, Values, quote
 
 FEATURES = ("delete", "expiry", "soft", "foreign", "unique", "computed", "default", "spelling", "rounding",
-            "merges", "clear", "reads", "triggers", "sql", "transactions")
+            "merges", "clear", "reads", "triggers", "sql", "transactions", "ages")
 VALUES = {"text": ["a", "b", "c", "d"], "int": ["3", "7", "0", "12"], "boolean": ["true", "false"] * 2,
           "numeric(10,2)": ["1.50", "4.00", "0.25", "9.99"], "jsonb": ['{"a": 1}', "[1, 2]", "{}", "7"],
           "timestamptz": [f"200{i}-05-01 08:00:00+00" for i in (2, 3, 1, 4)]}
@@ -133,10 +133,15 @@ class DrawSchema(Draw):
                       [self.column(name, role="appends") for name in "ab"])
         if self.may("triggers", 0.25):
             parent.on_delete = f"DELETE FROM {self.choice(['child', 'member'])} WHERE p = OLD.id"
-        return Schema([self.finish(parent, self.randint(2, 5), [{"id": "@1"}, {"id": "@2"}]),
-                       self.finish(child, self.randint(1, 3), [{"p": "@1", "id": "@1"}]),
-                       self.finish(member, self.choice([0, 0, 1, 2]), [{"p": "@1", "who": w} for w in "xy"]),
-                       event, self.finish(string, 0, [{"id": "@1"}])])
+        tables = [self.finish(parent, self.randint(2, 5), [{"id": "@1"}, {"id": "@2"}]),
+                  self.finish(child, self.randint(1, 3), [{"p": "@1", "id": "@1"}]),
+                  self.finish(member, self.choice([0, 0, 1, 2]), [{"p": "@1", "who": w} for w in "xy"]),
+                  event, self.finish(string, 0, [{"id": "@1"}])]
+        schema = Schema(tables)
+        if self.may("ages", 0.3):
+            for table in [parent, string] + [child] * (not schema.cascades):
+                table.options["max_age"] = str(MAX_AGE_S)
+        return schema
 
 
 class DrawProgram(Draw):

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 Values = dict[str, str]  # by column
+MAX_AGE_S = 0.1  # of the copies of tables without triggers
 
 
 def quote(value: str) -> str:
@@ -135,6 +136,10 @@ class Schema:
         """Can the delete of a parent change other rows?"""
         links = "".join(t.by_name["p"].constraint for t in self.tables[1:4])
         return not self.parent.deletes_softly and ("ON DELETE" in links or bool(self.parent.on_delete))
+
+    @cached_property
+    def has_max_age(self) -> bool:
+        return any("max_age" in table.options for table in self.tables)
 
     def table_of(self, key: str) -> Table:
         return self.tables["pcmes".index(key.partition("}:")[2][:1] or key[0])]

@@ -67,7 +67,7 @@ target_link_options(pg_migrator_test PRIVATE LINKER:--wrap=schema_step_sql)
 add_library(catalog_probe STATIC test/catalog_probe.c)
 target_link_libraries(catalog_probe PUBLIC flusher_probe)
 foreach(name map_additions_test map_call_test map_fence_test map_ids_test map_members_test
-             map_pattern_test map_roles_test map_suggest_test)
+             map_max_age_test map_pattern_test map_roles_test map_suggest_test)
   wb_test(${name} SOURCES test/${name}.c LIBS catalog_probe LABELS database)
 endforeach()
 target_compile_definitions(schema_pg_test PRIVATE SQL_PAGE="${CMAKE_SOURCE_DIR}/docs/reference/sql.md")

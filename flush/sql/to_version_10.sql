@@ -13,8 +13,9 @@ ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE updat
     ADD ATTRIBUTE unique_columns int2[], ADD ATTRIBUTE cascaded_columns name[];
 \ir current/move_types.sql
 \ir current/start_table.sql
-ALTER TABLE wb.mapping ADD COLUMN sequence text[];
+ALTER TABLE wb.mapping ADD COLUMN sequence text[], ADD COLUMN max_age_ms int;
 COMMENT ON COLUMN wb.mapping.sequence IS 'Its schema and name; or table, or none. NULL: not chosen.';
+COMMENT ON COLUMN wb.mapping.max_age_ms IS 'Of the nodes'' copies, instead of triggers. NULL: none.';
 ALTER FUNCTION wb.map RENAME TO map_9;
 \ir current/functions.sql
 REVOKE EXECUTE ON FUNCTION wb.map FROM PUBLIC;

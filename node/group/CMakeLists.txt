@@ -5,6 +5,7 @@ wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.
   collections/large_sweep.c collections/large_trees.c
   requests/large_read.c requests/large_write.c
   collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
+  requests/age_wait.c database/copy_ages.c
   requests/budget_wait.c requests/type_wait.c requests/watch_wait.c requests/young_id_wait.c
   requests/flush_rounds.c requests/round_work.c requests/cascade_guards.c requests/round_message.c
   requests/deleted_parents.c requests/revived_rows.c requests/row_defaults.c requests/row_order.c
@@ -43,7 +44,7 @@ foreach(name group_admin_test group_command_test group_expiry_test group_flush_r
              group_invalidate_races_test group_invalidate_test group_once_test group_order_test group_test
              group_transaction_test group_update_test group_verify_load_test group_verify_storm_test
              group_verify_test group_list_test group_retention_test group_change_test group_host_test
-             change_watch_test group_new_mapping_test type_wait_test
+             change_watch_test group_new_mapping_test type_wait_test age_wait_test
              group_retry_test group_counters_test group_events_test group_batch_size_test
              group_collections_test group_split_test group_recovery_test group_lost_rows_test
              group_own_copy_test group_revived_test group_defaults_test dirty_budget_test

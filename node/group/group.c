@@ -256,6 +256,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     propose_limits(group);
     invalidation_drop_outdated(&group->invalidation);
 
+    age_wait_review(&group->evaluator.age_wait);
     budget_wait_turn(&group->evaluator.budget_wait);
     ready_queue_run(&queue->ready, g, evaluate_request, group);
     if (!group_requests_are_held(g)) {
@@ -269,6 +270,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     open_entry_propose_when_due(&group->entry);
     request_queue_propose_barrier(queue);
     invalidation_turn(&group->invalidation);
+    copy_ages_turn(g);
     preload_turn(&group->preload);
     corrections_turn(&group->corrections);
     large_trees_turn(&group->trees);
@@ -300,6 +302,7 @@ void group_on_leader_ready(struct group *group, uint64_t term, uint64_t now_ms)
     flush_session_stop(&g->flush); /* group_turn stops the last term's session, but may not have run yet */
     /* Cancel the loads sent as a follower: they would accept a database that lacks the newest batches. */
     request_queue_cancel_loads(&group->queue);
+    copy_ages_forget(&g->ages); /* the log may have brought older copies since */
     g->leader_ready = true;
     g->term = term;
     g->ready_index = g->state.applied_index;
@@ -364,6 +367,7 @@ static enum status replace_state(struct group *group, struct state_restore *succ
     struct group_context *g = &group->context;
     request_queue_cancel_loads(&group->queue);
     collections_drop_all(&g->collections);
+    copy_ages_forget(&g->ages);
     struct state_drops drops = g->state.drops;
     uint32_t groups = g->state.slots.groups;
     enum status status = state_restore_finish(successor, &g->state);
@@ -589,7 +593,8 @@ uint64_t group_memory(const struct group *group)
     enum { LOAD_BYTES = 256 };
     const struct group_context *g = &group->context;
     return g->state.memory.bytes + g->state.sessions.bytes + g->state.write_ids.bytes + g->overlay.bytes +
-           (uint64_t)g->loads.n * LOAD_BYTES + g->collections.bytes + g->changed_members.bytes;
+           (uint64_t)g->loads.n * LOAD_BYTES + g->collections.bytes + g->changed_members.bytes +
+           g->ages.bytes;
 }
 
 void group_count_memory(struct group *group)

@@ -6,6 +6,7 @@
 
 #include "flush/flush_age.h"
 #include "node/group/collections/changed_members.h"
+#include "node/group/database/copy_ages.h"
 #include "node/group/database/loads.h"
 #include "node/group/database/refresh.h"
 #include "node/group/group.h"
@@ -31,6 +32,7 @@ struct group_context {
     struct state state;     /* what has applied */
     struct overlay overlay; /* writes that this leader has evaluated, and that have not applied */
     struct refreshes refreshes;
+    struct copy_ages ages;
     struct loads loads;             /* keys that are being read from the database */
     struct flush_session flush;     /* the leader's connection to the database */
     struct flush_age age;           /* of this leader */

@@ -279,17 +279,19 @@ struct group_request {
         bool load_for_order;  /* it goes on if its load fails: it needs no row, e.g. only keeps order */
         bool follows_cascade; /* row_order.c has held it up; it stays a blocker during a load */
         bool relies_on_copy;  /* see transaction_rely_on_copy */
-        bool relies_on_type;  /* a column's type has rounded or refused a value: see type_wait.h */
-        bool answered;        /* its answer is computed, and waits for writes to apply or for the lease */
-        bool lease_proved;    /* a barrier that was proposed after its evaluation has applied */
-        bool exceeds_share;   /* WAIT_BUDGET: the budget has room, but not for full_table (dirty_budget.h) */
+        bool relies_on_aged_copy; /* likewise, for a mapping with a maximum age */
+        bool relies_on_type;      /* a column's type has rounded or refused a value: see type_wait.h */
+        bool answered;            /* its answer is computed, and waits for writes to apply or for the lease */
+        bool lease_proved;        /* a barrier that was proposed after its evaluation has applied */
+        bool exceeds_share; /* WAIT_BUDGET: the budget has room, but not for full_table (dirty_budget.h) */
         uint8_t full_table;
         bool in_quarantine; /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
         /* How often it has waited for a tree or for buckets, and staged a value. Eviction could undo that for
          * ever. So from LARGE_TRIES_MAX on, a wait gets no more time, and staging is refused. */
         uint8_t large_waits, stagings;
-        uint32_t keys_counted; /* as hits or loads of their tables */
-        uint32_t writes_made;  /* see transaction_writes_made */
+        uint64_t age_wait_end_ms; /* see age_wait.h; 0: it has not waited */
+        uint32_t keys_counted;    /* as hits or loads of their tables */
+        uint32_t writes_made;     /* see transaction_writes_made */
         /* See row_order.h. */
         uint8_t row_need;         /* enum row_need */
         bool loads_without_flush; /* with `row_need`: see transaction_need_kept_columns */

@@ -273,6 +273,10 @@ static void fill_maps_status(const struct node *n, struct arena *arena, Wbrpc__S
     out->has_watch_lag_ms = out->has_watch_late_ms = n->config->watch;
     out->watch_lag_ms = change_watch_lag_ms(watch, clock_boot_ms());
     out->watch_late_ms = change_watch_late_ms(watch, clock_boot_ms());
+    out->has_old_copies_used = 1;
+    out->old_copies_used = n->host.siblings.old_copies_used;
+    out->has_old_copy_used_ago_ms = out->old_copies_used > 0;
+    out->old_copy_used_ago_ms = clock_boot_ms() - n->host.siblings.old_copy_used_ms;
     out->has_old_triggers = 1;
     out->old_triggers = change_watch_sees_old_triggers(watch);
     const struct maps *newest = NULL;

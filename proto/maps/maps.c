@@ -247,6 +247,7 @@ static bool maps_read(struct maps *maps)
         map_note_columns(&all[i]);
         maps->any_ordered = maps->any_ordered || map_has_dependents(&all[i]) || all[i].unique_bits != 0 ||
                             map_revives_columns(&all[i]);
+        maps->any_max_ages = maps->any_max_ages || map_has_max_age(&all[i]);
         maps->any_movable = maps->any_movable || all[i].cascaded_bits != 0;
         maps_note_sequences(maps, &all[i]);
     }

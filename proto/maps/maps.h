@@ -87,6 +87,7 @@ struct maps {
     bool any_ordered;     /* some mapping has dependents or unique columns, or revives columns */
     bool any_movable;     /* some mapping has cascaded_bits */
     bool any_sequences;   /* some field has a wbmap.Field.sequence */
+    bool any_max_ages;    /* some mapping has a wbmap.Map.max_age_ms */
     struct bytes encoded; /* a wbmap.Maps */
     struct arena arena;
 };
@@ -110,6 +111,15 @@ static inline uint32_t maps_count(const struct maps *maps)
 static inline bool maps_have_sequence(const struct maps *maps)
 {
     return maps != NULL && maps->any_sequences;
+}
+static inline bool maps_have_max_age(const struct maps *maps)
+{
+    return maps != NULL && maps->any_max_ages;
+}
+/* Do the copies of @map (may be NULL) have a maximum age, instead of triggers that report changes? */
+static inline bool map_has_max_age(const struct map *map)
+{
+    return map != NULL && map->def->max_age_ms != 0;
 }
 /* The mapping of @key, or NULL. */
 const struct map *maps_find(const struct maps *maps, struct bytes key);

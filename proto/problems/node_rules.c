@@ -255,7 +255,7 @@ static bool is_unprotected(const struct survey *s, const struct problems_node *n
 bool problem_maps_need_watch(const struct maps *maps)
 {
     for (uint32_t i = 0; i < maps_count(maps); i++) {
-        if (maps->all[i].kind->read_back) {
+        if (maps->all[i].kind->read_back && !map_has_max_age(&maps->all[i])) {
             return true;
         }
     }
@@ -275,6 +275,12 @@ static bool has_late_watch(const struct survey *s, const struct problems_node *n
 {
     enum { LATE_MS = 1000 };
     return node->status->watch_lag_ms > LATE_MS && !has_lost_watch(s, node) && !group_rules_see_outage(s);
+}
+
+static bool has_used_old_copies(const struct survey *s, const struct problems_node *node)
+{
+    enum { RECENT_MS = 10000 };
+    return node->status->has_old_copy_used_ago_ms && node->status->old_copy_used_ago_ms < RECENT_MS;
 }
 
 /* Is `watch` off although tables are mapped? An older release does not report the setting, only that it does
@@ -304,6 +310,9 @@ static const struct {
     {PROBLEM_WATCH_LATE, has_late_watch, "changes by others reach ", " more than a second late",
         "Reads may return what SQL has changed since.",
         "Look for an overloaded PostgreSQL, a lock on the cache's tables, or `watcher-down` in the log."},
+    {PROBLEM_OLD_COPIES, has_used_old_copies, "copies beyond their max_age were just used by ", "",
+        "Their rows could not be loaded in time, so reads may lack older changes by SQL.",
+        "Look for an absent or overloaded PostgreSQL, or a lock on a mapped table."},
     {PROBLEM_UNWATCHED, has_no_watch, "mapped tables are not watched by ", "",
         "What others change there is not seen while its key is in memory.",
         "Set `watch = true` on all nodes: see docs/guides/tables.md."},

@@ -54,6 +54,7 @@
     X(WRITE_IDS_FORGOTTEN, "write-ids-forgotten", WARNING)                                                   \
     X(WATCH_LOST, "watch-lost", WARNING)                                                                     \
     X(WATCH_LATE, "watch-late", WARNING)                                                                     \
+    X(OLD_COPIES, "old-copies", WARNING)                                                                     \
     X(SEQUENCE_BEHIND, "sequence-behind", WARNING)                                                           \
     X(CHANGES_PILE_UP, "changes-pile-up", WARNING)                                                           \
     X(OLD_TRIGGERS, "old-triggers", WARNING)                                                                 \

@@ -612,6 +612,15 @@ TEST(a_watch_is_late_or_has_old_triggers)
     expect_everywhere("database-away, old-triggers", NULL);
 }
 
+TEST(old_copies_are_reported_for_some_seconds)
+{
+    begin(3);
+    first->has_old_copy_used_ago_ms = w.nodes[2].status.has_old_copy_used_ago_ms = 1;
+    first->old_copy_used_ago_ms = 10000;
+    w.nodes[2].status.old_copy_used_ago_ms = 9999;
+    expect_everywhere("old-copies 2", "*max_age*");
+}
+
 TEST(a_table_of_events_needs_no_watch)
 {
     begin(3);

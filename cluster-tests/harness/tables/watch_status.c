@@ -22,7 +22,8 @@ struct watch_status watch_status_of(const struct wbcache_status *status, unsigne
     struct watch_status out = {.tables = reply->tables_watched,
         .old_triggers = reply->old_triggers,
         .lag_ms = reply->watch_lag_ms,
-        .late_ms = reply->watch_late_ms};
+        .late_ms = reply->watch_late_ms,
+        .old_copies_used = reply->old_copies_used};
     arena_deinit(&arena);
     return out;
 }

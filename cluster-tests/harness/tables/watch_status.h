@@ -10,6 +10,7 @@ struct watch_status {
     bool tables; /* the node hears of changes in all mapped tables */
     bool old_triggers;
     uint64_t lag_ms, late_ms;
+    uint64_t old_copies_used;
 };
 
 /* All zero if @node did not answer. Any thread. */

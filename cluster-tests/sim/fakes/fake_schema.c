@@ -284,7 +284,8 @@ static void message_fill(struct map_message *m, const struct fake_schema *schema
     PUT(def, discards_duplicates, t->discards);
     PUT(def, records_drops, true);
     PUT(def, cascades, table_is_cascaded(t));
-    PUT(def, level, LEVEL_FOLLOWS);
+    PUT(def, level, t->max_age_ms != 0 ? LEVEL_MAX_AGES : LEVEL_FOLLOWS);
+    PUT(def, max_age_ms, t->max_age_ms);
     PUT(def, facts, t->facts);
     for (unsigned child = 1; table == 0 && child < FAKE_TABLES; child++) {
         PUT(def, is_referenced, def->is_referenced || schema->tables[child].link != LINK_NONE);
@@ -388,6 +389,9 @@ void fake_schema_map_sql(const struct fake_schema *schema, unsigned table, struc
     }
     for (enum fake_role role = ROLE_READS; role <= ROLE_FOLLOWS; role++) {
         put_role_argument(t, role, out);
+    }
+    if (t->max_age_ms != 0) {
+        buf_printf(out, ", max_age => %g", t->max_age_ms / 1000.0);
     }
     buf_printf(out, "%s%s%s%s%s);", t->creates ? "" : ", creates => false",
         t->forbids_deletes ? ", deletes => false" : "", t->expires ? ", expires => 'expires'" : "",

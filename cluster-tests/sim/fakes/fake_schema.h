@@ -58,6 +58,7 @@ struct fake_table {
     enum { ON_DELETE_CASCADE, ON_DELETE_RESTRICT, ON_DELETE_SET_NULL } on_delete;
     bool creates, expires, discards;
     bool forbids_deletes;
+    uint32_t max_age_ms;   /* 0: it has triggers */
     bool hides;            /* deletes are soft */
     bool unmapped, broken; /* by wb.unmap; by ALTER TABLE */
     unsigned first_field;  /* the mapping lists the columns from this one on */

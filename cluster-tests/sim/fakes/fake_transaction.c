@@ -347,7 +347,8 @@ static void store_tuples(struct fake_db *db, const struct fake_flush *f)
     for (unsigned row = 0; row < FAKE_ROWS; row++) {
         db->content.tuples.all[row] = f->after.all[row];
         db->content.tuples.all[row].old = f->after.all[row].exists;
-        if (f->cascaded[row] && fake_row_is_possible(f->schema, row)) {
+        if (f->cascaded[row] && fake_row_is_possible(f->schema, row) &&
+            fake_table_of(f->schema, row)->max_age_ms == 0) {
             fake_changes_add(
                 changes, changes->n_running - 1, fake_row_table(row) + 1, fake_row_key(f->schema, row));
         }

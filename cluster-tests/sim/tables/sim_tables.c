@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/sim/tables/table_ages.h"
 #include "cluster-tests/sim/tables/table_clients.h"
 #include "cluster-tests/sim/tables/table_copies.h"
 #include "cluster-tests/sim/tables/table_records.h"
@@ -453,8 +454,9 @@ static const char *judge_end_of_row(struct sim_tables *t, unsigned row)
     if (leader == NULL || (row % FAKE_FAMILY == 0 && !table_copies_check(&t->oracle, fake_row_id(row)))) {
         return "its leader still has work";
     }
-    if (r->changed_us != 0 && r->changed_us >= table_watch_known_us(leader->node)) {
-        return "the watch has not heard of it";
+    if (r->changed_us != 0 &&
+        r->changed_us >= table_ages_known_us(leader->node, &t->schema, row, sim->clock.now_us)) {
+        return "its leader need not know of its change yet";
     }
     if (fake_tuple_is_live(stored) && stored->expires_ms != 0 && !(r->troubled && r->refused_index != 0) &&
         r->copy != COPY_AWAITS_FLUSH &&
@@ -590,7 +592,9 @@ void sim_tables_start(struct sim *sim)
     struct sim_clock *clock = &sim->clock;
     struct sim_tables *t = sim->tables = xcalloc(1, sizeof *t);
     t->sim = t->events.sim = sim;
-    sim->db.content.schema = t->schema = table_schema_draw(clock);
+    t->schema = table_schema_draw(clock);
+    table_ages_draw(sim, &t->schema);
+    sim->db.content.schema = t->schema;
     t->habits = table_habits_draw(clock);
     for (unsigned change = 0; change < TABLE_CHANGES; change++) {
         t->changes[change] = change == CHANGE_NOTHING ? 1 : sim_weight(clock, 1);

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/sim/tables/table_ages.h"
 #include "cluster-tests/sim/tables/table_commands.h"
 #include "cluster-tests/sim/tables/table_copies.h"
 #include "cluster-tests/sim/tables/table_resends.h"
-#include "cluster-tests/sim/tables/table_watch.h"
 #include "node/group/group_private.h"
 #include "node/redis_port/pending.h"
 #include "proto/base/alloc.h"
@@ -236,6 +236,28 @@ static bool call_names_row_key(const struct table_call *call, unsigned row)
     return false;
 }
 
+static bool call_only_adds_to(const struct table_call *call, unsigned row)
+{
+    for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
+        if (c->row == row && c->verb != VERB_ADD) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* @call must find the changes of @row before this time. A write that leaves something undone gets no maximum
+ * age. */
+static uint64_t find_known_us(const struct table_calls *calls, const struct table_call *call,
+    const struct sim_node *n, const struct group_request *r, unsigned row)
+{
+    const struct fake_schema *schema = calls->oracle->schema;
+    if (r->progress.relies_on_aged_copy && fake_table_of(schema, row)->max_age_ms != 0) {
+        return call->sent_us;
+    }
+    return table_ages_known_us(n, schema, row, call->sent_us);
+}
+
 /* An undeleted copy gets these columns only from a load. */
 static unsigned columns_kept_while_hidden(const struct fake_table *t)
 {
@@ -260,7 +282,7 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
         .term = g->term,
         .writes_before = g->writes_accepted,
         .stamp_ms = r->stamp_ms,
-        .known_us = table_watch_known_us(n),
+        .known_us = UINT64_MAX,
         .owner = primary->sequence.owners[fake_row_id(call_first_row(call))],
         .is_modelled = maps_generation(g->state.maps) == call->generation && g->state.level == level_max()};
     for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
@@ -270,6 +292,8 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
     }
     for_each_row_of (row, call) {
         const struct oracle_row *known = &calls->oracle->rows[row];
+        const uint64_t known_us = find_known_us(calls, call, n, r, row);
+        e->known_us = known_us < e->known_us ? known_us : e->known_us;
         /* A new leader must first correct its preloaded collections. The lag includes only SQL's changes. */
         bool awaits_correction = (known->troubled || (!n->sim->config->watch && known->foreign_parts != 0)) &&
                                  changed_members_are_pending(&g->changed_members);
@@ -286,6 +310,10 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
             call_names_row_key(call, row) && table_copies_disagree(g, calls->oracle->schema, row);
         e->found_parts[row % FAKE_FAMILY] =
             table_copy_read(g, calls->oracle->schema, row, &e->found[row % FAKE_FAMILY]);
+        if (call_only_adds_to(call, row) && table_ages_copy_is_old(g, calls->oracle->schema, row) &&
+            !e->is_away) {
+            e->found_parts[row % FAKE_FAMILY] = 0; /* it must act as without a copy */
+        }
         struct key_lookup k;
         key_lookup(g, fake_row_key(calls->oracle->schema, row), VIEW_NEWEST, 0, &k);
         e->found_null[row % FAKE_FAMILY] = k.now.null_row;
@@ -316,6 +344,14 @@ void __wrap_request_move(struct group_request *r, enum request_state next, struc
         list_push_back(&newest.calls->proposed, &e->link);
     }
     __real_request_move(r, next, list);
+}
+
+void table_calls_excuse_copies(const struct group_request *r)
+{
+    struct evaluation *e = &newest.evaluation;
+    if (r == newest.request) {
+        e->known_us = e->call->known_us = 0;
+    }
 }
 
 void table_calls_end_evaluation(void)

@@ -71,6 +71,8 @@ struct table_call *table_calls_find(const struct table_calls *calls, const struc
 /* The leader @s has evaluated @call as @r. @reply must stay valid until table_calls_end_evaluation. */
 void table_calls_evaluated(struct table_calls *calls, struct table_call *call, const struct sim_replica *s,
     const struct group_request *r, const struct buf *reply);
+/* The evaluation of @r has used a copy beyond its maximum age, and its node says so. */
+void table_calls_excuse_copies(const struct group_request *r);
 /* The group is done with the request that it has evaluated last. */
 void table_calls_end_evaluation(void);
 

@@ -2,7 +2,7 @@
 
 #include <math.h>
 
-#include "cluster-tests/sim/tables/table_watch.h"
+#include "cluster-tests/sim/tables/table_ages.h"
 #include "node/group/group_private.h"
 #include "node/state/values/value_hash.h"
 #include "node/state/values/value_set.h"
@@ -104,7 +104,8 @@ bool table_copies_check(struct table_oracle *o, unsigned id)
         struct key_lookup k;
         if (!fake_row_is_possible(o->schema, row) || t->broken || t->unmapped ||
             r->copy == COPY_AWAITS_FLUSH ||
-            (r->changed_us != 0 && r->changed_us >= table_watch_known_us(s->node))) {
+            (r->changed_us != 0 &&
+                r->changed_us >= table_ages_known_us(s->node, o->schema, row, o->sim->clock.now_us))) {
             continue;
         }
         key_lookup(g, fake_row_key(o->schema, row), VIEW_NEWEST, 0, &k);
@@ -112,7 +113,9 @@ bool table_copies_check(struct table_oracle *o, unsigned id)
             (k.entry != NULL && (state_entry_dirty(k.entry) || state_entry_needs_reload(k.entry)))) {
             continue;
         }
-        check_clean_copy(o, g, row);
+        if (!table_ages_copy_is_old(g, o->schema, row)) {
+            check_clean_copy(o, g, row);
+        }
         /* SQL has hidden the row before a new expiry reached it. The cache has seen the other order. */
         const struct fake_tuple *stored = &o->sim->db.content.tuples.all[row];
         const bool seems_expired = (r->foreign_parts & PART_LIFE) != 0 && stored->hidden &&

@@ -230,7 +230,7 @@ static void note_foreign_change(struct table_oracle *o, unsigned row, unsigned p
         r->linked_us = r->changed_us;
     }
     r->foreign_parts |= (parts & PART_LIFE) != 0 ? PART_ALL : parts;
-    if (!o->sim->db.changes.has_triggers) {
+    if (!o->sim->db.changes.has_triggers && fake_table_of(o->schema, row)->max_age_ms == 0) {
         r->copy = COPY_AWAITS_FLUSH;
     }
     if ((parts & (PART_LIFE | PART_EXPIRY)) == 0) {

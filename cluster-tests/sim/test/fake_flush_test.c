@@ -232,6 +232,7 @@ TEST(the_fake_flush_does_what_the_real_one_does)
             .steps = 10,
             .tables = true,
             .watch = true,
+            .max_age = seed % 4 == 0,
             .names_faults = true,
             .faults = 1U << FAULT_OUTAGE | 1U << FAULT_REFUSAL | 1U << FAULT_TRAVEL,
             .on_try = on_try};

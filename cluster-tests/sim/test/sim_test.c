@@ -87,6 +87,14 @@ TEST(runs_with_a_bad_table_reach_every_count)
     SIM_BAD_TABLE_COUNTS(ASSERT_REACHED)
 }
 
+TEST(runs_with_a_maximum_age_reach_every_count)
+{
+    struct sim_result sum = {0};
+    run_seeds((struct sim_config){.tables = true, .watch = true, .max_age = true}, 1, 12, &sum);
+    SIM_MAX_AGE_COUNTS(ASSERT_REACHED)
+    assert_true(sum.replies_judged > sum.replies_unjudged);
+}
+
 TEST(runs_with_large_values_reach_every_count)
 {
     struct sim_result sum = {0};

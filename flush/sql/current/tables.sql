@@ -136,7 +136,8 @@ CREATE TABLE wb.mapping (
     merges jsonb NOT NULL DEFAULT '{}',
     from_zero text[],
     discards text[],
-    sequence text[]);
+    sequence text[],
+    max_age_ms int);
 COMMENT ON TABLE wb.mapping IS 'What map() has stored; see view maps. Never change it by hand.';
 COMMENT ON COLUMN wb.mapping.columns IS 'First those of the key, then the other fields, then the rest.';
 COMMENT ON COLUMN wb.mapping.roles IS 'For each column: key, or the argument that named it (fields, reads, '
@@ -163,6 +164,7 @@ COMMENT ON COLUMN wb.mapping.merges IS 'By the name of a column: its argument of
 COMMENT ON COLUMN wb.mapping.from_zero IS 'The counters whose DEFAULT new rows ignore. NULL: not chosen.';
 COMMENT ON COLUMN wb.mapping.discards IS 'The refused rows that are given up. NULL: not chosen.';
 COMMENT ON COLUMN wb.mapping.sequence IS 'Its schema and name; or table, or none. NULL: not chosen.';
+COMMENT ON COLUMN wb.mapping.max_age_ms IS 'Of the nodes'' copies, instead of triggers. NULL: none.';
 
 -- Two standbys can be promoted to the same timeline, and nothing that an ordinary role may read tells them
 -- apart. So the first node that connects to a timeline leaves a random mark there (SCHEMA_IDENTIFY_SERVER).

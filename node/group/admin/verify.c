@@ -81,6 +81,9 @@ static enum comparability comparability_of(const struct group_context *g, const 
     if (state_entry_dirty(e) || overlay_find(&g->overlay, state_entry_key(e)) != NULL) {
         return DIRTY;
     }
+    if (map_has_max_age(maps_find(g->state.maps, state_entry_key(e)))) {
+        return GONE; /* it may differ */
+    }
     if (state_entry_blind(e) || state_entry_is_event(e)) {
         return GONE; /* it is only retained, and answers no read */
     }

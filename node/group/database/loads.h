@@ -17,10 +17,17 @@
 #include "node/group/request.h"
 #include "proto/base/hash_table.h"
 
+/* When a load was sent. Its row has all commits before that. */
+struct load_time {
+    uint64_t ms;
+    uint64_t last_request; /* the number of the last request that had arrived */
+};
+
 struct load {
     struct list link;          /* in load_batch.loads, or in one of the lists in `struct loads` */
     struct list waits;         /* of load_wait.of_load */
     struct hash_link in_table; /* of loads.by_key */
+    struct load_time sent;
     bool dead;
     bool written; /* dead because of a write; the key is known now, but requests may still wait */
     bool invalidated;
@@ -53,6 +60,7 @@ struct load_wait {
 struct load_batch {
     struct list link; /* in loads.sent */
     uint64_t token;
+    uint64_t sent_ms;
     /* state.flush.last_batch at the time of sending; the database must have that batch */
     uint64_t last_batch;
     uint64_t rewinds;      /* state.rewinds.n at the time of sending */
@@ -99,6 +107,8 @@ uint64_t loads_heard_ms(const struct loads *l);
 struct load_batch *loads_next_batch(struct loads *l, uint32_t max, const struct maps *maps);
 /* Whether the batch that was made last still waits for its answer. */
 bool loads_last_batch_is_pending(const struct loads *l);
+/* When the oldest unanswered batch of @map was sent; @now_ms if there is none. */
+uint64_t loads_oldest_sent_ms(const struct loads *l, const struct map *map, uint64_t now_ms);
 /* Take the answered batch of @token out of `sent`: the "removed batch" below. NULL: it was cancelled. */
 struct load_batch *loads_remove_batch(struct loads *l, uint64_t token);
 /* Finish a load of a removed batch, or a held one. Requests that wait for nothing else are moved to

@@ -117,8 +117,11 @@ static void load_batch_send(struct read_through *t, struct load_batch *batch)
         load_batch_fail(t, batch, STATUS_DATABASE_DOWN, batch->map->def->broken);
         return;
     }
+    batch->sent_ms = g->now_ms;
     list_for_each (it, next, &batch->loads) {
-        keys[n++] = list_entry(it, struct load, link)->key;
+        struct load *load = list_entry(it, struct load, link);
+        load->sent = (struct load_time){g->now_ms, t->queue->last_number};
+        keys[n++] = load->key;
     }
     t->selects++;
     t->gather_until_ms = g->now_ms + GATHER_MS;
@@ -182,11 +185,22 @@ static void handle_unusable_rows(struct read_through *t, const struct load_resul
         if (copy != NULL) {
             collection_drop(&g->collections, copy); /* it cannot be corrected; its next load says why */
         }
-        const struct state_entry *e = state_find(&g->state, result->bad[i]);
+        struct state_entry *e = state_find(&g->state, result->bad[i]);
         if (e != NULL && state_entry_row(e) != NULL) {
             list_remove(&state_entry_row(e)->reload);
+        } else if (e != NULL && map_has_max_age(maps_find(g->state.maps, result->bad[i]))) {
+            state_forget(&g->state, e); /* it cannot be confirmed; the next load says why */
         }
     }
+}
+
+/* Has a load that only checks the age of the clean copy @e (may be NULL) found it unchanged? Then the copy
+ * keeps its version, which a client may WATCH, and its rank for the eviction. */
+static bool copy_is_confirmed(
+    const struct group_context *g, const struct state_entry *e, const struct load_row *row)
+{
+    return row != NULL && state_entry_present(e) && !state_entry_outdated(&g->state, e) &&
+           map_has_max_age(maps_find(g->state.maps, row->key)) && database_row_equals_entry(row, e);
 }
 
 /* Update the state with @row (NULL: there is none), the database's row for the key of @load. */
@@ -199,6 +213,12 @@ static void apply_loaded_row(struct group_context *g, struct load *load, const s
     struct state_entry *e = state_find(&g->state, load->key);
     if (e != NULL && state_entry_row(e) != NULL) {
         return; /* a dirty or retained copy of a mapped row: see reload.h */
+    }
+    if (overlay_find(&g->overlay, load->key) == NULL) {
+        copy_ages_confirm(g, load);
+    }
+    if (copy_is_confirmed(g, e, row)) {
+        return;
     }
     if (e != NULL && (e->mapped || state_entry_outdated(&g->state, e))) {
         INVARIANT(!state_entry_dirty(e) && state_entry_flushed(e) == NULL && "a load replaces only a copy");

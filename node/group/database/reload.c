@@ -55,6 +55,7 @@ void reload_reported_key(struct group_context *g, struct bytes key)
 struct unflushed {
     uint64_t changed_columns;
     uint64_t stale_fields; /* see state_row_stale_fields */
+    bool hides_row;        /* some of the columns are stored already, and SQL may have changed them since */
     struct sums sums;
 };
 
@@ -63,6 +64,7 @@ static void find_unflushed(const struct group_context *g, const struct state_row
     const struct pending_write *w, uint64_t last_batch, struct unflushed *out)
 {
     out->changed_columns = overlay_changed_columns(&g->overlay, w);
+    out->hides_row = false;
     sums_init(&out->sums);
     bool applied_sums_count = overlay_add_pending_sums(&g->overlay, w, &out->sums);
     if (row == NULL) {
@@ -73,6 +75,7 @@ static void find_unflushed(const struct group_context *g, const struct state_row
     const struct state_batch *batch = state_entry_batch(row->entry);
     const bool has_batch = batch != NULL && batch->id <= last_batch;
     out->changed_columns |= row->changed | (row->batched & ~(has_batch ? CHANGED_MADE | CHANGED_BARE : 0));
+    out->hides_row = has_batch && (row->batched & ~(CHANGED_MADE | CHANGED_BARE)) != 0;
     if (state_row_deletes_again(row)) {
         out->changed_columns |= CHANGED_DELETED; /* the database has gone back to a row that was deleted */
     }
@@ -269,6 +272,7 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         if (w == NULL) {
             row->missing = true;
             list_remove(&row->reload);
+            copy_ages_confirm(g, load);
         }
         return;
     }
@@ -293,6 +297,9 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         list_remove(&row->reload);
     }
     refreshes_on_merged(g, load->key);
+    if (!unflushed.hides_row) {
+        copy_ages_confirm(g, load);
+    }
 }
 
 /* ---- Retained copies ---- */
@@ -407,6 +414,7 @@ void reload_rows(struct open_entry *entry, struct load_batch *batch, uint64_t la
         if (w != NULL || state_entry_dirty(e)) {
             reload_dirty(entry, load, row, w, last_batch);
         } else if (!load->dead) {
+            copy_ages_confirm(g, load);
             reload_retained(e, load, &pending);
         }
     }

@@ -11,6 +11,7 @@
 void evaluator_init(struct evaluator *e, struct open_entry *entry)
 {
     *e = (struct evaluator){.context = entry->context, .order = entry->order, .entry = entry};
+    e->age_wait.order = entry->order;
     e->budget_wait.order = entry->order;
     e->type_wait.order = entry->order;
     e->watch_wait.order = entry->order;
@@ -571,7 +572,7 @@ static bool postpone_if_incomplete(struct evaluator *e, struct transaction *t, e
         CHECK(t->seen != NULL && t->seen == e->context->overlay.open);
         request_order_postpone(e->order, t->request, REQUEST_WAIT_OVERLAY, &t->seen->readers);
     } else if (!type_wait_if_needed(&e->type_wait, t->request)) {
-        return row_order_wait_after_function(e->entry->rounds, t) ||
+        return row_order_wait_after_function(e->entry->rounds, t) || age_wait_if_needed(&e->age_wait, t) ||
                (!transaction_is_refused(t) && (young_id_wait_if_needed(&e->young_id_wait, t) ||
                                                   watch_wait_if_needed(&e->watch_wait, t->request)));
     }
@@ -584,6 +585,7 @@ static enum evaluated evaluate_transaction(struct evaluator *e, struct transacti
     struct group_request *r = t->request;
     const struct key_lookup *only = t->has_one_key ? transaction_lookup(t, request_key(r, 0)) : NULL;
     count_new_keys(t);
+    age_wait_start_loads(&e->age_wait, t);
     if (request_order_wait_for_keys(e->order, r, t->stamp_ms, only) ||
         row_order_wait_before_expiry(e->entry->rounds, t)) {
         return EVALUATED;

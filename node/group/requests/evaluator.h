@@ -13,6 +13,7 @@
 #ifndef WB_NODE_EVALUATOR_H
 #define WB_NODE_EVALUATOR_H
 
+#include "node/group/requests/age_wait.h"
 #include "node/group/requests/budget_wait.h"
 #include "node/group/requests/retries.h"
 #include "node/group/requests/type_wait.h"
@@ -23,6 +24,7 @@ struct evaluator {
     struct group_context *context;
     struct request_order *order;
     struct open_entry *entry;
+    struct age_wait age_wait;
     struct budget_wait budget_wait;
     struct watch_wait watch_wait;
     struct type_wait type_wait;

@@ -79,6 +79,7 @@ static void drop_refused_entry(struct open_entry *e, enum status status)
     struct list *link;
     collections_on_refused(&e->context->collections);
     refreshes_on_refused(&e->context->refreshes);
+    copy_ages_forget(&e->context->ages); /* the entry may have had merges */
     while ((link = list_pop_front(&p->writers)) != NULL) {
         request_finish(list_entry(link, struct group_request, link), status, NULL);
     }

@@ -173,10 +173,9 @@ bool request_order_wait_for_related(
 
 /* ---- Which loads a request waits for ---- */
 
-/* Does @r do nothing with its @i'th key, a row of @map, but add to it? A transaction can write a hash without
- * reading it in no other way. A blind write of a string may be a SET, so its rules apply, unless those of an
- * addition are stricter. */
-static bool request_only_adds(const struct group_request *r, uint32_t i, const struct map *map)
+/* A transaction can write a hash without reading it in no other way. A blind write of a string may be a SET,
+ * so its rules apply, unless those of an addition are stricter. */
+bool request_only_adds(const struct group_request *r, uint32_t i, const struct map *map)
 {
     if (!map_allows(map, MAP_USE_ADD) || maps_find_collection(map->owner, request_key(r, i)) != NULL) {
         return false;

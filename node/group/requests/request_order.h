@@ -49,6 +49,8 @@ bool request_order_wait_for_keys(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only);
 /* False if @r writes its @i'th key blindly. */
 bool request_reads_key(const struct group_request *r, uint32_t i);
+/* Does @r do nothing with its @i'th key, a row of @map, but add to it? */
+bool request_only_adds(const struct group_request *r, uint32_t i, const struct map *map);
 /* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if @k has
  * a delete that an addition would undo, although it must not. */
 bool addition_needs_row(const struct map *map, const struct key_lookup *k);

@@ -109,7 +109,7 @@ bool transaction_has_value(const struct transaction *t, struct bytes key);
  * flush will not overwrite a row that another program inserts meanwhile. */
 void transaction_expect_absent(struct transaction *t, struct bytes key);
 /* Call this if a command might write more to @key if the copy had the newest changes by SQL. For a mapped key
- * the function may then be called again: see watch_wait.h. */
+ * the function may then be called again: see watch_wait.h and age_wait.h. */
 void transaction_rely_on_copy(struct transaction *t, struct bytes key);
 /* A number that changes with each write of a key or a member. */
 uint32_t transaction_writes_made(const struct transaction *t);

@@ -20,7 +20,9 @@ const struct map *transaction_map(const struct transaction *t, struct bytes key)
 void transaction_rely_on_copy(struct transaction *t, struct bytes key)
 {
     const struct map *map = transaction_map(t, key);
-    if (map != NULL && map->kind->read_back) {
+    if (map_has_max_age(map)) {
+        t->request->progress.relies_on_aged_copy = true;
+    } else if (map != NULL && map->kind->read_back) {
         t->request->progress.relies_on_copy = true;
     }
 }

@@ -33,7 +33,8 @@ void transaction_note_read(struct transaction *t, struct pending_write *w)
 bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     const struct pending_write *w, struct transaction_value *applied)
 {
-    if (w->conn_id == t->request->conn_id || w->shared) {
+    if (w->conn_id == t->request->conn_id || w->shared ||
+        copy_ages_need_pending(t->context, transaction_map(t, key))) {
         return false;
     }
     struct key_lookup k;

@@ -23,6 +23,7 @@ struct test_table {
     /* The enum value_type of collections. Their keys are the prefix, "id" and "}", and the first of `fields`
      * is the member. */
     uint8_t collection;
+    uint32_t max_age_ms;
 };
 
 struct maps *test_tables_create(uint64_t generation, const struct test_table *tables);

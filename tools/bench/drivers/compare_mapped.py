@@ -1,11 +1,14 @@
-"""What a mapping costs the application's own statements: the same UPDATEs on a mapped and an unmapped table.
+"""What a mapping costs the application's own statements: the same UPDATEs on three tables.
 
+One is unmapped, one is mapped with triggers, and one with a max_age of 10 s.
 It starts a cluster of three watching nodes with a PostgreSQL of its own ($WBCACHE_PG_BINDIR chooses the
-version), and prints medians in Markdown. The two tables take turns in each round. Commits come from 32
+version), and prints medians in Markdown. The tables take turns in each round. Commits come from 32
 clients, with a commit_delay of 2 ms in place of a remote disk. Processor time and private memory are those of
 the application's server process. The second table is about the nodes' sessions. In the third, the application
 updates an unmapped column 500 times a second, while the cache writes five others in the same rows; latencies
 count from the time when an update was due. All folders are in $TMPDIR; then the nodes' move to /dev/shm.
+Commits "while the cache counts" update an unmapped column, beside 2,000 HINCRBYs a second on 1,000 of the
+rows. For the unmapped table, the cache counts in the one with max_age, and so uses the cores as much.
 The wide table has 24 columns, of which five are mapped, and four indexes.
 """
 import re
@@ -19,13 +22,15 @@ from pathlib import Path
 from .clusters import cluster, cluster_status, leader_port, move_nodes, new_cluster, wbclient
 from .loads import FIRST_ID, pgbench, pgbench_latency, wbbench
 from .options import Options, Parser
-from .postgres import configure, database, map_tables, sql
+from .postgres import checked, configure, database, map_tables, sql
 from .processes import Failure, processor_seconds, wait_until
 from .tables import medians, print_table
 
 COMMITTERS, COMMITS_EACH, SINGLE_UPDATES = 32, 40, 5000
 RANGE_UPDATES, RANGE_ROWS, WIDE_TEXTS = 20, 1000, 20
 CACHE_LOADS = (("--rate", 5000), ("--pipeline", 16))
+COUNTED_ROWS, COUNTS_A_SECOND, MAX_AGE_S = 1000, 2000, 10
+TABLES = ("bare", "mapped", "aged")
 Figures = dict[str, float]
 
 
@@ -60,6 +65,20 @@ def commits(table: str, rows: int) -> Figures:
     return {"commits a second": rate, f"WAL syncs for {COMMITTERS * COMMITS_EACH:,} commits": syncs}
 
 
+def commits_beside_counts(table: str, options: Options) -> Figures:
+    counted = "aged" if table == "bare" else table
+    script = (f"\\set id {FIRST_ID} + random(0, {options.rows - 1})\n"
+              f"UPDATE posts_{table} SET other = other + 1 WHERE id = :id;\n")
+    with checked(f"SELECT sum(n) FROM posts_{counted}") as acknowledged, ThreadPoolExecutor() as pool:
+        counts = pool.submit(wbbench, "redis", "--servers", leader_port(), "--rate", COUNTS_A_SECOND,
+                             "--keys", min(COUNTED_ROWS, options.rows), "--key-prefix", f"{counted}:1",
+                             "--send", "HINCRBY <key> n 1", "--warm-up", 0, "--seconds", options.seconds)
+        rate = pgbench([script], "-c", COMMITTERS, "-T", options.seconds)
+        acknowledged.append(counts.result()["operations"]["ok"])
+        wbclient("flush")
+    return {"commits a second, while the cache counts": rate}
+
+
 def cpu_us_each(updates: list[str], setup: str = "") -> float:
     lines = in_one_session("SET synchronous_commit = off;", setup, "cpu", *updates, "cpu")
     return (int(lines[1]) - int(lines[0])) / 1000 / len(updates)
@@ -86,9 +105,10 @@ def statements(table: str, rows: int) -> Figures:
     return figures
 
 
-def compare(measure: Callable[[str, int], Figures], options: Options) -> list[list[str | float]]:
-    rounds = [[measure(table, options.rows) for table in ("bare", "mapped")] for _ in range(options.rounds)]
-    return [[name, *medians((bare[name], mapped[name], mapped[name] / bare[name]) for bare, mapped in rounds)]
+def compare(measure: Callable[[str], Figures], options: Options) -> list[list[str | float]]:
+    rounds = [[measure(table) for table in TABLES] for _ in range(options.rounds)]
+    return [[name, *medians((bare[name], mapped[name], mapped[name] / bare[name], aged[name],
+                             aged[name] / bare[name]) for bare, mapped, aged in rounds)]
             for name in rounds[0][0]]
 
 
@@ -175,7 +195,7 @@ def print_flush_table(folder: Path, options: Options) -> None:
 
 
 def print_statement_tables(options: Options) -> None:
-    for table in ("bare", "mapped"):
+    for table in TABLES:
         sql(f"CREATE TABLE {table} (id int PRIMARY KEY, n bigint DEFAULT 0, other bigint DEFAULT 0)",
             f"INSERT INTO {table} SELECT generate_series(1, {options.rows})", f"VACUUM ANALYZE {table}")
         texts = ", ".join(f"t{i} text DEFAULT md5(random()::text)" for i in range(WIDE_TEXTS))
@@ -183,15 +203,25 @@ def print_statement_tables(options: Options) -> None:
             f"INSERT INTO wide_{table} SELECT generate_series(1, {options.rows})",
             *(f"CREATE INDEX ON wide_{table} ({column})" for column in ("t0", "t1", "updated_at")),
             f"VACUUM ANALYZE wide_{table}")
-    map_tables(f"'w:<id>', 'wide_mapped', '{{n, t0, t1, t2, t3}}', writes => {not options.read_only}",
-               f"'t:<id>', 'mapped', fields => '{{n}}', writes => {not options.read_only}")
+        sql(f"CREATE TABLE posts_{table} (id bigint PRIMARY KEY, n bigint DEFAULT 0, other bigint DEFAULT 0)",
+            f"INSERT INTO posts_{table} SELECT {FIRST_ID} + generate_series(0, {options.rows - 1})",
+            f"VACUUM ANALYZE posts_{table}")
+    writes, aged = f"writes => {not options.read_only}", f"max_age => {MAX_AGE_S}"
+    map_tables(f"'w:<id>', 'wide_mapped', '{{n, t0, t1, t2, t3}}', {writes}",
+               f"'t:<id>', 'mapped', '{{n}}', {writes}",
+               f"'wa:<id>', 'wide_aged', '{{n, t0, t1, t2, t3}}', {writes}, {aged}",
+               f"'ta:<id>', 'aged', '{{n}}', {writes}, {aged}",
+               "'mapped:<id>', 'posts_mapped', adds => '{n}'",
+               f"'aged:<id>', 'posts_aged', adds => '{{n}}', {aged}")
     wait_until("the watch", lambda: len(sessions("% watch loads")) == 3 and sql("TABLE wb.change_state"))
     nodes = [nodes_during("idle", lambda: time.sleep(options.seconds))]
-    rows = compare(statements, options)
+    rows = compare(lambda table: statements(table, options.rows), options)
     configure(commit_delay=2000)
-    rows = compare(commits, options) + rows
+    rows = compare(lambda table: commits(table, options.rows), options) + rows
+    rows = compare(lambda table: commits_beside_counts(table, options), options) + rows
     configure(commit_delay=0)
-    print_table([f"PostgreSQL {sql('SHOW server_version').split()[0]}", "unmapped", "mapped", "ratio"], rows)
+    print_table([f"PostgreSQL {sql('SHOW server_version').split()[0]}", "unmapped", "triggers", "ratio",
+                 "max_age", "ratio"], rows)
     if options.open_seconds > 0:
         nodes += beside_open_transaction(options)
     print_table(["the nodes' sessions", "% of a core", "late, ms"], nodes)

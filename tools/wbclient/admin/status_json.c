@@ -123,8 +123,8 @@ static json_t *watch_json(const struct wbcache_status *status, size_t node)
     return o;
 }
 
-/* Of an older node, "ports" is empty and "folder_in_memory" is null. */
-static void set_ports_and_folder(json_t *o, const struct wbcache_status *status, size_t node)
+/* Of an older node, "ports" is empty, "old_copies_used" is 0, and "folder_in_memory" is null. */
+static void set_fields_of_reply(json_t *o, const struct wbcache_status *status, size_t node)
 {
     struct arena arena;
     arena_init(&arena);
@@ -136,6 +136,7 @@ static void set_ports_and_folder(json_t *o, const struct wbcache_status *status,
             json_pack("{s:I, s:b}", "connections", (json_int_t)port->connections, "full", port->full));
     }
     json_object_set_new(o, "ports", ports);
+    json_set_u64(o, "old_copies_used", reply != NULL ? reply->old_copies_used : 0);
     bool known = reply != NULL && reply->has_folder_in_memory;
     json_object_set_new(o, "folder_in_memory", known ? json_boolean(reply->folder_in_memory) : json_null());
     arena_deinit(&arena);
@@ -178,7 +179,7 @@ static json_t *node_status_json(const struct wbcache_status *status, size_t node
     json_object_set_new(o, "majority_emptied", json_boolean(details->majority_emptied));
     json_object_set_new(o, "watch", watch_json(status, node));
     json_object_set_new(o, "peers", peers_json(status, node));
-    set_ports_and_folder(o, status, node);
+    set_fields_of_reply(o, status, node);
     json_t *groups = json_array();
     for (uint32_t group = 0; group < n->n_groups; group++) {
         const struct wbcache_group_details *replica = status_replica(status, node, group);

@@ -190,6 +190,13 @@ class SaveTest(TestCase):
             """SELECT wb.map('shop.article:<id>', '"shop_article"', adds => ARRAY['views', 'Cost''s'],""",
             """SELECT wb.map('link:<id>', '"Short Link"', adds => ARRAY['clicks'],"""])
         self.assertEqual(output.getvalue().count("creates => false, deletes => false"), 2)
+        self.assertNotIn("max_age", output.getvalue())
+
+    def test_a_model_can_choose_a_maximum_age(self):
+        with mock.patch.object(Link, "counters_max_age", 2.5):
+            call_command("wbcache_maps", stdout=(output := io.StringIO()))
+        self.assertEqual(output.getvalue().count("max_age"), 1)
+        self.assertIn("ARRAY['clicks'],\n    max_age => 2.5, creates => false", output.getvalue())
 
 
 class CacheTest(CacheTestCase):

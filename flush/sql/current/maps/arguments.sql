@@ -252,6 +252,26 @@ BEGIN
 END
 $$;
 
+-- A collection would have to be loaded whole again and again, and could not serve during an outage.
+CREATE OR REPLACE FUNCTION wb.map_set_max_age(m wb.mapping, p_seconds numeric) RETURNS wb.mapping
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF p_seconds IS NULL THEN
+        RETURN m;
+    ELSIF p_seconds NOT BETWEEN 0.1 AND 86400 THEN
+        PERFORM wb.map_refuse('max_age is in seconds, from 0.1 to 86400');
+    ELSIF m.appends THEN
+        PERFORM wb.map_refuse('appends needs no max_age: events have no copies, and no triggers');
+    ELSIF m.collection IS NOT NULL THEN
+        PERFORM wb.map_refuse('max_age cannot be combined with members: leave it out, so that triggers '
+            'report each changed member');
+    END IF;
+    m.max_age_ms := p_seconds * 1000;
+    m.watch := false;
+    RETURN m;
+END
+$$;
+
 -- The call that creates the mapping, whether it exists or not. A merged column appears in fields, too,
 -- which keeps the order of the fields.
 CREATE OR REPLACE FUNCTION wb.map_call(m wb.mapping) RETURNS text
@@ -283,7 +303,8 @@ BEGIN
         CASE WHEN m.writes AND NOT m.creates THEN 'creates => false' END,
         CASE WHEN m.writes AND NOT m.deletes AND NOT m.appends THEN 'deletes => false' END,
         CASE WHEN m.listed THEN 'listed => true' END,
-        CASE WHEN NOT m.watch AND NOT m.appends THEN 'watch => false' END,
+        CASE WHEN m.max_age_ms IS NOT NULL THEN 'max_age => ' || trim_scale(m.max_age_ms / 1000.0)
+             WHEN NOT m.watch AND NOT m.appends THEN 'watch => false' END,
         'time_zone => ' || quote_literal(m.time_zone),
         'replaces => true'));
 END

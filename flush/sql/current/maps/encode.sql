@@ -168,7 +168,8 @@ BEGIN
         || wb.map_put(22, t.has_after_triggers) || wb.map_put(30, t.cascades)
         || wb.map_put(31, t.cascades_itself) || wb.map_put(32, expires.not_null)
         || parents || wb.map_put(33, t.key_has_sequence) || wb.map_put(34, t.deletes_cascade)
-        || wb.map_put(36, CASE WHEN wb.map_has_follows(m) THEN 7 WHEN wb.map_needs_version_8(m) THEN 6
+        || wb.map_put(36, CASE WHEN m.max_age_ms IS NOT NULL THEN 8 WHEN wb.map_has_follows(m) THEN 7
+                               WHEN wb.map_needs_version_8(m) THEN 6
                                WHEN wb.map_needs_version_7(m, t) THEN 5 END)
         || wb.map_put(37, expires.type::bigint) || wb.map_put(40, nullif(m.time_zone, 'UTC'))
         || wb.map_put(41, m.appends) || wb.map_put(43, stamps.type::bigint) || wb.map_put(44, m.row_security)
@@ -180,7 +181,8 @@ BEGIN
         || wb.map_put(52, CASE WHEN p_problem IS NULL AND 'orphans' = ANY (m.discards)
                                THEN wb.map_orphan_sql(m, t) END)
         || wb.map_put(53, true) || wb.map_put(54, t.may_skip_inserts) || wb.map_put(55, nullif(target, ''))
-        || coalesce(constraints, '') || wb.map_put(57, t.is_referenced) || wb.map_put(58, t.updates_cascade);
+        || coalesce(constraints, '') || wb.map_put(57, t.is_referenced) || wb.map_put(58, t.updates_cascade)
+        || wb.map_put(59, m.max_age_ms);
 END
 $$;
 

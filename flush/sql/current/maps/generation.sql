@@ -120,8 +120,10 @@ CREATE OR REPLACE FUNCTION wb.map_keep_older_nodes_out(m wb.mapping) RETURNS voi
 LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
 UPDATE wb.meta
    SET readable_from = greatest(readable_from,
-       CASE WHEN wb.map_has_follows(m) THEN 9 WHEN wb.map_needs_version_8(m) THEN 8 ELSE 7 END)
- WHERE wb.map_needs_version_8(m) OR wb.map_needs_version_7(m, wb.map_facts(m, (wb.map_home()).nodes))
+       CASE WHEN m.max_age_ms IS NOT NULL THEN 10 WHEN wb.map_has_follows(m) THEN 9
+            WHEN wb.map_needs_version_8(m) THEN 8 ELSE 7 END)
+ WHERE m.max_age_ms IS NOT NULL OR wb.map_needs_version_8(m)
+    OR wb.map_needs_version_7(m, wb.map_facts(m, (wb.map_home()).nodes))
 $$;
 
 -- A node with a key filter takes the keys of a mapping that it does not know yet for new keys. So wait until

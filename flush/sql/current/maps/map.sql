@@ -127,6 +127,8 @@ BEGIN
         PERFORM wb.map_refuse('the names and defaults of all mappings have at most 400,000 bytes: '
             'map fewer columns');
     END IF;
+    PERFORM wb.map_refuse('%s', unseen.words) FROM wb.mapping AS aged, wb.map_unseen_cascades(aged) AS unseen
+      WHERE aged.max_age_ms IS NOT NULL AND m.id IN (aged.id, unseen.source);
     PERFORM wb.map_create_triggers(m);
     FOR words IN SELECT wb.map_warnings(m, t)
                  UNION ALL SELECT wb.map_slot_warnings(child, m) FROM wb.mapping AS child WHERE id <> m.id
@@ -156,7 +158,8 @@ CREATE OR REPLACE FUNCTION wb.map(pattern text, "table" regclass, fields text[] 
     appends text[] DEFAULT NULL, stamps text DEFAULT NULL, members text DEFAULT NULL,
     score text DEFAULT NULL, highest text[] DEFAULT NULL, lowest text[] DEFAULT NULL,
     nonnegative text[] DEFAULT NULL, once text[] DEFAULT NULL, from_zero text[] DEFAULT NULL,
-    discards text[] DEFAULT NULL, follows text[] DEFAULT NULL, sequence text DEFAULT NULL) RETURNS text
+    discards text[] DEFAULT NULL, follows text[] DEFAULT NULL, sequence text DEFAULT NULL,
+    max_age numeric DEFAULT NULL) RETURNS text
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
@@ -168,6 +171,7 @@ BEGIN
             'stamps', stamps, 'members', members, 'score', score, 'highest', highest, 'lowest', lowest,
             'nonnegative', nonnegative, 'once', once, 'follows', follows),
         writes, creates, deletes::pg_catalog.text, listed, watch, moves);
+    m := wb.map_set_max_age(m, max_age);
     m.from_zero := from_zero;
     m.discards := discards;
     m.sequence := wb.map_choose_sequence(sequence, pg_catalog.to_regclass(sequence));
@@ -216,6 +220,7 @@ COMMENT ON FUNCTION wb.map IS
     'columns for these. bumps: columns that each update raises, or sets to now(). replaces: the mapping of '
     'this pattern, or else of this table. moves: the pattern''s keys out of table entry. '
     'listed: by SCAN and KEYS. watch: create the triggers that report what others change. '
+    'max_age: create no triggers, and load rows again whose copies are that many seconds old. '
     'created: a column that inserts set to now(). time_zone: in which the application stores times in '
     'columns without a zone; by default that of the replaced mapping, or else of this session. '
     'adds: numeric columns to which increments are added, beside those of others. appends: makes the keys '

@@ -334,8 +334,8 @@ BEGIN
                                'dropped', 'dropped_tally', 'sequence_mark', 'first_start') THEN
         PERFORM wb.map_refuse('%s is not a table of the application', wb.map_table_name(m));
     ELSIF NOT is_owner THEN
-        problem := ARRAY['42501', format('only the owner of %s may map it: that creates triggers, and shows '
-            'its rows to all clients of the cache', wb.map_table_name(m))];
+        problem := ARRAY['42501', format('only the owner of %s may map it: that shows its rows to all '
+            'clients of the cache', wb.map_table_name(m))];
     ELSIF problem IS NULL THEN
         EXECUTE format('LOCK TABLE %s IN SHARE ROW EXCLUSIVE MODE', wb.map_table_name(m));
         t := wb.map_facts(m, home.nodes);

@@ -33,7 +33,8 @@ SELECT concat_ws('; ', CASE
                                   WHEN 'follows' THEN ' is written with the value that wins'
                                   WHEN 'once' THEN ' is set by the insert' ELSE ' stops at 0' END, '; ')
        FROM jsonb_each_text(m.merges)),
-    nullif(array_to_string(m.discards, ' and '), '') || ' are given up')
+    nullif(array_to_string(m.discards, ' and '), '') || ' are given up',
+    'reads are at most ' || trim_scale(m.max_age_ms / 1000.0) || ' s behind SQL')
   FROM wb.map_table_name(m) AS name, nullif(array_to_string(wb.map_counter_fields(m), ', '), '') AS counters
 $$;
 
@@ -42,6 +43,7 @@ CREATE OR REPLACE FUNCTION wb.map_watch_status(m wb.mapping) RETURNS text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE
     WHEN m.appends THEN NULL
+    WHEN m.max_age_ms IS NOT NULL THEN 'max_age'
     WHEN NOT m.watch THEN 'UNWATCHED: it is mapped with watch => false'
     WHEN fault IS NOT NULL THEN format('UNWATCHED: %s; map it again with replaces => true', fault)
     WHEN NOT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database()
@@ -58,11 +60,12 @@ SELECT (m).pattern, wb.map_table_name(m) AS table_name, pg_catalog.array_remove(
        NOT EXISTS (SELECT FROM wb.flush_state, wb.meta WHERE epoch <= maps_epochs[group_id + 1]) AS acquired,
        wb.map_call(m) AS call, wb.map_counter_fields(m) AS adds, (m).appends, (m).collection,
        CASE WHEN (m).collection IS NOT NULL THEN (m).columns[pg_catalog.cardinality((m).key_types)] END
-           AS members
+           AS members, pg_catalog.trim_scale((m).max_age_ms / 1000.0) AS max_age
   FROM wb.map_describe((wb.map_home()).nodes);
 COMMENT ON VIEW wb.maps IS 'The mappings of keys to tables. See also check_maps().';
 COMMENT ON COLUMN wb.maps.watch IS 'watched, or UNWATCHED: what others change in the table is not seen while '
-    'its key is in memory. NULL with appends.';
+    'its key is in memory. Or max_age: see that column. NULL with appends.';
+COMMENT ON COLUMN wb.maps.max_age IS 'Reads are at most this many seconds behind SQL; NULL if not chosen.';
 COMMENT ON COLUMN wb.maps.broken IS 'Why the mapping no longer fits its table; NULL if it does.';
 COMMENT ON COLUMN wb.maps.acquired IS
     'Every group has acquired its fence, and so has read the mappings, since the last call of map().';
@@ -82,7 +85,7 @@ SELECT (d.m).pattern, found.*
        UNION ALL
        SELECT 'WARNING', wb.map_sequence_warnings(d.m) WHERE d.problem IS NULL
        UNION ALL
-       SELECT 'WARNING', status FROM wb.map_watch_status(d.m) AS status WHERE status <> 'watched'
+       SELECT 'WARNING', status FROM wb.map_watch_status(d.m) AS status WHERE status ^@ 'UNWATCHED'
        UNION ALL
        SELECT 'WARNING', format('its trigger is of an earlier release, and slows the application down: '
                   'run SELECT %s.upgrade_triggers() as role %s',

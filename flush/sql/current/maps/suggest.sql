@@ -155,7 +155,11 @@ notes (place, subject, note) AS (
       FROM pg_trigger WHERE tgrelid = p_table AND NOT tgisinternal AND tgenabled IN ('O', 'A')
     UNION
     SELECT 4, 'row-level security', 'does not hold for clients of the cache' FROM pg_class
-     WHERE oid = p_table AND relrowsecurity)
+     WHERE oid = p_table AND relrowsecurity
+    UNION
+    SELECT 5, 'other columns', 'a trigger slows your SQL on them; for none, add max_age => 10 (seconds)'
+      FROM wb.map_suggest_columns(p_table)
+     WHERE is_writable AND NOT is_unique AND NOT p_roles ? name AND NOT p_roles @? '$.* ? (@ == "appends")')
 SELECT string_agg(subject, ', ' ORDER BY subject) || ': ' || note FROM notes
  WHERE note IS NOT NULL GROUP BY place, note ORDER BY place, note
 $$;

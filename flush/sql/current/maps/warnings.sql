@@ -51,11 +51,37 @@ SELECT format('policy %I lifts the row-level security of %s also for ', polname,
    AND (heirs IS NOT NULL OR relowner = nodes AND relforcerowsecurity)
 $$;
 
+-- The mappings whose commands can change the table of m by a cascade, if m has a max_age. No trigger would
+-- tell the nodes, so a DEL would not be seen by the next command. wb.map refuses that, but a foreign key can
+-- be added later.
+CREATE OR REPLACE FUNCTION wb.map_unseen_cascades(m wb.mapping) RETURNS TABLE (source bigint, words text)
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+WITH RECURSIVE reached (parent, on_delete, on_update, referenced) AS (
+    SELECT wb.map_table_oid(m), false, false, NULL::int2[] WHERE m.max_age_ms IS NOT NULL
+    UNION
+    SELECT confrelid, k.on_delete, k.on_update, confkey
+      FROM reached JOIN pg_constraint ON conrelid = parent AND contype = 'f', LATERAL (
+           SELECT confupdtype NOT IN ('a', 'r'), confdeltype NOT IN ('a', 'r') OR EXISTS ( -- as wb.map_facts
+                  SELECT FROM pg_trigger WHERE tgrelid = confrelid AND tgtype & 8 <> 0 AND NOT tgisinternal
+                     AND tgenabled <> 'D' AND tgname <> 'wbcache_changed')) AS k (on_update, on_delete)
+     WHERE k.on_delete OR k.on_update)
+SELECT DISTINCT p.id, format('commands on %s can change %s by a cascade, which its copies would not show: '
+           'map %s without max_age, or %s %s', p.pattern, wb.map_table_name(m), m.pattern, p.pattern,
+           CASE WHEN deletes_rows THEN 'with deletes => false' ELSE 'without the referenced columns' END)
+  FROM reached JOIN wb.mapping AS p ON wb.map_table_oid(p) = parent,
+       LATERAL (SELECT on_delete AND p.deletes AND 'deletes' <> ALL (p.roles) AS deletes_rows) AS d
+ WHERE deletes_rows OR on_update AND p.writes AND NOT p.appends AND EXISTS (
+       SELECT FROM pg_attribute WHERE attrelid = parent AND attnum = ANY (referenced)
+          AND p.roles[array_position(p.columns, attname::text COLLATE "default")] = 'fields')
+$$;
+
 CREATE OR REPLACE FUNCTION wb.map_warnings(m wb.mapping, t wb.map_table) RETURNS SETOF text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT wb.map_slot_warnings(m, parent) FROM wb.mapping AS parent
 UNION ALL
 SELECT wb.map_policy_warnings(t.oid)
+UNION ALL
+SELECT words FROM wb.map_unseen_cascades(m) WHERE m.max_age_ms IS NOT NULL
 UNION ALL
 SELECT format('%I is not DEFERRABLE: two keys can exchange values only through a spare value', relname)
   FROM pg_index JOIN pg_class ON oid = indexrelid

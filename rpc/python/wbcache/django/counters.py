@@ -51,6 +51,7 @@ class Counters(models.Model):
 
     counters: ClassVar[Sequence[str]] = ()
     key_pattern: ClassVar[str | None] = None  # the default is like "articles.article:<id>"
+    counters_max_age: ClassVar[float | None] = None  # in seconds; the table then gets no triggers
     _assigned: dict[str, bool] = {}  # never changed in place, because copies of an object share it
     _is_loading = False
     _prefetched_counts: dict[str, Any] | None = None

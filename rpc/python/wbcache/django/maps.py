@@ -21,7 +21,9 @@ def maps_sql() -> str:
             continue
         table = connections[cached_database()].ops.quote_name(fields[0].model._meta.db_table)
         columns = ", ".join(_literal(field.column) for field in fields)
+        max_age = fields[0].model.counters_max_age
+        option = "" if max_age is None else f"max_age => {float(max_age):g}, "
         call = (f"SELECT wb.map({_literal(pattern_of(model))}, {_literal(table)}, adds => ARRAY[{columns}],\n"
-                "    creates => false, deletes => false, replaces => true);\n")
+                f"    {option}creates => false, deletes => false, replaces => true);\n")
         calls.setdefault(table, call)  # proxies and children share their parent's table
     return "".join(calls.values())

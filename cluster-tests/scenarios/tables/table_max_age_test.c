@@ -1,0 +1,99 @@
+/* A table is mapped with max_age: it gets no trigger, and reads follow SQL within that time. The nodes do not
+ * watch, so nothing but the age can bring a change in. */
+#include "cluster-tests/harness/tables/app.h"
+
+#include <string.h>
+
+#include "cluster-tests/harness/tables/counters.h"
+#include "cluster-tests/harness/tables/watch_status.h"
+
+#define POSTS                                                                                                \
+    "CREATE TABLE posts (id int PRIMARY KEY, title text, views bigint NOT NULL DEFAULT 0, seen int);"        \
+    "INSERT INTO posts SELECT i, 'a', 0, 5 FROM generate_series(1, 10) AS i;"
+#define MAP_POSTS(more)                                                                                      \
+    "SELECT wb.map('post:<id>', 'posts', fields => '{title}', adds => '{views}', highest => '{seen}', " more \
+    ")"
+
+static uint64_t old_copies_used(struct app *a)
+{
+    struct wbcache_status *status = cluster_status(a->cluster);
+    uint64_t n = 0;
+    for (unsigned node = 1; node <= a->cluster->nodes; node++) {
+        n += watch_status_of(status, node).old_copies_used;
+    }
+    wbcache_status_free(status);
+    return n;
+}
+
+APP_TEST(reads_follow_sql_without_a_trigger_or_a_warning)
+{
+    struct app *a = *state;
+    app_change(a, POSTS MAP_POSTS("max_age => 0.2, listed => true"));
+    assert_null(strstr(a->warnings, "stale"));
+    sql(a, "SELECT count(*) FROM pg_trigger WHERE tgrelid = 'posts'::regclass", "0");
+    sql(a, "SELECT watch, max_age FROM wb.maps", "max_age|0.2");
+    cache_on_each_node(a, "HGET post:1 title", "a");
+    cache(a, "EXISTS post:11", "0");
+    sql(a, "UPDATE posts SET title = 'b'; DELETE FROM posts WHERE id > 1; INSERT INTO posts VALUES (11)", "");
+    cache_on_leaders(a, "KEYS post:*", "post:1 post:11");
+    cache_on_each_node(a, "HGET post:1 title", "b");
+    cache_soon(a, "EXISTS post:11", "1");
+}
+
+APP_TEST(a_write_just_after_sql_is_not_lost_in_a_young_copy)
+{
+    struct app *a = *state;
+    app_change(a, POSTS MAP_POSTS("max_age => 3600, creates => false"));
+    cache(a, "EXISTS post:11", "0");
+    cache(a, "EXISTS post:12", "0");
+    cache(a, "HGET post:1 seen", "5");
+    cache(a, "HGET post:2 seen", "5");
+    cache(a, "HDEL post:3 title", "1");
+    flushed(a, "post:3");
+    sql(a, "INSERT INTO posts VALUES (11), (12); UPDATE posts SET seen = 0, title = 'b'", "");
+    cache(a, "HGET post:1 seen", "5");
+    cache(a, "HINCRBY post:11 views 1", "1");
+    cache(a, "DEL post:12", "1");
+    cache(a, "HSET post:1 title a seen 3", "0");
+    cache(a, "WB.ADD post:2 views 1 seen 3", "OK");
+    cache(a, "HDEL post:3 title", "0"); /* the reply goes by the copy */
+    all_flushed(a);
+    sql(a, "SELECT * FROM posts WHERE id NOT BETWEEN 4 AND 10 ORDER BY id",
+        "1|a|0|3 2|b|1|3 3|NULL|0|0 11|b|1|0");
+}
+
+APP_TEST(counts_stay_exact_while_busy_rows_are_loaded_again)
+{
+    struct app *a = *state;
+    app_change(a, POSTS MAP_POSTS("max_age => 0.1"));
+    struct counters *hot =
+        counters_start(a, &(struct counters_config){.prefix = "post:", .field = "views", .keys = 10});
+    for (unsigned round = 1; round <= 5; round++) {
+        counters_await(hot, 300 * round);
+        sql(a, TEXT("UPDATE posts SET title = '%u' WHERE id = 1", round), "");
+        cache_soon(a, "HGET post:1 title", TEXT("%u", round));
+    }
+    counters_stop(hot);
+    all_flushed(a);
+    counters_expect(hot, "SELECT id, views FROM posts");
+}
+
+APP_TEST(a_locked_table_is_served_from_old_copies_and_the_status_says_so)
+{
+    struct app *a = *state;
+    app_change(a, POSTS MAP_POSTS("max_age => 0.1"));
+    cache(a, "HINCRBY post:1 views 1", "1");
+    flushed(a, "post:1");
+    const uint64_t before = old_copies_used(a);
+    sql(a, "BEGIN; LOCK TABLE posts; UPDATE posts SET views = views + 100; SELECT pg_sleep(0.1)", "");
+    cache(a, "HGET post:1 views", "1");
+    assert_int_equal(old_copies_used(a), before + 1);
+    sql(a, "COMMIT", "");
+    cache_soon(a, "HGET post:1 views", "101");
+}
+
+int main(int argc, char **argv)
+{
+    struct app app = {.unwatched = true};
+    return app_main(&app, argc, argv);
+}

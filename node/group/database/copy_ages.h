@@ -1,0 +1,61 @@
+/* When a load has last confirmed each copy of a table with a maximum age (wbmap.Map.max_age_ms). No trigger
+ * reports changes of such a table. requests/age_wait.h lets requests wait for copies that are too old. Pure.
+ *
+ * The ages are local, and are kept apart from the copies: a copy without an age is too old. So whatever
+ * brings a copy into memory other than a load, such as the log or a snapshot, needs no care, and forgetting
+ * an age only costs a load. An old copy stays in memory, where it serves during an outage.
+ *
+ * A copy that is used in the second half of its time is loaded in the background, together with others. So a
+ * row that is in use never gets too old, and a row that nobody uses is not loaded again. */
+#ifndef WB_NODE_COPY_AGES_H
+#define WB_NODE_COPY_AGES_H
+
+#include "node/group/database/loads.h"
+#include "proto/maps/maps.h"
+
+struct group_context;
+
+/* The copy reflects all commits before `sent`. */
+struct copy_age {
+    struct hash_link in_table;
+    struct list link;   /* in copy_ages.all */
+    struct list wanted; /* in copy_ages.wanted, or empty */
+    struct load_time sent;
+    uint32_t max_age_ms;
+    uint32_t epoch;
+    uint16_t key_len;
+    uint8_t key[];
+};
+
+struct copy_ages {
+    struct hash_table by_key;
+    struct list all;    /* the least recently confirmed first */
+    struct list wanted; /* to be loaded in the background, from `load_at_ms` on */
+    uint64_t load_at_ms;
+    uint32_t epoch; /* ages of other epochs do not count, and are freed bit by bit */
+    uint64_t bytes;
+    uint64_t confirmations;
+    /* A load has confirmed a pending write of a proposal up to this one. The applied copy may be older. */
+    uint64_t pending_seq;
+};
+
+void copy_ages_init(struct copy_ages *a);
+void copy_ages_deinit(struct copy_ages *a);
+/* Make all copies too old. */
+static inline void copy_ages_forget(struct copy_ages *a)
+{
+    a->epoch++;
+}
+/* The newest copy of the key of @load has all that the load has read, or cannot be used until it has. */
+void copy_ages_confirm(struct group_context *g, const struct load *load);
+/* The age of the copy of @key, or NULL. */
+struct copy_age *copy_ages_find(const struct group_context *g, struct bytes key);
+/* Likewise, for a request that uses the copy. This plans its next load. */
+const struct copy_age *copy_ages_use(struct group_context *g, struct bytes key);
+/* May an applied copy of @map (may be NULL) be older than its age says? Then reads must not leave out its
+ * pending writes. */
+bool copy_ages_need_pending(const struct group_context *g, const struct map *map);
+/* Start the background loads that are due, and free ages that are of no use. */
+void copy_ages_turn(struct group_context *g);
+
+#endif

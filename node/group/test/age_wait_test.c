@@ -1,0 +1,209 @@
+/* Copies with a maximum age: when a request waits for a load, when rows are loaded ahead, and what is served
+ * while the database is away. */
+#include "node/group/group_private.h"
+#include "node/group/test/group_tables_test_help.h"
+
+enum { MAX_AGE_MS = 8000 };
+#define PAGES .prefix = "page:", .fields = "title2 +views3", .max_age_ms = MAX_AGE_MS
+
+static uint64_t last_batch(const struct fixture *f)
+{
+    return group_state(f->group)->flush.last_batch;
+}
+
+static void begin_with_row(struct fixture *f)
+{
+    f->group->context.config.flush.age_ms = 3600000;
+    load_row(f, "page:7", "title a views 1");
+}
+
+/* Read page:7, which must wait for a load that finds @fields. */
+static void assert_loads(struct fixture *f, const char *fields, const char *expected)
+{
+    struct call c;
+    const unsigned loads = f->loads;
+    call_begin(f, &c, "get page:7");
+    assert_true(!c.done && f->loads == loads + 1);
+    loader_answer_row(f, fields, last_batch(f));
+    call_end(f, &c, STATUS_OK, expected);
+}
+
+TABLES_TEST(a_copy_that_nobody_uses_is_loaded_only_by_the_next_read, {PAGES})
+{
+    begin_with_row(f);
+    const unsigned loads = f->loads;
+    fixture_pass(f, MAX_AGE_MS / 2 - 1);
+    assert_row(f, "page:7", "id=7 title=a views=1");
+    fixture_pass(f, MAX_AGE_MS / 2 + 1);
+    assert_int_equal(f->loads, loads);
+    assert_loads(f, "title b views 5", "id=7 title=b views=5");
+    fixture_pass(f, MAX_AGE_MS);
+    assert_loads(f, NULL, "-");
+    fixture_pass(f, MAX_AGE_MS);
+    assert_loads(f, "title c views 0", "id=7 title=c views=0");
+}
+
+TABLES_TEST(the_age_counts_from_the_time_when_the_load_was_sent, {PAGES})
+{
+    struct call c;
+    call_begin(f, &c, "get page:7");
+    fixture_pass(f, 400);
+    loader_answer_row(f, "title a views 1", last_batch(f));
+    call_end(f, &c, STATUS_OK, NULL);
+    fixture_pass(f, MAX_AGE_MS - 400);
+    assert_loads(f, "title b views 1", "id=7 title=b views=1");
+}
+
+TABLES_TEST(copies_in_use_are_loaded_together_before_they_are_due, {PAGES})
+{
+    begin_with_row(f);
+    load_row(f, "page:8", "title a views 1");
+    const unsigned loads = f->loads;
+    fixture_pass(f, MAX_AGE_MS / 2);
+    assert_row(f, "page:7", "id=7 title=a views=1");
+    fixture_pass(f, MAX_AGE_MS / 16);
+    assert_row(f, "page:8", "id=8 title=a views=1");
+    assert_int_equal(f->loads, loads);
+    fixture_pass(f, MAX_AGE_MS / 16);
+    assert_true(f->loads == loads + 1 && f->load_keys == 2);
+    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
+}
+
+TABLES_TEST(a_load_ahead_keeps_unflushed_writes_and_spares_the_wait, {PAGES})
+{
+    begin_with_row(f);
+    fixture_pass(f, MAX_AGE_MS / 2);
+    update_now(f, "set page:7 title mine; incr page:7 views 2", STATUS_OK, NULL);
+    fixture_pass(f, MAX_AGE_MS / 8);
+    loader_answer_row(f, "title theirs views 100", last_batch(f));
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, MAX_AGE_MS / 2 - 1);
+    assert_row(f, "page:7", "id=7 title=mine views=102");
+    f->group->context.config.flush.age_ms = 0;
+    assert_sends(f, "page:7 title=mine views+=2;");
+}
+
+TABLES_TEST(a_read_of_another_client_does_not_skip_the_merge, {PAGES})
+{
+    struct call c;
+    begin_with_row(f);
+    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
+    fixture_pass(f, MAX_AGE_MS);
+    call_init_transaction(&c, "get page:7");
+    c.r.conn_id = 2;
+    call_submit(f, &c);
+    loader_answer_row(f, "title b views 1", last_batch(f));
+    call_end(f, &c, STATUS_OK, "id=7 title=b views=2");
+}
+
+TABLES_TEST(a_merge_that_the_log_refuses_confirms_nothing, {PAGES})
+{
+    begin_with_row(f);
+    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
+    fixture_pass(f, MAX_AGE_MS / 2);
+    assert_row(f, "page:7", "id=7 title=a views=2");
+    fixture_pass(f, MAX_AGE_MS / 8);
+    f->propose_status = STATUS_NO_SPACE;
+    loader_answer_row(f, "title b views 1", last_batch(f));
+    f->propose_status = STATUS_OK;
+    fixture_pass(f, MAX_AGE_MS / 2);
+    assert_loads(f, "title b views 1", "id=7 title=b views=2");
+}
+
+TABLES_TEST(a_column_of_a_committed_batch_is_confirmed_only_after_the_flush, {PAGES})
+{
+    struct call c;
+    begin_with_row(f);
+    update_now(f, "set page:7 title mine", STATUS_OK, NULL);
+    f->group->context.config.flush.age_ms = 0;
+    const uint64_t batch = assert_sends(f, "page:7 title=mine;");
+    fixture_pass(f, MAX_AGE_MS);
+    call_begin(f, &c, "get page:7");
+    loader_answer_row(f, "title later views 1", batch);
+    assert_false(c.done);
+    mark_exact(f, batch);
+    db_committed(f, batch);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 10);
+    loader_answer_row(f, "title later views 1", batch);
+    call_end(f, &c, STATUS_OK, "id=7 title=later views=1");
+}
+
+TABLES_TEST(an_addition_needs_no_load_and_causes_none, {PAGES})
+{
+    begin_with_row(f);
+    const unsigned loads = f->loads;
+    for (int i = 0; i < 8; i++) {
+        fixture_pass(f, MAX_AGE_MS / 4);
+        update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    }
+    assert_int_equal(f->loads, loads);
+    assert_loads(f, "title a views 100", "id=7 title=a views=108");
+}
+
+TABLES_TEST(a_write_does_not_go_by_a_young_absence, {PAGES})
+{
+    static const char *const writes[][3] = {
+        {"page:1", "del page:1", "-"}, {"page:2", "incr page:2 views 1", "id=2 title=new views=6"}};
+    for (size_t i = 0; i < 2; i++) {
+        struct call c;
+        load_row(f, writes[i][0], NULL);
+        assert_row(f, writes[i][0], "-");
+        call_update(f, &c, writes[i][1]);
+        assert_false(c.done);
+        loader_answer_row(f, "title new views 5", last_batch(f));
+        call_end(f, &c, STATUS_OK, NULL);
+        assert_row(f, writes[i][0], writes[i][2]);
+    }
+}
+
+TABLES_TEST(a_pipeline_loads_its_old_copies_together, {PAGES})
+{
+    struct call first, second;
+    begin_with_row(f);
+    load_row(f, "page:8", "title a views 1");
+    fixture_pass(f, MAX_AGE_MS);
+    call_init_transaction(&first, "get page:7");
+    group_submit(f->group, &first.r);
+    call_begin(f, &second, "get page:8");
+    assert_int_equal(f->load_keys, 2);
+    loader_fail(f, "connection refused");
+    fixture_pass(f, 10);
+    call_end(f, &first, STATUS_OK, "id=7 title=a views=1");
+    call_end(f, &second, STATUS_OK, "id=8 title=a views=1");
+}
+
+TABLES_TEST(a_silent_database_delays_one_request_and_not_the_next, {PAGES})
+{
+    struct call c;
+    begin_with_row(f);
+    fixture_pass(f, MAX_AGE_MS);
+    call_update(f, &c, "incr page:7 views 1");
+    fixture_pass(f, AGE_WAIT_MAX_MS - 10);
+    assert_false(c.done);
+    fixture_pass(f, 10);
+    call_end(f, &c, STATUS_OK, "2");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "3");
+}
+
+TABLES_TEST(a_new_leader_loads_each_copy_first, {PAGES})
+{
+    begin_with_row(f);
+    fixture_depose(f);
+    fixture_elect(f, 2, last_batch(f));
+    assert_loads(f, "title b views 1", "id=7 title=b views=1");
+}
+
+TABLES_TEST(ages_leave_memory_with_their_copies_and_with_time, {PAGES})
+{
+    const struct copy_ages *ages = &f->group->context.ages;
+    begin_with_row(f);
+    assert_true(ages->bytes > 0);
+    group_evict(f->group, UINT32_MAX);
+    fixture_turn(f);
+    assert_int_equal(ages->bytes, 0);
+    begin_with_row(f);
+    fixture_pass(f, 3 * MAX_AGE_MS);
+    assert_int_equal(ages->bytes, 0);
+}
