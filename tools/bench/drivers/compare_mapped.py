@@ -66,15 +66,15 @@ def commits(table: str, rows: int) -> Figures:
 
 
 def commits_beside_counts(table: str, options: Options) -> Figures:
-    counted = "aged" if table == "bare" else table
+    counted, seconds = "aged" if table == "bare" else table, max(options.seconds, 2)
     script = (f"\\set id {FIRST_ID} + random(0, {options.rows - 1})\n"
               f"UPDATE posts_{table} SET other = other + 1 WHERE id = :id;\n")
     with checked(f"SELECT sum(n) FROM posts_{counted}") as acknowledged, ThreadPoolExecutor() as pool:
         counts = pool.submit(wbbench, "redis", "--servers", leader_port(), "--rate", COUNTS_A_SECOND,
                              "--keys", min(COUNTED_ROWS, options.rows), "--key-prefix", f"{counted}:1",
-                             "--send", "HINCRBY <key> n 1", "--warm-up", 0, "--seconds", options.seconds)
-        rate = pgbench([script], "-c", COMMITTERS, "-T", options.seconds)
-        acknowledged.append(counts.result()["operations"]["ok"])
+                             "--send", "HINCRBY <key> n 1", "--warm-up", 0, "--seconds", seconds)
+        rate = pgbench([script], "-c", COMMITTERS, "-T", seconds)
+        acknowledged.append(counts.result()["total"])
         wbclient("flush")
     return {"commits a second, while the cache counts": rate}
 
