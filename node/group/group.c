@@ -331,6 +331,7 @@ void group_on_leader_ended(struct group *group)
     request_queue_on_leader_ended(&group->queue);
     flush_rounds_on_leader_ended(&group->rounds);
     collections_drop_all(&g->collections);
+    copy_ages_forget(&g->ages);
     struct proposal *p;
     while ((p = overlay_abandon(&g->overlay)) != NULL) {
         proposal_destroy(p);

@@ -289,6 +289,7 @@ struct group_request {
         /* How often it has waited for a tree or for buckets, and staged a value. Eviction could undo that for
          * ever. So from LARGE_TRIES_MAX on, a wait gets no more time, and staging is refused. */
         uint8_t large_waits, stagings;
+        uint8_t age_loads; /* how often it has started loads of old copies; it stops counting at a few */
         uint64_t age_wait_end_ms; /* see age_wait.h; 0: it has not waited */
         uint32_t keys_counted;    /* as hits or loads of their tables */
         uint32_t writes_made;     /* see transaction_writes_made */

@@ -38,6 +38,12 @@ void copy_ages_deinit(struct copy_ages *a)
     hash_table_deinit(&a->by_key);
 }
 
+void copy_ages_forget(struct copy_ages *a)
+{
+    a->epoch++;
+    memset(a->silent_since_ms, 0, sizeof a->silent_since_ms);
+}
+
 static struct copy_age *find_in_any_epoch(const struct copy_ages *a, struct bytes key, uint64_t hash)
 {
     for (struct hash_link *it = hash_table_first(&a->by_key, hash); it != NULL; it = hash_table_next(it)) {

@@ -35,6 +35,8 @@ struct copy_ages {
     uint32_t epoch; /* ages of other epochs do not count, and are freed bit by bit */
     uint64_t bytes;
     uint64_t confirmations;
+    /* For each mapping: since when loads are under way, and none has ended. 0: there are none. */
+    uint64_t silent_since_ms[MAPS_MAX];
     /* A load has confirmed a pending write of a proposal up to this one. The applied copy may be older. */
     uint64_t pending_seq;
 };
@@ -42,10 +44,7 @@ struct copy_ages {
 void copy_ages_init(struct copy_ages *a);
 void copy_ages_deinit(struct copy_ages *a);
 /* Make all copies too old. */
-static inline void copy_ages_forget(struct copy_ages *a)
-{
-    a->epoch++;
-}
+void copy_ages_forget(struct copy_ages *a);
 /* The newest copy of the key of @load has all that the load has read, or cannot be used until it has. */
 void copy_ages_confirm(struct group_context *g, const struct load *load);
 /* The age of the copy of @key, or NULL. */

@@ -185,14 +185,14 @@ bool loads_last_batch_is_pending(const struct loads *l)
     return !list_empty(&l->sent) && list_entry(l->sent.prev, struct load_batch, link)->token == l->last_token;
 }
 
-uint64_t loads_oldest_sent_ms(const struct loads *l, const struct map *map, uint64_t now_ms)
+bool loads_table_is_pending(const struct loads *l, const struct map *map)
 {
     list_for_each (it, next, &l->sent) {
         if (list_entry(it, struct load_batch, link)->map == map) {
-            return list_entry(it, struct load_batch, link)->sent_ms;
+            return true;
         }
     }
-    return now_ms;
+    return false;
 }
 
 struct load_batch *loads_remove_batch(struct loads *l, uint64_t token)

@@ -60,7 +60,6 @@ struct load_wait {
 struct load_batch {
     struct list link; /* in loads.sent */
     uint64_t token;
-    uint64_t sent_ms;
     /* state.flush.last_batch at the time of sending; the database must have that batch */
     uint64_t last_batch;
     uint64_t rewinds;      /* state.rewinds.n at the time of sending */
@@ -107,8 +106,8 @@ uint64_t loads_heard_ms(const struct loads *l);
 struct load_batch *loads_next_batch(struct loads *l, uint32_t max, const struct maps *maps);
 /* Whether the batch that was made last still waits for its answer. */
 bool loads_last_batch_is_pending(const struct loads *l);
-/* When the oldest unanswered batch of @map was sent; @now_ms if there is none. */
-uint64_t loads_oldest_sent_ms(const struct loads *l, const struct map *map, uint64_t now_ms);
+/* Whether any batch of @map does. */
+bool loads_table_is_pending(const struct loads *l, const struct map *map);
 /* Take the answered batch of @token out of `sent`: the "removed batch" below. NULL: it was cancelled. */
 struct load_batch *loads_remove_batch(struct loads *l, uint64_t token);
 /* Finish a load of a removed batch, or a held one. Requests that wait for nothing else are moved to

@@ -41,6 +41,10 @@ static void load_batch_finish(struct read_through *t, struct load_batch *batch)
     struct group_context *g = t->context;
     struct list ready;
     list_init(&ready);
+    if (batch->map != NULL && batch->maps_changes == g->maps_changes) {
+        g->ages.silent_since_ms[batch->map->index] =
+            loads_table_is_pending(&g->loads, batch->map) ? g->now_ms : 0;
+    }
     list_for_each (it, next, &batch->loads) {
         changed_members_wake(&g->changed_members, list_entry(it, struct load, link)->key);
         loads_finish(&g->loads, list_entry(it, struct load, link), &ready);
@@ -117,7 +121,9 @@ static void load_batch_send(struct read_through *t, struct load_batch *batch)
         load_batch_fail(t, batch, STATUS_DATABASE_DOWN, batch->map->def->broken);
         return;
     }
-    batch->sent_ms = g->now_ms;
+    if (batch->map != NULL && g->ages.silent_since_ms[batch->map->index] == 0) {
+        g->ages.silent_since_ms[batch->map->index] = g->now_ms;
+    }
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);
         load->sent = (struct load_time){g->now_ms, t->queue->last_number};

@@ -2,7 +2,10 @@
 
 #include "node/group/requests/transaction_internal.h"
 
-enum { RETRY_MS = 10 }; /* after a load that has failed, or has met the flush of its row */
+enum {
+    RETRY_MS = 10, /* after a load that has failed, or has met the flush of its row */
+    TRIES_MIN = 8, /* before a request gives up a row that its loads do not confirm */
+};
 
 static bool lookup_has_unflushed_writes(const struct key_lookup *k)
 {
@@ -32,10 +35,11 @@ static bool copy_is_too_old(struct transaction *t, uint32_t i, const struct map 
                               (needs_newest || g->now_ms >= age->sent.ms + age->max_age_ms));
 }
 
+/* A long queue of loads is no reason to give up, as long as answers come. */
 static bool table_answers(const struct group_context *g, const struct map *map)
 {
-    return !group_table_is_away(g, map) &&
-           g->now_ms < loads_oldest_sent_ms(&g->loads, map, g->now_ms) + AGE_WAIT_MAX_MS;
+    const uint64_t since_ms = g->ages.silent_since_ms[map->index];
+    return !group_table_is_away(g, map) && (since_ms == 0 || g->now_ms < since_ms + AGE_WAIT_MAX_MS);
 }
 
 struct old_copies {
@@ -45,17 +49,23 @@ struct old_copies {
 
 static struct old_copies load_old_copies(struct transaction *t)
 {
+    struct loads *loads = &t->context->loads;
+    struct group_request *r = t->request;
+    const uint32_t loads_before = loads->n;
     struct old_copies old = {0};
-    for (uint32_t i = 0; i < t->request->n; i++) {
-        const struct map *map = transaction_map(t, request_key(t->request, i));
+    for (uint32_t i = 0; i < r->n; i++) {
+        const struct map *map = transaction_map(t, request_key(r, i));
         if (!map_has_max_age(map) || !copy_is_too_old(t, i, map)) {
             continue;
         }
         old.any = true;
         if (table_answers(t->context, map)) {
-            loads_start(&t->context->loads, request_key(t->request, i));
+            loads_start(loads, request_key(r, i));
             old.any_loading = true;
         }
+    }
+    if (loads->n > loads_before && r->progress.age_loads < TRIES_MIN) {
+        r->progress.age_loads++;
     }
     return old;
 }
@@ -76,7 +86,7 @@ bool age_wait_if_needed(struct age_wait *w, struct transaction *t)
     if (old.any_loading && r->progress.age_wait_end_ms == 0) {
         r->progress.age_wait_end_ms = g->now_ms + AGE_WAIT_MAX_MS;
     }
-    if (old.any_loading && g->now_ms < r->progress.age_wait_end_ms) {
+    if (old.any_loading && (g->now_ms < r->progress.age_wait_end_ms || r->progress.age_loads < TRIES_MIN)) {
         w->review_at_ms = w->review_at_ms != 0 ? w->review_at_ms : g->now_ms + RETRY_MS;
         group_wake_at(g, w->review_at_ms);
         request_order_postpone(w->order, r, REQUEST_WAIT_DATABASE, &w->order->queue->database_waits);

@@ -187,6 +187,58 @@ TABLES_TEST(a_silent_database_delays_one_request_and_not_the_next, {PAGES})
     update_now(f, "incr page:7 views 1", STATUS_OK, "3");
 }
 
+TABLES_TEST(mappings_that_the_log_does_not_get_delay_one_request_and_not_the_next, {PAGES})
+{
+    struct call c;
+    begin_with_row(f);
+    fixture_pass(f, MAX_AGE_MS);
+    tables_define(f, (struct test_table[]){{PAGES}, {0}});
+    call_begin(f, &c, "get page:7");
+    for (unsigned waited_ms = 0; waited_ms < AGE_WAIT_MAX_MS; waited_ms += 100) {
+        assert_false(c.done);
+        loader_answer_row(f, "title b views 1", last_batch(f));
+        fixture_pass(f, 100);
+    }
+    call_end(f, &c, STATUS_OK, "id=7 title=a views=1");
+    assert_row(f, "page:7", "id=7 title=a views=1");
+}
+
+TABLES_TEST(a_request_waits_for_as_long_as_other_loads_are_answered, {PAGES})
+{
+    struct call c;
+    begin_with_row(f);
+    fixture_pass(f, MAX_AGE_MS);
+    call_init_transaction(&c, "get page:7");
+    c.r.conn_id = 2;
+    call_submit(f, &c);
+    const uint64_t token = f->load_token;
+    fixture_pass(f, AGE_WAIT_MAX_MS - 10);
+    load_row(f, "page:8", "title a views 1");
+    fixture_pass(f, AGE_WAIT_MAX_MS - 10);
+    assert_false(c.done);
+    f->load_token = token;
+    f->load_asked.data[f->load_asked.len - 1] = '7';
+    loader_answer_row(f, "title b views 1", last_batch(f));
+    call_end(f, &c, STATUS_OK, "id=7 title=b views=1");
+}
+
+TABLES_TEST(a_request_gives_up_a_row_that_no_load_confirms, {PAGES})
+{
+    struct call c;
+    begin_with_row(f);
+    update_now(f, "set page:7 title mine", STATUS_OK, NULL);
+    f->group->context.config.flush.age_ms = 0;
+    const uint64_t batch = assert_sends(f, "page:7 title=mine;");
+    fixture_pass(f, MAX_AGE_MS);
+    call_begin(f, &c, "get page:7");
+    for (unsigned waited_ms = 0; waited_ms < AGE_WAIT_MAX_MS; waited_ms += 10) {
+        assert_false(c.done);
+        loader_answer_row(f, "title later views 1", batch);
+        fixture_pass(f, 10);
+    }
+    call_end(f, &c, STATUS_OK, "id=7 title=mine views=1");
+}
+
 TABLES_TEST(a_new_leader_loads_each_copy_first, {PAGES})
 {
     begin_with_row(f);
