@@ -32,7 +32,7 @@ def is_refusal(reply: object) -> bool:
 
 def reads_old_copy(steps: list[Step]) -> bool:
     """May a step find a copy that lacks a change by SQL, because PostgreSQL is stopped?"""
-    return any(step.is_sql and any("down" in later.then for later in steps[i:]) for i, step in enumerate(steps))
+    return any(step.is_sql and any("down" in s.then for s in steps[i:]) for i, step in enumerate(steps))
 
 
 def fewer_steps(steps: list[Step]) -> Iterator[list[Step]]:

@@ -21,6 +21,7 @@ struct group *group_create(const struct group_config *config, const struct group
     struct group_context *g = &group->context;
     struct request_queue *queue = &group->queue;
     group_context_init(g, config, env);
+    copy_ages_init(&g->ages);
 
     request_queue_init(queue, g);
     request_order_init(&group->order, queue);
@@ -69,6 +70,7 @@ void group_destroy(struct group *group)
     flush_driver_deinit(&group->flush);
     collection_loads_deinit(&group->collection_loads);
     invalidation_deinit(&group->invalidation);
+    copy_ages_deinit(&group->context.ages);
     group_context_deinit(&group->context);
     arena_deinit(&group->apply_arena);
     state_restore_destroy(group->restoring);

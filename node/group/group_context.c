@@ -37,7 +37,6 @@ void group_context_init(
     overlay_init(&g->overlay, config->hash_seed);
     list_init(&g->refreshes.all);
     list_init(&g->refreshes.firsts);
-    copy_ages_init(&g->ages);
     loads_init(&g->loads, config->hash_seed);
     collections_init(&g->collections, &g->loads, config->hash_seed, config->collection_bytes_max,
         config->collection_flat_bytes, config->large_line_bytes);
@@ -59,7 +58,6 @@ void group_context_deinit(struct group_context *g)
     changed_members_deinit(&g->changed_members);
     collections_deinit(&g->collections);
     near_limits_deinit(&g->near_limits);
-    copy_ages_deinit(&g->ages);
     loads_deinit(&g->loads);
     overlay_deinit(&g->overlay);
     state_deinit(&g->state);

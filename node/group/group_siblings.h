@@ -21,7 +21,7 @@ struct group_siblings {
     uint64_t used_ms;         /* when a group last had a request for keys */
     bool watch_rests;         /* such requests must wait */
     bool lag_grew;            /* a group has found that its copies may be older than the lag says */
-    /* Requests that have used a copy beyond its maximum age (requests/age_wait.h), and the last one's time. */
+    /* Requests that have used a copy beyond its maximum age (age_wait.h), and the time of the last one. */
     uint64_t old_copies_used, old_copy_used_ms;
     const struct id_marks *young_ids; /* borrowed; see young_id_wait.h. NULL: all are young */
     struct key_filter filter;

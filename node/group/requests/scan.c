@@ -241,8 +241,7 @@ static void listing_read_page(
         struct key_lookup k;
         key_lookup(g, row->key, VIEW_APPLIED, step.stamp_ms, &k);
         const struct state_entry *e = k.entry;
-        const bool may_be_old = e != NULL && map_has_max_age(listing_map(g, at)) && !is_recent(&step, e);
-        if (k.state == KEY_NOT_LOADED || may_be_old) {
+        if (k.state == KEY_NOT_LOADED || (map_has_max_age(listing_map(g, at)) && !is_recent(&step, e))) {
             listing_offer_key(
                 scan, row->key, row->type, row->expires_at_ms, outdated ? at->stamp_ms : step.stamp_ms);
         } else if (e->has_value && (!is_recent(&step, e) || written_after(&g->state, e, at->applied_index))) {
