@@ -1,0 +1,3 @@
+import redis.clients.jedis.Protocol;
+
+record RedisCommand(Protocol.Command name, String... arguments) {}

@@ -1,0 +1,24 @@
+<!-- Only a list of libraries, for the script `compile`. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>wbcache</groupId>
+  <artifactId>peers</artifactId>
+  <version>0</version>
+  <dependencies>
+    <dependency>
+      <groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.7.0</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ignite</groupId><artifactId>ignite-core</artifactId><version>2.18.0</version>
+    </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.1.0</version>
+    </dependency>
+  </dependencies>
+</project>
