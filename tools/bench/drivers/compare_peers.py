@@ -197,7 +197,7 @@ class Bench:
             lost = sum(max(0, least - count) for least, count in zip(acknowledged, gained))
         doubled = sum(max(0, count - most) for most, count in zip(sent, gained))
         say(f"  {step}: {lost:,} lost and {doubled:,} doubled of {sum(acknowledged):,} acknowledged")
-        return f"{lost:,}" + (f" ({doubled:,} doubled)" if doubled else "")
+        return f"{lost:,} of {sum(acknowledged):,}" + (f", {doubled:,} doubled" if doubled else "")
 
 
 def create_table(rows: int) -> None:
@@ -236,8 +236,8 @@ def table_row(name: str, steps: list[str], compiled: Path, options: Options) -> 
 
 
 def add_options(parser: Parser) -> None:
-    parser.words("--systems", "|".join(SYSTEMS), ",".join(SYSTEMS), "which systems\n")
-    parser.words("--steps", "|".join(COLUMNS), ",".join(COLUMNS), "which steps")
+    parser.words("--systems", "|".join(SYSTEMS), ",".join(SYSTEMS), "in this order")
+    parser.words("--steps", "|".join(COLUMNS), ",".join(COLUMNS), "always in the order above")
     parser.number("--rounds", 1, 1000, 3, "of the steps single, warm and cold")
     parser.number("--seconds", 1, 600, 3, "of each run with 50 clients; half as many with 1 client")
     parser.number("--warm-up", 0, 3600, 180, "the most seconds for the warm-up of a system")
@@ -255,5 +255,10 @@ def main(options: Options) -> None:
     with tempfile.TemporaryDirectory() as compiled:
         say("fetching the libraries, and compiling")
         run(ROOT / "tools/bench/peers/compile", compiled)
-        print_table(["system", *(head for step in steps for head in COLUMNS[step])],
-                    [table_row(name, steps, Path(compiled), options) for name in options.systems], end="")
+        rows = []
+        try:
+            for name in options.systems:
+                rows.append(table_row(name, steps, Path(compiled), options))
+        finally:
+            if rows:  # a failure of a later system does not waste them
+                print_table(["system", *(head for step in steps for head in COLUMNS[step])], rows, end="")

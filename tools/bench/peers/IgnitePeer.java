@@ -18,8 +18,8 @@ import org.apache.ignite.spi.discovery.tcp.TcpDiscoverySpi;
 import org.apache.ignite.spi.discovery.tcp.ipfinder.vm.TcpDiscoveryVmIpFinder;
 
 /// An atomic cache with one synchronous backup and a write-behind CacheStore. The client is a node without
-/// data, which is faster than the thin client. All have fewer threads than by default, because they share a
-/// few cores. The ports are four for discovery, then four for communication; the client has the last of each.
+/// data (a "thick" client). All nodes have fewer threads than by default, because they share a few
+/// cores. The ports are four for discovery, then four for communication; the client has the last of each.
 final class IgnitePeer implements Peer {
     private final IgniteCache<Integer, Long> cache;
 
