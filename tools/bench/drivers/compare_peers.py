@@ -69,7 +69,7 @@ COLUMNS = {
 WARM_ROWS = 100_000
 KILL_ROWS, KILL_CLIENTS, KILL_RATE = 10_000, 8, 2000
 COMPILING_CORES_MAX = 0.1
-QUIET_S = 6  # three intervals of the flush: a table that has not changed for so long has all that it will get
+QUIET_S = 10  # five intervals of the flush: a table that has not changed for so long gets nothing more
 
 
 @dataclass(frozen=True)
