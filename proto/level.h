@@ -114,7 +114,7 @@ enum {
     LEVEL_FOLLOWS = 7,
     /* A delete is not repeated in a database that may have it from an aborted batch. */
     LEVEL_ABORTED_DELETES = 7,
-    /* An insert keeps a NULL from HDEL or from the table, instead of using the DEFAULT (row_past.nulls). */
+    /* An insert keeps a NULL from HDEL or from the table, instead of using the DEFAULT (state_row.nulls). */
     LEVEL_INSERTED_NULLS = 7,
     /* A soft delete tells an expiry from DEL, even if the expiry was never flushed (PAST_EXPIRED). */
     LEVEL_SOFT_EXPIRIES = 7,

@@ -31,17 +31,17 @@ void __wrap_invalidation_add_key(struct invalidation *inv, struct bytes key)
 __typeof__(state_order_rewound) __real_state_order_rewound, __wrap_state_order_rewound;
 void __wrap_state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone)
 {
-    const struct row_past *past = &row->past;
-    bool was_awaited = (past->flags & PAST_AWAITED) != 0;
-    uint64_t since_us = past->since_us;
+    bool was_awaited = (row->flags & PAST_AWAITED) != 0;
+    uint64_t since_us = state_row_past(row)->since_us;
     __real_state_order_rewound(s, row, batch, undone);
-    if ((past->flags & PAST_DELETE_AGAIN) != 0) {
+    const struct row_past *past = state_row_past(row);
+    if ((row->flags & PAST_DELETE_AGAIN) != 0) {
         return;
     }
     if (!undone && was_awaited && past->since_us < since_us) {
         counts->deeper_rewinds++;
     }
-    if (!row->entry->has_value && (past->flags & PAST_EXCLUSIVE) == 0 && past->lives.n > 0 &&
+    if (!row->entry->has_value && (row->flags & PAST_EXCLUSIVE) == 0 && past->lives.n > 0 &&
         row_lives_at(&past->lives, &s->timeline, batch) == LIFE_NONE) {
         counts->upserts_deleted_again++;
     }

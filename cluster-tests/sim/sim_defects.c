@@ -392,8 +392,8 @@ void __wrap_state_apply_row_gone(struct state *s, struct bytes key)
 __typeof__(state_remake_begun) __real_state_remake_begun, __wrap_state_remake_begun;
 void __wrap_state_remake_begun(struct state_row *row)
 {
-    if (active == SIM_DELETE_FORGOTTEN) {
-        row->past.remake.deleted = 0;
+    if (active == SIM_DELETE_FORGOTTEN && row->extra != NULL) {
+        row->extra->past.remake.deleted = 0;
     }
     __real_state_remake_begun(row);
 }

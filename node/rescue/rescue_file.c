@@ -141,7 +141,7 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
         file_set_value(record, "value", VALUE_STRING, value_bytes(state_entry_value(e)));
     }
     if (state_entry_row(e) != NULL && state_row_follows_delete(state_entry_row(e)) &&
-        state_entry_row(e)->past.remake.expired_by_ms == 0 && !entry_needs_a_person(e)) {
+        state_row_past(state_entry_row(e))->remake.expired_by_ms == 0 && !entry_needs_a_person(e)) {
         json_object_set_new(
             record, "error", json_string("the key was deleted before this write: delete its row first"));
     }

@@ -46,6 +46,7 @@ void state_init(struct state *s, uint64_t hash_seed)
     s->memory.evict = evict_create();
     s->memory.pins = pool_create(sizeof(struct state_pin));
     s->memory.rows = pool_create(sizeof(struct state_row));
+    s->memory.row_extras = pool_create(sizeof(struct row_extra));
     s->memory.small_additions = pool_create(sizeof(struct state_addition) + STATE_SMALL_SUMS_BYTES);
     s->table = state_table_create(hash_seed);
     s->memory.bytes = state_table_bytes(s->table) + evict_bytes(s->memory.evict);
@@ -61,6 +62,7 @@ void state_deinit(struct state *s)
     state_collections_free_all(s);
     pool_release(s->memory.pins);
     pool_release(s->memory.rows);
+    pool_release(s->memory.row_extras);
     pool_release(s->memory.small_additions);
     for (size_t i = 0; i < STATE_ENTRY_SIZES; i++) {
         pool_release(s->memory.entry_pools[i]);

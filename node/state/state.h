@@ -181,7 +181,7 @@ struct state_rewinds {
     uint64_t stamp_ms; /* from level 5 on: log timestamp of the last rewind */
     /* How far the flush had come before it. The group is recovering until the flushed index is here again. */
     uint64_t recover_index;
-    struct list rewrites, remakes; /* of state_row.undone, in no order: see state_order.h */
+    struct list rewrites, remakes; /* of row_extra.undone, in no order: see state_order.h */
 };
 
 struct state_loss {
@@ -218,7 +218,7 @@ struct state_memory {
     uint64_t bytes;
     uint64_t clean_bytes; /* part of `bytes`: what state_evict could free by evicting clean entries */
     struct evict *evict;
-    struct pool *pins, *rows, *small_additions;
+    struct pool *pins, *rows, *row_extras, *small_additions;
     struct pool *entry_pools[STATE_ENTRY_SIZES]; /* by size in units of POOL_ALIGN; NULL: none yet */
 };
 

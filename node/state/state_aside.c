@@ -387,7 +387,7 @@ static bool add_later_events(
     for (uint32_t i = 0; i < n; i++) {
         const struct state_entry *e = rows[i].entry;
         if (rows[i].leaves || rows[i].behind || !state_entry_is_event(e) ||
-            !list_empty(&e->pin->row->undone)) {
+            state_row_is_awaited(e->pin->row)) {
             continue;
         }
         if (e->pin->aside != NULL ? e->pin->aside->behind || e->version > first_untied
@@ -528,7 +528,7 @@ void state_aside_select(struct state *s, struct state_batch *b,
         struct state_entry *e = state_batch_entry(link);
         /* Ignore the tie of a row that a rewind has undone. Deletes wait for such a row; if it were tied to
          * one of them, each would wait for the other. */
-        bool unties = for_order && state_entry_row(e) != NULL && !list_empty(&e->pin->row->undone);
+        bool unties = for_order && state_entry_row(e) != NULL && state_row_is_awaited(e->pin->row);
         rows[n] = (struct candidate){.entry = e,
             .place = n,
             .slot = slot_of(state_entry_key(e)),

@@ -124,7 +124,7 @@ static void record_add_nulls(struct buf *out, const struct dropped_write *w)
     for (uint32_t i = w->map->n_keys; i < w->map->n_fields; i++) {
         const struct map_field *field = &w->map->fields[i];
         const uint64_t inserted_by = field->bit | (field->merge->adds ? 0 : CHANGED_MADE);
-        if (texts[i].data == NULL && nulls_among(w->past->nulls, field->bit) != 0 &&
+        if (texts[i].data == NULL && nulls_among(w->row->nulls, field->bit) != 0 &&
             (w->changed_columns & inserted_by) != 0) {
             json_begin_member(out, field->def->name);
             buf_printf(out, "true");
@@ -144,9 +144,9 @@ static void record_add_evidence(struct buf *out, const struct dropped_write *w)
     if (w->value != NULL && !w->map->kind->appended) {
         record_add_nulls(out, w);
     }
-    if (w->map->def->sql_created != NULL && w->past->made_ms != 0) {
+    if (w->map->def->sql_created != NULL && state_row_past(w->row)->made_ms != 0) {
         json_begin_member(out, "made_ms");
-        buf_printf(out, "%" PRIu64, w->past->made_ms);
+        buf_printf(out, "%" PRIu64, state_row_past(w->row)->made_ms);
     }
     buf_printf(out, "}");
 }
@@ -187,7 +187,7 @@ struct value *dropped_value(const struct dropped_write *w, struct bytes record_k
     }
     if (w->map != NULL && (w->changed_columns & CHANGED_UNCHECKED) == 0) {
         record_add_fields(&json, w);
-        if (w->past != NULL) {
+        if (w->row != NULL) {
             record_add_evidence(&json, w);
         }
     } else if (w->value != NULL) {
@@ -296,12 +296,11 @@ void state_give_up(struct state *s, const struct state_entry *e, uint64_t column
         .expires_at_ms = state_entry_expires_at_ms(e)};
     if (s->level >= LEVEL_RECORD_EVIDENCE) {
         w.doubts = reason == DROP_IN_DOUBT ? &s->id_marks : NULL;
-        w.past = row != NULL ? &row->past : NULL;
+        w.row = row;
         w.row_goes_on = columns != DROP_ALL_COLUMNS;
     }
     const struct state_batch *batch = state_entry_batch(e);
-    bool may_have_two_owners =
-        reason == DROP_IN_DOUBT && row != NULL && (row->past.flags & PAST_WRITTEN) != 0;
+    bool may_have_two_owners = reason == DROP_IN_DOUBT && row != NULL && (row->flags & PAST_WRITTEN) != 0;
     bool in_parts = row != NULL && (batch != NULL || (may_have_two_owners && !row->map->kind->appended));
     if (in_parts && select_changes(s, row, PART_SENT, columns, &w)) {
         /* An operator applies this record first, so it is the one that inserts a missing row. */

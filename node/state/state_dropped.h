@@ -25,7 +25,7 @@ enum drop_reason {
     DROP_ERASED, /* no write: see state_apply_erasure */
 };
 
-struct row_past;
+struct state_row;
 
 /* Writes of one key. Borrowed. */
 struct dropped_write {
@@ -44,7 +44,7 @@ struct dropped_write {
     uint32_t earlier_ms;
     /* Evidence for wb.apply_dropped. */
     const struct id_marks *doubts; /* may be NULL: name the fields whose ids these marks doubt */
-    const struct row_past *past;   /* NULL: the record has no evidence */
+    const struct state_row *row;   /* NULL: the record has no evidence */
     bool row_goes_on;              /* the key stays dirty, so newer writes can overtake the record */
 };
 

@@ -313,6 +313,9 @@ static void entry_destroy(void *unused, struct state_entry *e)
             }
             row_copy_destroy(e->pin->row->last_copy);
             row_copy_destroy(e->pin->row->own_copy);
+            if (e->pin->row->extra != NULL) {
+                pool_free(e->pin->row->extra);
+            }
             pool_free(e->pin->row);
         }
         pool_free(e->pin);

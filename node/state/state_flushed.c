@@ -505,7 +505,7 @@ static void records_spare_stored_rows(struct state *s, struct retained_batch *me
 {
     list_for_each (link, tmp, &merged->places) {
         struct state_entry *e = state_retained_entry(link);
-        const uint64_t flushed_in = state_entry_row(e) != NULL ? e->pin->row->past.flushed_in : 0;
+        const uint64_t flushed_in = state_entry_row(e) != NULL ? e->pin->row->flushed_in : 0;
         if (flushed_in != 0 && timeline_surely_has(&s->timeline, batch, flushed_in)) {
             struct retained_batch *first = record_of(s->retained.batches.next);
             e->pin->flushed = first != merged ? first : records_add_before(s, merged, batch);
@@ -532,7 +532,8 @@ static void entry_count_doubtful(struct state *s, const struct state_entry *e)
 {
     struct state_row *row = state_entry_row(e);
     if (row != NULL && !row->map->kind->appended &&
-        (row->past.lives.n > 0 || (row->changed & (CHANGED_NEW | CHANGED_DELETED | CHANGED_EXPIRED)) != 0)) {
+        (state_row_past(row)->lives.n > 0 ||
+            (row->changed & (CHANGED_NEW | CHANGED_DELETED | CHANGED_EXPIRED)) != 0)) {
         state_count_lost(s, 1, LOSS_RETURNED);
         state_order_returned(s, row);
     }

@@ -168,17 +168,17 @@ void state_aside_hold_early_deletes(struct state *s, struct state_batch *b);
 
 /* ---- state_remake.c: keeps row_past.remake up to date, and row->changed with it ---- */
 /* Add the mask of the write that has just applied to row->changed. */
-void state_remake_written(const struct state *s, struct state_row *row, uint64_t changed_columns);
+void state_remake_written(struct state *s, struct state_row *row, uint64_t changed_columns);
 /* Add the mask of @older writes, which the database lacks, to row->changed. */
 void state_remake_put_back(struct state_row *row, uint64_t older);
 /* @row has entered a batch. */
 void state_remake_begun(struct state_row *row);
 /* Give rounds to the rows of @b, which has just begun. */
-void state_remake_assign_rounds(const struct state *s, struct state_batch *b);
+void state_remake_assign_rounds(struct state *s, struct state_batch *b);
 /* @row leaves its batch. What is still in row->batched must be flushed again. */
 void state_remake_leave_batch(struct state_row *row);
 
-/* ---- state_order.c: keeps state_row.past up to date, from level 5 on ---- */
+/* ---- state_order.c: keeps row_past and state_row.flags up to date, from level 5 on ---- */
 /* A write has changed the columns and flags in the mask @changed_columns. */
 void state_order_written(struct state *s, struct state_row *row, uint64_t changed_columns);
 /* @row has entered a batch, and will be sent with the mask @changed_columns. */
@@ -197,7 +197,7 @@ void state_order_trimmed(struct state_row *row);
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone);
 /* Put @row into state.rewinds.remakes, state.rewinds.rewrites or neither, as its flags say. */
 void state_order_list(struct state *s, struct state_row *row);
-/* Clear row->past, and take @row out of state.rewinds.remakes or state.rewinds.rewrites. */
+/* Clear the row_past, `flags`, `flushed_in` and `nulls` of @row, which is then no longer awaited. */
 void state_order_forget(struct state_row *row);
 
 /* ---- state_flushed.c ---- */
@@ -227,6 +227,8 @@ enum { STATE_ROW_BYTES = sizeof(struct state_row) + STATE_ALLOC_BYTES };
 void state_classify(struct state *s, struct state_entry *e);
 /* Give the mapped entry @e its state_row. */
 void state_row_attach(struct state *s, struct state_entry *e);
+/* The extra fields of @row, to change them. The first call allocates them. */
+struct row_extra *state_row_extend(struct state *s, struct state_row *row);
 /* Free the state_row of @e, if it has one. */
 void state_row_detach(struct state *s, struct state_entry *e);
 /* Mark @row as needing a reload, unless it is an event. @incomplete: the copy may also lack fields. */
@@ -240,6 +242,8 @@ void state_row_give_up(struct state *s, const struct state_entry *e, const char 
 void state_cascade_to_orphans(struct state *s, struct state_batch *b);
 /* Those of the @columns of @row that its copy or last copy lacks. */
 uint64_t state_row_lacking_fields(const struct state_row *row, uint64_t columns);
+/* Clear row_past.replaced_in and row_past.omitted. */
+void state_row_forget_omitted(struct state_row *row);
 /* The write before the newest whole value of @row is due: see row_past.replaced_in. */
 void state_row_clear_omitted(struct state_row *row);
 /* Why the value of @e cannot be a row of its table, or NULL. */

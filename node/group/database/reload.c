@@ -239,7 +239,7 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
     find_unflushed(g, row, w, last_batch, &unflushed);
     const struct map *map = maps_find(g->state.maps, load->key);
     const bool keeps_nulls = row != NULL && (overlay_changed_columns(&g->overlay, w) & CHANGED_MADE) == 0;
-    const uint64_t nulls = keeps_nulls ? nulls_among(row->past.nulls, map->field_bits) : 0;
+    const uint64_t nulls = keeps_nulls ? nulls_among(row->nulls, map->field_bits) : 0;
     unflushed.stale_fields = state_row_stale_fields(&g->state, map, row, unflushed.changed_columns | nulls);
     const struct row_copy own = find_own_copy(&g->overlay, row, w);
     if (load->row == NULL && own.value != NULL && own_copy_is_needed(map, unflushed.changed_columns)) {

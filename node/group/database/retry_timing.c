@@ -125,7 +125,7 @@ uint64_t retry_due_in_ms(struct quarantine_retries *rs, const struct state_quara
 {
     uint64_t at = q->refused_stamp_ms + retry_pause_ms(rs, q, in_sample), stamp = group_stamp(rs->context);
     const struct state_row *row = state_entry_row(q->entry);
-    if (row != NULL && !list_empty(&row->undone) && at > q->refused_stamp_ms + AWAITED_PAUSE_MS) {
+    if (row != NULL && state_row_is_awaited(row) && at > q->refused_stamp_ms + AWAITED_PAUSE_MS) {
         at = q->refused_stamp_ms + AWAITED_PAUSE_MS;
     }
     const struct retry *r = retry_of(q);

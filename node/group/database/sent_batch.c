@@ -38,7 +38,7 @@ static void withhold_stale_fields(
     const struct state *s, const struct state_row *row, struct flush_table_row *r, struct arena *arena)
 {
     const uint64_t written = r->last_writes != 0 ? r->last_writes : r->changed_columns;
-    const uint64_t nulls = nulls_among(row->past.nulls, r->map->field_bits);
+    const uint64_t nulls = nulls_among(row->nulls, r->map->field_bits);
     const uint64_t stale =
         state_row_stale_fields(s, r->map, row, written | nulls | (row->batched & CHANGED_UNCHECKED));
     if (stale == 0 || (written & CHANGED_BARE) != 0) {
@@ -76,26 +76,27 @@ static struct flush_table_row describe_row(
             .expires_at_ms = state_entry_expires_at_ms(e),
         }};
     if (state_entry_row(e) != NULL) {
+        const struct row_past *past = state_row_past(state_entry_row(e));
         out.map = state_entry_row(e)->map;
         out.changed_columns = state_row_to_send(e);
-        out.nulls = state_entry_row(e)->past.nulls;
+        out.nulls = state_entry_row(e)->nulls;
         out.marks_expiry = state_row_has_expired_softly(state_entry_row(e));
         out.blind = state_entry_row(e)->blind;
         out.awaits_row = out.blind && state_row_may_wait(s, out.map);
-        out.delete_round = state_entry_row(e)->past.remake.delete_round;
-        out.write_round = state_entry_row(e)->past.remake.write_round;
+        out.delete_round = past->remake.delete_round;
+        out.write_round = past->remake.write_round;
         /* Send the present time with a delete, or that of a blind SET. If the key has expired, the flush then
          * keeps a row whose expiry another program has extended beyond this time. */
-        uint64_t set_at_ms = state_entry_row(e)->past.remake.expired_by_ms;
+        uint64_t set_at_ms = past->remake.expired_by_ms;
         out.expired_by_ms = set_at_ms != 0 ? set_at_ms : s->stamp_ms;
         /* The row may have been made long ago, and deleted by others since. */
-        uint64_t made_ms = state_entry_row(e)->past.made_ms, dirty_ms = e->pin->batched.dirty_stamp_ms;
+        uint64_t made_ms = past->made_ms, dirty_ms = e->pin->batched.dirty_stamp_ms;
         out.made_ms = made_ms > dirty_ms ? made_ms : dirty_ms;
         out.last_writes = out.changed_columns != 0 ? state_row_last_writes(e) : 0;
         if (out.last_writes != 0) {
             out.row.value = copy_bytes(arena, value_bytes(state_entry_sent_value(e)));
             out.row.expires_at_ms = state_entry_row(e)->last_copy->expires_at_ms;
-            out.spares_lapsed = (state_entry_row(e)->past.flags & PAST_EXPIRY_RETURNED) != 0;
+            out.spares_lapsed = (state_entry_row(e)->flags & PAST_EXPIRY_RETURNED) != 0;
             /* Under a unique index of only the live rows, a later row may have taken its value already. */
             const struct state_quarantine *q = state_entry_quarantine(e);
             out.hides_at_once = out.map->def->sql_deleted != NULL && q != NULL &&
@@ -127,7 +128,7 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
     struct bytes texts[MAP_FIELDS_MAX];
     const struct state_entry *e = state_find(&g->state, r->row.key);
     const struct state_row *row = state_entry_row(e);
-    bool inserts = (r->changed_columns & CHANGED_MADE) != 0 && list_empty(&row->undone);
+    bool inserts = (r->changed_columns & CHANGED_MADE) != 0 && !state_row_is_awaited(row);
     uint64_t version =
         row->commanded != 0 && row->commanded < r->row.version ? row->commanded : r->row.version;
     map_split_value(
@@ -144,7 +145,7 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
         const bool precedes_delete =
             owner != g && parent != NULL && g->state.level >= LEVEL_FLUSH_ROUNDS &&
             state_entry_awaits_cascade(parent) &&
-            e->pin->batched.dirty_stamp_ms < state_entry_row(parent)->deleted_stamp_ms;
+            e->pin->batched.dirty_stamp_ms < state_row_extra(state_entry_row(parent))->deleted_stamp_ms;
         if (!ends_transaction && !precedes_delete &&
             state_remake_holds_child(parent, version, inserts, owner == g)) {
             return true;

@@ -23,7 +23,7 @@ static uint64_t find_known_nulls(struct transaction *t, const struct map *map, s
     const uint64_t newest = k->pending != NULL ? k->pending->changed_columns : 0;
     const bool keeps_nulls = (overlay_changed_columns(&t->context->overlay, k->pending) & CHANGED_MADE) == 0;
     return ((newest & CHANGED_CLEARS) != 0 ? newest & ~map->once_bits : 0) |
-           (row != NULL && keeps_nulls ? nulls_among(row->past.nulls, map->field_bits) : 0);
+           (row != NULL && keeps_nulls ? nulls_among(row->nulls, map->field_bits) : 0);
 }
 
 /* The omitted fields on which @row depends. A removal in the same write depends on all, since its mark would

@@ -106,11 +106,13 @@ static bool parent_was_deleted(
     const struct group_context *g, struct bytes parent, const struct state_entry *child)
 {
     const struct state_entry *e = state_find(&group_of_key(g, parent)->state, parent);
-    uint64_t child_us =
-        child != NULL && state_entry_row(child) != NULL ? state_entry_row(child)->past.flushed_us : 0;
+    uint64_t child_us = child != NULL && state_entry_row(child) != NULL
+                            ? state_row_past(state_entry_row(child))->flushed_us
+                            : 0;
     const bool watches = g->siblings != NULL && g->siblings->heard_ms != 0;
     return e != NULL && (e->has_value || !watches) && state_entry_row(e) != NULL &&
-           state_entry_row(e)->past.deleted_us > child_us && map_starts_cascades(state_entry_row(e)->map);
+           state_row_past(state_entry_row(e))->deleted_us > child_us &&
+           map_starts_cascades(state_entry_row(e)->map);
 }
 
 bool transaction_row_follows_cascade(

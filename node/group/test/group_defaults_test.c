@@ -261,14 +261,14 @@ CONSTANT_TEST(a_whole_value_removes_the_fields_of_a_row_that_is_not_yet_inserted
     write_whole_value(f);
     update_now(f, "incr user:1 rank 1", STATUS_OK, "1");
     const struct state_row *row = find_row(f);
-    assert_int_equal(row->past.nulls & row->map->sum_bits, row->map->sum_bits);
+    assert_int_equal(row->nulls & row->map->sum_bits, row->map->sum_bits);
 }
 
 /* Would an insert of user:1 leave NULL in the fields that its copy lacks? */
 static bool insert_leaves_null(struct fixture *f)
 {
     const struct state_row *row = find_row(f);
-    return nulls_among(row->past.nulls, row->map->sum_bits) != 0;
+    return nulls_among(row->nulls, row->map->sum_bits) != 0;
 }
 
 CONSTANT_TEST(a_whole_value_inserts_defaults_if_sql_has_deleted_its_cached_row, .not_null = false)
@@ -416,7 +416,7 @@ CONSTANT_TEST(a_new_mapping_keeps_the_fields_that_a_rewind_makes_null, .not_null
     tables_adopt(f);
     rewind_group(f, 0);
     const struct state_row *row = find_row(f);
-    assert_int_equal(row->past.nulls, field_bit(row, "rank") | field_bit(row, "visits"));
+    assert_int_equal(row->nulls, field_bit(row, "rank") | field_bit(row, "visits"));
 }
 
 CONSTANT_TEST(without_creates_an_omitted_field_is_null_at_once, .without_creates = true)
@@ -433,7 +433,7 @@ TABLES_TEST(but_a_highest_column_keeps_its_default,
     write_whole_value(f);
     write_whole_value(f);
     const struct state_row *row = find_row(f);
-    assert_int_equal(row->past.nulls, field_bit(row, "rank"));
+    assert_int_equal(row->nulls, field_bit(row, "rank"));
     struct call c;
     load_row(f, "user:2", "name Ann");
     call_begin(f, &c, "set user:2 name Bo rank 3; hdel user:2 rank -");
@@ -599,7 +599,7 @@ CONSTANT_TEST(but_an_update_can_since_each_of_its_writes_is_logged, .not_null = 
     f->group->context.state.level = LEVEL_DEFAULTS_AFTER_DELETES;
     load_row(f, "user:1", "name Ann rank 1 visits 2");
     update_now(f, "put user:1 name Bo; hdel user:1 rank -; incr user:1 rank 1", STATUS_OK, "1");
-    assert_int_equal(find_row(f)->past.nulls, field_bit(find_row(f), "rank"));
+    assert_int_equal(find_row(f)->nulls, field_bit(find_row(f), "rank"));
 }
 
 TABLES_TEST(a_new_row_has_the_constant_default_of_an_omitted_once_column_at_once,

@@ -226,7 +226,7 @@ TABLES_TEST(a_blind_set_deletes_a_row_that_had_expired_by_then_and_a_rewind_does
     uint64_t stamp_ms = set_blindly(f);
     assert_sends(f, "s:1 made expiry expired v=new rounds 0/1;");
     const struct state_entry *e = state_find(group_state(f->group), bytes_from_text("s:1"));
-    assert_int_equal(state_entry_row(e)->past.remake.expired_by_ms, stamp_ms);
+    assert_int_equal(state_row_past(state_entry_row(e))->remake.expired_by_ms, stamp_ms);
     fail_batch(f, FLUSH_ERROR_OUTAGE);
     assert_sends(f, "s:1 made expiry expired v=new rounds 0/1;");
     settle_batches(f);

@@ -434,9 +434,9 @@ TEST_WITH(after_a_rewind_a_child_is_tried_although_its_parent_is_refused, setup_
         fixture_commit(&b->groups[i], UINT32_MAX);
     }
     pass(b, 5 * SECOND);
-    assert_false(list_empty(&state_entry_row(entry_of(b, 2))->undone));
+    assert_true(state_row_is_awaited(state_entry_row(entry_of(b, 2))));
     pass(b, 8 * SECOND);
-    assert_true(list_empty(&state_entry_row(entry_of(b, 2))->undone));
+    assert_false(state_row_is_awaited(state_entry_row(entry_of(b, 2))));
 }
 
 TEST_WITH(an_untried_row_whose_parent_is_there_goes_before_the_orphans, setup, teardown)

@@ -492,13 +492,13 @@ TABLES_TEST(the_nulls_of_a_last_copy_end_with_it, {USERS, .expires = true})
     load_row(f, "user:1", "name Ann ttl 60000");
     update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
     struct state_row *row = state_entry_row(state_find(s, key));
-    row->past.nulls = NULLS_ALL; /* as after a flush that was exact */
+    row->nulls = NULLS_ALL; /* as after a flush that was exact */
     assert_true(open_entry_expire_key(&f->group->entry, key));
     run(f);
     assert_non_null(row->last_copy);
     assert_sends(f, "user:1 deleted after name=Bo;");
     settle_batches(f);
-    assert_int_equal(row->past.nulls, 0);
+    assert_int_equal(row->nulls, 0);
 }
 
 SOFT_TEST(a_last_copy_ends_with_the_retention_of_its_delete)

@@ -232,7 +232,7 @@ static uint64_t row_omitted_fields(const struct state *s, const struct state_row
     if (columns == 0 || map->kind->appended || s->level < LEVEL_DEFAULTS_AFTER_DELETES) {
         return 0;
     }
-    return state_row_lacking_fields(row, columns & ~nulls_among(row->past.nulls, map->nullable_defaults));
+    return state_row_lacking_fields(row, columns & ~nulls_among(row->nulls, map->nullable_defaults));
 }
 
 void state_additions_note_omitted(struct state *s, struct state_row *row, uint64_t columns)

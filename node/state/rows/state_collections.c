@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "node/state/state_internal.h"
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -10,7 +11,7 @@
 struct sibling_rows {
     struct hash_link in_table; /* of state.collections */
     struct list link;          /* in state.sibling_rows */
-    struct list rows;          /* of state_row.siblings; a walk moves each row from the front to the back */
+    struct list rows;          /* of row_extra.siblings; a walk moves each row from the front to the back */
     uint64_t n;
 };
 
@@ -28,7 +29,7 @@ static bool row_collection(const struct state_row *row, struct bytes *key)
 
 void state_collection_add_row(struct state *s, struct state_row *row)
 {
-    INVARIANT(row->siblings_of == NULL && list_empty(&row->siblings));
+    INVARIANT(state_row_extra(row)->siblings_of == NULL);
     struct bytes key;
     if (!row_collection(row, &key)) {
         return;
@@ -42,17 +43,21 @@ void state_collection_add_row(struct state *s, struct state_row *row)
         list_push_back(&s->sibling_rows, &siblings->link);
         hash_table_insert(&s->collections, &siblings->in_table, hash);
     }
-    list_push_back(&siblings->rows, &row->siblings);
-    row->siblings_of = siblings;
+    struct row_extra *extra = state_row_extend(s, row);
+    list_push_back(&siblings->rows, &extra->siblings);
+    extra->siblings_of = siblings;
     siblings->n++;
 }
 
 void state_collection_remove_row(struct state *s, struct state_row *row)
 {
-    struct sibling_rows *siblings = row->siblings_of;
-    list_remove(&row->siblings);
-    row->siblings_of = NULL;
-    if (siblings != NULL && --siblings->n == 0) {
+    struct sibling_rows *siblings = state_row_extra(row)->siblings_of;
+    if (siblings == NULL) {
+        return;
+    }
+    list_remove(&row->extra->siblings);
+    row->extra->siblings_of = NULL;
+    if (--siblings->n == 0) {
         INVARIANT(list_empty(&siblings->rows));
         hash_table_remove(&s->collections, &siblings->in_table);
         list_remove(&siblings->link);
@@ -79,8 +84,8 @@ void state_collection_visit(struct state *s, struct bytes key, uint64_t steps,
 {
     struct sibling_rows *siblings = siblings_find(s, bytes_hash(key, s->table->seed));
     for (uint64_t i = 0; siblings != NULL && i < steps && i < siblings->n; i++) {
-        struct state_row *row = list_entry(list_pop_front(&siblings->rows), struct state_row, siblings);
-        list_push_back(&siblings->rows, &row->siblings);
+        struct state_row *row = list_entry(list_pop_front(&siblings->rows), struct row_extra, siblings)->row;
+        list_push_back(&siblings->rows, &row->extra->siblings);
         struct bytes collection;
         if (state_entry_dirty(row->entry) && row_collection(row, &collection) &&
             bytes_equal(collection, key)) {

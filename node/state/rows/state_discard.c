@@ -131,7 +131,7 @@ static bool entry_ends_parent(const struct state_entry *e, const struct state_ba
 {
     return e != NULL && state_entry_batch(e) == b && !state_entry_queued(e) &&
            state_entry_awaits_cascade(e) && state_entry_row(e)->map->has_children &&
-           state_entry_row(e)->past.remake.batched != 0;
+           state_row_past(state_entry_row(e))->remake.batched != 0;
 }
 
 bool state_orphan_can_be_given_up(const struct map *map, size_t n, bool is_first_row)

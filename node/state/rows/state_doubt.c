@@ -40,8 +40,9 @@ static const struct map_field *find_doubtful_field(
     }
     const struct map *map = row->map;
     bool has_fields = e->has_value ? e->type == map->kind->row_type : row->last_copy != NULL;
-    bool key_has_survived = doubt == ID_DOUBT_NEW_ROWS && state_entry_flushed(e) != NULL &&
-                            row_lives_at(&row->past.lives, &s->timeline, s->flush.last_batch) == LIFE_CURRENT;
+    bool key_has_survived =
+        doubt == ID_DOUBT_NEW_ROWS && state_entry_flushed(e) != NULL &&
+        row_lives_at(&state_row_past(row)->lives, &s->timeline, s->flush.last_batch) == LIFE_CURRENT;
     struct bytes texts[MAP_FIELDS_MAX];
     map_split_value(map, state_entry_key(e),
         has_fields ? value_bytes(state_entry_sent_value(e)) : bytes_of(NULL, 0), texts);
@@ -80,7 +81,7 @@ static void give_up_if_doubtful(struct state *s, struct state_entry *e, const st
             return;
         }
         state_give_up(s, e, DROP_ALL_COLUMNS, DROP_IN_DOUBT, detail);
-        if (state_entry_row(e)->overwritten_at == s->applied_index) {
+        if (state_row_extra(state_entry_row(e))->overwritten_at == s->applied_index) {
             state_count_lost(s, 1, LOSS_DROPPED); /* the new value may be another owner's */
         }
         d->given_up(d->data, state_entry_key(e));

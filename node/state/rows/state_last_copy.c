@@ -41,7 +41,8 @@ void state_last_copy_end(struct state *s, struct state_row *row)
     }
     row_set_last_copy(s, row, NULL);
     row_copy_destroy(last);
-    row->past.nulls = row->past.replaced_in = row->past.omitted = 0; /* they were those of the last copy */
+    row->nulls = 0; /* they and the omitted fields were those of the last copy */
+    state_row_forget_omitted(row);
     /* Like any delete, this one now sets the counters if the key is written again. */
     row->changed |= (row->changed & CHANGED_DELETES) != 0 ? row->map->sum_bits : 0;
     row->batched |= (row->batched & CHANGED_DELETES) != 0 ? row->map->sum_bits : 0;
@@ -73,7 +74,7 @@ void state_last_copy_give_up(
         .type = row->map->kind->row_type,
         .value = last->value,
         .expires_at_ms = last->expires_at_ms,
-        .past = s->level >= LEVEL_RECORD_EVIDENCE ? &row->past : NULL,
+        .row = s->level >= LEVEL_RECORD_EVIDENCE ? row : NULL,
         .earlier_ms = s->stamp_ms > 0 ? 1 : 0, /* than a record of the delete */
         .changed_columns = (row->changed | row->batched) & ~CHANGED_DELETES};
     state_row_sums(row, &w.sums);

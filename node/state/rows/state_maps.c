@@ -125,8 +125,7 @@ static void row_convert_counters(struct state *s, struct state_row *row, const s
     }
     if ((row->kept & sum_bits) != 0) {
         /* The id of a merged record is later than the row's flush. */
-        const uint64_t batch =
-            row->past.flushed_in != 0 ? row->past.flushed_in : row->entry->pin->flushed->id;
+        const uint64_t batch = row->flushed_in != 0 ? row->flushed_in : row->entry->pin->flushed->id;
         state_additions_note_set(s, row, row->kept & sum_bits, batch);
         row->kept &= ~sum_bits;
     }
@@ -213,6 +212,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     uint64_t unfit = row_give_up_unmapped_fields(s, e, to);
     uint64_t converted = to->def->sql_expires != NULL ? CHANGED_FLAGS : CHANGED_FLAGS & ~CHANGED_EXPIRY;
     const struct state_row old = *e->pin->row;
+    uint64_t unnamed = 0, omitted = 0;
     struct state_row *row = e->pin->row;
     struct bytes before[MAP_FIELDS_MAX], texts[MAP_FIELDS_MAX];
     struct bytes value = e->has_value ? value_bytes(state_entry_value(e)) : bytes_of(NULL, 0);
@@ -225,8 +225,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     state_collection_add_row(s, row);
     row->changed &= CHANGED_FLAGS; /* keep the flags; the bits of fields are translated below */
     row->kept &= CHANGED_FLAGS;
-    row->past.nulls &= NULLS_EXPIRY;
-    row->past.unnamed = row->past.omitted = 0;
+    row->nulls &= NULLS_EXPIRY;
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
         const struct map_field *field = field_before(old.map, to, i);
         if (field == NULL) {
@@ -239,11 +238,11 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
             incomplete = true;
             continue;
         }
-        if ((old.past.nulls & (field->bit | NULLS_ALL)) != 0) {
-            row->past.nulls |= to->fields[i].bit;
+        if ((old.nulls & (field->bit | NULLS_ALL)) != 0) {
+            row->nulls |= to->fields[i].bit;
         }
-        row->past.unnamed |= (old.past.unnamed & field->bit) != 0 ? to->fields[i].bit : 0;
-        row->past.omitted |= (old.past.omitted & field->bit) != 0 ? to->fields[i].bit : 0;
+        unnamed |= (state_row_past(row)->unnamed & field->bit) != 0 ? to->fields[i].bit : 0;
+        omitted |= (state_row_past(row)->omitted & field->bit) != 0 ? to->fields[i].bit : 0;
         if (field->bit != 0) {
             changes[__builtin_ctzll(field->bit)] = (struct field_change){field, &to->fields[i]};
         }
@@ -257,6 +256,10 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
         if ((old.kept & field->bit) != 0) {
             row->kept |= to->fields[i].bit;
         }
+    }
+    if (row->extra != NULL) {
+        row->extra->past.unnamed = unnamed;
+        row->extra->past.omitted = omitted;
     }
     if ((old.kept & ~converted) != 0 && s->level >= LEVEL_DROP_RECORDS) {
         state_count_trimmed(s, e->pin->flushed, 1, LOSS_DROPPED); /* a rewind cannot write these again */

@@ -26,8 +26,8 @@ bool state_order_matters(const struct state *s)
 
 bool state_row_deletes_again(const struct state_row *row)
 {
-    return (row->past.flags & PAST_DELETE_AGAIN) != 0 && row->entry->has_value &&
-           map_deletes_rows(row->map) && row->map->def->creates;
+    return (row->flags & PAST_DELETE_AGAIN) != 0 && row->entry->has_value && map_deletes_rows(row->map) &&
+           row->map->def->creates;
 }
 
 /* A remake that only repeats a delete. A key with a newer delete takes its place in the order as that
@@ -58,7 +58,7 @@ bool state_entry_may_move(const struct state_entry *e)
 bool state_entry_starts_cascade(const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);
-    return row != NULL && (row->past.flags & PAST_DELETING) != 0 && !row_is_undone_remake(row) &&
+    return row != NULL && (row->flags & PAST_DELETING) != 0 && !row_is_undone_remake(row) &&
            map_starts_cascades(row->map);
 }
 
@@ -66,7 +66,7 @@ bool state_entry_sends_nothing(const struct state *s, const struct state_entry *
 {
     const struct state_row *row = state_entry_row(e);
     return s->level >= LEVEL_DELETE_ORDER && row != NULL &&
-           (row->past.flags & (PAST_STORING | PAST_DELETING)) == 0;
+           (row->flags & (PAST_STORING | PAST_DELETING)) == 0;
 }
 
 bool state_entry_keeps_its_record(const struct state *s, const struct state_entry *e)
@@ -77,31 +77,41 @@ bool state_entry_keeps_its_record(const struct state *s, const struct state_entr
 
 /* ---- The past of a row ---- */
 
+static void row_unlist(struct state_row *row)
+{
+    if (row->extra != NULL) {
+        list_remove(&row->extra->undone);
+    }
+}
+
 void state_order_list(struct state *s, struct state_row *row)
 {
-    list_remove(&row->undone);
-    if ((row->past.flags & PAST_AWAITED) != 0) {
+    row_unlist(row);
+    if ((row->flags & PAST_AWAITED) != 0) {
         struct list *list =
-            (row->past.flags & PAST_DELETE_AGAIN) != 0 ? &s->rewinds.remakes : &s->rewinds.rewrites;
-        list_push_back(list, &row->undone);
+            (row->flags & PAST_DELETE_AGAIN) != 0 ? &s->rewinds.remakes : &s->rewinds.rewrites;
+        list_push_back(list, &state_row_extend(s, row)->undone);
     }
 }
 
 void state_order_forget(struct state_row *row)
 {
-    row->past = (struct row_past){0};
-    list_remove(&row->undone);
+    row->flags = row->flushed_in = row->nulls = 0;
+    if (row->extra != NULL) {
+        row->extra->past = (struct row_past){0};
+    }
+    row_unlist(row);
 }
 
 /* An unconditional write after a flushed delete goes to whatever row has the key. So that row counts as the
  * current life, also if the key's earlier life has begun with CHANGED_NEW. */
-static void past_adopt_for_unconditional_write(const struct state *s, struct state_row *row, uint64_t batch)
+static void past_adopt_for_unconditional_write(struct state *s, struct state_row *row, uint64_t batch)
 {
     const bool is_unconditional =
         (row->changed & (CHANGED_MADE | CHANGED_BARE)) != 0 && (row->changed & CHANGED_NEW) == 0;
-    if (s->level >= LEVEL_UNCONDITIONAL_LIVES && is_unconditional &&
-        (row->past.flags & PAST_EXCLUSIVE) != 0 && (row->batched & CHANGED_NEW) == 0) {
-        row_lives_adopt(&row->past.lives, &s->timeline, batch);
+    if (s->level >= LEVEL_UNCONDITIONAL_LIVES && is_unconditional && (row->flags & PAST_EXCLUSIVE) != 0 &&
+        (row->batched & CHANGED_NEW) == 0) {
+        row_lives_adopt(&state_row_extend(s, row)->past.lives, &s->timeline, batch);
     }
 }
 
@@ -111,23 +121,25 @@ void state_order_written(struct state *s, struct state_row *row, uint64_t change
     if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
-    row->past.flags |= PAST_WRITTEN;
+    row->flags |= PAST_WRITTEN;
     if ((changed_columns & CHANGED_NEW) != 0) {
-        row->past.flags |= PAST_EXCLUSIVE;
+        row->flags |= PAST_EXCLUSIVE;
     }
     past_adopt_for_unconditional_write(s, row, s->flush.last_batch);
-    row->past.flags &= ~(uint64_t)(PAST_EXPIRED | PAST_EXPIRY_RETURNED);
-    row->past.expired_in = 0;
+    row->flags &= ~(uint64_t)(PAST_EXPIRED | PAST_EXPIRY_RETURNED);
+    if (row->extra != NULL) {
+        row->extra->past.expired_in = 0;
+    }
     if (s->level >= LEVEL_SOFT_EXPIRIES && map_expires_softly(row->map) && !row->entry->has_value &&
         (changed_columns & CHANGED_DELETES) == CHANGED_EXPIRED) {
-        row->past.flags |= PAST_EXPIRED;
+        row->flags |= PAST_EXPIRED;
     }
 }
 
 void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
     INVARIANT(state_entry_batch(row->entry) != NULL && row->changed == 0);
-    uint64_t *flags = &row->past.flags;
+    uint64_t *flags = &row->flags;
     if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
@@ -151,16 +163,19 @@ static uint64_t round_us(const struct state *s, uint32_t round)
 }
 
 /* Record what the batch of @row leaves in the database. */
-static void past_record_batch(const struct state *s, struct state_row *row)
+static void past_record_batch(struct state *s, struct state_row *row)
 {
-    struct row_past *past = &row->past;
+    if (row->extra == NULL && (row->batched & CHANGED_NEW) == 0 && (row->flags & PAST_ENDING) == 0) {
+        return; /* the key has had only its current life, which goes on */
+    }
+    struct row_past *past = &state_row_extend(s, row)->past;
     uint64_t batch = row->entry->pin->batch->id;
     if (past->lives.n == 0 && (row->batched & CHANGED_NEW) != 0) {
         row_lives_add(&past->lives, &s->timeline, 0, LIFE_NONE);
     }
     bool remade = past->remake.batched != 0 && past->remake.expired_by_ms == 0;
-    bool ends = (past->flags & PAST_ENDING) != 0 || remade;
-    if (ends && s->level >= LEVEL_REMAKES && (past->flags & PAST_EXCLUSIVE) == 0 &&
+    bool ends = (row->flags & PAST_ENDING) != 0 || remade;
+    if (ends && s->level >= LEVEL_REMAKES && (row->flags & PAST_EXCLUSIVE) == 0 &&
         (row->batched & (CHANGED_DELETED | CHANGED_NEW)) == CHANGED_DELETED) {
         row_lives_adopt(&past->lives, &s->timeline, batch);
         if (s->level >= LEVEL_UNSEEN_LIVES) {
@@ -171,72 +186,75 @@ static void past_record_batch(const struct state *s, struct state_row *row)
         /* Add 1, so that the delete counts as later than the writes of its round. */
         past->deleted_us = round_us(s, past->remake.delete_round) + 1;
     }
-    if ((past->flags & PAST_STORING) != 0) {
+    if ((row->flags & PAST_STORING) != 0) {
         row_lives_add(&past->lives, &s->timeline, batch, LIFE_CURRENT);
-    } else if ((past->flags & PAST_ENDING) != 0 && (past->flags & PAST_DELETING) != 0) {
+    } else if ((row->flags & PAST_ENDING) != 0 && (row->flags & PAST_DELETING) != 0) {
         row_lives_add(&past->lives, &s->timeline, batch, LIFE_NONE);
     }
     INVARIANT(
-        (past->flags & PAST_STORING) == 0 || row_lives_at(&past->lives, &s->timeline, batch) == LIFE_CURRENT);
+        (row->flags & PAST_STORING) == 0 || row_lives_at(&past->lives, &s->timeline, batch) == LIFE_CURRENT);
     INVARIANT(
-        (past->flags & PAST_ENDING) == 0 || row_lives_at(&past->lives, &s->timeline, batch) != LIFE_CURRENT);
+        (row->flags & PAST_ENDING) == 0 || row_lives_at(&past->lives, &s->timeline, batch) != LIFE_CURRENT);
 }
 
 void state_order_flushed(struct state *s, struct state_row *row)
 {
-    INVARIANT((row->past.flags & PAST_STORING) == 0 || (row->past.flags & PAST_ENDING) == 0);
-    struct row_past *past = &row->past;
+    INVARIANT((row->flags & PAST_STORING) == 0 || (row->flags & PAST_ENDING) == 0);
     const struct state_pin *pin = row->entry->pin;
     if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
     past_record_batch(s, row);
     past_adopt_for_unconditional_write(s, row, pin->batch->id);
-    if ((past->flags & PAST_EXPIRED) != 0 && past->expired_in == 0 && row->last_copy != NULL &&
+    if ((row->flags & PAST_EXPIRED) != 0 && state_row_past(row)->expired_in == 0 && row->last_copy != NULL &&
         (row->changed & CHANGED_DELETES) == 0) {
-        past->expired_in = pin->batch->id;
+        state_row_extend(s, row)->past.expired_in = pin->batch->id;
     }
     if (!state_entry_keeps_its_record(s, row->entry)) {
-        past->flushed_in = s->level >= LEVEL_STORED_ROWS ? pin->batch->id : 0;
+        row->flushed_in = s->level >= LEVEL_STORED_ROWS ? pin->batch->id : 0;
     }
-    if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
+    if ((row->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
+        struct row_past *past = &state_row_extend(s, row)->past;
         past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;
-        if ((past->flags & PAST_AWAITED) != 0) {
+        if ((row->flags & PAST_AWAITED) != 0) {
             past->previous_in = pin->batch->id; /* two flushes in one: the undone write, and a new one */
         }
         past->flushed_us = round_us(s, past->remake.write_round);
         past->since_us = 0;
     }
-    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED | PAST_EXPIRED | PAST_EXPIRY_RETURNED |
-                   PAST_COMMANDED;
+    row->flags &= PAST_EXCLUSIVE | PAST_WRITTEN | PAST_DELETE_ABORTED | PAST_EXPIRED | PAST_EXPIRY_RETURNED |
+                  PAST_COMMANDED;
     if (row->changed == 0 && !state_row_has_open_addition(row)) {
-        past->flags &= ~(uint64_t)(PAST_WRITTEN | PAST_COMMANDED);
+        row->flags &= ~(uint64_t)(PAST_WRITTEN | PAST_COMMANDED);
     }
-    list_remove(&row->undone);
+    row_unlist(row);
 }
 
 void state_order_trimmed(struct state_row *row)
 {
-    if ((row->past.flags & (PAST_AWAITED | PAST_DELETE_AGAIN)) == 0) {
-        row->past = (struct row_past){.flags = row->past.flags,
-            .remake = row->past.remake,
-            .made_ms = row->past.made_ms,
-            .nulls = row->past.nulls,
-            .replaced_in = row->past.replaced_in,
-            .omitted = row->past.omitted,
-            .unnamed = row->past.unnamed};
+    if ((row->flags & (PAST_AWAITED | PAST_DELETE_AGAIN)) != 0) {
+        return;
+    }
+    row->flushed_in = 0;
+    if (row->extra != NULL) {
+        struct row_past *past = &row->extra->past;
+        *past = (struct row_past){.remake = past->remake,
+            .made_ms = past->made_ms,
+            .replaced_in = past->replaced_in,
+            .omitted = past->omitted,
+            .unnamed = past->unnamed};
     }
 }
 
 void state_order_refused(struct state *s, struct state_row *row)
 {
     INVARIANT(state_entry_quarantine(row->entry) != NULL);
-    if (list_empty(&row->undone) || row->entry->pin->quarantine->attempts < REFUSED_ATTEMPTS ||
+    if (!state_row_is_awaited(row) || row->entry->pin->quarantine->attempts < REFUSED_ATTEMPTS ||
         s->stamp_ms < s->rewinds.stamp_ms + REFUSED_AFTER_MS) {
         return;
     }
-    row->past.flags &= ~(uint64_t)PAST_AWAITED;
-    list_remove(&row->undone);
+    row->flags &= ~(uint64_t)PAST_AWAITED;
+    row_unlist(row);
     if (row->entry->has_value) {
         state_count_lost(s, 1, LOSS_ORDER);
     }
@@ -247,10 +265,10 @@ void state_order_refused(struct state *s, struct state_row *row)
  * of ours, and the key is PAST_EXCLUSIVE, insert without touching another program's row. */
 static void past_choose_write(struct state *s, struct state_row *row, uint64_t batch)
 {
-    struct row_past *past = &row->past;
+    const struct row_past *past = state_row_past(row);
     enum row_life life = row_lives_at(&past->lives, &s->timeline, batch);
-    bool exclusive = (past->flags & PAST_EXCLUSIVE) != 0;
-    past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
+    bool exclusive = (row->flags & PAST_EXCLUSIVE) != 0;
+    row->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
     /* The delete of a life that the database lacks is repeated, because that life may have begun with a row
      * of another program. And if the delete cascades, a child of that life is refused, and counted, instead
      * of joining the current life unnoticed. */
@@ -263,49 +281,50 @@ static void past_choose_write(struct state *s, struct state_row *row, uint64_t b
         row->changed &= ~CHANGED_NEW;
     } else if (life == LIFE_EARLIER || (life == LIFE_FORGOTTEN && !exclusive)) {
         row->changed &= ~CHANGED_NEW;
-        past->flags |= PAST_DELETE_AGAIN;
+        row->flags |= PAST_DELETE_AGAIN;
         if (!row->entry->has_value && (row->changed & CHANGED_EXPIRED) == 0) {
             row->changed |= CHANGED_DELETED;
         }
     } else if (exclusive) {
         row->changed |= CHANGED_NEW;
-        if (life == LIFE_FORGOTTEN && (past->flags & PAST_DOUBTFUL) == 0) {
-            past->flags |= PAST_DOUBTFUL;
+        if (life == LIFE_FORGOTTEN && (row->flags & PAST_DOUBTFUL) == 0) {
+            row->flags |= PAST_DOUBTFUL;
             state_count_lost(s, 1, LOSS_ORDER);
         }
     }
-    INVARIANT(((past->flags & PAST_DELETE_AGAIN) == 0 || (row->changed & CHANGED_NEW) == 0) &&
+    INVARIANT(((row->flags & PAST_DELETE_AGAIN) == 0 || (row->changed & CHANGED_NEW) == 0) &&
               "CHANGED_NEW would cancel the delete");
 }
 
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone)
 {
     INVARIANT(state_entry_batch(row->entry) == NULL && row->batched == 0);
-    struct row_past *past = &row->past;
     if (s->level < LEVEL_DELETE_ORDER) {
         return;
     }
-    if (past->lives.n > 0) {
+    if (state_row_past(row)->lives.n > 0) {
         past_choose_write(s, row, batch);
     }
-    if (past->replaced_in != 0 && !timeline_has(&s->timeline, batch, past->replaced_in)) {
+    if (state_row_past(row)->replaced_in != 0 &&
+        !timeline_has(&s->timeline, batch, state_row_past(row)->replaced_in)) {
         state_row_clear_omitted(row);
     }
-    if (past->expired_in != 0 && past->expired_in <= batch &&
+    if (state_row_past(row)->expired_in != 0 && state_row_past(row)->expired_in <= batch &&
         !timeline_has(&s->timeline, s->flush.last_batch, batch)) {
-        past->flags |= PAST_EXPIRY_RETURNED;
+        row->flags |= PAST_EXPIRY_RETURNED;
     }
     /* A row that an earlier rewind has undone, and that was not flushed since, still counts as undone. */
-    if ((past->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0) {
+    if ((row->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0) {
         undone = true;
     }
     if (undone && state_order_matters(s) && (row->map->def->cascades || row->map->def->deletes_cascade)) {
-        if (row->map->def->cascades || (past->flags & PAST_DELETE_AGAIN) != 0) {
-            past->flags |= PAST_AWAITED;
+        if (row->map->def->cascades || (row->flags & PAST_DELETE_AGAIN) != 0) {
+            row->flags |= PAST_AWAITED;
         }
         if (row->entry->pin->quarantine != NULL) {
             row->entry->pin->quarantine->attempts = 1; /* retry it soon: other rows may wait for it */
         }
+        struct row_past *past = &state_row_extend(s, row)->past;
         if (past->previous_in > batch || past->flushed_us == 0) {
             past->since_us = 1; /* the time of its earliest undone flush is not known: assume the earliest */
         } else if (past->since_us == 0) {
@@ -317,18 +336,19 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
 
 void state_order_aborted(const struct state *s, struct state_row *row)
 {
-    if (s->level >= LEVEL_ABORTED_DELETES && (row->past.flags & PAST_DELETING) != 0 &&
-        ((row->past.flags & PAST_EXCLUSIVE) != 0 || row->map->def->key_has_sequence)) {
-        row->past.flags |= PAST_DELETE_ABORTED;
+    if (s->level >= LEVEL_ABORTED_DELETES && (row->flags & PAST_DELETING) != 0 &&
+        ((row->flags & PAST_EXCLUSIVE) != 0 || row->map->def->key_has_sequence)) {
+        row->flags |= PAST_DELETE_ABORTED;
     }
 }
 
 /* If the aborted batch has deleted the row, the application may have inserted its own since. */
 void state_order_returned(struct state *s, struct state_row *row)
 {
-    if ((row->past.flags & PAST_DELETE_ABORTED) != 0) {
-        row->past.flags |= PAST_EXCLUSIVE | PAST_DOUBTFUL;
-        row_lives_add(&row->past.lives, &s->timeline, s->flush.last_batch, LIFE_FORGOTTEN);
+    if ((row->flags & PAST_DELETE_ABORTED) != 0) {
+        row->flags |= PAST_EXCLUSIVE | PAST_DOUBTFUL;
+        row_lives_add(
+            &state_row_extend(s, row)->past.lives, &s->timeline, s->flush.last_batch, LIFE_FORGOTTEN);
         past_choose_write(s, row, s->flush.last_batch);
         state_order_list(s, row);
     }
@@ -348,25 +368,26 @@ static void lower(uint64_t *us, uint64_t to)
 
 static void order_add_row(const struct state_row *row, struct state_order *order)
 {
-    INVARIANT((row->past.flags & PAST_AWAITED) != 0 && state_entry_dirty(row->entry));
+    INVARIANT((row->flags & PAST_AWAITED) != 0 && state_entry_dirty(row->entry));
     if (row_is_cascading_remake(row)) {
-        lower(&order->remakes_us, row->past.deleted_us);
+        lower(&order->remakes_us, state_row_past(row)->deleted_us);
     }
     if (state_entry_fears_cascade(row->entry) && !state_row_follows_delete(row)) {
-        lower(&order->rewrites_us, row_is_cascading_remake(row) ? row->past.deleted_us : row->past.since_us);
+        lower(&order->rewrites_us,
+            row_is_cascading_remake(row) ? state_row_past(row)->deleted_us : state_row_past(row)->since_us);
     }
 }
 
 void state_order_add(const struct state *s, bool exact, struct state_order *order)
 {
     list_for_each (link, tmp, &s->rewinds.remakes) {
-        order_add_row(list_entry(link, struct state_row, undone), order);
+        order_add_row(list_entry(link, struct row_extra, undone)->row, order);
     }
     list_for_each (link, tmp, &s->rewinds.rewrites) {
         if (!exact && order->rewrites_us != UINT64_MAX) {
             break;
         }
-        order_add_row(list_entry(link, struct state_row, undone), order);
+        order_add_row(list_entry(link, struct row_extra, undone)->row, order);
     }
 }
 
@@ -375,14 +396,14 @@ void state_order_add(const struct state *s, bool exact, struct state_order *orde
  * delete. */
 static bool write_waits(struct state *s, struct state_row *row, uint64_t remakes_us)
 {
-    struct row_past *past = &row->past;
-    bool awaited = !list_empty(&row->undone);
-    uint64_t last_us = awaited && (past->flags & PAST_WRITTEN) == 0 ? past->flushed_us : UINT64_MAX - 1;
+    const struct row_past *past = state_row_past(row);
+    bool awaited = state_row_is_awaited(row);
+    uint64_t last_us = awaited && (row->flags & PAST_WRITTEN) == 0 ? past->flushed_us : UINT64_MAX - 1;
     if (remakes_us != 0 && last_us < remakes_us) {
         return false;
     }
     if (awaited && past->since_us < remakes_us) {
-        past->since_us = last_us; /* the remake need not wait for it any more */
+        row->extra->past.since_us = last_us; /* the remake need not wait for it any more */
         state_count_lost(s, 1, LOSS_ORDER);
     }
     return true;
@@ -393,7 +414,8 @@ static bool row_waits(struct state *s, struct state_entry *e, const void *data)
     const struct state_order *order = data;
     struct state_row *row = state_entry_row(e);
     if (row != NULL && row_is_cascading_remake(row)) {
-        return order->rewrites_us < row->past.deleted_us || order->remakes_us < row->past.deleted_us;
+        return order->rewrites_us < state_row_past(row)->deleted_us ||
+               order->remakes_us < state_row_past(row)->deleted_us;
     }
     if (state_entry_starts_cascade(e) && order->rewrites_us != UINT64_MAX) {
         return true;

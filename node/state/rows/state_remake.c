@@ -11,7 +11,7 @@ bool state_row_is_remake(const struct state_row *row)
     if (!row->entry->has_value || (row->batched & CHANGED_NEW) != 0) {
         return false; /* with CHANGED_NEW we never inserted a row, so an existing one is not ours to delete */
     }
-    return row->past.remake.batched != 0 || state_row_deletes_again(row);
+    return state_row_past(row)->remake.batched != 0 || state_row_deletes_again(row);
 }
 
 bool state_entry_awaits_cascade(const struct state_entry *e)
@@ -25,7 +25,7 @@ bool state_remake_holds_child(const struct state_entry *e, uint64_t version, boo
 {
     if (state_entry_awaits_cascade(e)) {
         const struct row_remake *r =
-            &state_entry_row(e)->past.remake; /* empty if a rewind repeats the delete */
+            &state_row_past(state_entry_row(e))->remake; /* empty if a rewind repeats the delete */
         return inserts && (r->deleted | r->batched) != 0 &&
                (!same_group || state_row_version(state_entry_row(e)) < version);
     }
@@ -33,7 +33,8 @@ bool state_remake_holds_child(const struct state_entry *e, uint64_t version, boo
     if (row == NULL || !state_row_follows_delete(row) || (row->changed & CHANGED_NEW) != 0) {
         return false;
     }
-    return !same_group || (row->past.remake.deleted != 0 && row->past.remake.deleted < version);
+    return !same_group ||
+           (state_row_past(row)->remake.deleted != 0 && state_row_past(row)->remake.deleted < version);
 }
 
 /* ---- From a delete to its batch ---- */
@@ -42,7 +43,7 @@ void state_remake_put_back(struct state_row *row, uint64_t older)
 {
     /* The database lacks the expiry by which the key has expired, so the delete cannot depend on it. A blind
      * SET does not know that the key has expired. */
-    const struct row_remake *r = &row->past.remake;
+    const struct row_remake *r = &state_row_past(row)->remake;
     if (r->deleted != 0 && r->expired_by_ms == 0 && (older & CHANGED_EXPIRY) != 0) {
         row->changed |= CHANGED_DELETED;
     }
@@ -51,41 +52,47 @@ void state_remake_put_back(struct state_row *row, uint64_t older)
               "a delete is not forgotten");
 }
 
-void state_remake_written(const struct state *s, struct state_row *row, uint64_t changed_columns)
+void state_remake_written(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
     INVARIANT(state_entry_dirty(row->entry));
     bool blind = row->entry->has_value && (changed_columns & CHANGED_EXPIRED) != 0;
     if (s->level >= LEVEL_REMAKES && (blind || !row->entry->has_value)) {
-        row->past.remake.deleted = row->entry->version;
-        row->past.remake.expired_by_ms = blind ? s->stamp_ms : 0;
+        struct row_remake *r = &state_row_extend(s, row)->past.remake;
+        r->deleted = row->entry->version;
+        r->expired_by_ms = blind ? s->stamp_ms : 0;
         uint64_t older = row->changed;
         row->changed = changed_columns;
         state_remake_put_back(row, older);
     } else {
         row->changed = changed_columns_join(row->changed, changed_columns);
     }
-    INVARIANT(row->past.remake.deleted <= row->entry->version);
+    INVARIANT(state_row_past(row)->remake.deleted <= row->entry->version);
 }
 
 void state_remake_begun(struct state_row *row)
 {
-    INVARIANT(state_entry_batch(row->entry) != NULL && row->past.remake.batched == 0);
-    const struct row_remake *r = &row->past.remake;
-    row->past.remake = (struct row_remake){.batched = r->deleted, .expired_by_ms = r->expired_by_ms};
+    INVARIANT(state_entry_batch(row->entry) != NULL && state_row_past(row)->remake.batched == 0);
+    if (row->extra != NULL) {
+        struct row_remake *r = &row->extra->past.remake;
+        *r = (struct row_remake){.batched = r->deleted, .expired_by_ms = r->expired_by_ms};
+    }
 }
 
 void state_remake_leave_batch(struct state_row *row)
 {
-    INVARIANT(row->past.remake.deleted == 0 || row->past.remake.batched < row->past.remake.deleted);
-    const struct row_remake *r = &row->past.remake;
+    INVARIANT(state_row_past(row)->remake.deleted == 0 ||
+              state_row_past(row)->remake.batched < state_row_past(row)->remake.deleted);
     if ((row->batched & (CHANGED_MADE | CHANGED_BARE)) != 0 &&
-        row->past.replaced_in == state_entry_batch(row->entry)->id) {
+        state_row_past(row)->replaced_in == state_entry_batch(row->entry)->id) {
         state_row_clear_omitted(row);
     }
     state_remake_put_back(row, row->batched);
     row->batched = 0;
-    row->past.remake = (struct row_remake){
-        .deleted = r->deleted != 0 ? r->deleted : r->batched, .expired_by_ms = r->expired_by_ms};
+    if (row->extra != NULL) {
+        struct row_remake *r = &row->extra->past.remake;
+        *r = (struct row_remake){
+            .deleted = r->deleted != 0 ? r->deleted : r->batched, .expired_by_ms = r->expired_by_ms};
+    }
 }
 
 /* ---- Rounds ---- */
@@ -124,15 +131,15 @@ static uint32_t list_steps(const struct state *s, const struct state_batch *b, s
             steps[n] = (struct step){.version = state_row_version(row), .row = row, .place = n};
             n++;
         }
-        if (row != NULL && (row->past.flags & PAST_DELETING) != 0) {
-            uint64_t version = e->has_value ? row->past.remake.batched : state_row_version(row);
+        if (row != NULL && (row->flags & PAST_DELETING) != 0) {
+            uint64_t version = e->has_value ? state_row_past(row)->remake.batched : state_row_version(row);
             if (row_is_soft_remake(s, row)) {
                 version = 0; /* no child hinders a soft delete, and all may need the insert */
             }
             steps[n] = (struct step){.version = version, .row = row, .place = n, .deletes = true};
             n++;
         }
-        if (row != NULL && (row->past.flags & PAST_STORING) != 0) {
+        if (row != NULL && (row->flags & PAST_STORING) != 0) {
             steps[n] = (struct step){.version = state_row_version(row), .row = row, .place = n};
             n++;
         }
@@ -148,7 +155,7 @@ static void raise_round(uint32_t *round, uint32_t to)
 }
 
 /* Raise the round of @child to those that its parents in the same batch have so far. */
-static void follow_parents(const struct state *s, struct state_row *child, struct buf *key)
+static void follow_parents(struct state *s, struct state_row *child, struct buf *key)
 {
     const struct state_entry *e = child->entry;
     struct bytes texts[MAP_FIELDS_MAX];
@@ -157,7 +164,8 @@ static void follow_parents(const struct state *s, struct state_row *child, struc
         const struct state_entry *parent =
             map_parent_key(child->map, i, texts, key) ? state_find(s, buf_bytes(key)) : NULL;
         if (parent != NULL && state_entry_row(parent) != NULL && parent->pin->batch == e->pin->batch) {
-            raise_round(&child->past.remake.write_round, parent->pin->row->past.remake.write_round);
+            raise_round(&state_row_extend(s, child)->past.remake.write_round,
+                state_row_past(parent->pin->row)->remake.write_round);
         }
     }
 }
@@ -173,7 +181,7 @@ static bool batch_has_remake(const struct state_batch *b)
     return false;
 }
 
-void state_remake_assign_rounds(const struct state *s, struct state_batch *b)
+void state_remake_assign_rounds(struct state *s, struct state_batch *b)
 {
     if (!batch_has_remake(b)) {
         return;
@@ -183,7 +191,10 @@ void state_remake_assign_rounds(const struct state *s, struct state_batch *b)
     uint32_t n = list_steps(s, b, steps), children_round = 0, events_round[MAPS_MAX] = {0};
     for (uint32_t i = 0; i < n; i++) {
         struct state_row *row = steps[i].row;
-        struct row_remake *r = &row->past.remake;
+        if (!steps[i].deletes && row->map->def->n_references == 0) {
+            continue;
+        }
+        struct row_remake *r = &state_row_extend(s, row)->past.remake;
         if (steps[i].deletes && row_is_soft_remake(s, row)) {
             r->write_round = 1;
             /* The row may have moved away from a parent before its newest write. */
@@ -191,7 +202,7 @@ void state_remake_assign_rounds(const struct state *s, struct state_batch *b)
         } else if (steps[i].deletes) {
             r->delete_round = children_round;
             r->write_round = row->entry->has_value ? children_round + 1 : r->write_round;
-        } else if (row->map->def->n_references > 0) {
+        } else {
             follow_parents(s, row, &key);
             if (row->map->kind->appended) { /* events keep their order */
                 raise_round(&r->write_round, events_round[row->map->index]);

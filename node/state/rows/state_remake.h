@@ -26,7 +26,8 @@
 /* Has the key of @row a value, and an earlier delete that no batch has stored yet? */
 static inline bool state_row_follows_delete(const struct state_row *row)
 {
-    return row->entry->has_value && (row->past.remake.deleted | row->past.remake.batched) != 0;
+    return row->entry->has_value &&
+           (state_row_past(row)->remake.deleted | state_row_past(row)->remake.batched) != 0;
 }
 
 /* Does the batch that @row has just entered delete the row, and then insert it? */

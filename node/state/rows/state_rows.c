@@ -18,10 +18,31 @@ void state_row_attach(struct state *s, struct state_entry *e)
         .mark = e->pin->row->mark, .entry = e, .map = maps_find_of_mapped(s->maps, state_entry_key(e))};
     list_init(&e->pin->row->additions);
     list_init(&e->pin->row->reload);
-    list_init(&e->pin->row->undone);
-    list_init(&e->pin->row->siblings);
     state_collection_add_row(s, e->pin->row);
     s->memory.bytes += STATE_ROW_BYTES;
+}
+
+struct row_extra *state_row_extend(struct state *s, struct state_row *row)
+{
+    if (row->extra == NULL) {
+        s->memory.bytes -= pool_bytes(s->memory.row_extras);
+        row->extra = pool_alloc(s->memory.row_extras);
+        s->memory.bytes += pool_bytes(s->memory.row_extras);
+        *row->extra = (struct row_extra){.mark = row->extra->mark, .row = row};
+        list_init(&row->extra->undone);
+        list_init(&row->extra->siblings);
+    }
+    return row->extra;
+}
+
+static void row_free_extra(struct state *s, struct state_row *row)
+{
+    if (row->extra != NULL) {
+        list_remove(&row->extra->undone);
+        s->memory.bytes -= pool_bytes(s->memory.row_extras);
+        pool_free(row->extra);
+        s->memory.bytes += pool_bytes(s->memory.row_extras);
+    }
 }
 
 void state_row_detach(struct state *s, struct state_entry *e)
@@ -31,8 +52,8 @@ void state_row_detach(struct state *s, struct state_entry *e)
         state_own_copy_end(s, e->pin->row);
         state_additions_give_up(s, e->pin->row);
         list_remove(&e->pin->row->reload);
-        list_remove(&e->pin->row->undone);
         state_collection_remove_row(s, e->pin->row);
+        row_free_extra(s, e->pin->row);
         pool_free(e->pin->row);
         e->pin->row = NULL;
         s->memory.bytes -= STATE_ROW_BYTES;
@@ -69,7 +90,7 @@ static void row_note_complete(const struct state *s, struct state_row *row)
 {
     if (s->level >= LEVEL_INSERTED_NULLS && row->entry->has_value && !row->needs_reload &&
         ((row->changed | row->batched) & BEGINS_ROW) == 0) {
-        row->past.nulls = NULLS_ALL;
+        row->nulls = NULLS_ALL;
     }
 }
 
@@ -80,54 +101,63 @@ bool state_entry_has_defaults(const struct state_entry *e)
         return e->has_value && e->mapped;
     }
     return !row->needs_reload && list_empty(&row->reload) &&
-           (!state_entry_dirty(e) || (row->past.nulls & NULLS_ALL) != 0);
+           (!state_entry_dirty(e) || (row->nulls & NULLS_ALL) != 0);
+}
+
+void state_row_forget_omitted(struct state_row *row)
+{
+    if (row->extra != NULL) {
+        row->extra->past.replaced_in = row->extra->past.omitted = 0;
+    }
 }
 
 void state_row_clear_omitted(struct state_row *row)
 {
-    row->past.nulls |= row->past.omitted;
-    row->past.replaced_in = row->past.omitted = 0;
+    row->nulls |= state_row_past(row)->omitted;
+    state_row_forget_omitted(row);
 }
 
 /* A whole value with the @changed_columns has replaced a value, in which the fields @nulls were NULL. Its own
  * insert would give the DEFAULT to all fields that it lacks. They are NULL if an earlier write inserts. */
-static void row_note_replaced(struct state_row *row, uint64_t changed_columns, uint64_t nulls)
+static void row_note_replaced(
+    struct state *s, struct state_row *row, uint64_t changed_columns, uint64_t nulls)
 {
     const uint64_t columns = row->map->nullable_defaults & ~row->map->once_bits;
     const uint64_t lacking = state_row_lacking_fields(row, columns);
     const uint64_t omitted = lacking & changed_columns;
     const uint64_t left = lacking & nulls & ~changed_columns; /* of `highest` and the like */
     const struct state_batch *b = state_entry_batch(row->entry);
-    const uint64_t batch = b != NULL ? b->id : row->past.flushed_in;
+    const uint64_t batch = b != NULL ? b->id : row->flushed_in;
     if ((row->changed & (CHANGED_MADE | CHANGED_BARE)) != 0) {
-        row->past.nulls |= omitted | (left & row->changed);
+        row->nulls |= omitted | (left & row->changed);
     } else if ((omitted | left) != 0 && batch != 0) { /* a clean copy has no batch: some replicas lack it */
-        row->past.replaced_in = batch;
-        row->past.omitted = omitted | left | (row->past.omitted & ~changed_columns);
+        struct row_past *past = &state_row_extend(s, row)->past;
+        past->replaced_in = batch;
+        past->omitted = omitted | left | (past->omitted & ~changed_columns);
     }
 }
 
-static void row_note_nulls(const struct state *s, struct state_row *row, uint64_t changed_columns)
+static void row_note_nulls(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
-    const uint64_t nulls = nulls_among(row->past.nulls, row->map->field_bits);
+    const uint64_t nulls = nulls_among(row->nulls, row->map->field_bits);
     if ((changed_columns & BEGINS_ROW) != 0 && row->last_copy == NULL) {
         /* A SET has CHANGED_MADE, too, but keeps the expiry of an existing row. */
-        row->past.nulls &= (changed_columns & (CHANGED_DELETES | CHANGED_NEW)) == 0 ? NULLS_EXPIRY : 0;
+        row->nulls &= (changed_columns & (CHANGED_DELETES | CHANGED_NEW)) == 0 ? NULLS_EXPIRY : 0;
     }
     if (s->level >= LEVEL_DEFAULTS_AFTER_DELETES && row->had_value && row->entry->has_value &&
         (changed_columns & (CHANGED_MADE | CHANGED_DELETED)) == CHANGED_MADE) {
-        row_note_replaced(row, changed_columns, nulls);
+        row_note_replaced(s, row, changed_columns, nulls);
     } else if ((changed_columns & BEGINS_ROW) != 0 && row->last_copy == NULL) {
-        row->past.replaced_in = row->past.omitted = 0;
+        state_row_forget_omitted(row);
     }
     if ((changed_columns & CHANGED_CLEARS) != 0 && row->entry->has_value) {
         /* The mask also has the bits of other commands in the log entry. */
         const uint64_t spared = s->level >= LEVEL_ONCE_NOT_CLEARED ? row->map->once_bits : 0;
-        row->past.nulls |= changed_columns & row->map->field_bits & ~spared;
+        row->nulls |= changed_columns & row->map->field_bits & ~spared;
     }
     if ((changed_columns & CHANGED_EXPIRY) != 0 && row->map->def->expires_by_default &&
         s->level >= LEVEL_REMOVED_EXPIRIES && row->entry->has_value && !row->entry->expires) {
-        row->past.nulls |= NULLS_EXPIRY;
+        row->nulls |= NULLS_EXPIRY;
     }
 }
 
@@ -148,12 +178,13 @@ uint64_t state_row_lacking_fields(const struct state_row *row, uint64_t columns)
 }
 
 /* A write with a value and the mark of a delete names all columns: see state_remake.h. */
-static void row_note_unnamed(const struct state *s, struct state_row *row, uint64_t changed_columns)
+static void row_note_unnamed(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
-    if (row->entry->has_value) {
-        row->past.unnamed &= (changed_columns & CHANGED_DELETES) != 0 ? 0 : ~changed_columns;
-    } else if (s->level >= LEVEL_DEFAULTS_AFTER_DELETES && map_deletes_rows(row->map)) {
-        row->past.unnamed = row->map->computed_bits & row->map->field_bits;
+    if (row->entry->has_value && row->extra != NULL) {
+        row->extra->past.unnamed &= (changed_columns & CHANGED_DELETES) != 0 ? 0 : ~changed_columns;
+    } else if (!row->entry->has_value && s->level >= LEVEL_DEFAULTS_AFTER_DELETES &&
+               map_deletes_rows(row->map)) {
+        state_row_extend(s, row)->past.unnamed = row->map->computed_bits & row->map->field_bits;
     }
 }
 
@@ -163,8 +194,7 @@ static void row_note_missing(struct state_row *row)
 {
     uint64_t unflushed = row->changed | row->batched;
     if ((unflushed & CHANGED_MADE) == 0) {
-        row->past.nulls =
-            nulls_among(row->past.nulls, unflushed & row->map->field_bits) | (row->past.nulls & NULLS_EXPIRY);
+        row->nulls = nulls_among(row->nulls, unflushed & row->map->field_bits) | (row->nulls & NULLS_EXPIRY);
     }
 }
 
@@ -212,7 +242,7 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */
     }
     bool being_stored =
-        s->level >= LEVEL_REMAKES && state_entry_batch(e) != NULL && (row->past.flags & PAST_STORING) != 0;
+        s->level >= LEVEL_REMAKES && state_entry_batch(e) != NULL && (row->flags & PAST_STORING) != 0;
     if ((changed_columns & CHANGED_EXPIRED) != 0 && !being_stored &&
         ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
         /* Send nothing, and reload the row. The expired value was written before this mapping existed, and
@@ -238,11 +268,12 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         state_addition_append(s, row, bytes_of(NULL, 0), 0, 0);
     }
     if (!e->has_value) {
-        row->past.made_ms = 0;
-        row->deleted_stamp_ms = s->stamp_ms;
-    } else if (row->map->def->sql_created != NULL && s->level >= LEVEL_ROW_BIRTHS && row->past.made_ms == 0 &&
-               (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0) {
-        row->past.made_ms = s->stamp_ms;
+        struct row_extra *extra = state_row_extend(s, row);
+        extra->past.made_ms = 0;
+        extra->deleted_stamp_ms = s->stamp_ms;
+    } else if (row->map->def->sql_created != NULL && s->level >= LEVEL_ROW_BIRTHS &&
+               state_row_past(row)->made_ms == 0 && (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0) {
+        state_row_extend(s, row)->past.made_ms = s->stamp_ms;
     }
     if (changed_columns != 0) {
         state_row_note_command(s, row);
@@ -296,7 +327,7 @@ uint64_t state_row_columns_of_new_life(const struct state_entry *e)
 {
     const uint64_t all = columns_of_table(e->pin->row->map);
     bool gets_default = e->pin->row->map->def->expires_by_default && state_entry_expires_at_ms(e) == 0 &&
-                        (e->pin->row->past.nulls & (NULLS_ALL | NULLS_EXPIRY)) == 0;
+                        (e->pin->row->nulls & (NULLS_ALL | NULLS_EXPIRY)) == 0;
     return gets_default ? all & ~CHANGED_EXPIRY : all;
 }
 
@@ -374,7 +405,8 @@ static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
     /* After a rewind, the mask has the delete and the bits of the deleted row, even if the database has the
      * new row, with the DEFAULTs that it has computed. */
     if ((changed_columns & CHANGED_MADE) != 0 && map_deletes_rows(row->map)) {
-        changed_columns &= ~state_row_lacking_fields(row, row->past.unnamed & row->map->computed_bits);
+        changed_columns &=
+            ~state_row_lacking_fields(row, state_row_past(row)->unnamed & row->map->computed_bits);
     }
     return write_to_send(changed_columns, all);
 }
@@ -390,7 +422,7 @@ uint64_t state_row_to_send(const struct state_entry *e)
     bool deleted = (changed_columns & CHANGED_DELETES) != 0;
     if (state_row_is_remake(e->pin->row)) {
         bool only_expired = ((changed_columns & CHANGED_DELETES) == CHANGED_EXPIRED ||
-                                e->pin->row->past.remake.expired_by_ms != 0) &&
+                                state_row_past(e->pin->row)->remake.expired_by_ms != 0) &&
                             !state_row_deletes_again(e->pin->row);
         return state_row_columns_of_new_life(e) | CHANGED_MADE |
                (only_expired ? CHANGED_EXPIRED : CHANGED_DELETED);
@@ -528,7 +560,7 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
     INVARIANT(state_entry_batch(row->entry) != NULL);
     /* A new row that was deleted before its flush leaves nothing to undo, unless the delete is soft. */
-    bool sent = (row->batched & CHANGED_NEW) == 0 || (row->past.flags & (PAST_STORING | PAST_DELETING)) != 0;
+    bool sent = (row->batched & CHANGED_NEW) == 0 || (row->flags & (PAST_STORING | PAST_DELETING)) != 0;
     /* A rewind would write the kept columns from the copy. While a key is busy, its copy must therefore
      * follow what others write to them, even if it is blind. */
     bool keeps_others = (row->kept & ~row->batched) != 0;
@@ -536,7 +568,7 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     if (state_entry_sends_nothing(s, row->entry) || is_deleted_since) { /* its writes may be given up */
         state_dropped_flushed(s, row->entry);
     }
-    if (row->past.remake.batched != 0 && row->past.remake.expired_by_ms != 0 &&
+    if (state_row_past(row)->remake.batched != 0 && state_row_past(row)->remake.expired_by_ms != 0 &&
         s->level >= LEVEL_BLIND_EXPIRIES) {
         state_flushed_count_trimmed(s, state_entry_batch(row->entry)->id); /* see state_remake.h */
     }
@@ -545,8 +577,7 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     }
     row->missing = false;
     /* If the key was written again after a flushed delete, its copy still lacks the computed DEFAULTs. */
-    const bool leaves_no_row =
-        (row->past.flags & PAST_ENDING) != 0 && s->level >= LEVEL_DEFAULTS_AFTER_DELETES;
+    const bool leaves_no_row = (row->flags & PAST_ENDING) != 0 && s->level >= LEVEL_DEFAULTS_AFTER_DELETES;
     state_order_flushed(s, row);
     if (sent) {
         row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW |
@@ -557,7 +588,10 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     if (own_copy_is_needed(row->map, row->batched) || !own_copy_is_needed(row->map, row->changed)) {
         state_own_copy_end(s, row);
     }
-    row->batched = row->past.remake.batched = row->past.remake.expired_by_ms = 0;
+    row->batched = 0;
+    if (row->extra != NULL) {
+        row->extra->past.remake.batched = row->extra->past.remake.expired_by_ms = 0;
+    }
     if (exact && has_sent_copy) {
         if (!leaves_no_row) {
             row_note_complete(s, row);
@@ -584,7 +618,7 @@ void state_row_rewound(struct state *s, struct state_entry *e, bool undone)
         row_note_complete(s, row); /* it was loaded, and then only updated */
     }
     if (undone && (row->kept & row->changed & row->map->field_bits) != 0) {
-        row->overwritten_at = s->applied_index;
+        state_row_extend(s, row)->overwritten_at = s->applied_index;
     }
     if (undone) {
         state_remake_put_back(row, row->kept);
@@ -614,7 +648,7 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
     if (value != NULL && !e->has_value) {
         /* After an expiry, the row was most likely never deleted, because its expiry had been extended. */
         bool only_expired = (e->pin->row->kept & CHANGED_DELETES) == CHANGED_EXPIRED;
-        if (s->level >= LEVEL_LOSS_CAUSES && e->pin->row->past.deleted_us != 0 && !only_expired) {
+        if (s->level >= LEVEL_LOSS_CAUSES && state_row_past(e->pin->row)->deleted_us != 0 && !only_expired) {
             state_count_trimmed(s, e->pin->flushed, 1, LOSS_DROPPED);
         }
         e->pin->row->kept = 0; /* the row exists again, so a rewind must not repeat our delete */

@@ -8,7 +8,7 @@
 #include "node/state/rows/state_last_copy.h"
 #include "node/state/state_split.h"
 
-/* The bits of row_past.flags. They are in snapshots. */
+/* The bits of state_row.flags. They are in snapshots. */
 enum {
     PAST_WRITTEN = 1,      /* commands have changed the row since its last flush */
     PAST_DELETING = 2,     /* its batch in flight deletes the row */
@@ -37,23 +37,35 @@ struct row_remake {
  * database's clock. In each field, 0 stands for none. */
 struct row_past {
     struct row_lives lives;
-    uint64_t flushed_in; /* the batch of its last flush, which a merged record does not tell; 0: unknown */
     uint64_t deleted_us; /* the time of its last delete */
     /* The next three fields are kept only for tables that cascading deletes can reach. They ignore a flush
      * that only repeats an undone one. */
     uint64_t previous_in; /* the batch of its second-to-last flush */
     uint64_t flushed_us;  /* the time of its last flush */
     uint64_t since_us;    /* a lower bound of the time of its earliest undone flush */
-    uint64_t flags;
     struct row_remake remake;
     uint64_t made_ms; /* only with `created`: the log timestamp of the write that may have made the row */
-    uint64_t nulls;   /* the fields that are NULL if the copy lacks them: see NULLS_ALL */
     /* The batch of the write before the newest whole value. If the database turns out to lack that batch,
      * the earlier write inserts the row, and the `omitted` fields of the whole value are NULL. */
     uint64_t replaced_in, omitted;
     /* The fields with a computed DEFAULT that no command has named since the key's last hard delete. */
     uint64_t unnamed;
     uint64_t expired_in; /* with PAST_EXPIRED: the first batch that has stored that delete */
+};
+
+/* The fields that a row does not need while it is only updated, unless a cascade can reach it. They would
+ * triple the size of each row, so a row gets them when it first needs one, and then keeps them. */
+struct row_extra {
+    struct pool_mark mark;
+    struct state_row *row;
+    uint64_t overwritten_at;   /* local: the index of a rewind that found a flushed field set anew */
+    uint64_t deleted_stamp_ms; /* local: the log's time at its newest delete; 0: unknown */
+    /* with PAST_AWAITED: in state.rewinds.remakes if PAST_DELETE_AGAIN, else in state.rewinds.rewrites */
+    struct list undone;
+    /* local, and only in a member of a collection: see state_collections.h */
+    struct list siblings;
+    struct sibling_rows *siblings_of;
+    struct row_past past;
 };
 
 /* What an entry of a mapped key has while it is dirty or retained. */
@@ -72,41 +84,54 @@ struct state_row {
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
     /* Masks of changed columns: */
-    uint64_t changed;           /* of the writes that are in no batch yet */
-    uint64_t batched;           /* of the writes in its batch in flight */
-    uint64_t kept;              /* of the flushed writes that a rewind would have to repeat */
-    uint64_t commanded;         /* the version of its newest write that was no mere reload; 0: unknown */
-    uint64_t overwritten_at;    /* local: the index of a rewind that found a flushed field set anew */
-    uint64_t deleted_stamp_ms;  /* local: the log's time at its newest delete; 0: unknown */
+    uint64_t changed;    /* of the writes that are in no batch yet */
+    uint64_t batched;    /* of the writes in its batch in flight */
+    uint64_t kept;       /* of the flushed writes that a rewind would have to repeat */
+    uint64_t commanded;  /* the version of its newest write that was no mere reload; 0: unknown */
+    uint64_t flushed_in; /* the batch of its last flush, which a merged record does not tell; 0: unknown */
+    uint64_t flags;      /* PAST_* */
+    uint64_t nulls;      /* the fields that are NULL if the copy lacks them: see NULLS_ALL */
     struct row_copy *last_copy; /* owned, or NULL: see state_last_copy.h */
     struct row_copy *own_copy;  /* owned, or NULL: see state_own_copy.h */
     struct list additions;      /* of state_addition.link */
     struct list reload;         /* local: in state.reloads, or empty */
-    /* with PAST_AWAITED: in state.rewinds.remakes if PAST_DELETE_AGAIN, else in state.rewinds.rewrites */
-    struct list undone;
-    /* local, and only in a member of a collection: see state_collections.h */
-    struct list siblings;
-    struct sibling_rows *siblings_of;
-    struct row_past past;
+    struct row_extra *extra;    /* owned; NULL counts as all zero, and replicas may differ in that */
 };
+
+/* The extra fields of @row, all zero if it has none. Do not keep the result across state_row_extend. */
+static inline const struct row_extra *state_row_extra(const struct state_row *row)
+{
+    static const struct row_extra none;
+    return row->extra != NULL ? row->extra : &none;
+}
+static inline const struct row_past *state_row_past(const struct state_row *row)
+{
+    return &state_row_extra(row)->past;
+}
+
+/* Is @row in state.rewinds.remakes or state.rewinds.rewrites? */
+static inline bool state_row_is_awaited(const struct state_row *row)
+{
+    return row->extra != NULL && !list_empty(&row->extra->undone);
+}
 
 /* The version by which the dirty @row is ordered among other rows. A reload does not raise it. */
 static inline uint64_t state_row_version(const struct state_row *row)
 {
-    return (row->past.flags & PAST_COMMANDED) != 0 ? row->commanded : row->entry->version;
+    return (row->flags & PAST_COMMANDED) != 0 ? row->commanded : row->entry->version;
 }
 
 static inline void state_row_note_command(const struct state *s, struct state_row *row)
 {
     row->commanded = row->entry->version;
-    row->past.flags |= s->level >= LEVEL_COMMAND_VERSIONS ? PAST_COMMANDED : 0;
+    row->flags |= s->level >= LEVEL_COMMAND_VERSIONS ? PAST_COMMANDED : 0;
 }
 
 /* Is @row soft-deleted by its expiry, so that an increment may revive it? The masks cannot tell: they also
  * have CHANGED_DELETED if the expiry was not flushed, or if DEL came earlier. */
 static inline bool state_row_has_expired_softly(const struct state_row *row)
 {
-    return (row->past.flags & PAST_EXPIRED) != 0 && map_expires_softly(row->map);
+    return (row->flags & PAST_EXPIRED) != 0 && map_expires_softly(row->map);
 }
 
 /* The number of the table of the dirty entry @e: the index of its mapping, or STATE_TABLE_ENTRY. */

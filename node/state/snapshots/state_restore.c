@@ -167,14 +167,12 @@ static bool place_follows(
 
 static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past *m)
 {
-    row->past = (struct row_past){.deleted_us = m->deleted_us,
+    static const struct row_past none;
+    struct row_past past = {.deleted_us = m->deleted_us,
         .previous_in = m->previous_in,
         .flushed_us = m->flushed_us,
         .since_us = m->since_us,
-        .flags = m->flags,
-        .flushed_in = m->flushed_in,
         .made_ms = m->made_ms,
-        .nulls = m->nulls,
         .unnamed = m->unnamed,
         .expired_in = m->expired_in,
         .replaced_in = m->replaced_in,
@@ -184,9 +182,15 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
             .delete_round = m->delete_round,
             .write_round = m->write_round,
             .expired_by_ms = m->expired_by_ms}};
+    row->flags = m->flags;
+    row->flushed_in = m->flushed_in;
+    row->nulls = m->nulls;
     row->commanded = m->has_commanded ? m->commanded : row->entry->version;
     for (size_t i = 0; i < m->n_lives; i++) {
-        row->past.lives.steps[row->past.lives.n++] = m->lives[i];
+        past.lives.steps[past.lives.n++] = m->lives[i];
+    }
+    if (memcmp(&past, &none, sizeof past) != 0) {
+        state_row_extend(s, row)->past = past;
     }
     state_order_list(s, row);
 }

@@ -72,9 +72,9 @@ enum { PAST_FIELDS = 5, LATER_FIELDS = 13 };
 enum { PAST_BYTES_MAX = (PAST_FIELDS + ROW_LIVES_MAX + LATER_FIELDS) * (2 + VARINT_BYTES_MAX) };
 static struct bytes encode_past(const struct state_row *row, uint8_t out[PAST_BYTES_MAX])
 {
-    const struct row_past *p = &row->past;
+    const struct row_past *p = state_row_past(row);
     const uint64_t fields[PAST_FIELDS] = {
-        p->flags, p->deleted_us, p->previous_in, p->flushed_us, p->since_us};
+        row->flags, p->deleted_us, p->previous_in, p->flushed_us, p->since_us};
     uint8_t *at = out;
     for (unsigned i = 0; i < PAST_FIELDS; i++) {
         if (fields[i] != 0) {
@@ -85,8 +85,8 @@ static struct bytes encode_past(const struct state_row *row, uint8_t out[PAST_BY
         at = put_field_varint(at, PAST_FIELDS + 1, p->lives.steps[i]);
     }
     const uint64_t later[LATER_FIELDS] = {p->remake.deleted, p->remake.batched, p->remake.delete_round,
-        p->remake.write_round, p->remake.expired_by_ms, p->made_ms, p->nulls,
-        state_row_version(row) != row->entry->version ? row->commanded : 0, p->flushed_in, p->unnamed,
+        p->remake.write_round, p->remake.expired_by_ms, p->made_ms, row->nulls,
+        state_row_version(row) != row->entry->version ? row->commanded : 0, row->flushed_in, p->unnamed,
         p->expired_in, p->replaced_in, p->omitted};
     for (unsigned i = 0; i < LATER_FIELDS; i++) {
         if (later[i] != 0) {

@@ -192,15 +192,16 @@ static void sum_row(struct totals *totals, const struct state_entry *e)
         CHECK((row->batched == 0 || state_entry_batch(e) != NULL) &&
               (row->kept == 0 || state_entry_flushed(e) != NULL) &&
               "a mask ends with the place that it belongs to");
-        CHECK((row->past.remake.batched == 0 || state_entry_batch(e) != NULL) &&
-              (row->past.remake.deleted == 0 || state_entry_dirty(e)) &&
+        CHECK((state_row_past(row)->remake.batched == 0 || state_entry_batch(e) != NULL) &&
+              (state_row_past(row)->remake.deleted == 0 || state_entry_dirty(e)) &&
               "a delete waits only in a dirty row");
-        CHECK(list_empty(&row->undone) == ((row->past.flags & PAST_AWAITED) == 0) &&
-              (list_empty(&row->undone) || state_entry_dirty(e)) && "others wait only for dirty rows");
+        CHECK(state_row_is_awaited(row) == ((row->flags & PAST_AWAITED) != 0) &&
+              (!state_row_is_awaited(row) || state_entry_dirty(e)) && "others wait only for dirty rows");
         CHECK((row->last_copy == NULL ||
                   (!e->has_value && ((row->changed | row->batched | row->kept) & CHANGED_DELETES) != 0)) &&
               "a last copy belongs to a delete");
         CHECK((row->own_copy == NULL || e->has_value) && "an own copy belongs to a value");
+        CHECK(row->extra == NULL || row->extra->row == row);
         totals->bytes += STATE_ROW_BYTES + row_copy_bytes(row->last_copy) + row_copy_bytes(row->own_copy);
         sum_additions(totals, row);
     }
@@ -468,7 +469,8 @@ void state_check_invariants(const struct state *s)
     check_heap(s);
     CHECK(totals.bytes + state_table_bytes(s->table) + s->flush.batch_count * STATE_BATCH_BYTES +
                   s->retained.n_batches * STATE_FLUSHED_BYTES + totals.quarantine_bytes +
-                  state_expiring_bytes(s) + evict_bytes(s->memory.evict) + pool_bytes(s->memory.pins) ==
+                  state_expiring_bytes(s) + evict_bytes(s->memory.evict) + pool_bytes(s->memory.pins) +
+                  pool_bytes(s->memory.row_extras) ==
               s->memory.bytes &&
           "bytes counts entries, values, pins, batches, the table, the heap and the policy's own");
     CHECK(s->flush.last_batch <= s->flush.newest_batch && s->flush.newest_batch <= s->applied_index &&

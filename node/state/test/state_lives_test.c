@@ -349,6 +349,21 @@ TEST(known_nulls_outlast_hdel_beside_an_addition_and_a_snapshot)
     write_key(&s, CHANGED_BARE);
     write_key(&s, CHANGED_FIRST_FIELD | CHANGED_CLEARS);
     go_back(&s, 0);
-    assert_int_equal(state_entry_row(find(&s, KEY))->past.nulls, NULLS_ALL | CHANGED_FIRST_FIELD);
+    assert_int_equal(state_entry_row(find(&s, KEY))->nulls, NULLS_ALL | CHANGED_FIRST_FIELD);
+    state_deinit(&s);
+}
+
+TEST(a_row_that_is_only_updated_has_no_extra_fields)
+{
+    struct state s;
+    init(&s);
+    s.level = LEVEL_RELEASE_0_6;
+    uint64_t batch = write_and_flush(&s, UPDATE);
+    write_and_flush(&s, UPDATE);
+    go_back(&s, batch);
+    flush_as(&s, UPDATE);
+    assert_null(state_entry_row(find(&s, KEY))->extra);
+    write_and_flush(&s, CHANGED_DELETED);
+    assert_non_null(state_entry_row(find(&s, KEY))->extra);
     state_deinit(&s);
 }
