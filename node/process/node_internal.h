@@ -108,6 +108,7 @@ struct node_quiet {
     uint64_t seconds;         /* checks in a row without a write, a dirty key or a retained key */
     uint64_t writes;          /* the count of applied writes at the last check */
     uint64_t writes_released; /* the count of applied writes when memory was last released */
+    uint64_t writes_trimmed;  /* see return_memory_of_burst */
     uint64_t list_version;    /* of the list of members at the last check */
     uint64_t list_trim_ms;    /* see return_memory_of_greetings; 0: nothing is due */
     uint64_t holes_check_ms;  /* see return_holes: when to check next */

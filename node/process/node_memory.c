@@ -158,6 +158,17 @@ static void return_memory_of_greetings(struct node *n, uint64_t now_ms)
     }
 }
 
+/* A burst of writes leaves holes where its dirty keys and its log were. Return them as soon as it has ended
+ * and is flushed, and not only when its retention ends. After a short burst that is not worth the pause. */
+static void return_memory_of_burst(struct node_quiet *q, uint64_t writes, uint64_t unflushed)
+{
+    enum { BURST_WRITES_MIN = 250000 };
+    if (writes == q->writes && unflushed == 0 && writes - q->writes_trimmed >= BURST_WRITES_MIN) {
+        q->writes_trimmed = writes;
+        malloc_trim(0);
+    }
+}
+
 void node_release_memory(struct node *n, uint64_t now_ms)
 {
     struct node_quiet *q = &n->quiet;
@@ -169,15 +180,17 @@ void node_release_memory(struct node *n, uint64_t now_ms)
     if (!n->config->bounds.memory_is_short) {
         keep_large_heap(q, n->config->limits.memory_max);
     }
-    uint64_t writes = 0, pinned = 0;
+    uint64_t writes = 0, unflushed = 0, retained = 0;
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct state *s = group_state(n->groups[i].group);
         struct group_info info;
         group_info(n->groups[i].group, 0, &info);
         writes += info.writes_applied;
-        pinned += state_unflushed_entries(s) + s->retained.n;
+        unflushed += state_unflushed_entries(s);
+        retained += s->retained.n;
     }
-    if (pinned == 0 && writes == q->writes) {
+    return_memory_of_burst(q, writes, unflushed);
+    if (unflushed + retained == 0 && writes == q->writes) {
         q->seconds++;
     } else {
         q->seconds = 0;

@@ -1,4 +1,5 @@
-/* Events in a row leave the nodes' memory flat, and all arrive. --rounds is their number in thousands. */
+/* Events in a row leave the nodes' memory flat, and all arrive. --rounds is their number in thousands.
+ * A burst that does make it grow gives that memory back. */
 #include "cluster-tests/harness/tables/app.h"
 
 #include <inttypes.h>
@@ -45,6 +46,27 @@ APP_TEST(memory_does_not_grow_with_the_number_of_events)
     assert_true(peak[1] <= peak[0] + peak[0] / 10 + SLACK_BYTES);
     sql(a, "SET statement_timeout = 0; SELECT count(*), count(DISTINCT visit) FROM page_view",
         TEXT("%u|%u", steps * STEP_EVENTS, steps * STEP_EVENTS));
+}
+
+APP_TEST(the_memory_of_a_burst_is_returned_while_its_last_rows_are_retained)
+{
+#ifdef __SANITIZE_ADDRESS__
+    skip(); /* the sanitizer's allocator ignores malloc_trim */
+#endif
+    enum { BURST_EVENTS = 300000, POLL_MS = 100 };
+    struct app *a = *state;
+    app_change(a, VISITORS_TABLES "; " VISITORS_MAPS);
+    app_pause_flush(a, true);
+    redis_bulk(a->cluster, "XADD views:{#} * visit #", 0, BURST_EVENTS);
+    const uint64_t peak = largest_node_bytes(a->cluster), bound = peak / 4 * 3;
+    app_pause_flush(a, false);
+    all_flushed(a);
+    for (unsigned ms = 0; ms < APP_WAIT_MS && largest_node_bytes(a->cluster) > bound; ms += POLL_MS) {
+        pass_ms(POLL_MS);
+    }
+    say("%" PRIu64 " KiB at the peak, then %" PRIu64 " KiB", peak >> 10,
+        largest_node_bytes(a->cluster) >> 10);
+    assert_true(largest_node_bytes(a->cluster) <= bound);
 }
 
 int main(int argc, char **argv)
