@@ -30,9 +30,11 @@ target_link_libraries(raft_shell PUBLIC raft_peer_setup raft_replica proto_name_
 wb_test(raft_core_test SOURCES test/raft_core_test.c LIBS raft_core)
 wb_test(configuration_step_test SOURCES roster/test/configuration_step_test.c LIBS raft_core)
 wb_test(guarded_io_test SOURCES libraft/test/guarded_io_test.c LIBS raft_shell)
+# What libraft's archive calls in place of its own.
+add_library(raft_wraps STATIC libraft/memory_append.c)
+target_include_directories(raft_wraps PRIVATE ${RAFT_INCLUDE_DIRS} ${UV_INCLUDE_DIRS})
 if(WB_RAFT_STATIC)
-  # What libraft's archive calls in place of its own.
-  add_library(raft_wraps STATIC libraft/aio_end.c libraft/crc.c)
+  target_sources(raft_wraps PRIVATE libraft/aio_end.c libraft/crc.c)
   wb_test(crc_test SOURCES libraft/test/crc_test.c LIBS wb_raft)
   wb_test(aio_end_test SOURCES libraft/test/aio_end_test.c LIBS wb_raft)
 endif()
@@ -51,6 +53,10 @@ if(BUILD_TESTING)
 endif()
 wb_test(raft_host_test SOURCES test/raft_host_test.c LIBS raft_test_cluster)
 wb_test(raft_host_disk_test SOURCES test/raft_host_disk_test.c LIBS raft_test_cluster)
+if(WB_RAFT_STATIC)
+  wb_test(memory_append_test SOURCES libraft/test/memory_append_test.c LIBS raft_test_cluster
+          -Wl,--wrap=data_dir_is_in_memory,--wrap=pwritev2,--wrap=UvOsIoSubmit)
+endif()
 wb_test(peer_port_test SOURCES peer/test/peer_port_test.c LIBS raft_test_cluster test_certificates)
 wb_test(links_test SOURCES peer/test/links_test.c LIBS raft_test_cluster -Wl,--wrap=getaddrinfo)
 wb_test(relays_test SOURCES peer/test/relays_test.c LIBS raft_test_cluster test_certificates

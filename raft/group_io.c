@@ -6,11 +6,14 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "raft/disk/data_dir.h"
 #include "raft/libraft/internals.h"
+#include "raft/libraft/memory_append.h"
 #include "raft/libraft/snapshot_check.h"
 #include "raft/peer/link_codec.h"
 
-void group_io_write(struct group_io *g)
+/* @at_once: the append may end before this returns. That is forbidden within a call of libraft. */
+static void pass_on_append(struct group_io *g, bool at_once)
 {
     struct waiting_append a = g->append;
     if (a.req == NULL) {
@@ -18,10 +21,20 @@ void group_io_write(struct group_io *g)
     }
     g->append.req = NULL;
     raft_io_append_cb cb = a.req->cb;
-    int rv = g->uv.append(&g->io, a.req, a.entries, a.n, cb);
+    int rv;
+    if (at_once) {
+        rv = memory_append(&g->uv, &g->io, a.req, a.entries, a.n, cb);
+    } else {
+        rv = g->uv.append(&g->io, a.req, a.entries, a.n, cb);
+    }
     if (rv != 0) {
         cb(a.req, rv);
     }
+}
+
+void group_io_write(struct group_io *g)
+{
+    pass_on_append(g, g->in_memory);
 }
 
 /* Like every call that changes the log, this one first passes on the append that waits: the disk must get
@@ -30,8 +43,8 @@ static int group_io_append(struct raft_io *io, struct raft_io_append *req, const
     unsigned n, raft_io_append_cb cb)
 {
     struct group_io *g = (struct group_io *)io;
-    group_io_write(g);
-    if (raft_state(io->data) != RAFT_LEADER) {
+    pass_on_append(g, false);
+    if (raft_state(io->data) != RAFT_LEADER && !g->in_memory) {
         return g->uv.append(io, req, entries, n, cb);
     }
     req->cb = cb;
@@ -42,7 +55,7 @@ static int group_io_append(struct raft_io *io, struct raft_io_append *req, const
 static int group_io_truncate(struct raft_io *io, raft_index index)
 {
     struct group_io *g = (struct group_io *)io;
-    group_io_write(g);
+    pass_on_append(g, false);
     return g->uv.truncate(io, index);
 }
 
@@ -93,7 +106,7 @@ static int group_io_snapshot_put(struct raft_io *io, unsigned trailing, struct r
 {
     struct group_io *g = (struct group_io *)io;
     struct replica *r = libraft_user_data_of_io(io);
-    group_io_write(g);
+    pass_on_append(g, false);
     if (!replica_owns_snapshot(r, snapshot) || r->ops->snapshot_fill == NULL) {
         return g->uv.snapshot_put(io, trailing, req, snapshot, cb);
     }
@@ -112,7 +125,7 @@ static int group_io_snapshot_put(struct raft_io *io, unsigned trailing, struct r
 static void group_io_close(struct raft_io *io, raft_io_close_cb cb)
 {
     struct group_io *g = (struct group_io *)io;
-    group_io_write(g);
+    pass_on_append(g, false);
     if (g->fill != NULL) {
         put_filled_snapshot(g);
     }
@@ -145,6 +158,9 @@ void group_io_receive(struct group_io *g, struct raft_message *message)
     const struct replica *r = libraft_user_data_of_io(&g->io);
     if (message->type != RAFT_INSTALL_SNAPSHOT) {
         g->receive(&g->io, message);
+        if (raft_state(g->io.data) != RAFT_LEADER) {
+            group_io_write(g); /* now, because the next message would pass the append on to the pool */
+        }
     } else if (g->check == NULL) {
         g->check = snapshot_check_begin(g->loop, r->ops, message, received_snapshot_checked_cb, g);
     } else {
@@ -187,6 +203,7 @@ int group_io_init(struct group_io *g, const struct guarded_io_config *config, uv
     g->group = config->group;
     g->loop = loop;
     g->links = links;
+    g->in_memory = data_dir_is_in_memory(folder);
     g->fill = NULL;
     g->check = NULL;
     g->refused_index = 0;

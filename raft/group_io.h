@@ -10,7 +10,8 @@
  * checked there before libraft gets it, and dropped if it is damaged.
  *
  * A leader's append waits until the entry has been sent, later in the same turn of the loop. The way through
- * a follower is longer than that to the leader's own disk, so it begins first.
+ * a follower is longer than that to the leader's own disk, so it begins first. On tmpfs, a follower's append
+ * waits too, but only until libraft has handled the message. Both are then written at once (memory_append.h).
  *
  * Threading: the loop's thread. */
 #ifndef WB_RAFT_GROUP_IO_H
@@ -39,6 +40,7 @@ struct group_io {
     uint32_t group;
     uv_loop_t *loop;
     struct links *links;
+    bool in_memory; /* the folder is on tmpfs */
     struct raft_uv_transport transport;
     struct raft_io uv;            /* raft_uv's original functions (disk_io.h), which the wrappers call */
     struct snapshot_fill *fill;   /* NULL: no snapshot is being filled */
@@ -54,7 +56,8 @@ int group_io_init(struct group_io *g, const struct guarded_io_config *config, uv
 void group_io_receive(struct group_io *g, struct raft_message *message);
 /* Does a leader's snapshot wait for its check? */
 bool group_io_checks_snapshot(const struct group_io *g);
-/* Pass the append that waits, if there is one, to the disk. Call this whenever the links were flushed. */
+/* Pass the append that waits, if there is one, to the disk. Call this whenever the links were flushed,
+ * and never from within a call of libraft. */
 void group_io_write(struct group_io *g);
 
 #endif
