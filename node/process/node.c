@@ -1,7 +1,7 @@
 /* Requests arrive through the ports in the poll phase of the loop, and committed log entries are applied
- * there. Before the loop blocks again, its prepare handle runs node_turn: it polls the replicas, lets the
- * groups do what is due, and sets the timer to the next time at which something is due. So all requests that
- * arrived in one turn of the loop go into one log entry.
+ * there. Before the loop blocks again, its prepare handle runs node_turn: it sends what need not wait, polls
+ * the replicas, lets the groups do what is due, and sets the timer to the next time at which something is
+ * due. So all requests that arrived in one turn of the loop go into one log entry.
  *
  * A stop goes through these steps, each started by the callback of the one before:
  *
@@ -46,6 +46,26 @@ static bool node_was_stopped(struct node *n, uint64_t now)
     return stopped;
 }
 
+/* Send the answers that are complete before the turn does its work, because with few clients each of them is
+ * on the path of the next write. Answers that the turn could add to stay, so that they share a write. */
+static void node_send_early(struct node *n)
+{
+    if (n->stopping) {
+        return; /* the servers may be gone */
+    }
+    if (n->slot_map.groups == 1) {
+        raft_host_flush(n->raft); /* a follower's answer; with more groups, entries would join it */
+    }
+    redis_port_answer_early(n->redis.port);
+    relays_flush(raft_host_relays(n->raft));
+    rpc_server_write_early(n->server);
+    for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
+        if (n->redis.servers[i] != NULL) {
+            resp_server_write_early(n->redis.servers[i]);
+        }
+    }
+}
+
 static void node_turn(struct node *n)
 {
     uint64_t now = clock_boot_ms();
@@ -54,6 +74,7 @@ static void node_turn(struct node *n)
         uv_timer_start(&n->timer, node_on_timer, 0, 0);
         return;
     }
+    node_send_early(n);
     raft_host_roster(n->raft)->cross_slot =
         n->slot_map.groups == 1 && recent_clients_any(n->clients.lists[CLIENTS_CROSS_SLOT], now);
     raft_host_poll(n->raft);

@@ -247,6 +247,13 @@ void redis_port_set_size(struct redis_port *port, uint32_t groups, unsigned node
     }
 }
 
+void redis_port_answer_early(struct redis_port *port)
+{
+    if (redis_back_has_only_written(&port->back)) {
+        redis_back_send_answers(&port->back);
+    }
+}
+
 void redis_port_turn(struct redis_port *port, uint64_t now_ms)
 {
     port->context.now_ms = now_ms;

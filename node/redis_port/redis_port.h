@@ -104,6 +104,9 @@ void redis_port_end_relays(struct redis_port *port, uint64_t end_ms);
 /* Say how many groups and nodes the cluster has now. Call this before redis_port_turn. @groups never
  * falls. */
 void redis_port_set_size(struct redis_port *port, uint32_t groups, unsigned nodes);
+/* Pass on the answers to relayed writes, if no other relayed command runs. Otherwise they wait for
+ * redis_port_end_turn. May be called before redis_port_turn. */
+void redis_port_answer_early(struct redis_port *port);
 /* Call this in each turn of the loop, before the groups' turns: it continues held commands, commands that
  * wait for a leader, walks and long scripts. */
 void redis_port_turn(struct redis_port *port, uint64_t now_ms);

@@ -559,6 +559,11 @@ void resp_server_recheck_logins(struct resp_server *server)
     server_recheck_logins(&server->base);
 }
 
+void resp_server_write_early(struct resp_server *server)
+{
+    server_write_early(&server->base);
+}
+
 struct server_info resp_server_info(const struct resp_server *server)
 {
     return server_get_info(&server->base);

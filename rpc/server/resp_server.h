@@ -126,6 +126,10 @@ void resp_conn_close(struct resp_conn *conn, bool after_replies);
 /* As rpc_server_recheck_logins. */
 void resp_server_recheck_logins(struct resp_server *server);
 
+/* Replies are written at the end of the loop's turn. Write them now instead, if they are all for one
+ * connection, and it waits for no others. */
+void resp_server_write_early(struct resp_server *server);
+
 struct server_info resp_server_info(const struct resp_server *server);
 
 /* Stop listening and accepting commands. Each connection is closed when its pending replies are sent, at

@@ -323,6 +323,11 @@ void rpc_server_recheck_logins(struct rpc_server *server)
     server_recheck_logins(&server->base);
 }
 
+void rpc_server_write_early(struct rpc_server *server)
+{
+    server_write_early(&server->base);
+}
+
 struct server_info rpc_server_info(const struct rpc_server *server)
 {
     return server_get_info(&server->base);

@@ -89,6 +89,10 @@ void rpc_reply(struct rpc_request *request, Wbrpc__Response *response);
  * and are closed. */
 void rpc_server_recheck_logins(struct rpc_server *server);
 
+/* Replies are written at the end of the loop's turn. Write them now instead, if they are all for one
+ * connection, and it waits for no others. */
+void rpc_server_write_early(struct rpc_server *server);
+
 struct server_info rpc_server_info(const struct rpc_server *server);
 
 /* Stop listening and accepting requests. Each connection gets its pending answers and a goodbye

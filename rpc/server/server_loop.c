@@ -4,7 +4,7 @@
  * Happy path: a socket is readable -> server_conn_on_read passes the input to the codec, which calls the
  * handler for each complete message -> the answer, given in this turn or a later one, is appended to the
  * connection's output -> the prepare callback, just before the loop would sleep, writes each connection's
- * output once. */
+ * output once. A lone connection need not wait for that: see server_write_early. */
 #include <stdarg.h>
 #include <stdlib.h>
 
@@ -44,6 +44,17 @@ static void server_on_turn_end(uv_prepare_t *prepare)
         uv_idle_start(&server->awake, server_on_awake);
     }
     server_budget_turn(server);
+}
+
+void server_write_early(struct server *server)
+{
+    if (list_empty(&server->scheduled) || server->scheduled.next != server->scheduled.prev) {
+        return;
+    }
+    struct server_conn *conn = list_entry(server->scheduled.next, struct server_conn, scheduled_link);
+    if (conn->requests_pending == 0) {
+        server_output_write(conn);
+    }
 }
 
 static void server_log_silent_refusals(struct server *server, uint64_t now_ms)

@@ -287,6 +287,8 @@ void server_log(const struct server *server, enum log_level level, const char *e
     __attribute__((format(printf, 4, 5)));
 /* Call server_conn_turn for @conn at the end of this turn. */
 void server_conn_schedule(struct server_conn *conn);
+/* If only one connection is scheduled, and it has all its answers, write them now. It stays scheduled. */
+void server_write_early(struct server *server);
 /* A request for @conn, from the free list if possible. */
 struct server_request *server_request_new(struct server_conn *conn);
 /* Return a request to the free list. */

@@ -37,8 +37,14 @@ void redis_back_deinit(struct redis_back *back);
 bool redis_back_receive(struct redis_back *back, uint64_t node_id, const struct relay_message *m);
 /* The relay connection from @node_id has ended: drop its clients, and the answers to its requests. */
 void redis_back_on_closed(struct redis_back *back, uint64_t node_id);
-/* Send the answers that are ready. Call this after the groups' turns. */
+/* Send the answers that are ready. Call this after the groups' turns, or if redis_back_has_only_written. */
 void redis_back_send_answers(struct redis_back *back);
+
+/* Are all requests answered writes? Then the groups' turns can add no answer that would have to go first. */
+static inline bool redis_back_has_only_written(const struct redis_back *back)
+{
+    return !list_empty(&back->written) && list_empty(&back->answered) && list_empty(&back->running);
+}
 
 static inline bool redis_back_has_answers(const struct redis_back *back)
 {

@@ -250,6 +250,7 @@ static void answer_loads(struct fixture *f, unsigned loads_before)
 void redis_bench_turn(struct redis_bench *b)
 {
     unsigned loads = b->f.loads;
+    redis_port_answer_early(b->port);
     redis_port_turn(b->port, b->f.now_ms);
     fixture_turn(&b->f);
     if (b->child != NULL) {

@@ -353,3 +353,24 @@ TEST(writes_stop_waiting_when_the_database_is_silent)
     assert_begins((const char *)set->reply.data, "-OOM ");
     redis_bench_deinit(&b);
 }
+
+FLOW_TEST(a_write_is_answered_before_the_turn_unless_another_command_runs)
+{
+    struct redis_bench *b = &c->nodes[0];
+    const struct redis_call_of_test *alone = redis_bench_send(b, b->conn, "SET n 1");
+    relay_cluster_exchange(c);
+    relay_cluster_commit(c, 1);
+    assert_false(alone->done);
+    redis_port_answer_early(b->port);
+    assert_reply(alone, OK);
+
+    const struct redis_call_of_test *first = redis_bench_send(b, b->conn, "SET n 2");
+    relay_cluster_exchange(c);
+    const struct redis_call_of_test *second = redis_bench_send(b, b->conn, "GET n");
+    relay_cluster_commit(c, 1);
+    redis_port_answer_early(b->port);
+    assert_false(first->done);
+    relay_cluster_settle(c);
+    assert_reply(first, OK);
+    assert_reply(second, "$1\r\n2\r\n");
+}

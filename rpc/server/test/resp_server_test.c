@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "proto/base/buf.h"
+#include "rpc/server/server_private.h"
 
 enum { KIB = 1024, MIB = 1024 * 1024 };
 
@@ -85,6 +86,51 @@ TEST(replies_are_in_the_order_of_the_commands)
     }
     buf_deinit(&out);
     close(fd);
+    resp_fixture_stop(r);
+}
+
+/* Answer the held request @i in place of the paused loop. */
+static void answer_held(struct fixture *f, unsigned i)
+{
+    f->ops->answer(f, f->held[i]);
+}
+
+static size_t unsent_bytes(struct resp_fixture *r)
+{
+    size_t bytes = 0;
+    list_for_each (it, tmp, &((struct server *)r->server)->conns) {
+        bytes += server_conn_unsent(list_entry(it, struct server_conn, link));
+    }
+    return bytes;
+}
+
+TEST(only_the_last_reply_of_a_lone_connection_is_written_early)
+{
+    enum { PONG_BYTES = 7 };
+    struct resp_fixture *r = resp_fixture_start(true, false, &(struct resp_server_config){0});
+    int fd = client_dial(r->f), other = client_dial(r->f);
+    client_say(fd, "PING\r\nPING\r\n");
+    fixture_await_handled(r->f, 2);
+    client_say(other, "PING\r\n");
+    fixture_await_handled(r->f, 3);
+    fixture_await_turn(r->f);
+    fixture_pause(r->f);
+
+    answer_held(r->f, 0);
+    resp_server_write_early(r->server);
+    assert_int_equal(unsent_bytes(r), PONG_BYTES);
+    answer_held(r->f, 1);
+    resp_server_write_early(r->server);
+    client_expect_text(fd, "+PONG\r\n+PONG\r\n");
+    answer_held(r->f, 2); /* the second connection of this turn */
+    resp_server_write_early(r->server);
+    assert_int_equal(unsent_bytes(r), PONG_BYTES);
+
+    r->f->n_held = 0;
+    fixture_resume(r->f);
+    client_expect_text(other, "+PONG\r\n");
+    close(fd);
+    close(other);
     resp_fixture_stop(r);
 }
 
