@@ -180,6 +180,7 @@ void sim_relay_begin_turn(struct sim_node *n, uint64_t now_ms)
         create_port(n);
     }
     redis_port_set_size(r->port, roster_slot_map(&n->roster).groups, n->roster.n_peers + 1);
+    redis_port_answer_early(r->port);
     redis_port_turn(r->port, now_ms);
     if (sim_relay_awake_port(n) != NULL && (!n->sim->faults_over || sim_relay_is_scaling(n->sim))) {
         aim_at_splits(n);
