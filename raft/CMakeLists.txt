@@ -53,6 +53,10 @@ if(BUILD_TESTING)
 endif()
 wb_test(raft_host_test SOURCES test/raft_host_test.c LIBS raft_test_cluster)
 wb_test(raft_host_disk_test SOURCES test/raft_host_disk_test.c LIBS raft_test_cluster)
+if(BUILD_TESTING)
+  # On tmpfs, where tools/check puts the other tests, an append is hardly ever in flight.
+  set_property(TEST raft_host_test APPEND PROPERTY ENVIRONMENT TMPDIR=/var/tmp)
+endif()
 if(WB_RAFT_STATIC)
   wb_test(memory_append_test SOURCES libraft/test/memory_append_test.c LIBS raft_test_cluster
           -Wl,--wrap=data_dir_is_in_memory,--wrap=pwritev2,--wrap=UvOsIoSubmit)
