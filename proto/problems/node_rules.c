@@ -311,7 +311,7 @@ static const struct {
         "Reads may return what SQL has changed since.",
         "Look for an overloaded PostgreSQL, a lock on the cache's tables, or `watcher-down` in the log."},
     {PROBLEM_OLD_COPIES, has_used_old_copies, "copies beyond their max_age were just used by ", "",
-        "Their rows could not be loaded in time, so reads may lack older changes by SQL.",
+        "Their rows could not be loaded in time, so commands may have missed older changes by SQL.",
         "Look for an absent or overloaded PostgreSQL, or a lock on a mapped table."},
     {PROBLEM_UNWATCHED, has_no_watch, "mapped tables are not watched by ", "",
         "What others change there is not seen while its key is in memory.",

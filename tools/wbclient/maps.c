@@ -88,6 +88,9 @@ static json_t *map_options_json(const struct map *map)
             options_append(options, "adds", f->def->name); /* "adds" lists all counters */
         }
     }
+    if (map_has_max_age(map)) {
+        json_object_set_new(options, "max_age", json_real(def->max_age_ms / 1000.0));
+    }
     if (def->discards_orphans) {
         options_append(options, "discards", "orphans");
     }
@@ -144,6 +147,9 @@ static void map_print(const struct map *map)
     if (!map->kind->appended) {
         printf("\n  options  %swrites, %screates, %sdeletes, %slisted", def->writes ? "" : "no ",
             def->creates ? "" : "no ", def->deletes ? "" : "no ", def->listed ? "" : "not ");
+    }
+    if (map_has_max_age(map)) {
+        printf("\n  max_age  %.8g s", def->max_age_ms / 1000.0);
     }
     map_print_column("\n  stamps   ", def->sql_stamps);
     map_print_column("\n  deletes  ", def->sql_deleted);

@@ -62,6 +62,34 @@ APP_TEST(a_write_just_after_sql_is_not_lost_in_a_young_copy)
         "1|a|0|3 2|b|1|3 3|NULL|0|0 11|b|1|0");
 }
 
+APP_TEST(a_write_whose_reply_promises_the_row_finds_that_sql_has_deleted_it)
+{
+    struct app *a = *state;
+    const struct wbcache_op op = {
+        .kind = WBCACHE_OP_HSET, .key = "post:1", .key_len = 6, .level = WBCACHE_FLUSHED};
+    app_change(a, POSTS MAP_POSTS("max_age => 3600"));
+    cache(a, "HGET post:1 title", "a");
+    sql(a, "DELETE FROM posts", "");
+    struct wbcache_result result;
+    assert_int_equal(
+        wbcache_do_fields(a->library, &op, &(struct wbcache_field){"title", 5, "b", 1}, 1, &result),
+        WBCACHE_OK);
+    sql(a, "SELECT id, title FROM posts", "1|b");
+}
+
+APP_TEST(a_cached_row_expires_when_sql_says_so)
+{
+    struct app *a = *state;
+    app_change(
+        a, POSTS "ALTER TABLE posts ADD ends timestamptz;" MAP_POSTS("max_age => 3600, expires => 'ends'"));
+    cache(a, "HGET post:1 title", "a");
+    cache(a, "HINCRBY post:2 views 1", "1");
+    cache(a, "EXISTS post:11", "0");
+    all_flushed(a);
+    sql(a, "INSERT INTO posts VALUES (11); UPDATE posts SET ends = now()", "");
+    sql_soon(a, "SELECT count(*) FROM posts", "0");
+}
+
 APP_TEST(counts_stay_exact_while_busy_rows_are_loaded_again)
 {
     struct app *a = *state;

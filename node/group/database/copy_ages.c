@@ -78,6 +78,7 @@ void copy_ages_confirm(struct group_context *g, const struct load *load)
     }
     list_push_back(&a->all, &age->link);
     age->sent = load->sent;
+    age->used_ms = load->sent.ms;
     age->max_age_ms = map->def->max_age_ms;
     age->epoch = a->epoch;
     a->confirmations++;
@@ -96,7 +97,13 @@ const struct copy_age *copy_ages_use(struct group_context *g, struct bytes key)
 {
     struct copy_ages *a = &g->ages;
     struct copy_age *age = copy_ages_find(g, key);
-    if (age != NULL && g->now_ms >= age->sent.ms + age->max_age_ms / 2 && list_empty(&age->wanted) &&
+    if (age == NULL) {
+        return NULL;
+    }
+    if (copy_age_is_in_use(age, g->now_ms)) {
+        age->used_ms = g->now_ms;
+    }
+    if (g->now_ms >= age->sent.ms + age->max_age_ms / 2 && list_empty(&age->wanted) &&
         loads_find(&g->loads, key) == NULL) {
         const uint32_t gather_ms = age->max_age_ms / GATHER_DIVISOR;
         const uint64_t at_ms = g->now_ms + (gather_ms < GATHER_MAX_MS ? gather_ms : GATHER_MAX_MS);
@@ -132,7 +139,7 @@ static bool oldest_age_is_useless(const struct group_context *g)
     const struct copy_ages *a = &g->ages;
     const struct copy_age *age = list_entry(a->all.next, struct copy_age, link);
     const uint64_t copies = g->state.keys.entries + g->state.keys.absences + g->overlay.newest_writes.links;
-    return age->epoch != a->epoch || g->now_ms >= age->sent.ms + age->max_age_ms + OUTLIVES_MS ||
+    return age->epoch != a->epoch || g->now_ms >= age->used_ms + age->max_age_ms + OUTLIVES_MS ||
            a->by_key.links > copies;
 }
 

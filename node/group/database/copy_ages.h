@@ -21,6 +21,7 @@ struct copy_age {
     struct list link;   /* in copy_ages.all */
     struct list wanted; /* in copy_ages.wanted, or empty */
     struct load_time sent;
+    uint64_t used_ms; /* of the load, or of the last use while the copy was still in use */
     uint32_t max_age_ms;
     uint32_t epoch;
     uint16_t key_len;
@@ -40,6 +41,13 @@ struct copy_ages {
     /* A load has confirmed a pending write of a proposal up to this one. The applied copy may be older. */
     uint64_t pending_seq;
 };
+
+/* Has the copy of @age (may be NULL) been used without a long break? Then it was about as young as
+ * promised when its loads began to fail. */
+static inline bool copy_age_is_in_use(const struct copy_age *age, uint64_t now_ms)
+{
+    return age != NULL && now_ms < age->used_ms + age->max_age_ms;
+}
 
 void copy_ages_init(struct copy_ages *a);
 void copy_ages_deinit(struct copy_ages *a);

@@ -179,6 +179,17 @@ enum expired_row {
     EXPIRED_ROW_GOES,
 };
 
+/* Without triggers, nothing else tells of an expiry that SQL has set. */
+static bool copy_may_lack_expiry(const struct group_context *g, const struct map *map, struct bytes key)
+{
+    enum { JUST_LOADED_MS = 1000 };
+    if (!map_has_max_age(map)) {
+        return false;
+    }
+    const struct copy_age *age = copy_ages_find(g, key);
+    return age == NULL || g->now_ms >= age->sent.ms + JUST_LOADED_MS;
+}
+
 /* Only start a load here: the row may have changed since the search, and is deleted only if the loaded row
  * has expired, too. */
 static enum expired_row take_expired_row(struct group_context *g, struct bytes key, bool first_page)
@@ -196,13 +207,15 @@ static enum expired_row take_expired_row(struct group_context *g, struct bytes k
         !table_takes_expired_row(g, map, key) || !group_has_room_for_page(g)) {
         return EXPIRED_ROW_STAYS;
     }
-    if (k.state != KEY_NOT_LOADED && k.pending == NULL && k.entry != NULL && !state_entry_dirty(k.entry)) {
+    const bool is_clean = k.pending == NULL && k.entry != NULL && !state_entry_dirty(k.entry);
+    const bool must_load = k.state == KEY_NOT_LOADED || (is_clean && copy_may_lack_expiry(g, map, key));
+    if (is_clean && !must_load) {
         return EXPIRED_ROW_STAYS; /* the copy in memory decides */
     }
     if (!first_page && !group_has_budget_to_spare(g)) {
         return EXPIRED_ROW_WAITS;
     }
-    if (k.state == KEY_NOT_LOADED && group_takes_expired_rows(g)) {
+    if (must_load && group_takes_expired_rows(g)) {
         group_wake(g);
         loads_start(&g->loads, key);
     }

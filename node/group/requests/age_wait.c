@@ -7,64 +7,89 @@ enum {
     TRIES_MIN = 8, /* before a request gives up a row that its loads do not confirm */
 };
 
-static bool lookup_has_unflushed_writes(const struct key_lookup *k)
+/* What a copy is to a request. Each is worse than the one before. */
+enum copy_verdict {
+    COPY_FITS,
+    COPY_IS_OLD,   /* it will do if no load can be had */
+    COPY_MISLEADS, /* it is old, and a write that goes by it could do lasting harm */
+};
+
+/* Has @t left a write undone, which it might have made with a newer copy? */
+static bool transaction_lacks_write(const struct transaction *t)
 {
-    return k->pending != NULL || state_entry_dirty(k->entry);
+    return t->request->progress.relies_on_aged_copy ||
+           (transaction_is_refused(t) && !request_is_read_only(t->request));
 }
 
-/* Is the copy of the @i'th key of @t, a row of @map, too old for @t? */
-static bool copy_is_too_old(struct transaction *t, uint32_t i, const struct map *map)
+/* Is @w (may be NULL) the same whatever the row has? So is an increment of a counter. */
+static bool write_ignores_copy(const struct transaction_write *w, const struct map *map)
+{
+    const uint64_t sets = map->field_bits | CHANGED_MADE | CHANGED_EXPIRY | CHANGED_DELETES;
+    return w == NULL || (w->changed_columns & sets) == 0;
+}
+
+/* Judge the copy of the @i'th key of @t, a row of @map. */
+static enum copy_verdict judge_copy(struct transaction *t, uint32_t i, const struct map *map)
 {
     struct group_context *g = t->context;
     const struct group_request *r = t->request;
     const struct bytes key = request_key(r, i);
     const struct key_lookup *k = transaction_lookup(t, key);
-    if (key_must_load(k) || (!g->leader_ready && k->entry->pinned)) {
-        return false; /* a blind write uses no copy, and only the leader can change a replicated one */
+    if (k->pending == NULL && (k->entry == NULL || (!g->leader_ready && k->entry->pinned))) {
+        return COPY_FITS; /* a blind write needs none, and only the leader can change a replicated one */
     }
+    const struct transaction_write *w = write_set_find(&t->writes, key);
     const bool creates =
-        k->state == KEY_ABSENT && !lookup_has_unflushed_writes(k) && write_set_find(&t->writes, key) != NULL;
+        w != NULL && k->state == KEY_ABSENT && k->pending == NULL && !state_entry_dirty(k->entry);
     const bool needs_newest =
-        creates || r->progress.relies_on_aged_copy || (transaction_is_refused(t) && !request_is_read_only(r));
-    if (!needs_newest && k->state == KEY_PRESENT && request_only_adds(r, i, map) && !map->insert_differs &&
+        creates || transaction_lacks_write(t) || (w != NULL && r->durability == GROUP_FLUSHED);
+    if (!needs_newest && k->state != KEY_ABSENT && request_only_adds(r, i, map) && !map->insert_differs &&
         !addition_needs_row(map, k)) {
-        return false;
+        return COPY_FITS;
     }
     const struct copy_age *age = copy_ages_use(g, key);
-    return age == NULL || (age->sent.last_request < r->progress.number &&
-                              (needs_newest || g->now_ms >= age->sent.ms + age->max_age_ms));
+    if (age != NULL && (age->sent.last_request >= r->progress.number ||
+                           (!needs_newest && g->now_ms < age->sent.ms + age->max_age_ms))) {
+        return COPY_FITS;
+    }
+    const bool goes_by_copy =
+        transaction_lacks_write(t) || (request_reads_key(r, i) && !write_ignores_copy(w, map));
+    return goes_by_copy && !copy_age_is_in_use(age, g->now_ms) ? COPY_MISLEADS : COPY_IS_OLD;
 }
 
 /* A long queue of loads is no reason to give up, as long as answers come. */
-static bool table_answers(const struct group_context *g, const struct map *map)
+static bool table_is_silent(const struct group_context *g, const struct map *map)
 {
     const uint64_t since_ms = g->ages.silent_since_ms[map->index];
-    return !group_table_is_away(g, map) && (since_ms == 0 || g->now_ms < since_ms + AGE_WAIT_MAX_MS);
+    return since_ms != 0 && g->now_ms >= since_ms + AGE_WAIT_MAX_MS;
 }
 
+/* The worst verdicts on the copies of a request. */
 struct old_copies {
-    bool any;
-    bool any_loading;
+    enum copy_verdict loading; /* of those for which it should wait */
+    enum copy_verdict others;
 };
 
 static struct old_copies load_old_copies(struct transaction *t)
 {
-    struct loads *loads = &t->context->loads;
+    struct group_context *g = t->context;
     struct group_request *r = t->request;
-    const uint32_t loads_before = loads->n;
-    struct old_copies old = {0};
+    const uint32_t loads_before = g->loads.n;
+    struct old_copies old = {COPY_FITS, COPY_FITS};
     for (uint32_t i = 0; i < r->n; i++) {
         const struct map *map = transaction_map(t, request_key(r, i));
-        if (!map_has_max_age(map) || !copy_is_too_old(t, i, map)) {
+        const enum copy_verdict verdict = map_has_max_age(map) ? judge_copy(t, i, map) : COPY_FITS;
+        if (verdict == COPY_FITS) {
             continue;
         }
-        old.any = true;
-        if (table_answers(t->context, map)) {
-            loads_start(loads, request_key(r, i));
-            old.any_loading = true;
+        enum copy_verdict *worst = &old.others;
+        if (!group_table_is_away(g, map) && (verdict == COPY_MISLEADS || !table_is_silent(g, map))) {
+            loads_start(&g->loads, request_key(r, i));
+            worst = &old.loading;
         }
+        *worst = verdict > *worst ? verdict : *worst;
     }
-    if (loads->n > loads_before && r->progress.age_loads < TRIES_MIN) {
+    if (g->loads.n > loads_before && r->progress.age_loads < TRIES_MIN) {
         r->progress.age_loads++;
     }
     return old;
@@ -77,22 +102,34 @@ void age_wait_start_loads(const struct age_wait *w, struct transaction *t)
     }
 }
 
+static bool request_has_patience(struct group_request *r, uint64_t now_ms)
+{
+    if (r->progress.age_wait_end_ms == 0) {
+        r->progress.age_wait_end_ms = now_ms + AGE_WAIT_MAX_MS;
+    }
+    return now_ms < r->progress.age_wait_end_ms || r->progress.age_loads < TRIES_MIN;
+}
+
 bool age_wait_if_needed(struct age_wait *w, struct transaction *t)
 {
     struct group_context *g = t->context;
     struct group_request *r = t->request;
-    const struct old_copies old =
-        maps_have_max_age(g->state.maps) ? load_old_copies(t) : (struct old_copies){0};
-    if (old.any_loading && r->progress.age_wait_end_ms == 0) {
-        r->progress.age_wait_end_ms = g->now_ms + AGE_WAIT_MAX_MS;
+    if (!maps_have_max_age(g->state.maps)) {
+        return false;
     }
-    if (old.any_loading && (g->now_ms < r->progress.age_wait_end_ms || r->progress.age_loads < TRIES_MIN)) {
+    const struct old_copies old = load_old_copies(t);
+    if (old.others == COPY_MISLEADS) {
+        request_finish(r, STATUS_DATABASE_DOWN,
+            "the write depends on a row whose copy is beyond its max_age, and which cannot be loaded now");
+        return true;
+    }
+    if (old.loading == COPY_MISLEADS || (old.loading == COPY_IS_OLD && request_has_patience(r, g->now_ms))) {
         w->review_at_ms = w->review_at_ms != 0 ? w->review_at_ms : g->now_ms + RETRY_MS;
         group_wake_at(g, w->review_at_ms);
         request_order_postpone(w->order, r, REQUEST_WAIT_DATABASE, &w->order->queue->database_waits);
         return true;
     }
-    if (old.any && !r->stale && g->siblings != NULL) {
+    if ((old.loading == COPY_IS_OLD || old.others == COPY_IS_OLD) && !r->stale && g->siblings != NULL) {
         g->siblings->old_copies_used++;
         g->siblings->old_copy_used_ms = g->now_ms;
     }

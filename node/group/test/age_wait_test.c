@@ -187,6 +187,51 @@ TABLES_TEST(a_silent_database_delays_one_request_and_not_the_next, {PAGES})
     update_now(f, "incr page:7 views 1", STATUS_OK, "3");
 }
 
+TABLES_TEST(a_write_that_goes_by_an_unused_copy_waits_for_the_load_and_fails_with_it, {PAGES})
+{
+    struct call c;
+    begin_with_row(f);
+    fixture_pass(f, MAX_AGE_MS);
+    call_update(f, &c, "incr page:7 title 1");
+    fixture_pass(f, 2 * AGE_WAIT_MAX_MS);
+    assert_false(c.done);
+    loader_answer_row(f, "title 1000 views 1", last_batch(f));
+    call_end(f, &c, STATUS_OK, "1001");
+    fixture_pass(f, MAX_AGE_MS);
+    call_update(f, &c, "incr page:7 title 1");
+    loader_fail(f, "connection refused");
+    fixture_pass(f, 10);
+    call_end(f, &c, STATUS_DATABASE_DOWN, "beyond its max_age");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
+    update_now(f, "incr page:7 title 1", STATUS_DATABASE_DOWN, "beyond its max_age");
+}
+
+TABLES_TEST(a_row_in_use_takes_all_writes_throughout_an_outage, {PAGES})
+{
+    begin_with_row(f);
+    f->group->context.table_away_until_ms[0] = UINT64_MAX;
+    for (int i = 0; i < 40; i++) {
+        fixture_pass(f, MAX_AGE_MS / 4);
+        update_now(f, "set page:7 title b", STATUS_OK, NULL);
+    }
+}
+
+TABLES_TEST(an_addition_that_may_insert_does_not_go_by_a_blind_copy,
+    {.prefix = "page:", .fields = "@title2 +views3", .max_age_ms = MAX_AGE_MS})
+{
+    struct call c;
+    update_now(f, "add page:7 title old views 1", STATUS_OK, NULL);
+    db_committed(f, assert_sends(f, "page:7 made bare title=old views+=1;"));
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    call_update(f, &c, "add page:7 title new views 1");
+    assert_false(c.done);
+    loader_answer_row(f, NULL, last_batch(f));
+    fixture_commit(f, UINT32_MAX);
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare title=new views+=1;");
+}
+
 TABLES_TEST(mappings_that_the_log_does_not_get_delay_one_request_and_not_the_next, {PAGES})
 {
     struct call c;

@@ -378,7 +378,8 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
         /* HDEL cannot remove a field that a new copy lacks, and to which the INSERT will give a DEFAULT. So
          * the set must be flushed first. */
         write.needs_row_first = row->nulls_over_defaults.len > 0;
-        if (row->map != NULL && !write.needs_row_first) {
+        /* With a max_age, only a write that waits for its flush finds out that SQL has deleted the row. */
+        if (row->map != NULL && !write.needs_row_first && !map_has_max_age(row->map)) {
             call.op.level = WBCACHE_REPLICATED;
         }
     }
