@@ -219,7 +219,7 @@ TEST(over_the_budget_the_largest_connection_is_closed_first)
     buf_init(&message);
     client_put_set(&message, 7, 300 * KIB);
     client_send_part(large, 2 * MIB, 500 * KIB);
-    fixture_await_bytes_at_least(f, 500 * KIB);
+    fixture_await_read(f, large); /* else it may stall a sweep later than the small one */
     client_send(small, message.data, FIRST);
     client_expect(large, 0, STATUS_OVERLOADED);
     client_expect_end(large);

@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 #include <errno.h>
 #include <netinet/in.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <unistd.h>
@@ -242,6 +243,31 @@ size_t fixture_bytes(struct fixture *f)
     size_t n = f->bytes;
     pthread_mutex_unlock(&f->lock);
     return n;
+}
+
+/* The server's end of the connection of the client @fd, or -1 if it has not been accepted yet. */
+static int find_server_end(int fd)
+{
+    struct sockaddr_storage own, peer;
+    socklen_t own_len = sizeof own;
+    assert_int_equal(getsockname(fd, (struct sockaddr *)&own, &own_len), 0);
+    for (int other = 0; other < FD_SETSIZE; other++) {
+        socklen_t len = sizeof peer;
+        if (getpeername(other, (struct sockaddr *)&peer, &len) == 0 && memcmp(&own, &peer, own_len) == 0) {
+            return other;
+        }
+    }
+    return -1;
+}
+
+void fixture_await_read(struct fixture *f, int fd)
+{
+    for (int unsent = 1, unread = 1; unsent + unread > 0;) {
+        fixture_await_turn(f);
+        const int server_end = find_server_end(fd);
+        assert_int_equal(ioctl(fd, TIOCOUTQ, &unsent), 0);
+        assert_true(server_end < 0 || ioctl(server_end, FIONREAD, &unread) == 0);
+    }
 }
 
 void fixture_await_connections(struct fixture *f, unsigned n)

@@ -88,6 +88,9 @@ void fixture_await_bytes_at_least(struct fixture *f, size_t bytes);
 /* What it holds at the end of a turn: the last one, and the one with the most. */
 size_t fixture_bytes(struct fixture *f);
 size_t fixture_bytes_max(struct fixture *f);
+/* Wait until the server has read all that the client @fd has sent. Its memory does not tell, as buffers grow
+ * ahead of their contents. */
+void fixture_await_read(struct fixture *f, int fd);
 /* Wait until the server has @n connections. */
 void fixture_await_connections(struct fixture *f, unsigned n);
 unsigned fixture_turns(struct fixture *f);
