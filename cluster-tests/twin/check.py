@@ -30,11 +30,6 @@ def is_refusal(reply: object) -> bool:
     return isinstance(reply, Error) and (reply.startswith("DATABASEDOWN") or "cannot be read now" in reply)
 
 
-def reads_old_copy(steps: list[Step]) -> bool:
-    """May a step find a copy that lacks a change by SQL, because PostgreSQL is stopped?"""
-    return any(step.is_sql and any("down" in s.then for s in steps[i:]) for i, step in enumerate(steps))
-
-
 def fewer_steps(steps: list[Step]) -> Iterator[list[Step]]:
     for size in sorted({len(steps) // 2, 2, 1} - {0}, reverse=True):
         yield from (steps[:i] + steps[i + size:] for i in range(len(steps) - size, -1, -size))
@@ -108,9 +103,6 @@ class Check:
             return None
         if not (differences := compare(accepted, without_refused, got)):
             return None
-        if self.schema.has_max_age and reads_old_copy(accepted):
-            self.totals["runs that differ after an outage has served a copy beyond its maximum age"] += 1
-            return None
         if any("down" in step.then and e.may_flush for step, e in zip(accepted, without_refused.effects)):
             self.totals["runs that differ after a command that an outage kept from waiting"] += 1
             if self.options.allow_unordered_outages:
@@ -140,6 +132,8 @@ class Check:
         thens["leader"] = ["leader" if i == at else "" for i in range(len(steps))]
         thens["outage"] = [draw.choice(["", "", "flush"]) if i < at else "" for i in range(len(steps))]
         down = draw.choice(["down", "down warm", "down warm"])
+        if self.schema.has_max_age and any(step.is_sql for step in steps[:at]):
+            down = "down warm"  # only a load shows the change to a table without triggers
         for i in range(at, min(at + length, len(steps))):
             if steps[i].is_sql or steps[i].lapses:
                 break

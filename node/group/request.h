@@ -272,17 +272,17 @@ struct group_request {
         char *refusal;            /* see group_explain_refusal; malloc'd, or NULL */
         uint8_t loads;            /* how often it has waited for loads; it stops counting at a few */
         bool checks_maps;         /* without `loads`: it waits for a load, to notice new mappings */
-        bool writes_member;   /* it has written the key of a member, and so needs the member's collection */
-        bool needs_rows;      /* it cannot add to rows that are not loaded */
-        bool awaits_tree;     /* its function needs the tree of a large value: see large_read.h */
-        bool missed;          /* it was counted as a cache miss */
-        bool load_for_order;  /* it goes on if its load fails: it needs no row, e.g. only keeps order */
-        bool follows_cascade; /* row_order.c has held it up; it stays a blocker during a load */
-        bool relies_on_copy;  /* see transaction_rely_on_copy */
-        bool relies_on_aged_copy; /* likewise, for a mapping with a maximum age */
-        bool relies_on_type;      /* a column's type has rounded or refused a value: see type_wait.h */
-        bool answered;            /* its answer is computed, and waits for writes to apply or for the lease */
-        bool lease_proved;        /* a barrier that was proposed after its evaluation has applied */
+        bool writes_member;     /* it has written the key of a member, and so needs the member's collection */
+        bool needs_rows;        /* it cannot add to rows that are not loaded */
+        bool awaits_tree;       /* its function needs the tree of a large value: see large_read.h */
+        bool missed;            /* it was counted as a cache miss */
+        bool load_for_order;    /* it goes on if its load fails: it needs no row, e.g. only keeps order */
+        bool follows_cascade;   /* row_order.c has held it up; it stays a blocker during a load */
+        bool relies_on_copy;    /* see transaction_rely_on_copy */
+        bool goes_by_aged_copy; /* see transaction_go_by_copy */
+        bool relies_on_type;    /* a column's type has rounded or refused a value: see type_wait.h */
+        bool answered;          /* its answer is computed, and waits for writes to apply or for the lease */
+        bool lease_proved;      /* a barrier that was proposed after its evaluation has applied */
         bool exceeds_share; /* WAIT_BUDGET: the budget has room, but not for full_table (dirty_budget.h) */
         uint8_t full_table;
         bool in_quarantine; /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */

@@ -308,6 +308,9 @@ static enum status evaluate_exec(struct group_request *r, struct transaction *t)
     struct redis_pending *p = redis_pending_of(r);
     struct exec *e = p->data;
     e->ran = !watched_key_changed(e, t);
+    for (const struct redis_watched *k = e->watched; e->ran && k != NULL; k = k->next) {
+        transaction_go_by_copy(t, k->key);
+    }
     if (e->ran && p->job != NULL) {
         return redis_job_evaluate(r, t);
     }

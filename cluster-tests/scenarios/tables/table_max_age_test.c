@@ -62,6 +62,57 @@ APP_TEST(a_write_just_after_sql_is_not_lost_in_a_young_copy)
         "1|a|0|3 2|b|1|3 3|NULL|0|0 11|b|1|0");
 }
 
+/* Each copy has 5 when SQL sets 100. */
+APP_TEST(a_write_that_is_computed_from_a_young_copy_does_not_undo_sql)
+{
+    static const char *const writes[][2] = {{"INCRBY n:1 1", "101"}, {"INCRBYFLOAT n:2 1", "101"},
+        {"APPEND n:3 7", "4"}, {"GETSET n:4 7", "100"}, {"GETDEL n:5", "100"}, {"DELIFEQ n:6 5", "0"},
+        {"COPY n:7 {n:7}copy", "1"}, {"GET {n:7}copy", "100"}, {"HINCRBY post:1 title 1", "101"},
+        {"EVAL return(redis.call('SET','n:8',2*redis.call('GET','n:8'))) 0", "OK"}};
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE numbers AS SELECT generate_series(1, 10) AS id, 5 AS n;"
+                  "ALTER TABLE numbers ADD PRIMARY KEY (id);"
+                  "SELECT wb.map('n:<id>', 'numbers', value => 'n', max_age => 3600);" POSTS
+                  "UPDATE posts SET title = '5';" MAP_POSTS("max_age => 3600"));
+    cache(a, "HGET post:1 title", "5");
+    for (int id = 1; id <= 10; id++) {
+        cache(a, TEXT("GET n:%d", id), "5");
+    }
+    sql(a, "UPDATE numbers SET n = 100; UPDATE posts SET title = '100'", "");
+    for (size_t i = 0; i < sizeof writes / sizeof *writes; i++) {
+        cache(a, writes[i][0], writes[i][1]);
+    }
+    cache(a, "WATCH n:9", "OK");
+    cache(a, "GET n:9", "5");
+    transaction(a, "n:9", (const char *const[]){"SET n:9 6", NULL}, "nil");
+    const struct wbcache_op op = {
+        .kind = WBCACHE_OP_APPEND, .key = "n:10", .key_len = 4, .value = "1", .value_len = 1};
+    struct wbcache_result result;
+    assert_int_equal(wbcache_do(a->library, &op, &result), WBCACHE_OK);
+    all_flushed(a);
+    sql(a, "SELECT n FROM numbers ORDER BY id", "101 101 1007 7 100 100 200 100 1001");
+}
+
+APP_TEST(a_write_that_ignores_the_copy_needs_no_load)
+{
+    static const char *const writes[][2] = {{"HSET post:1 title b seen 9", "0"}, {"HDEL post:1 title", "1"},
+        {"HINCRBY post:1 views 1", "1"}, {"HSET post:1 views 7", "0"}, {"HINCRBY post:1 views 1", "8"},
+        {"EXPIRE post:1 1000", "1"}, {"PERSIST post:1", "1"}, {"DEL post:1", "1"}};
+    struct app *a = *state;
+    app_change(
+        a, POSTS "ALTER TABLE posts ADD ends timestamptz;" MAP_POSTS("max_age => 3600, expires => 'ends'"));
+    cache(a, "HGET post:1 title", "a");
+    const uint64_t before = old_copies_used(a);
+    app_pause_flush(a, true);
+    sql(a, "BEGIN; LOCK TABLE posts", "");
+    for (size_t i = 0; i < sizeof writes / sizeof *writes; i++) {
+        cache(a, writes[i][0], writes[i][1]);
+    }
+    assert_int_equal(old_copies_used(a), before);
+    sql(a, "COMMIT", "");
+    app_pause_flush(a, false);
+}
+
 APP_TEST(a_write_whose_reply_promises_the_row_finds_that_sql_has_deleted_it)
 {
     struct app *a = *state;
@@ -75,6 +126,18 @@ APP_TEST(a_write_whose_reply_promises_the_row_finds_that_sql_has_deleted_it)
         wbcache_do_fields(a->library, &op, &(struct wbcache_field){"title", 5, "b", 1}, 1, &result),
         WBCACHE_OK);
     sql(a, "SELECT id, title FROM posts", "1|b");
+}
+
+APP_TEST(a_cascade_that_is_added_later_is_seen_long_before_the_maximum_age)
+{
+    struct app *a = *state;
+    app_change(a,
+        POSTS "CREATE TABLE blogs (id int PRIMARY KEY, name text); INSERT INTO blogs VALUES (1, 'b');"
+              "SELECT wb.map('blog:<id>', 'blogs', '{name}', watch => false);" MAP_POSTS("max_age => 3600"));
+    app_change(a, "ALTER TABLE posts ADD blog int DEFAULT 1 REFERENCES blogs ON DELETE CASCADE");
+    cache(a, "EXISTS post:1", "1");
+    cache(a, "DEL blog:1", "1");
+    cache_soon(a, "EXISTS post:1", "0");
 }
 
 APP_TEST(a_cached_row_expires_when_sql_says_so)

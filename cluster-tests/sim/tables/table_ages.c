@@ -72,3 +72,11 @@ const struct copy_age *__wrap_copy_ages_use(struct group_context *g, struct byte
     }
     return age;
 }
+
+__typeof__(transaction_go_by_copy) __real_transaction_go_by_copy, __wrap_transaction_go_by_copy;
+void __wrap_transaction_go_by_copy(struct transaction *t, struct bytes key)
+{
+    if (!sim_defect_is_on(SIM_YOUNG_COPIES_TRUSTED)) {
+        __real_transaction_go_by_copy(t, key);
+    }
+}

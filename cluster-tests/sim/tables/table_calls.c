@@ -246,13 +246,29 @@ static bool call_only_adds_to(const struct table_call *call, unsigned row)
     return true;
 }
 
-/* @call must find the changes of @row before this time. A write that leaves something undone gets no maximum
- * age. */
+/* Does @call compute a write from its copy of @row, a row with a maximum age? */
+static bool call_computes_from_aged_row(
+    const struct fake_schema *schema, const struct table_call *call, unsigned row)
+{
+    const struct fake_table *t = fake_table_of(schema, row);
+    const unsigned plain = fake_table_columns(t, ROLE_FIELDS, ROLE_FIELDS);
+    for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
+        if (c->row == row && t->max_age_ms != 0 &&
+            (c->verb == VERB_SET_IF_ABSENT || (c->verb == VERB_INCREMENT && (c->columns & plain) != 0))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* @call must find the changes of @row before this time. A write that goes by its copy gets no maximum age. */
 static uint64_t find_known_us(const struct table_calls *calls, const struct table_call *call,
     const struct sim_node *n, const struct group_request *r, unsigned row)
 {
     const struct fake_schema *schema = calls->oracle->schema;
-    if (r->progress.relies_on_aged_copy && fake_table_of(schema, row)->max_age_ms != 0) {
+    if (call_computes_from_aged_row(schema, call, row) ||
+        (r->progress.goes_by_aged_copy && !request_is_read_only(r) &&
+            fake_table_of(schema, row)->max_age_ms != 0)) {
         return call->sent_us;
     }
     return table_ages_known_us(n, schema, row, call->sent_us);
@@ -349,8 +365,15 @@ void __wrap_request_move(struct group_request *r, enum request_state next, struc
 void table_calls_excuse_copies(const struct group_request *r)
 {
     struct evaluation *e = &newest.evaluation;
-    if (r == newest.request) {
-        e->known_us = e->call->known_us = 0;
+    if (r != newest.request) {
+        return;
+    }
+    e->known_us = e->call->known_us = 0;
+    for_each_row_of (row, e->call) {
+        if (e->is_modelled && call_computes_from_aged_row(newest.calls->oracle->schema, e->call, row)) {
+            oracle_fail(
+                newest.calls->oracle, row, "call %u computes a write from an old copy", e->call->number);
+        }
     }
 }
 

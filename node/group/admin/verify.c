@@ -70,22 +70,22 @@ static void verify_add_item(struct verify *v, struct item item)
 
 /* ---- Collecting keys ---- */
 
-enum comparability { COMPARABLE, DIRTY, GONE };
+enum comparability { COMPARABLE, DIRTY, SKIPPED };
 
 /* Can @e be compared with its row? */
 static enum comparability comparability_of(const struct group_context *g, const struct state_entry *e)
 {
     if (e == NULL || group_doubts_entry(g, e) || state_entry_outdated(&g->state, e)) {
-        return GONE;
+        return SKIPPED;
     }
     if (state_entry_dirty(e) || overlay_find(&g->overlay, state_entry_key(e)) != NULL) {
         return DIRTY;
     }
     if (map_has_max_age(maps_find(g->state.maps, state_entry_key(e)))) {
-        return GONE; /* it may differ */
+        return SKIPPED; /* it may differ */
     }
     if (state_entry_blind(e) || state_entry_is_event(e)) {
-        return GONE; /* it is only retained, and answers no read */
+        return SKIPPED; /* it is only retained, and answers no read */
     }
     return state_entry_needs_reload(e) ? DIRTY : COMPARABLE;
 }
@@ -388,7 +388,7 @@ static bool compare_key(struct group_context *g, struct group_admin *a, struct i
         a->dirty++; /* a changed version means that the key was dirty meanwhile */
         return true;
     }
-    if (comparability == GONE) {
+    if (comparability == SKIPPED) {
         return true;
     }
     if (row_reply != NULL && row_reply->what == REPLY_LATER) {

@@ -78,13 +78,29 @@ void copy_ages_confirm(struct group_context *g, const struct load *load)
     }
     list_push_back(&a->all, &age->link);
     age->sent = load->sent;
-    age->used_ms = load->sent.ms;
     age->max_age_ms = map->def->max_age_ms;
     age->epoch = a->epoch;
     a->confirmations++;
     if (overlay_find(&g->overlay, key) != NULL) {
         a->pending_seq = g->overlay.last_seq;
     }
+}
+
+void copy_ages_on_loads_sent(struct group_context *g, const struct map *map)
+{
+    uint64_t *since_ms = &g->ages.silent_since_ms[map->index];
+    *since_ms = *since_ms != 0 ? *since_ms : g->now_ms;
+}
+
+void copy_ages_on_loads_ended(struct group_context *g, const struct map *map)
+{
+    g->ages.silent_since_ms[map->index] = loads_table_is_pending(&g->loads, map) ? g->now_ms : 0;
+}
+
+uint64_t copy_ages_silent_ms(const struct group_context *g, const struct map *map)
+{
+    const uint64_t since_ms = g->ages.silent_since_ms[map->index];
+    return since_ms != 0 ? g->now_ms - since_ms : 0;
 }
 
 struct copy_age *copy_ages_find(const struct group_context *g, struct bytes key)
@@ -99,9 +115,6 @@ const struct copy_age *copy_ages_use(struct group_context *g, struct bytes key)
     struct copy_age *age = copy_ages_find(g, key);
     if (age == NULL) {
         return NULL;
-    }
-    if (copy_age_is_in_use(age, g->now_ms)) {
-        age->used_ms = g->now_ms;
     }
     if (g->now_ms >= age->sent.ms + age->max_age_ms / 2 && list_empty(&age->wanted) &&
         loads_find(&g->loads, key) == NULL) {
@@ -139,7 +152,7 @@ static bool oldest_age_is_useless(const struct group_context *g)
     const struct copy_ages *a = &g->ages;
     const struct copy_age *age = list_entry(a->all.next, struct copy_age, link);
     const uint64_t copies = g->state.keys.entries + g->state.keys.absences + g->overlay.newest_writes.links;
-    return age->epoch != a->epoch || g->now_ms >= age->used_ms + age->max_age_ms + OUTLIVES_MS ||
+    return age->epoch != a->epoch || g->now_ms >= age->sent.ms + age->max_age_ms + OUTLIVES_MS ||
            a->by_key.links > copies;
 }
 

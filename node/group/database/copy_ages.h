@@ -21,7 +21,6 @@ struct copy_age {
     struct list link;   /* in copy_ages.all */
     struct list wanted; /* in copy_ages.wanted, or empty */
     struct load_time sent;
-    uint64_t used_ms; /* of the load, or of the last use while the copy was still in use */
     uint32_t max_age_ms;
     uint32_t epoch;
     uint16_t key_len;
@@ -42,19 +41,17 @@ struct copy_ages {
     uint64_t pending_seq;
 };
 
-/* Has the copy of @age (may be NULL) been used without a long break? Then it was about as young as
- * promised when its loads began to fail. */
-static inline bool copy_age_is_in_use(const struct copy_age *age, uint64_t now_ms)
-{
-    return age != NULL && now_ms < age->used_ms + age->max_age_ms;
-}
-
 void copy_ages_init(struct copy_ages *a);
 void copy_ages_deinit(struct copy_ages *a);
 /* Make all copies too old. */
 void copy_ages_forget(struct copy_ages *a);
 /* The newest copy of the key of @load has all that the load has read, or cannot be used until it has. */
 void copy_ages_confirm(struct group_context *g, const struct load *load);
+/* Call these when loads of @map are sent, and when some have ended. */
+void copy_ages_on_loads_sent(struct group_context *g, const struct map *map);
+void copy_ages_on_loads_ended(struct group_context *g, const struct map *map);
+/* For how long loads of @map have been under way without an answer. A long queue is no silence. */
+uint64_t copy_ages_silent_ms(const struct group_context *g, const struct map *map);
 /* The age of the copy of @key, or NULL. */
 struct copy_age *copy_ages_find(const struct group_context *g, struct bytes key);
 /* Likewise, for a request that uses the copy. This plans its next load. */

@@ -393,7 +393,6 @@ void invalidation_deinit(struct invalidation *inv)
 
 void invalidation_on_outdated(struct invalidation *inv)
 {
-    copy_ages_forget(&inv->context->ages);
     inv->drops_outdated = true;
     inv->outdated_cursor = 0;
     if (inv->rewinds != inv->context->state.rewinds.n) {

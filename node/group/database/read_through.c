@@ -42,8 +42,7 @@ static void load_batch_finish(struct read_through *t, struct load_batch *batch)
     struct list ready;
     list_init(&ready);
     if (batch->map != NULL && batch->maps_changes == g->maps_changes) {
-        g->ages.silent_since_ms[batch->map->index] =
-            loads_table_is_pending(&g->loads, batch->map) ? g->now_ms : 0;
+        copy_ages_on_loads_ended(g, batch->map);
     }
     list_for_each (it, next, &batch->loads) {
         changed_members_wake(&g->changed_members, list_entry(it, struct load, link)->key);
@@ -121,8 +120,8 @@ static void load_batch_send(struct read_through *t, struct load_batch *batch)
         load_batch_fail(t, batch, STATUS_DATABASE_DOWN, batch->map->def->broken);
         return;
     }
-    if (batch->map != NULL && g->ages.silent_since_ms[batch->map->index] == 0) {
-        g->ages.silent_since_ms[batch->map->index] = g->now_ms;
+    if (batch->map != NULL) {
+        copy_ages_on_loads_sent(g, batch->map);
     }
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);

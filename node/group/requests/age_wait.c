@@ -11,25 +11,19 @@ enum {
 enum copy_verdict {
     COPY_FITS,
     COPY_IS_OLD,   /* it will do if no load can be had */
-    COPY_MISLEADS, /* it is old, and a write that goes by it could do lasting harm */
+    COPY_MISLEADS, /* a write that goes by it could undo a change by SQL */
 };
 
-/* Has @t left a write undone, which it might have made with a newer copy? */
-static bool transaction_lacks_write(const struct transaction *t)
+/* Does it depend on copies what @t writes, or whether it writes? */
+static bool transaction_goes_by_copies(const struct transaction *t)
 {
-    return t->request->progress.relies_on_aged_copy ||
-           (transaction_is_refused(t) && !request_is_read_only(t->request));
-}
-
-/* Is @w (may be NULL) the same whatever the row has? So is an increment of a counter. */
-static bool write_ignores_copy(const struct transaction_write *w, const struct map *map)
-{
-    const uint64_t sets = map->field_bits | CHANGED_MADE | CHANGED_EXPIRY | CHANGED_DELETES;
-    return w == NULL || (w->changed_columns & sets) == 0;
+    return !request_is_read_only(t->request) &&
+           (t->request->progress.goes_by_aged_copy || transaction_is_refused(t));
 }
 
 /* Judge the copy of the @i'th key of @t, a row of @map. */
-static enum copy_verdict judge_copy(struct transaction *t, uint32_t i, const struct map *map)
+static enum copy_verdict judge_copy(
+    struct transaction *t, uint32_t i, const struct map *map, bool goes_by_copy)
 {
     struct group_context *g = t->context;
     const struct group_request *r = t->request;
@@ -41,8 +35,7 @@ static enum copy_verdict judge_copy(struct transaction *t, uint32_t i, const str
     const struct transaction_write *w = write_set_find(&t->writes, key);
     const bool creates =
         w != NULL && k->state == KEY_ABSENT && k->pending == NULL && !state_entry_dirty(k->entry);
-    const bool needs_newest =
-        creates || transaction_lacks_write(t) || (w != NULL && r->durability == GROUP_FLUSHED);
+    const bool needs_newest = goes_by_copy || creates || (w != NULL && r->durability == GROUP_FLUSHED);
     if (!needs_newest && k->state != KEY_ABSENT && request_only_adds(r, i, map) && !map->insert_differs &&
         !addition_needs_row(map, k)) {
         return COPY_FITS;
@@ -52,16 +45,7 @@ static enum copy_verdict judge_copy(struct transaction *t, uint32_t i, const str
                            (!needs_newest && g->now_ms < age->sent.ms + age->max_age_ms))) {
         return COPY_FITS;
     }
-    const bool goes_by_copy =
-        transaction_lacks_write(t) || (request_reads_key(r, i) && !write_ignores_copy(w, map));
-    return goes_by_copy && !copy_age_is_in_use(age, g->now_ms) ? COPY_MISLEADS : COPY_IS_OLD;
-}
-
-/* A long queue of loads is no reason to give up, as long as answers come. */
-static bool table_is_silent(const struct group_context *g, const struct map *map)
-{
-    const uint64_t since_ms = g->ages.silent_since_ms[map->index];
-    return since_ms != 0 && g->now_ms >= since_ms + AGE_WAIT_MAX_MS;
+    return goes_by_copy ? COPY_MISLEADS : COPY_IS_OLD;
 }
 
 /* The worst verdicts on the copies of a request. */
@@ -70,7 +54,7 @@ struct old_copies {
     enum copy_verdict others;
 };
 
-static struct old_copies load_old_copies(struct transaction *t)
+static struct old_copies load_old_copies(struct transaction *t, bool goes_by_copies)
 {
     struct group_context *g = t->context;
     struct group_request *r = t->request;
@@ -78,12 +62,14 @@ static struct old_copies load_old_copies(struct transaction *t)
     struct old_copies old = {COPY_FITS, COPY_FITS};
     for (uint32_t i = 0; i < r->n; i++) {
         const struct map *map = transaction_map(t, request_key(r, i));
-        const enum copy_verdict verdict = map_has_max_age(map) ? judge_copy(t, i, map) : COPY_FITS;
+        const enum copy_verdict verdict =
+            map_has_max_age(map) ? judge_copy(t, i, map, goes_by_copies) : COPY_FITS;
         if (verdict == COPY_FITS) {
             continue;
         }
         enum copy_verdict *worst = &old.others;
-        if (!group_table_is_away(g, map) && (verdict == COPY_MISLEADS || !table_is_silent(g, map))) {
+        if (!group_table_is_away(g, map) &&
+            (verdict == COPY_MISLEADS || copy_ages_silent_ms(g, map) < AGE_WAIT_MAX_MS)) {
             loads_start(&g->loads, request_key(r, i));
             worst = &old.loading;
         }
@@ -98,7 +84,8 @@ static struct old_copies load_old_copies(struct transaction *t)
 void age_wait_start_loads(const struct age_wait *w, struct transaction *t)
 {
     if (w->review_at_ms != 0) {
-        load_old_copies(t);
+        load_old_copies(
+            t, !request_is_read_only(t->request) && request_order_is_held_up(w->order, t->request));
     }
 }
 
@@ -117,10 +104,10 @@ bool age_wait_if_needed(struct age_wait *w, struct transaction *t)
     if (!maps_have_max_age(g->state.maps)) {
         return false;
     }
-    const struct old_copies old = load_old_copies(t);
+    const struct old_copies old = load_old_copies(t, transaction_goes_by_copies(t));
     if (old.others == COPY_MISLEADS) {
         request_finish(r, STATUS_DATABASE_DOWN,
-            "the write depends on a row whose copy is beyond its max_age, and which cannot be loaded now");
+            "the write depends on a row of a table with max_age, and that row cannot be read now");
         return true;
     }
     if (old.loading == COPY_MISLEADS || (old.loading == COPY_IS_OLD && request_has_patience(r, g->now_ms))) {

@@ -1,16 +1,14 @@
 /* Lets a request wait for a load if it has used a copy that is older than the maximum age of its mapping
  * (database/copy_ages.h). Pure.
  *
- * A write that goes by what is *missing* from a copy needs a load that was sent after its arrival, however
- * young the copy is. Example: a read finds no row, SQL inserts the row, and a client sends DEL. Without the
- * load, DEL would write nothing. The same holds for a write that creates a row, for one that is refused,
- * and for one whose reply says that PostgreSQL has it.
+ * A write that goes by a copy (transaction_go_by_copy) needs a load that was sent after its arrival, however
+ * young the copy is, and fails if the load does. Otherwise APPEND would undo a change by SQL, and DEL would
+ * miss a row that SQL has inserted. A refused write counts as such a write.
  *
- * An addition to a row needs no load: the flush adds it to whatever the row has.
+ * A write that creates a row, or whose reply says that PostgreSQL has it, waits for such a load, too, but can
+ * do without. An addition to a row needs no load: the flush adds it to whatever the row has.
  *
- * If PostgreSQL is away or does not answer soon, the old copy is used. That is counted, for the status. But a
- * write could carry the old value into the table. So unless it only counts, or is blind, it treats a copy
- * that had fallen out of use as no copy: it waits, and fails if the load does. */
+ * If PostgreSQL is away or does not answer soon, the old copy is used. That is counted, for the status. */
 #ifndef WB_NODE_AGE_WAIT_H
 #define WB_NODE_AGE_WAIT_H
 
@@ -25,7 +23,7 @@ struct age_wait {
 };
 
 /* Before the function of @t. Its request may have to wait behind another one of its pipeline, so start the
- * loads for its old copies now. */
+ * loads that it may need now. */
 void age_wait_start_loads(const struct age_wait *w, struct transaction *t);
 /* After the function. Return false if @t counts. Else its request was refused, or waits as a blocker, to
  * be evaluated anew. */

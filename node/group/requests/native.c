@@ -265,6 +265,13 @@ static void await_defaults_of(
     free(names);
 }
 
+/* Does it depend on the key's value what @op writes? For an increment, transaction_update decides that. */
+static bool operation_goes_by_value(const struct operation *op)
+{
+    return op->kind == OPERATION_APPEND || op->condition != CONDITION_NONE || op->return_old ||
+           op->keep_expiry || op->only_if != 0;
+}
+
 /* Execute the @i'th operation of @r. */
 static enum status execute_operation(struct group_request *r, uint32_t i, struct transaction *t)
 {
@@ -277,6 +284,9 @@ static enum status execute_operation(struct group_request *r, uint32_t i, struct
     struct transaction_value now;
     transaction_get(t, op.key, &now);
     await_defaults_of(t, &op, &now);
+    if (operation_goes_by_value(&op)) {
+        transaction_go_by_copy(t, op.key);
+    }
     if (value_type_is_large(now.type) && op.kind == OPERATION_HASH && !operation_replaces_value(&op)) {
         transaction_get_members(t, op.key, &now);
     }

@@ -77,6 +77,11 @@ static struct group_request *find_blocker(struct request_order *o, const struct 
     return NULL;
 }
 
+bool request_order_is_held_up(struct request_order *o, const struct group_request *r)
+{
+    return find_blocker(o, r) != NULL;
+}
+
 /* The newest blocker before the blocker @r that is of its connection, and in the same state as @blocker. */
 static struct group_request *find_last_blocker(const struct group_request *r, struct group_request *blocker)
 {

@@ -47,6 +47,8 @@ void request_order_begin_evaluation(struct request_order *o, struct group_reques
  * which saves a second one; else NULL. */
 bool request_order_wait_for_keys(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only);
+/* Must @r wait behind an earlier request of its connection? */
+bool request_order_is_held_up(struct request_order *o, const struct group_request *r);
 /* False if @r writes its @i'th key blindly. */
 bool request_reads_key(const struct group_request *r, uint32_t i);
 /* Does @r do nothing with its @i'th key, a row of @map, but add to it? */

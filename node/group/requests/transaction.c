@@ -335,8 +335,10 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
     if (!transaction_check_row(t, &row)) {
         return false;
     }
-    if (u->change != NULL && u->change->increment.data != NULL) {
+    if (u->change != NULL && u->change->increment.data != NULL &&
+        (row.changed_columns & map->field_bits) != 0) {
         t->context->incremented_fields[map->index] |= row.changed_columns & map->field_bits;
+        transaction_go_by_copy(t, u->key); /* the field is no counter, so the flush writes the sum */
     }
     u->value = row.value;
     if (u->expires_at_ms == 0 && (row.changed_columns & CHANGED_EXPIRY) == 0) {

@@ -111,6 +111,9 @@ void transaction_expect_absent(struct transaction *t, struct bytes key);
 /* Call this if a command might write more to @key if the copy had the newest changes by SQL. For a mapped key
  * the function may then be called again: see watch_wait.h and age_wait.h. */
 void transaction_rely_on_copy(struct transaction *t, struct bytes key);
+/* Call this if a command might write something else if the copy of @key had the newest changes by SQL. That
+ * matters for a mapping with a maximum age: see age_wait.h. */
+void transaction_go_by_copy(struct transaction *t, struct bytes key);
 /* A number that changes with each write of a key or a member. */
 uint32_t transaction_writes_made(const struct transaction *t);
 /* Is @key, which @t has only read, a mapped row whose absent fields are known to be NULL? */

@@ -17,11 +17,18 @@ const struct map *transaction_map(const struct transaction *t, struct bytes key)
     return transaction_is_only_key(t, key) ? t->only_map : maps_find(t->context->state.maps, key);
 }
 
+void transaction_go_by_copy(struct transaction *t, struct bytes key)
+{
+    if (maps_have_max_age(t->context->state.maps) && map_has_max_age(transaction_map(t, key))) {
+        t->request->progress.goes_by_aged_copy = true;
+    }
+}
+
 void transaction_rely_on_copy(struct transaction *t, struct bytes key)
 {
     const struct map *map = transaction_map(t, key);
     if (map_has_max_age(map)) {
-        t->request->progress.relies_on_aged_copy = true;
+        t->request->progress.goes_by_aged_copy = true;
     } else if (map != NULL && map->kind->read_back) {
         t->request->progress.relies_on_copy = true;
     }

@@ -187,33 +187,50 @@ TABLES_TEST(a_silent_database_delays_one_request_and_not_the_next, {PAGES})
     update_now(f, "incr page:7 views 1", STATUS_OK, "3");
 }
 
-TABLES_TEST(a_write_that_goes_by_an_unused_copy_waits_for_the_load_and_fails_with_it, {PAGES})
+TABLES_TEST(a_write_that_goes_by_a_young_copy_waits_for_a_load_and_fails_with_it, {PAGES})
 {
     struct call c;
     begin_with_row(f);
-    fixture_pass(f, MAX_AGE_MS);
     call_update(f, &c, "incr page:7 title 1");
     fixture_pass(f, 2 * AGE_WAIT_MAX_MS);
     assert_false(c.done);
     loader_answer_row(f, "title 1000 views 1", last_batch(f));
     call_end(f, &c, STATUS_OK, "1001");
-    fixture_pass(f, MAX_AGE_MS);
     call_update(f, &c, "incr page:7 title 1");
     loader_fail(f, "connection refused");
     fixture_pass(f, 10);
-    call_end(f, &c, STATUS_DATABASE_DOWN, "beyond its max_age");
-    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
-    update_now(f, "incr page:7 title 1", STATUS_DATABASE_DOWN, "beyond its max_age");
+    call_end(f, &c, STATUS_DATABASE_DOWN, "table with max_age");
+    update_now(f, "incr page:7 title 1", STATUS_DATABASE_DOWN, "table with max_age");
 }
 
-TABLES_TEST(a_row_in_use_takes_all_writes_throughout_an_outage, {PAGES})
+TABLES_TEST(a_pipeline_of_writes_that_go_by_copies_shares_its_loads, {PAGES})
+{
+    struct call calls[3];
+    const char *const writes[] = {"incr page:1 title 1", "incr page:2 title 1", "incr page:3 title 1"};
+    load_row(f, "page:1", "title 1 views 1");
+    load_row(f, "page:2", "title 1 views 1");
+    load_row(f, "page:3", "title 1 views 1");
+    for (size_t i = 0; i < 3; i++) {
+        call_init_update(&calls[i], writes[i]);
+        group_submit(f->group, &calls[i].r);
+    }
+    fixture_turn(f);
+    assert_int_equal(f->load_keys, 3);
+    loader_fail(f, "connection refused");
+    fixture_pass(f, 10);
+    for (size_t i = 0; i < 3; i++) {
+        call_end(f, &calls[i], STATUS_DATABASE_DOWN, NULL);
+    }
+}
+
+TABLES_TEST(writes_that_ignore_the_copy_go_on_throughout_an_outage, {PAGES})
 {
     begin_with_row(f);
     f->group->context.table_away_until_ms[0] = UINT64_MAX;
-    for (int i = 0; i < 40; i++) {
-        fixture_pass(f, MAX_AGE_MS / 4);
-        update_now(f, "set page:7 title b", STATUS_OK, NULL);
-    }
+    fixture_pass(f, 10 * MAX_AGE_MS);
+    update_now(f, "set page:7 title b", STATUS_OK, NULL);
+    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
+    update_now(f, "del page:7", STATUS_OK, NULL);
 }
 
 TABLES_TEST(an_addition_that_may_insert_does_not_go_by_a_blind_copy,
@@ -290,6 +307,22 @@ TABLES_TEST(a_new_leader_loads_each_copy_first, {PAGES})
     fixture_depose(f);
     fixture_elect(f, 2, last_batch(f));
     assert_loads(f, "title b views 1", "id=7 title=b views=1");
+}
+
+TABLES_TEST(a_lower_max_age_holds_at_once_for_a_row_with_unflushed_writes, {PAGES})
+{
+    begin_with_row(f);
+    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
+    tables_define(
+        f, (struct test_table[]){{.prefix = "page:", .fields = "title2 +views3", .max_age_ms = 100}, {0}});
+    tables_adopt(f);
+    struct call c;
+    call_begin(f, &c, "get page:7");
+    assert_false(c.done);
+    loader_answer_row(f, "title b views 1", last_batch(f));
+    call_end(f, &c, STATUS_OK, "id=7 title=b views=2");
+    fixture_pass(f, 100);
+    assert_loads(f, "title c views 1", "id=7 title=c views=2");
 }
 
 TABLES_TEST(ages_leave_memory_with_their_copies_and_with_time, {PAGES})

@@ -141,18 +141,48 @@ bool redis_command_may_write(const struct redis_command *command)
     return (command->flags & REDIS_WRITE) != 0 || (evaluates && (command->flags & REDIS_READONLY) == 0);
 }
 
+/* Can the values of the keys of @call change what is written? A script can do anything with a reply. For an
+ * increment, transaction_update decides. */
+static bool call_goes_by_values(const struct redis_call *call)
+{
+    static redis_keyed_function *const independent[] = {redis_hincrby, redis_hset, redis_hmset, redis_hdel,
+        redis_incr, redis_incrby, redis_decr, redis_decrby, redis_incrbyfloat, redis_hincrbyfloat, redis_del,
+        redis_getex, redis_persist};
+    const struct redis_command *command = call->command;
+    if (command->blind != NULL && command->blind(call->args, call->n)) {
+        return false;
+    }
+    if (call->of_script || (command->flags & REDIS_WRITE) == 0) {
+        return call->of_script;
+    }
+    for (size_t i = 0; i < sizeof independent / sizeof *independent; i++) {
+        if (command->run == independent[i]) {
+            return false;
+        }
+    }
+    const bool sets_expiry = command->run == redis_expire || command->run == redis_pexpire ||
+                             command->run == redis_expireat || command->run == redis_pexpireat;
+    return !sets_expiry || call->n > 3; /* NX, XX, GT or LT */
+}
+
+static void note_keys(struct redis_call *call, void (*note)(struct transaction *t, struct bytes key))
+{
+    uint32_t n = redis_command_keys(call->command, call->args, call->n, NULL, 0);
+    for (uint32_t i = 0; i < n; i++) {
+        note(call->t, call->args[redis_command_key_at(call->command, i)]);
+    }
+}
+
 /* A write command that writes nothing has relied on the copies of its keys. A command that leaves only a part
  * undone says so itself. */
 static void run_keyed_function(struct redis_call *call)
 {
     uint32_t writes = transaction_writes_made(call->t);
     call->command->run(call);
-    if ((call->command->flags & REDIS_WRITE) == 0 || transaction_writes_made(call->t) != writes) {
-        return;
-    }
-    uint32_t n = redis_command_keys(call->command, call->args, call->n, NULL, 0);
-    for (uint32_t i = 0; i < n; i++) {
-        transaction_rely_on_copy(call->t, call->args[redis_command_key_at(call->command, i)]);
+    if ((call->command->flags & REDIS_WRITE) != 0 && transaction_writes_made(call->t) == writes) {
+        note_keys(call, transaction_rely_on_copy);
+    } else if (call_goes_by_values(call)) {
+        note_keys(call, transaction_go_by_copy);
     }
 }
 

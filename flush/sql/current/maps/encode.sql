@@ -182,7 +182,8 @@ BEGIN
                                THEN wb.map_orphan_sql(m, t) END)
         || wb.map_put(53, true) || wb.map_put(54, t.may_skip_inserts) || wb.map_put(55, nullif(target, ''))
         || coalesce(constraints, '') || wb.map_put(57, t.is_referenced) || wb.map_put(58, t.updates_cascade)
-        || wb.map_put(59, m.max_age_ms);
+        || wb.map_put(59, CASE WHEN m.max_age_ms IS NULL THEN NULL -- with a cascade, as prompt as triggers
+               WHEN EXISTS (SELECT FROM wb.map_unseen_cascades(m)) THEN 100 ELSE m.max_age_ms END);
 END
 $$;
 

@@ -53,7 +53,7 @@ $$;
 
 -- The mappings whose commands can change the table of m by a cascade, if m has a max_age. No trigger would
 -- tell the nodes, so a DEL would not be seen by the next command. wb.map refuses that, but a foreign key can
--- be added later.
+-- be added later: wb.map_encode then shortens the age.
 CREATE OR REPLACE FUNCTION wb.map_unseen_cascades(m wb.mapping) RETURNS TABLE (source bigint, words text)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp SET jit = off AS $$
 WITH RECURSIVE reached (parent, on_delete, on_update, referenced) AS (
@@ -81,7 +81,8 @@ SELECT wb.map_slot_warnings(m, parent) FROM wb.mapping AS parent
 UNION ALL
 SELECT wb.map_policy_warnings(t.oid)
 UNION ALL
-SELECT words FROM wb.map_unseen_cascades(m) WHERE m.max_age_ms IS NOT NULL
+SELECT words || '. Until then, its rows are loaded again every 0.1 s' FROM wb.map_unseen_cascades(m)
+ WHERE m.max_age_ms IS NOT NULL
 UNION ALL
 SELECT format('%I is not DEFERRABLE: two keys can exchange values only through a spare value', relname)
   FROM pg_index JOIN pg_class ON oid = indexrelid

@@ -153,6 +153,10 @@ void transaction_put(
         .version = t->writes};
 }
 
+void transaction_go_by_copy(struct transaction *t, struct bytes key)
+{
+}
+
 void transaction_rely_on_copy(struct transaction *t, struct bytes key)
 {
 }
