@@ -393,6 +393,7 @@ void invalidation_deinit(struct invalidation *inv)
 
 void invalidation_on_outdated(struct invalidation *inv)
 {
+    copy_ages_forget(&inv->context->ages); /* with the loads that were planned for them */
     inv->drops_outdated = true;
     inv->outdated_cursor = 0;
     if (inv->rewinds != inv->context->state.rewinds.n) {

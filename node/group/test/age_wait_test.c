@@ -5,6 +5,7 @@
 
 enum { MAX_AGE_MS = 8000 };
 #define PAGES .prefix = "page:", .fields = "title2 +views3", .max_age_ms = MAX_AGE_MS
+#define USERS .prefix = "user:", .fields = "+visits2"
 
 static uint64_t last_batch(const struct fixture *f)
 {
@@ -110,15 +111,22 @@ TABLES_TEST(a_merge_that_the_log_refuses_confirms_nothing, {PAGES})
     assert_loads(f, "title b views 1", "id=7 title=b views=2");
 }
 
-TABLES_TEST(a_column_of_a_committed_batch_is_confirmed_only_after_the_flush, {PAGES})
+/* Returns the batch. */
+static uint64_t read_old_row_during_its_flush(struct fixture *f, struct call *c)
 {
-    struct call c;
     begin_with_row(f);
     update_now(f, "set page:7 title mine", STATUS_OK, NULL);
     f->group->context.config.flush.age_ms = 0;
     const uint64_t batch = assert_sends(f, "page:7 title=mine;");
     fixture_pass(f, MAX_AGE_MS);
-    call_begin(f, &c, "get page:7");
+    call_begin(f, c, "get page:7");
+    return batch;
+}
+
+TABLES_TEST(a_column_of_a_committed_batch_is_confirmed_only_after_the_flush, {PAGES})
+{
+    struct call c;
+    const uint64_t batch = read_old_row_during_its_flush(f, &c);
     loader_answer_row(f, "title later views 1", batch);
     assert_false(c.done);
     mark_exact(f, batch);
@@ -287,12 +295,7 @@ TABLES_TEST(a_request_waits_for_as_long_as_other_loads_are_answered, {PAGES})
 TABLES_TEST(a_request_gives_up_a_row_that_no_load_confirms, {PAGES})
 {
     struct call c;
-    begin_with_row(f);
-    update_now(f, "set page:7 title mine", STATUS_OK, NULL);
-    f->group->context.config.flush.age_ms = 0;
-    const uint64_t batch = assert_sends(f, "page:7 title=mine;");
-    fixture_pass(f, MAX_AGE_MS);
-    call_begin(f, &c, "get page:7");
+    const uint64_t batch = read_old_row_during_its_flush(f, &c);
     for (unsigned waited_ms = 0; waited_ms < AGE_WAIT_MAX_MS; waited_ms += 10) {
         assert_false(c.done);
         loader_answer_row(f, "title later views 1", batch);
@@ -323,6 +326,19 @@ TABLES_TEST(a_lower_max_age_holds_at_once_for_a_row_with_unflushed_writes, {PAGE
     call_end(f, &c, STATUS_OK, "id=7 title=b views=2");
     fixture_pass(f, 100);
     assert_loads(f, "title c views 1", "id=7 title=c views=2");
+}
+
+TABLES_TEST(a_load_that_was_planned_ends_with_its_mapping, {PAGES}, {USERS})
+{
+    begin_with_row(f);
+    update_now(f, "add user:1 visits 1", STATUS_OK, NULL); /* without any copy, the ages would be freed */
+    fixture_pass(f, MAX_AGE_MS / 2);
+    assert_row(f, "page:7", "id=7 title=a views=1");
+    tables_define(f, (struct test_table[]){{USERS}, {0}});
+    tables_adopt(f);
+    const unsigned loads = f->loads;
+    fixture_pass(f, MAX_AGE_MS / 4);
+    assert_int_equal(f->loads, loads);
 }
 
 TABLES_TEST(ages_leave_memory_with_their_copies_and_with_time, {PAGES})
