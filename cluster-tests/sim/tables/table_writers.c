@@ -156,7 +156,9 @@ static void end_transaction(struct table_writers *w, unsigned i)
         (sim_random(&sim->clock, SIGN_UP_EVERY_US) < w->step_max_us || sequence->next <= w->highest_id)) {
         w->highest_id = sequence->next > w->highest_id ? sequence->next : w->highest_id;
         sim_trace(sim, "p:{%u}: the sequence gives its id out", sequence->next);
-        sequence->owners[sequence->next] = ++w->owners;
+        /* If the cache has made the row ahead of the sequence, the insert fails, and it gets no new owner. */
+        const bool is_taken = sim->db.content.tuples.all[fake_row_of(sequence->next, 0, 0)].exists;
+        sequence->owners[sequence->next] = is_taken ? UINT32_MAX : ++w->owners;
         run_statement(w, i, fake_row_of(sequence->next++, 0, 0), WRITER_INSERT, false);
     }
     if (w->races && sim_chance(&sim->clock, 500)) {
