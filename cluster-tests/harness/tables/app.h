@@ -75,7 +75,9 @@ void sql(struct app *a, const char *statements, const char *expected);
 /* Repeat it until the answer is as expected, and print how long that took. */
 void cache_soon(struct app *a, const char *command, const char *expected);
 void sql_soon(struct app *a, const char *statements, const char *expected);
-/* cache_soon at each node, after READONLY. */
+/* cache_soon at @node, counted from 0, after READONLY. The node may redirect. */
+void cache_from_node(struct app *a, unsigned node, const char *command, const char *expected);
+/* The same at each node, of which none may redirect. */
 void cache_on_each_node(struct app *a, const char *command, const char *expected);
 /* Send @command to every leader, and expect the words of all replies in alphabetical order. SCAN needs no
  * cursor, and runs to its end; the counts of DBSIZE are added; nulls and OK are left out. */

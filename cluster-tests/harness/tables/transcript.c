@@ -109,14 +109,19 @@ void cache_soon(struct app *a, const char *command, const char *expected)
     step(a, "C", ask_cache, command, expected, true);
 }
 
+void cache_from_node(struct app *a, unsigned node, const char *command, const char *expected)
+{
+    a->redis.node = node;
+    redis_ask_expect(&a->redis, WORDS("READONLY"), "+OK");
+    step(a, TEXT("C at node %u:", node + 1), ask_cache, command, expected, true);
+    redis_client_drop(&a->redis.client, node);
+}
+
 void cache_on_each_node(struct app *a, const char *command, const char *expected)
 {
     for (unsigned node = 0; node < a->cluster->nodes; node++) {
-        a->redis.node = node;
-        redis_ask_expect(&a->redis, WORDS("READONLY"), "+OK");
-        step(a, TEXT("C at node %u:", node + 1), ask_cache, command, expected, true);
+        cache_from_node(a, node, command, expected);
         assert_int_equal(a->redis.node, node);
-        redis_client_drop(&a->redis.client, node);
     }
 }
 

@@ -56,7 +56,7 @@ APP_TEST(a_write_just_after_sql_is_not_lost_in_a_young_copy)
     cache(a, "DEL post:12", "1");
     cache(a, "HSET post:1 title a seen 3", "0");
     cache(a, "WB.ADD post:2 views 1 seen 3", "OK");
-    cache(a, "HDEL post:3 title", "0"); /* the reply goes by the copy */
+    cache(a, "HDEL post:3 title", "1");
     all_flushed(a);
     sql(a, "SELECT * FROM posts WHERE id NOT BETWEEN 4 AND 10 ORDER BY id",
         "1|a|0|3 2|b|1|3 3|NULL|0|0 11|b|1|0");
@@ -67,40 +67,41 @@ APP_TEST(a_write_that_is_computed_from_a_young_copy_does_not_undo_sql)
 {
     static const char *const writes[][2] = {{"INCRBY n:1 1", "101"}, {"INCRBYFLOAT n:2 1", "101"},
         {"APPEND n:3 7", "4"}, {"GETSET n:4 7", "100"}, {"GETDEL n:5", "100"}, {"DELIFEQ n:6 5", "0"},
-        {"COPY n:7 {n:7}copy", "1"}, {"GET {n:7}copy", "100"}, {"HINCRBY post:1 title 1", "101"},
+        {"DEL n:12", "0"}, {"COPY n:7 {n:7}copy", "1"}, {"GET {n:7}copy", "100"},
+        {"HINCRBY post:1 title 1", "101"},
         {"EVAL return(redis.call('SET','n:8',2*redis.call('GET','n:8'))) 0", "OK"}};
     struct app *a = *state;
-    app_change(a, "CREATE TABLE numbers AS SELECT generate_series(1, 10) AS id, 5 AS n;"
+    app_change(a, "CREATE TABLE numbers AS SELECT generate_series(1, 12) AS id, 5 AS n;"
                   "ALTER TABLE numbers ADD PRIMARY KEY (id);"
                   "SELECT wb.map('n:<id>', 'numbers', value => 'n', max_age => 3600);" POSTS
                   "UPDATE posts SET title = '5';" MAP_POSTS("max_age => 3600"));
     cache(a, "HGET post:1 title", "5");
-    for (int id = 1; id <= 10; id++) {
+    for (int id = 1; id <= 12; id++) {
         cache(a, TEXT("GET n:%d", id), "5");
     }
-    sql(a, "UPDATE numbers SET n = 100; UPDATE posts SET title = '100'", "");
+    sql(a, "UPDATE numbers SET n = CASE WHEN id < 12 THEN 100 END; UPDATE posts SET title = '100'", "");
     for (size_t i = 0; i < sizeof writes / sizeof *writes; i++) {
         cache(a, writes[i][0], writes[i][1]);
     }
     cache(a, "WATCH n:9", "OK");
     cache(a, "GET n:9", "5");
     transaction(a, "n:9", (const char *const[]){"SET n:9 6", NULL}, "nil");
+    transaction(a, "n:11", (const char *const[]){"GET n:11", "SET n:11 0", NULL}, "100 OK");
     const struct wbcache_op op = {
         .kind = WBCACHE_OP_APPEND, .key = "n:10", .key_len = 4, .value = "1", .value_len = 1};
     struct wbcache_result result;
     assert_int_equal(wbcache_do(a->library, &op, &result), WBCACHE_OK);
     all_flushed(a);
-    sql(a, "SELECT n FROM numbers ORDER BY id", "101 101 1007 7 100 100 200 100 1001");
+    sql(a, "SELECT n FROM numbers ORDER BY id", "101 101 1007 7 100 100 200 100 1001 0 NULL");
 }
 
 APP_TEST(a_write_that_ignores_the_copy_needs_no_load)
 {
-    static const char *const writes[][2] = {{"HSET post:1 title b seen 9", "0"}, {"HDEL post:1 title", "1"},
-        {"HINCRBY post:1 views 1", "1"}, {"HSET post:1 views 7", "0"}, {"HINCRBY post:1 views 1", "8"},
-        {"EXPIRE post:1 1000", "1"}, {"PERSIST post:1", "1"}, {"DEL post:1", "1"}};
+    static const char *const writes[][2] = {{"HSET post:1 title b seen 9", "0"},
+        {"WB.ADD post:1 seen 10", "OK"}, {"HINCRBY post:1 views 1", "1"}, {"HSET post:1 views 7", "0"},
+        {"HINCRBY post:1 views 1", "8"}};
     struct app *a = *state;
-    app_change(
-        a, POSTS "ALTER TABLE posts ADD ends timestamptz;" MAP_POSTS("max_age => 3600, expires => 'ends'"));
+    app_change(a, POSTS MAP_POSTS("max_age => 3600"));
     cache(a, "HGET post:1 title", "a");
     const uint64_t before = old_copies_used(a);
     app_pause_flush(a, true);
@@ -138,6 +139,38 @@ APP_TEST(a_cascade_that_is_added_later_is_seen_long_before_the_maximum_age)
     cache(a, "EXISTS post:1", "1");
     cache(a, "DEL blog:1", "1");
     cache_soon(a, "EXISTS post:1", "0");
+}
+
+APP_TEST(a_write_finds_that_sql_has_expired_its_row)
+{
+    struct app *a = *state;
+    app_change(a,
+        POSTS "ALTER TABLE posts ADD ends timestamptz DEFAULT now() + '1 day';"
+              "ALTER TABLE posts ALTER ends DROP DEFAULT;" MAP_POSTS("max_age => 3600, expires => 'ends'"));
+    for (int id = 1; id <= 5; id++) {
+        cache(a, TEXT("HGET post:%d title", id), "a");
+    }
+    sql(a, "UPDATE posts SET ends = now() - interval '1 s'", "");
+    cache(a, "EXPIRE post:1 3600", "0");
+    cache(a, "PERSIST post:2", "0");
+    cache(a, "HSET post:3 title b", "1");
+    cache(a, "HINCRBY post:4 views 1", "1");
+    cache(a, "WB.ADD post:5 views 2", "OK");
+    all_flushed(a);
+    sql(a, "SELECT id, title, views FROM posts WHERE (ends < now()) IS NOT TRUE ORDER BY id",
+        "3|b|0 4|NULL|1 5|NULL|2");
+}
+
+APP_TEST(a_row_that_sql_has_deleted_does_not_pass_on_what_was_set_once)
+{
+    struct app *a = *state;
+    app_change(a,
+        POSTS "SELECT wb.map('post:<id>', 'posts', once => '{title}', adds => '{views}', max_age => 3600)");
+    cache(a, "HGET post:1 title", "a");
+    sql(a, "DELETE FROM posts", "");
+    cache(a, "WB.ADD post:1 views 1 title b", "OK");
+    flushed(a, "post:1");
+    sql(a, "SELECT id, title, views FROM posts", "1|b|1");
 }
 
 APP_TEST(a_cached_row_expires_when_sql_says_so)

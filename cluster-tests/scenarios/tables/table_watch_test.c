@@ -46,6 +46,38 @@ static void load_items(struct app *a)
     assert_int_equal(read_items(a, 0), 0);
 }
 
+/* Each node gets a row of its own, because a read at the leader would bring the change to all. */
+APP_TEST(a_follower_does_not_serve_a_retained_copy_that_lacks_a_change)
+{
+    static const char *const options[] = {"watch => true", "max_age => 0.1"};
+    struct app *a = *state;
+    load_items(a);
+    for (unsigned i = 0; i < 2; i++) {
+        app_change(a,
+            TEXT("SELECT wb.map('item:<id>', 'item', value => 'v', sequence => 'none', %s, replaces => true)",
+                options[i]));
+        for (unsigned node = 0; node < a->cluster->nodes; node++) {
+            const unsigned id = 1 + 10 * i + node;
+            cache(a, TEXT("SET item:%u ours", id), "OK");
+            all_flushed(a);
+            sql(a, TEXT("UPDATE item SET v = 'new' WHERE id = %u", id), "");
+            cache_from_node(a, node, TEXT("GET item:%u", id), "new");
+        }
+    }
+}
+
+/* The nodes may take a second to notice new mappings by themselves, but hear of changes at once. */
+APP_TEST(removing_the_triggers_is_reported_as_a_change_of_the_whole_table)
+{
+    struct app *a = *state;
+    load_items(a);
+    sql(a,
+        "BEGIN; SELECT wb.map('item:<id>', 'item', value => 'v', max_age => 60, replaces => true);"
+        "SELECT count(*) FROM wb.change WHERE key IS NULL AND xact = pg_current_xact_id()",
+        "1");
+    sql(a, "ROLLBACK", "");
+}
+
 APP_TEST(a_broken_connection_loses_no_change_and_drops_no_other_copy)
 {
     struct app *a = *state;

@@ -277,7 +277,7 @@ TEST_WITH(changes_of_mapped_columns_are_reported_whatever_is_altered, catalog_re
     reports(ALTER "DROP j; UPDATE users SET m = 'c'", "u:3 ");
     reports(ALTER "RENAME id TO k; UPDATE users SET m = 'd'", "* ");
     reports("TRUNCATE users", "* ");
-    reports("RESET ROLE; SELECT wb.unmap('u:<id>')", "* ");
+    reports("RESET ROLE; SELECT wb.unmap('u:<id>')", "* * "); /* a notification, and a record */
     reports("INSERT INTO users VALUES (1)", "");
 }
 

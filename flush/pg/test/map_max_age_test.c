@@ -39,6 +39,10 @@ TEST_WITH(what_a_maximum_age_cannot_serve_is_refused, catalog_reset, NULL)
         {PARENT "CREATE TABLE between_them (id int PRIMARY KEY REFERENCES p ON DELETE CASCADE);" CHILD(
              "b int REFERENCES between_them ON DELETE SET NULL") "SELECT wb.map(" MAP_PARENT ");",
             MAP_CHILD, "by a cascade"},
+        {PARENT "CREATE TABLE c (id int PRIMARY KEY, n int, p int) PARTITION BY RANGE (id);"
+                "CREATE TABLE c1 PARTITION OF c (FOREIGN KEY (p) REFERENCES p ON DELETE CASCADE) DEFAULT;"
+                "SELECT wb.map(" MAP_PARENT ");",
+            MAP_CHILD, "by a cascade"},
         {CHILD("c int REFERENCES c ON DELETE CASCADE"), MAP_CHILD, "or c:<id> with deletes => false"},
         {PARENT CHILD("p text REFERENCES p (code) ON UPDATE CASCADE") "SELECT wb.map(" MAP_CHILD ");",
             "'p:<id>', 'p', '{code}'", "without the referenced columns"},

@@ -21,6 +21,15 @@ static bool transaction_goes_by_copies(const struct transaction *t)
            (t->request->progress.goes_by_aged_copy || transaction_is_refused(t));
 }
 
+/* Should @w, a write of @r to the row of @k, know whether the row exists, although it can do without? */
+static bool write_prefers_newest(const struct group_request *r, const struct map *map,
+    const struct transaction_write *w, const struct key_lookup *k)
+{
+    const bool creates = k->state == KEY_ABSENT && k->pending == NULL && !state_entry_dirty(k->entry);
+    return creates || r->durability == GROUP_FLUSHED || map->def->sql_expires != NULL ||
+           (w->changed_columns & map->once_bits) != 0;
+}
+
 /* Judge the copy of the @i'th key of @t, a row of @map. */
 static enum copy_verdict judge_copy(
     struct transaction *t, uint32_t i, const struct map *map, bool goes_by_copy)
@@ -29,14 +38,16 @@ static enum copy_verdict judge_copy(
     const struct group_request *r = t->request;
     const struct bytes key = request_key(r, i);
     const struct key_lookup *k = transaction_lookup(t, key);
-    if (k->pending == NULL && (k->entry == NULL || (!g->leader_ready && k->entry->pinned))) {
-        return COPY_FITS; /* a blind write needs none, and only the leader can change a replicated one */
+    if (k->pending == NULL && k->entry == NULL) {
+        return COPY_FITS; /* a blind write needs none */
     }
     const struct transaction_write *w = write_set_find(&t->writes, key);
-    const bool creates =
-        w != NULL && k->state == KEY_ABSENT && k->pending == NULL && !state_entry_dirty(k->entry);
-    const bool needs_newest = goes_by_copy || creates || (w != NULL && r->durability == GROUP_FLUSHED);
-    if (!needs_newest && k->state != KEY_ABSENT && request_only_adds(r, i, map) && !map->insert_differs &&
+    const bool adds = request_only_adds(r, i, map);
+    /* SQL may have expired the row. A change of some columns would then be deleted with it. */
+    goes_by_copy =
+        goes_by_copy || (w != NULL && map->def->sql_expires != NULL && (adds || request_reads_key(r, i)));
+    const bool needs_newest = goes_by_copy || (w != NULL && write_prefers_newest(r, map, w, k));
+    if (!needs_newest && k->state != KEY_ABSENT && adds && !map->insert_differs &&
         !addition_needs_row(map, k)) {
         return COPY_FITS;
     }

@@ -5,8 +5,8 @@
  * young the copy is, and fails if the load does. Otherwise APPEND would undo a change by SQL, and DEL would
  * miss a row that SQL has inserted. A refused write counts as such a write.
  *
- * A write that creates a row, or whose reply says that PostgreSQL has it, waits for such a load, too, but can
- * do without. An addition to a row needs no load: the flush adds it to whatever the row has.
+ * Some writes wait for such a load, too, but can do without, such as one that creates a row. An addition to a
+ * row needs no load: the flush adds it to whatever the row has.
  *
  * If PostgreSQL is away or does not answer soon, the old copy is used. That is counted, for the status. */
 #ifndef WB_NODE_AGE_WAIT_H

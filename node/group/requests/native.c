@@ -268,8 +268,9 @@ static void await_defaults_of(
 /* Does it depend on the key's value what @op writes? For an increment, transaction_update decides that. */
 static bool operation_goes_by_value(const struct operation *op)
 {
-    return op->kind == OPERATION_APPEND || op->condition != CONDITION_NONE || op->return_old ||
-           op->keep_expiry || op->only_if != 0;
+    const bool sets_or_counts = op->kind == OPERATION_SET || op->kind == OPERATION_INCR ||
+                                (op->kind == OPERATION_HASH && op->hash != HASH_DEL);
+    return !sets_or_counts || op->condition != CONDITION_NONE || op->return_old || op->keep_expiry;
 }
 
 /* Execute the @i'th operation of @r. */

@@ -487,14 +487,21 @@ static bool wait_for_loads(
     return true;
 }
 
-/* Does the stale request @r read a blind or revived copy, a mapped collection or the members of a large
- * value? Only the leader can complete those. */
+/* Is @e (may be NULL) a replicated copy of a mapped row that may lack a change by SQL? */
+static bool replicated_row_may_lag(const struct state_entry *e)
+{
+    const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
+    return row != NULL && (e->maybe_changed || map_has_max_age(row->map));
+}
+
+/* Does the stale request @r read a blind, revived or lagging copy, a mapped collection or the members of a
+ * large value? Only the leader can complete those. */
 static bool request_needs_leader(const struct group_context *g, const struct group_request *r)
 {
     for (uint32_t i = 0; g->state.maps != NULL && i < r->n; i++) {
         struct bytes key = request_key(r, i);
         const struct state_entry *e = state_find(&g->state, key);
-        if (state_entry_blind(e) || state_entry_is_revived(e) ||
+        if (state_entry_blind(e) || state_entry_is_revived(e) || replicated_row_may_lag(e) ||
             maps_find_collection(g->state.maps, key) != NULL) {
             return true;
         }

@@ -114,6 +114,8 @@ void transaction_rely_on_copy(struct transaction *t, struct bytes key);
 /* Call this if a command might write something else if the copy of @key had the newest changes by SQL. That
  * matters for a mapping with a maximum age: see age_wait.h. */
 void transaction_go_by_copy(struct transaction *t, struct bytes key);
+/* False: that call can have no effect on @t. */
+bool transaction_may_go_by_copies(const struct transaction *t);
 /* A number that changes with each write of a key or a member. */
 uint32_t transaction_writes_made(const struct transaction *t);
 /* Is @key, which @t has only read, a mapped row whose absent fields are known to be NULL? */

@@ -17,9 +17,14 @@ const struct map *transaction_map(const struct transaction *t, struct bytes key)
     return transaction_is_only_key(t, key) ? t->only_map : maps_find(t->context->state.maps, key);
 }
 
+bool transaction_may_go_by_copies(const struct transaction *t)
+{
+    return maps_have_max_age(t->context->state.maps) && !request_is_read_only(t->request);
+}
+
 void transaction_go_by_copy(struct transaction *t, struct bytes key)
 {
-    if (maps_have_max_age(t->context->state.maps) && map_has_max_age(transaction_map(t, key))) {
+    if (transaction_may_go_by_copies(t) && map_has_max_age(transaction_map(t, key))) {
         t->request->progress.goes_by_aged_copy = true;
     }
 }

@@ -238,7 +238,7 @@ TABLES_TEST(writes_that_ignore_the_copy_go_on_throughout_an_outage, {PAGES})
     fixture_pass(f, 10 * MAX_AGE_MS);
     update_now(f, "set page:7 title b", STATUS_OK, NULL);
     update_now(f, "incr page:7 views 1", STATUS_OK, "2");
-    update_now(f, "del page:7", STATUS_OK, NULL);
+    update_now(f, "del page:7", STATUS_DATABASE_DOWN, "table with max_age");
 }
 
 TABLES_TEST(an_addition_that_may_insert_does_not_go_by_a_blind_copy,

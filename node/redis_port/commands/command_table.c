@@ -141,28 +141,19 @@ bool redis_command_may_write(const struct redis_command *command)
     return (command->flags & REDIS_WRITE) != 0 || (evaluates && (command->flags & REDIS_READONLY) == 0);
 }
 
-/* Can the values of the keys of @call change what is written? A script can do anything with a reply. For an
- * increment, transaction_update decides. */
+/* Can the values of the keys of @call matter to what its transaction writes? A script can do anything with a
+ * reply, and a MULTI may read a value in order to reset it. For an increment, transaction_update decides. */
 static bool call_goes_by_values(const struct redis_call *call)
 {
-    static redis_keyed_function *const independent[] = {redis_hincrby, redis_hset, redis_hmset, redis_hdel,
-        redis_incr, redis_incrby, redis_decr, redis_decrby, redis_incrbyfloat, redis_hincrbyfloat, redis_del,
-        redis_getex, redis_persist};
+    static redis_keyed_function *const sets_or_counts[] = {redis_hset, redis_hmset, redis_hincrby,
+        redis_hincrbyfloat, redis_incr, redis_incrby, redis_decr, redis_decrby, redis_incrbyfloat};
     const struct redis_command *command = call->command;
-    if (command->blind != NULL && command->blind(call->args, call->n)) {
-        return false;
-    }
-    if (call->of_script || (command->flags & REDIS_WRITE) == 0) {
-        return call->of_script;
-    }
-    for (size_t i = 0; i < sizeof independent / sizeof *independent; i++) {
-        if (command->run == independent[i]) {
+    for (size_t i = 0; !call->of_script && i < sizeof sets_or_counts / sizeof *sets_or_counts; i++) {
+        if (command->run == sets_or_counts[i]) {
             return false;
         }
     }
-    const bool sets_expiry = command->run == redis_expire || command->run == redis_pexpire ||
-                             command->run == redis_expireat || command->run == redis_pexpireat;
-    return !sets_expiry || call->n > 3; /* NX, XX, GT or LT */
+    return command->blind == NULL || !command->blind(call->args, call->n);
 }
 
 static void note_keys(struct redis_call *call, void (*note)(struct transaction *t, struct bytes key))
@@ -181,7 +172,7 @@ static void run_keyed_function(struct redis_call *call)
     call->command->run(call);
     if ((call->command->flags & REDIS_WRITE) != 0 && transaction_writes_made(call->t) == writes) {
         note_keys(call, transaction_rely_on_copy);
-    } else if (call_goes_by_values(call)) {
+    } else if (transaction_may_go_by_copies(call->t) && call_goes_by_values(call)) {
         note_keys(call, transaction_go_by_copy);
     }
 }

@@ -155,6 +155,9 @@ CREATE OR REPLACE FUNCTION wb.map_drop_triggers(m wb.mapping) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET client_min_messages = warning AS $$
 BEGIN
     IF pg_has_role(wb.map_owner(), 'USAGE') THEN
+        -- The nodes trust their copies until they notice the new mappings. The loads make them do so at once.
+        PERFORM wb.change_add(m.id, 'wbcache.changes_' || m.id, NULL, NULL)
+          WHERE to_regprocedure(wb.map_trigger_function(m)) IS NOT NULL;
         EXECUTE format('DROP FUNCTION IF EXISTS %s CASCADE', wb.map_trigger_function(m));
     ELSE
         PERFORM wb.map_sync_trigger_function(m.id);

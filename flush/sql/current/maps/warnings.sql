@@ -60,7 +60,8 @@ WITH RECURSIVE reached (parent, on_delete, on_update, referenced) AS (
     SELECT wb.map_table_oid(m), false, false, NULL::int2[] WHERE m.max_age_ms IS NOT NULL
     UNION
     SELECT confrelid, k.on_delete, k.on_update, confkey
-      FROM reached JOIN pg_constraint ON conrelid = parent AND contype = 'f', LATERAL (
+      FROM reached JOIN pg_constraint ON contype = 'f'
+           AND conrelid = ANY (parent || ARRAY(SELECT relid::oid FROM pg_partition_tree(parent))), LATERAL (
            SELECT confupdtype NOT IN ('a', 'r'), confdeltype NOT IN ('a', 'r') OR EXISTS ( -- as wb.map_facts
                   SELECT FROM pg_trigger WHERE tgrelid = confrelid AND tgtype & 8 <> 0 AND NOT tgisinternal
                      AND tgenabled <> 'D' AND tgname <> 'wbcache_changed')) AS k (on_update, on_delete)

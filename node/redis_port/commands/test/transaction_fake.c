@@ -153,6 +153,11 @@ void transaction_put(
         .version = t->writes};
 }
 
+bool transaction_may_go_by_copies(const struct transaction *t)
+{
+    return false;
+}
+
 void transaction_go_by_copy(struct transaction *t, struct bytes key)
 {
 }
