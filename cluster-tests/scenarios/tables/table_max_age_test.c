@@ -161,6 +161,19 @@ APP_TEST(a_write_finds_that_sql_has_expired_its_row)
         "3|b|0 4|NULL|1 5|NULL|2");
 }
 
+APP_TEST(a_plain_set_replaces_a_row_that_sql_has_expired)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE tokens (id int PRIMARY KEY, v text, unmapped text, ends timestamptz);"
+                  "INSERT INTO tokens VALUES (1, 'a', 'old');"
+                  "SELECT wb.map('token:<id>', 'tokens', value => 'v', expires => 'ends', max_age => 3600)");
+    cache(a, "GET token:1", "a");
+    sql(a, "UPDATE tokens SET ends = now() - interval '1 s'", "");
+    cache(a, "SET token:1 b", "OK");
+    flushed(a, "token:1");
+    sql(a, "TABLE tokens", "1|b|NULL|NULL");
+}
+
 APP_TEST(a_row_that_sql_has_deleted_does_not_pass_on_what_was_set_once)
 {
     struct app *a = *state;

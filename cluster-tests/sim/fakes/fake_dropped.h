@@ -19,7 +19,7 @@ struct fake_record {
 /* The sequence of the parent's ids, with wb.sequence_mark. A plain value. */
 struct fake_sequence {
     unsigned next;
-    uint32_t owners[FAKE_IDS]; /* for the checks: differs for each row that gets the id; 0: none has */
+    uint32_t owners[FAKE_IDS]; /* for the checks: differs for each insert of the id; 0: never given out */
     uint8_t marks[FAKE_MARKS_MAX * FAKE_MARK_BYTES]; /* id_survey.rows */
     size_t marks_len;
 };
