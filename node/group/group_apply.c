@@ -443,6 +443,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
         group_filter_uncover(g);
     }
     collections_remap(&g->collections, maps);
+    copy_ages_remap(g, maps);
     state_apply_maps(&g->state, maps);
     /* Reset the timers that belong to the old mappings. */
     g->maps_changes++;

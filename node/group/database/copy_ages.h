@@ -6,7 +6,10 @@
  * an age only costs a load. An old copy stays in memory, where it serves during an outage.
  *
  * A copy that is used in the second half of its time is loaded in the background, together with others. So a
- * row that is in use never gets too old, and a row that nobody uses is not loaded again. */
+ * row that is in use never gets too old, and a row that nobody uses is not loaded again.
+ *
+ * While wb.map switches a table between triggers and a maximum age, the watch cannot be relied on, and a row
+ * with unflushed writes cannot be dropped. So the table then has the watch's promise as its maximum age. */
 #ifndef WB_NODE_COPY_AGES_H
 #define WB_NODE_COPY_AGES_H
 
@@ -39,12 +42,20 @@ struct copy_ages {
     uint64_t silent_since_ms[MAPS_MAX];
     /* A load has confirmed a pending write of a proposal up to this one. The applied copy may be older. */
     uint64_t pending_seq;
+    /* Bits by map.index. Loads have shown that these mappings may be outdated, and so their triggers gone. */
+    uint64_t outdated_maps;
+    uint64_t unrefreshed_maps; /* these have lost their maximum age, and their dirty rows await a refresh */
 };
 
 void copy_ages_init(struct copy_ages *a);
 void copy_ages_deinit(struct copy_ages *a);
 /* Make all copies too old. */
 void copy_ages_forget(struct copy_ages *a);
+/* Do the copies of @map (may be NULL) have a maximum age now? Do those of any mapping? */
+bool copy_ages_apply_to(const struct group_context *g, const struct map *map);
+bool copy_ages_apply(const struct group_context *g);
+/* The mappings are about to become @maps. */
+void copy_ages_remap(struct group_context *g, const struct maps *maps);
 /* The newest copy of the key of @load has all that the load has read, or cannot be used until it has. */
 void copy_ages_confirm(struct group_context *g, const struct load *load);
 /* Call these when loads of @map are sent, and when some have ended. */

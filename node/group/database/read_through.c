@@ -346,6 +346,9 @@ void read_through_on_failed(struct read_through *t, uint64_t token, const struct
     struct group_context *g = t->context;
     struct load_batch *batch = loads_remove_batch(&g->loads, token);
     if (batch != NULL && error->class == FLUSH_ERROR_MAPS) {
+        if (batch->map != NULL && batch->maps_changes == g->maps_changes) {
+            g->ages.outdated_maps |= UINT64_C(1) << batch->map->index;
+        }
         flush_session_check_maps(&g->flush);
         load_batch_postpone(t, batch, error->message);
     } else if (batch != NULL) {

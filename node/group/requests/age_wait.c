@@ -21,13 +21,12 @@ static bool transaction_goes_by_copies(const struct transaction *t)
            (t->request->progress.goes_by_aged_copy || transaction_is_refused(t));
 }
 
-/* Should @w, a write of @r to the row of @k, know whether the row exists, although it can do without? */
-static bool write_prefers_newest(const struct group_request *r, const struct map *map,
-    const struct transaction_write *w, const struct key_lookup *k)
+/* Should a write of @r to the row of @k, know whether the row exists, although it can do without? */
+static bool write_prefers_newest(
+    const struct group_request *r, const struct map *map, const struct key_lookup *k)
 {
     const bool creates = k->state == KEY_ABSENT && k->pending == NULL && !state_entry_dirty(k->entry);
-    return creates || r->durability == GROUP_FLUSHED || map->def->sql_expires != NULL ||
-           (w->changed_columns & map->once_bits) != 0;
+    return creates || r->durability == GROUP_FLUSHED || map->def->sql_expires != NULL;
 }
 
 /* Judge the copy of the @i'th key of @t, a row of @map. */
@@ -43,10 +42,13 @@ static enum copy_verdict judge_copy(
     }
     const struct transaction_write *w = write_set_find(&t->writes, key);
     const bool adds = request_only_adds(r, i, map);
-    /* SQL may have expired the row. A change of some columns would then be deleted with it. */
-    goes_by_copy =
-        goes_by_copy || (w != NULL && map->def->sql_expires != NULL && (adds || request_reads_key(r, i)));
-    const bool needs_newest = goes_by_copy || (w != NULL && write_prefers_newest(r, map, w, k));
+    if (w != NULL) {
+        /* SQL may have expired the row. A change of some columns would then be deleted with it. */
+        goes_by_copy = goes_by_copy || (map->def->sql_expires != NULL && (adds || request_reads_key(r, i)));
+        /* SQL may have deleted the row. The flush would then insert it with the copy's `once` values. */
+        goes_by_copy = goes_by_copy || (k->state != KEY_ABSENT && (w->changed_columns & map->once_bits) != 0);
+    }
+    const bool needs_newest = goes_by_copy || (w != NULL && write_prefers_newest(r, map, k));
     if (!needs_newest && k->state != KEY_ABSENT && adds && !map->insert_differs &&
         !addition_needs_row(map, k)) {
         return COPY_FITS;
@@ -74,7 +76,7 @@ static struct old_copies load_old_copies(struct transaction *t, bool goes_by_cop
     for (uint32_t i = 0; i < r->n; i++) {
         const struct map *map = transaction_map(t, request_key(r, i));
         const enum copy_verdict verdict =
-            map_has_max_age(map) ? judge_copy(t, i, map, goes_by_copies) : COPY_FITS;
+            copy_ages_apply_to(g, map) ? judge_copy(t, i, map, goes_by_copies) : COPY_FITS;
         if (verdict == COPY_FITS) {
             continue;
         }
@@ -112,13 +114,13 @@ bool age_wait_if_needed(struct age_wait *w, struct transaction *t)
 {
     struct group_context *g = t->context;
     struct group_request *r = t->request;
-    if (!maps_have_max_age(g->state.maps)) {
+    if (!copy_ages_apply(g)) {
         return false;
     }
     const struct old_copies old = load_old_copies(t, transaction_goes_by_copies(t));
     if (old.others == COPY_MISLEADS) {
         request_finish(r, STATUS_DATABASE_DOWN,
-            "the write depends on a row of a table with max_age, and that row cannot be read now");
+            "the write depends on a row that cannot be read now, of a table with max_age or a new mapping");
         return true;
     }
     if (old.loading == COPY_MISLEADS || (old.loading == COPY_IS_OLD && request_has_patience(r, g->now_ms))) {

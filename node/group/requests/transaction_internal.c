@@ -19,12 +19,12 @@ const struct map *transaction_map(const struct transaction *t, struct bytes key)
 
 bool transaction_may_go_by_copies(const struct transaction *t)
 {
-    return maps_have_max_age(t->context->state.maps) && !request_is_read_only(t->request);
+    return copy_ages_apply(t->context) && !request_is_read_only(t->request);
 }
 
 void transaction_go_by_copy(struct transaction *t, struct bytes key)
 {
-    if (transaction_may_go_by_copies(t) && map_has_max_age(transaction_map(t, key))) {
+    if (transaction_may_go_by_copies(t) && copy_ages_apply_to(t->context, transaction_map(t, key))) {
         t->request->progress.goes_by_aged_copy = true;
     }
 }
@@ -32,7 +32,7 @@ void transaction_go_by_copy(struct transaction *t, struct bytes key)
 void transaction_rely_on_copy(struct transaction *t, struct bytes key)
 {
     const struct map *map = transaction_map(t, key);
-    if (map_has_max_age(map)) {
+    if (copy_ages_apply_to(t->context, map)) {
         t->request->progress.goes_by_aged_copy = true;
     } else if (map != NULL && map->kind->read_back) {
         t->request->progress.relies_on_copy = true;

@@ -1,5 +1,6 @@
 /* Copies with a maximum age: when a request waits for a load, when rows are loaded ahead, and what is served
  * while the database is away. */
+#include "node/group/group_host.h"
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
 
@@ -257,6 +258,17 @@ TABLES_TEST(an_addition_that_may_insert_does_not_go_by_a_blind_copy,
     assert_sends(f, "page:7 made bare title=new views+=1;");
 }
 
+TABLES_TEST(an_outage_does_not_let_a_copy_pass_on_what_was_set_once,
+    {.prefix = "page:", .fields = "@title2 +views3", .max_age_ms = MAX_AGE_MS})
+{
+    begin_with_row(f);
+    load_row(f, "page:8", NULL);
+    f->group->context.table_away_until_ms[0] = UINT64_MAX;
+    update_now(f, "add page:7 title new views 1", STATUS_DATABASE_DOWN, "table with max_age");
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    update_now(f, "add page:8 title new views 1", STATUS_OK, NULL);
+}
+
 TABLES_TEST(mappings_that_the_log_does_not_get_delay_one_request_and_not_the_next, {PAGES})
 {
     struct call c;
@@ -352,4 +364,92 @@ TABLES_TEST(ages_leave_memory_with_their_copies_and_with_time, {PAGES})
     begin_with_row(f);
     fixture_pass(f, 3 * MAX_AGE_MS);
     assert_int_equal(ages->bytes, 0);
+}
+
+/* ---- A switch between triggers and a maximum age ---- */
+
+#define WATCHED_PAGES .prefix = "page:", .fields = "title2 +views3"
+
+/* Make page:7 dirty on a node that watches, and change the mappings in the database to @tables. */
+static void begin_switch(struct fixture *f, struct group_host *host, const struct test_table *tables)
+{
+    group_host_init(host, NULL, NULL);
+    group_host_add(host, f->group);
+    host->siblings.heard_ms = f->now_ms;
+    f->group->context.config.flush.age_ms = 3600000;
+    load_row(f, "page:7", "title 5 views 1");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
+    tables_define(f, tables);
+}
+
+static void end_switch(struct fixture *f, struct group_host *host)
+{
+    group_host_wake_all(host);
+    group_host_deinit(host);
+    f->group->context.siblings = NULL;
+}
+
+/* wb.map has notified the watch. */
+static void start_refresh(struct fixture *f)
+{
+    const unsigned loads = f->loads;
+    group_invalidate_all(f->group);
+    for (int turns = 0; f->loads == loads; turns++) {
+        assert_in_range(turns, 0, 3);
+        fixture_pass(f, 10);
+    }
+}
+
+static void assert_write_waits_for_new_mapping(struct fixture *f)
+{
+    struct call c;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    call_update(f, &c, "incr page:7 title 1");
+    assert_false(c.done);
+    tables_adopt(f);
+    fixture_pass(f, 10);
+    assert_false(c.done);
+    loader_answer_row(f, "title 100 views 1", last_batch(f));
+    call_end(f, &c, STATUS_OK, "101");
+}
+
+TABLES_TEST(a_write_does_not_go_by_a_copy_whose_triggers_may_be_gone, {WATCHED_PAGES})
+{
+    struct group_host host;
+    begin_switch(f, &host, (struct test_table[]){{PAGES}, {0}});
+    start_refresh(f);
+    loader_answer_row(f, "title 100 views 1", last_batch(f));
+    assert_write_waits_for_new_mapping(f);
+    end_switch(f, &host);
+}
+
+TABLES_TEST(the_same_holds_if_the_migration_has_also_renamed_a_column, {WATCHED_PAGES})
+{
+    struct group_host host;
+    begin_switch(f, &host, (struct test_table[]){{PAGES}, {0}});
+    start_refresh(f);
+    group_loader_events.load_failed(
+        f->group, f->load_token, &(struct flush_error){.class = FLUSH_ERROR_MAPS});
+    assert_write_waits_for_new_mapping(f);
+    end_switch(f, &host);
+}
+
+TABLES_TEST(new_triggers_are_trusted_only_after_the_refresh_of_dirty_rows, {PAGES})
+{
+    struct group_host host;
+    struct call c;
+    begin_switch(f, &host, (struct test_table[]){{WATCHED_PAGES}, {0}});
+    tables_adopt(f);
+    call_update(f, &c, "incr page:7 title 1");
+    assert_false(c.done);
+    for (int turns = 0; turns < 10; turns++) {
+        if (f->group->context.loads.n > 0) {
+            loader_answer_row(f, "title 100 views 1", last_batch(f));
+        }
+        fixture_commit(f, UINT32_MAX);
+        fixture_pass(f, 10);
+    }
+    call_end(f, &c, STATUS_OK, "101");
+    update_now(f, "incr page:7 title 1", STATUS_OK, "102");
+    end_switch(f, &host);
 }
