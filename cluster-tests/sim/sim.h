@@ -280,6 +280,7 @@ struct sim_config {
 #define SIM_MAX_AGE_COUNTS(X)                                                                                \
     X(age_waits, "times that a request waited for the load of an old copy")                                  \
     X(early_loads, "uses of a copy while some waited for their background load")                             \
+    X(age_switches, "changes between triggers and maximum ages")                                             \
     X(old_copies_used, "requests that used a copy beyond its maximum age")
 
 /* The same for recoveries. */

@@ -77,6 +77,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_REFUSALS_HOLD_UP] = "refusals-hold-up",
         [SIM_AGES_STAY] = "ages-stay",
         [SIM_YOUNG_COPIES_TRUSTED] = "young-copies-trusted",
+        [SIM_GONE_TRIGGERS_TRUSTED] = "gone-triggers-trusted",
         [SIM_ABOVE_LAST_ID] = "above-last-id",
         [SIM_GAP_IGNORED] = "gap-ignored",
         [SIM_EPOCH_IGNORED] = "epoch-ignored",

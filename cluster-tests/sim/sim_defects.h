@@ -46,7 +46,8 @@ enum sim_defect {
     SIM_BUDGET_UNSHARED,  /* a table may take the whole dirty budget */
     SIM_REFUSALS_HOLD_UP, /* no row is flushed while a mapped row is in quarantine */
     SIM_AGES_STAY,        /* only with --max-age: a copy that was loaded once stays young. See table_ages.c */
-    SIM_YOUNG_COPIES_TRUSTED, /* likewise: a write is computed from a young copy, without a load */
+    SIM_YOUNG_COPIES_TRUSTED,  /* likewise: a write is computed from a young copy, without a load */
+    SIM_GONE_TRIGGERS_TRUSTED, /* likewise: after a switch to max_age, until the node has the mapping */
     /* only in runs with the watch: see table_watch.c */
     SIM_ABOVE_LAST_ID, /* a node asks for the changes above the last id, and forgets running transactions */
     SIM_GAP_IGNORED,   /* it ignores complete_from */

@@ -15,6 +15,7 @@ struct fake_xact {
 
 struct fake_changes {
     bool has_triggers;
+    uint64_t switches; /* how often a table has changed its maximum age, of which wb.map notifies */
     uint64_t last_id, last_ended;
     struct fake_xact running[FAKE_XACTS_MAX]; /* by rising ids */
     unsigned n_running;

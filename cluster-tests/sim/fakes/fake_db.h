@@ -212,6 +212,7 @@ struct fake_loader {
     struct list loads;
     struct list searches;
     const struct servers *servers; /* the node's list; NULL: any server will do */
+    uint64_t switches;             /* of fake_changes, in the last answer */
 };
 extern const struct loader_ops fake_loader_ops; /* data: the fake_loader */
 void fake_loader_init(struct fake_loader *l, struct fake_db *db, struct sim_process *process,

@@ -19,7 +19,7 @@ struct load {
     /* the result, read at one moment at the server */
     bool failed, broken, fence_found, in_recovery;
     struct server_id server;
-    uint64_t last_batch, maps_generation;
+    uint64_t last_batch, maps_generation, switches;
     struct load_row *rows;
     struct buf *copies; /* key and value of each row */
     uint32_t n;
@@ -83,6 +83,10 @@ static void load_answered(struct sim_event *event)
     } else {
         load->changes.maps_generation = load->maps_generation;
         load->changes.maps_unlocked = true;
+        if (load->switches > l->switches) {
+            l->switches = load->switches;
+            load->changes.missed = true;
+        }
         struct load_result result = {.rows = load->rows,
             .n = load->n,
             .later = load->later,
@@ -227,6 +231,7 @@ static void load_read_record(struct load *load)
         fake_changes_keep(&db->changes);
     }
     load->changes = fake_changes_read(&db->changes, &load->question);
+    load->switches = db->changes.switches;
 }
 
 static void load_arrived(struct sim_event *event)

@@ -40,7 +40,7 @@ struct sim_tables {
     struct table_writers writers;
     struct sim_event tick;
     unsigned changes[TABLE_CHANGES]; /* their weights */
-    unsigned preload_permille, evict_permille;
+    unsigned preload_permille, evict_permille, switch_permille;
     uint64_t refused_until_us[FAKE_ROWS];
     uint64_t refusals_us; /* when the database was last replaced, or deletes stopped waiting for a child */
     uint64_t lost;        /* all that groups have ever counted */
@@ -70,7 +70,11 @@ static void publish_schema(struct sim_tables *t)
             fake_content_erase(content, buf_bytes(&content->rows[i].key));
         }
     }
-    t->schema.generation++;
+    t->calls.reshaped = ++t->schema.generation;
+    for (unsigned table = 0; table < FAKE_TABLES; table++) {
+        t->sim->db.changes.switches +=
+            content->schema.tables[table].max_age_ms != t->schema.tables[table].max_age_ms;
+    }
     content->schema = t->schema;
     t->sim->result->mappings++;
     sim_trace(t->sim, "database: its mappings have generation %" PRIu64, t->schema.generation);
@@ -142,6 +146,20 @@ static void repair_schema(struct sim_tables *t)
         change_table(t, find_table_to_repair(t), CHANGE_NOTHING);
     } else if (!schema_is_published(t)) {
         publish_schema(t);
+    }
+}
+
+/* Switch a table between triggers and a maximum age. */
+static void switch_table(struct sim_tables *t)
+{
+    struct sim *sim = t->sim;
+    const unsigned table = (unsigned)sim_random(&sim->clock, FAKE_TABLES);
+    const uint64_t reshaped = t->calls.reshaped;
+    if (tables_can_be_mapped(sim) && schema_is_published(t) && find_table_to_repair(t) == FAKE_TABLES &&
+        table_ages_redraw(sim, &t->schema, &t->schema.tables[table])) {
+        change_table(t, table, CHANGE_NOTHING);
+        t->calls.reshaped = reshaped;
+        sim->result->age_switches++;
     }
 }
 
@@ -454,8 +472,7 @@ static const char *judge_end_of_row(struct sim_tables *t, unsigned row)
     if (leader == NULL || (row % FAKE_FAMILY == 0 && !table_copies_check(&t->oracle, fake_row_id(row)))) {
         return "its leader still has work";
     }
-    if (r->changed_us != 0 &&
-        r->changed_us >= table_ages_known_us(leader->node, &t->schema, row, sim->clock.now_us)) {
+    if (r->changed_us != 0 && r->changed_us >= table_ages_known_us(leader, row, sim->clock.now_us)) {
         return "its leader need not know of its change yet";
     }
     if (fake_tuple_is_live(stored) && stored->expires_ms != 0 && !(r->troubled && r->refused_index != 0) &&
@@ -541,6 +558,10 @@ static void on_tables_tick(struct sim_event *event)
     } else {
         disturb_collections(t);
     }
+    if (t->switch_permille != 0 && !sim->faults_over && !sim->fault_free &&
+        sim_chance(&sim->clock, t->switch_permille)) {
+        switch_table(t);
+    }
     for (unsigned id = 0; id < FAKE_IDS; id++) {
         table_copies_check(&t->oracle, id);
     }
@@ -593,7 +614,7 @@ void sim_tables_start(struct sim *sim)
     struct sim_tables *t = sim->tables = xcalloc(1, sizeof *t);
     t->sim = t->events.sim = sim;
     t->schema = table_schema_draw(clock);
-    table_ages_draw(sim, &t->schema);
+    table_ages_start(sim, &t->schema);
     sim->db.content.schema = t->schema;
     t->habits = table_habits_draw(clock);
     for (unsigned change = 0; change < TABLE_CHANGES; change++) {
@@ -601,6 +622,9 @@ void sim_tables_start(struct sim *sim)
     }
     t->preload_permille = sim_chance(clock, 600) ? (unsigned)sim_random(clock, 400) : 0;
     t->evict_permille = sim_chance(clock, 600) ? (unsigned)sim_random(clock, 300) : 0;
+    if (sim->config->max_age && sim->config->watch && sim_chance(clock, 500)) {
+        t->switch_permille = (unsigned)sim_between(clock, 10, 100);
+    }
     for (unsigned table = 0; table < FAKE_TABLES; table++) {
         if (t->schema.tables[table].kind != KIND_NONE) {
             trace_table(t, table, fake_schema_table_sql);

@@ -22,7 +22,8 @@ struct evaluation {
     uint32_t writes_begin, writes_end; /* in its entry */
     uint64_t writes_before;            /* group_context.writes_accepted */
     bool has_only_id;
-    uint64_t stamp_ms, known_us;
+    uint64_t stamp_ms;
+    uint64_t known_us[FAKE_FAMILY], firm_us[FAKE_FAMILY]; /* see table_ages.h */
     uint32_t owner;
     bool is_modelled;
     bool is_away; /* a table cannot be read */
@@ -246,32 +247,32 @@ static bool call_only_adds_to(const struct table_call *call, unsigned row)
     return true;
 }
 
-/* Does @call compute a write from its copy of @row, a row with a maximum age? */
-static bool call_computes_from_aged_row(
-    const struct fake_schema *schema, const struct table_call *call, unsigned row)
+/* The call of @e must find the changes of @row before this time. */
+static uint64_t evaluation_known_us(const struct evaluation *e, unsigned row)
 {
-    const struct fake_table *t = fake_table_of(schema, row);
-    const unsigned plain = fake_table_columns(t, ROLE_FIELDS, ROLE_FIELDS);
-    for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
-        if (c->row == row && t->max_age_ms != 0 &&
-            (c->verb == VERB_SET_IF_ABSENT || (c->verb == VERB_INCREMENT && (c->columns & plain) != 0))) {
-            return true;
-        }
-    }
-    return false;
+    const uint64_t known_us = e->known_us[row % FAKE_FAMILY], firm_us = e->firm_us[row % FAKE_FAMILY];
+    return known_us > firm_us ? known_us : firm_us;
 }
 
-/* @call must find the changes of @row before this time. A write that goes by its copy gets no maximum age. */
-static uint64_t find_known_us(const struct table_calls *calls, const struct table_call *call,
-    const struct sim_node *n, const struct group_request *r, unsigned row)
+/* @is_excused: the node may use old copies. */
+static void lower_known_time_of_call(struct evaluation *e, bool is_excused)
 {
-    const struct fake_schema *schema = calls->oracle->schema;
-    if (call_computes_from_aged_row(schema, call, row) ||
-        (r->progress.goes_by_aged_copy && !request_is_read_only(r) &&
-            fake_table_of(schema, row)->max_age_ms != 0)) {
-        return call->sent_us;
+    for_each_row_of (row, e->call) {
+        if (is_excused) {
+            e->known_us[row % FAKE_FAMILY] = 0;
+        }
+        const uint64_t known_us = evaluation_known_us(e, row);
+        e->call->known_us = known_us < e->call->known_us ? known_us : e->call->known_us;
     }
-    return table_ages_known_us(n, schema, row, call->sent_us);
+}
+
+/* Do the mappings of @g differ from those of @call at most in their maximum ages? */
+static bool call_fits_mappings(
+    const struct table_calls *calls, const struct table_call *call, const struct group_context *g)
+{
+    const uint64_t generation = maps_generation(g->state.maps);
+    return generation == call->generation ||
+           (generation >= calls->reshaped && call->generation >= calls->reshaped);
 }
 
 /* An undeleted copy gets these columns only from a load. */
@@ -298,9 +299,8 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
         .term = g->term,
         .writes_before = g->writes_accepted,
         .stamp_ms = r->stamp_ms,
-        .known_us = UINT64_MAX,
         .owner = primary->sequence.owners[fake_row_id(call_first_row(call))],
-        .is_modelled = maps_generation(g->state.maps) == call->generation && g->state.level == level_max()};
+        .is_modelled = call_fits_mappings(calls, call, g) && g->state.level == level_max()};
     for (const struct table_command *c = call->commands; c < call->commands + call->n; c++) {
         const struct map *map = maps_find(g->state.maps, fake_row_owner_key(c->row));
         e->is_modelled = e->is_modelled && map != NULL && map->def->broken == NULL;
@@ -308,8 +308,6 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
     }
     for_each_row_of (row, call) {
         const struct oracle_row *known = &calls->oracle->rows[row];
-        const uint64_t known_us = find_known_us(calls, call, n, r, row);
-        e->known_us = known_us < e->known_us ? known_us : e->known_us;
         /* A new leader must first correct its preloaded collections. The lag includes only SQL's changes. */
         bool awaits_correction = (known->troubled || (!n->sim->config->watch && known->foreign_parts != 0)) &&
                                  changed_members_are_pending(&g->changed_members);
@@ -326,23 +324,23 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
             call_names_row_key(call, row) && table_copies_disagree(g, calls->oracle->schema, row);
         e->found_parts[row % FAKE_FAMILY] =
             table_copy_read(g, calls->oracle->schema, row, &e->found[row % FAKE_FAMILY]);
-        if (call_only_adds_to(call, row) && table_ages_copy_is_old(g, calls->oracle->schema, row) &&
-            !e->is_away) {
+        e->known_us[row % FAKE_FAMILY] = table_ages_known_us(s, row, call->sent_us);
+        e->firm_us[row % FAKE_FAMILY] =
+            table_ages_firm_us(s, calls->oracle->schema, call, row, e->found[row % FAKE_FAMILY].exists);
+        if (call_only_adds_to(call, row) && table_ages_copy_is_old(g, row) && !e->is_away) {
             e->found_parts[row % FAKE_FAMILY] = 0; /* it must act as without a copy */
         }
         struct key_lookup k;
         key_lookup(g, fake_row_key(calls->oracle->schema, row), VIEW_NEWEST, 0, &k);
         e->found_null[row % FAKE_FAMILY] = k.now.null_row;
     }
-    if (e->is_away) { /* an old copy is better than an error; and some commands are refused */
-        e->known_us = 0;
-        call->is_uncertain = call->is_uncertain || !request_is_read_only(r);
-    }
+    /* In an outage, an old copy is better than an error; and some commands are refused. */
+    lower_known_time_of_call(e, e->is_away);
+    call->is_uncertain = call->is_uncertain || (e->is_away && !request_is_read_only(r));
     /* Followers may apply a write before the leader, which has then not acknowledged it. */
     const struct sim_group_history *log = &n->sim->history.groups[s->index];
     bool is_behind = g->term == log->term && g->state.applied_index < log->newest;
     call->is_uncertain = call->is_uncertain || !e->is_modelled || is_behind;
-    call->known_us = e->known_us < call->known_us ? e->known_us : call->known_us;
 }
 
 /* The linker puts this in the place of request_move: see sim_defects.c. */
@@ -364,16 +362,8 @@ void __wrap_request_move(struct group_request *r, enum request_state next, struc
 
 void table_calls_excuse_copies(const struct group_request *r)
 {
-    struct evaluation *e = &newest.evaluation;
-    if (r != newest.request) {
-        return;
-    }
-    e->known_us = e->call->known_us = 0;
-    for_each_row_of (row, e->call) {
-        if (e->is_modelled && call_computes_from_aged_row(newest.calls->oracle->schema, e->call, row)) {
-            oracle_fail(
-                newest.calls->oracle, row, "call %u computes a write from an old copy", e->call->number);
-        }
+    if (r == newest.request) {
+        lower_known_time_of_call(&newest.evaluation, true);
     }
 }
 
@@ -425,7 +415,8 @@ static bool take_found_rows(struct table_calls *calls, const struct evaluation *
         struct fake_tuple *tuple = &model->family[row % FAKE_FAMILY], wanted = model_readable(t, tuple);
         const struct fake_tuple *found = &e->found[row % FAKE_FAMILY], got = model_readable(t, found);
         unsigned parts = e->found_parts[row % FAKE_FAMILY];
-        bool is_certain = e->was_certain[row % FAKE_FAMILY] && oracle_row_is_certain(o, row, e->known_us);
+        bool is_certain =
+            e->was_certain[row % FAKE_FAMILY] && oracle_row_is_certain(o, row, evaluation_known_us(e, row));
         if (is_certain && (fake_tuples_differ(&wanted, &got) & parts & ~columns_kept_while_hidden(t)) != 0) {
             oracle_fail(o, row, "call %u finds %s, but single statements make %s", e->call->number,
                 fake_tuple_describe(&got).chars, fake_tuple_describe(&wanted).chars);

@@ -18,7 +18,7 @@ struct table_call {
     /* Set by the client. */
     struct table_command commands[CALL_COMMANDS_MAX];
     unsigned n;
-    bool is_transaction;
+    bool is_transaction, is_script;
     struct buf text;             /* for the trace */
     struct table_resend *resend; /* owned; NULL: it has no id */
     /* private */
@@ -49,6 +49,7 @@ struct table_calls {
     struct list proposed; /* evaluations that have gone into an entry */
     uint64_t
         redefined[FAKE_TABLES]; /* the last generation that has changed the meaning of a table's commands */
+    uint64_t reshaped;          /* the last generation that has changed more than a maximum age */
 };
 
 void table_calls_init(struct table_calls *calls, struct table_oracle *oracle, struct table_events *events);

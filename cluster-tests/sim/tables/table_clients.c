@@ -107,6 +107,7 @@ static void send_lines(
         buf_printf(&call->text, "%s%s", i == 0 ? names[form] : "; ", lines[i].data);
     }
     call->is_transaction = form != FORM_SINGLE && form != FORM_FREE;
+    call->is_script = form == FORM_SCRIPT || form == FORM_SLOW_SCRIPT;
     struct sim_resp *requests[CALL_REQUESTS_MAX];
     unsigned n = 0;
     if (!call->is_transaction) {

@@ -104,8 +104,7 @@ bool table_copies_check(struct table_oracle *o, unsigned id)
         struct key_lookup k;
         if (!fake_row_is_possible(o->schema, row) || t->broken || t->unmapped ||
             r->copy == COPY_AWAITS_FLUSH ||
-            (r->changed_us != 0 &&
-                r->changed_us >= table_ages_known_us(s->node, o->schema, row, o->sim->clock.now_us))) {
+            (r->changed_us != 0 && r->changed_us >= table_ages_known_us(s, row, o->sim->clock.now_us))) {
             continue;
         }
         key_lookup(g, fake_row_key(o->schema, row), VIEW_NEWEST, 0, &k);
@@ -113,7 +112,7 @@ bool table_copies_check(struct table_oracle *o, unsigned id)
             (k.entry != NULL && (state_entry_dirty(k.entry) || state_entry_needs_reload(k.entry)))) {
             continue;
         }
-        if (!table_ages_copy_is_old(g, o->schema, row)) {
+        if (!table_ages_copy_is_old(g, row)) {
             check_clean_copy(o, g, row);
         }
         /* SQL has hidden the row before a new expiry reached it. The cache has seen the other order. */

@@ -101,7 +101,7 @@ static void run_statement(
         if (fake_row_is_possible(schema, row) && fake_tuples_differ(&before.all[row], now) != 0) {
             sim_trace(sim, "%s: SQL makes it %s", oracle_key(w->oracle, row), fake_tuple_describe(now).chars);
             sim->result->foreign_writes++;
-            if (fake_table_of(schema, row)->max_age_ms == 0) {
+            if (fake_table_of(&sim->db.content.schema, row)->max_age_ms == 0) {
                 fake_changes_add(&sim->db.changes, i, fake_row_table(row) + 1,
                     whole_table ? bytes_of(NULL, 0) : fake_row_key(schema, row));
             }

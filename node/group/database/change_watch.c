@@ -214,7 +214,9 @@ static void watch_count_lag(struct change_watch *w, const struct group_context *
         w->known_ms = 1;
         return;
     }
-    if (claimed == NULL || !watch_has_triggers(w)) {
+    /* When wb.map has removed the last trigger, the lag runs on until the copies of its table are checked. */
+    if (claimed == NULL ||
+        (!watch_has_triggers(w) && (w->known_ms == 0 || w->ops->reflected_ms(w->host) == UINT64_MAX))) {
         w->known_ms = 0;
         groups->heard_ms = groups->now_ms;
         return;

@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "node/group/database/change_watch.h"
 #include "node/group/group_context.h"
 #include "proto/base/alloc.h"
 
@@ -45,41 +44,24 @@ void copy_ages_forget(struct copy_ages *a)
     memset(a->silent_since_ms, 0, sizeof a->silent_since_ms);
 }
 
-/* The mappings whose copies the watch may fail to correct, by map.index. */
-static uint64_t find_switching_maps(const struct group_context *g)
+uint64_t copy_ages_switching_maps(const struct group_context *g)
 {
     if (!g->leader_ready || g->siblings == NULL || g->siblings->heard_ms == 0) {
         return 0;
     }
     static_assert(MAPS_MAX <= 64);
-    return g->ages.outdated_maps | g->ages.unrefreshed_maps;
+    return g->ages.database_generation > maps_generation(g->state.maps) ? UINT64_MAX : g->ages.misfit_maps;
 }
 
 bool copy_ages_apply_to(const struct group_context *g, const struct map *map)
 {
-    return map_has_max_age(map) || (map != NULL && (find_switching_maps(g) >> map->index & 1) != 0 &&
+    return map_has_max_age(map) || (map != NULL && (copy_ages_switching_maps(g) >> map->index & 1) != 0 &&
                                        map->kind->read_back && !map_allows(map, MAP_USE_MEMBERS));
 }
 
 bool copy_ages_apply(const struct group_context *g)
 {
-    return maps_have_max_age(g->state.maps) || find_switching_maps(g) != 0;
-}
-
-void copy_ages_remap(struct group_context *g, const struct maps *maps)
-{
-    const struct maps *old = g->state.maps;
-    uint64_t unrefreshed = 0;
-    for (uint32_t i = 0; i < maps_count(maps); i++) {
-        for (uint32_t j = 0; j < maps_count(old); j++) {
-            if (old->all[j].def->id == maps->all[i].def->id && !map_has_max_age(&maps->all[i]) &&
-                (map_has_max_age(&old->all[j]) || (g->ages.unrefreshed_maps >> j & 1) != 0)) {
-                unrefreshed |= UINT64_C(1) << i;
-            }
-        }
-    }
-    g->ages.unrefreshed_maps = unrefreshed;
-    g->ages.outdated_maps = 0;
+    return maps_have_max_age(g->state.maps) || copy_ages_switching_maps(g) != 0;
 }
 
 static struct copy_age *find_in_any_epoch(const struct copy_ages *a, struct bytes key, uint64_t hash)
@@ -97,8 +79,8 @@ void copy_ages_confirm(struct group_context *g, const struct load *load)
 {
     struct copy_ages *a = &g->ages;
     const struct bytes key = load->key;
-    const struct map *map = copy_ages_apply(g) ? maps_find(g->state.maps, key) : NULL;
-    if (!copy_ages_apply_to(g, map)) {
+    const struct map *map = maps_have_max_age(g->state.maps) ? maps_find(g->state.maps, key) : NULL;
+    if (!map_has_max_age(map)) {
         return;
     }
     const uint64_t hash = bytes_hash(key, g->config.hash_seed);
@@ -116,7 +98,7 @@ void copy_ages_confirm(struct group_context *g, const struct load *load)
     }
     list_push_back(&a->all, &age->link);
     age->sent = load->sent;
-    age->max_age_ms = map_has_max_age(map) ? map->def->max_age_ms : WATCH_PROMISE_MS;
+    age->max_age_ms = map->def->max_age_ms;
     age->epoch = a->epoch;
     a->confirmations++;
     if (overlay_find(&g->overlay, key) != NULL) {
@@ -166,7 +148,7 @@ const struct copy_age *copy_ages_use(struct group_context *g, struct bytes key)
 
 bool copy_ages_need_pending(const struct group_context *g, const struct map *map)
 {
-    return copy_ages_apply_to(g, map) && overlay_newest_upto(&g->overlay, g->ages.pending_seq) != NULL;
+    return map_has_max_age(map) && overlay_newest_upto(&g->overlay, g->ages.pending_seq) != NULL;
 }
 
 static void load_wanted_copies(struct group_context *g)

@@ -8,8 +8,8 @@
  * A copy that is used in the second half of its time is loaded in the background, together with others. So a
  * row that is in use never gets too old, and a row that nobody uses is not loaded again.
  *
- * While wb.map switches a table between triggers and a maximum age, the watch cannot be relied on, and a row
- * with unflushed writes cannot be dropped. So the table then has the watch's promise as its maximum age. */
+ * If loads show that the database has newer mappings, any table may have lost its triggers, and its rows with
+ * unflushed writes cannot be dropped. Until the mappings arrive, all its copies count as too old. */
 #ifndef WB_NODE_COPY_AGES_H
 #define WB_NODE_COPY_AGES_H
 
@@ -42,20 +42,19 @@ struct copy_ages {
     uint64_t silent_since_ms[MAPS_MAX];
     /* A load has confirmed a pending write of a proposal up to this one. The applied copy may be older. */
     uint64_t pending_seq;
-    /* Bits by map.index. Loads have shown that these mappings may be outdated, and so their triggers gone. */
-    uint64_t outdated_maps;
-    uint64_t unrefreshed_maps; /* these have lost their maximum age, and their dirty rows await a refresh */
+    uint64_t database_generation; /* of the mappings, by the last load that was answered */
+    uint64_t misfit_maps;         /* bits by map.index: since then, a load has found the table altered */
 };
 
 void copy_ages_init(struct copy_ages *a);
 void copy_ages_deinit(struct copy_ages *a);
 /* Make all copies too old. */
 void copy_ages_forget(struct copy_ages *a);
-/* Do the copies of @map (may be NULL) have a maximum age now? Do those of any mapping? */
+/* The mappings whose copies the watch may fail to correct now, as bits by map.index. */
+uint64_t copy_ages_switching_maps(const struct group_context *g);
+/* Must a request ask for the age of a copy of @map (may be NULL)? For that of any copy? */
 bool copy_ages_apply_to(const struct group_context *g, const struct map *map);
 bool copy_ages_apply(const struct group_context *g);
-/* The mappings are about to become @maps. */
-void copy_ages_remap(struct group_context *g, const struct maps *maps);
 /* The newest copy of the key of @load has all that the load has read, or cannot be used until it has. */
 void copy_ages_confirm(struct group_context *g, const struct load *load);
 /* Call these when loads of @map are sent, and when some have ended. */

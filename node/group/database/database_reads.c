@@ -40,7 +40,8 @@ bool database_is_ahead(const struct group_context *g, const struct load_result *
 
 bool database_check_maps(struct group_context *g, const struct load_result *result, uint32_t maps_changes)
 {
-    g->ages.outdated_maps = result->maps_generation > maps_generation(g->state.maps) ? UINT64_MAX : 0;
+    g->ages.database_generation = result->maps_generation;
+    g->ages.misfit_maps = 0;
     if (result->maps_generation != maps_generation(g->state.maps)) {
         flush_session_check_maps(&g->flush);
         return false;

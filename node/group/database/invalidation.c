@@ -381,9 +381,6 @@ void invalidation_turn(struct invalidation *inv)
     if (!inv->sweeping && !inv->sweep_later) {
         inv->context->doubts_copies = false;
     }
-    if (inv->context->ages.unrefreshed_maps != 0 && invalidation_heard_ms(inv) > HEARD_UNKNOWN_MS) {
-        inv->context->ages.unrefreshed_maps = 0;
-    }
 }
 
 void invalidation_deinit(struct invalidation *inv)
@@ -399,10 +396,9 @@ void invalidation_on_outdated(struct invalidation *inv)
     copy_ages_forget(&inv->context->ages); /* with the loads that were planned for them */
     inv->drops_outdated = true;
     inv->outdated_cursor = 0;
-    /* After a rewind, retained copies are dirty again, with columns of the lost time. */
-    if (inv->rewinds != inv->context->state.rewinds.n || inv->context->ages.unrefreshed_maps != 0) {
+    if (inv->rewinds != inv->context->state.rewinds.n) {
         inv->rewinds = inv->context->state.rewinds.n;
-        sweep_for_dirty_rows(inv);
+        sweep_for_dirty_rows(inv); /* retained copies are dirty again, with columns of the lost time */
     }
 }
 

@@ -347,7 +347,7 @@ void read_through_on_failed(struct read_through *t, uint64_t token, const struct
     struct load_batch *batch = loads_remove_batch(&g->loads, token);
     if (batch != NULL && error->class == FLUSH_ERROR_MAPS) {
         if (batch->map != NULL && batch->maps_changes == g->maps_changes) {
-            g->ages.outdated_maps |= UINT64_C(1) << batch->map->index;
+            g->ages.misfit_maps |= UINT64_C(1) << batch->map->index;
         }
         flush_session_check_maps(&g->flush);
         load_batch_postpone(t, batch, error->message);

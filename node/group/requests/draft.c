@@ -12,8 +12,9 @@
 struct draft {
     struct transaction t;
     struct write_set reads;
-    uint32_t maps_changes; /* group_context.maps_changes when the draft began */
-    uint32_t row_waits;    /* likewise, of its request */
+    uint32_t maps_changes;   /* group_context.maps_changes when the draft began */
+    uint32_t row_waits;      /* likewise, of its request */
+    uint64_t switching_maps; /* of other mappings, the draft has not noted whether it goes by their copies */
 };
 
 enum status transaction_pause(struct transaction *t)
@@ -31,6 +32,7 @@ struct transaction *transaction_draft_create(struct group_request *r)
     d->t.reads = &d->reads;
     d->maps_changes = d->t.context->maps_changes;
     d->row_waits = r->progress.row_waits;
+    d->switching_maps = copy_ages_switching_maps(d->t.context);
     return &d->t;
 }
 
@@ -82,7 +84,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
 {
     const struct draft *d = list_entry((uintptr_t)draft, struct draft, t);
     if (d->maps_changes != t->context->maps_changes || d->row_waits != t->request->progress.row_waits ||
-        draft->lacks_keys) {
+        (copy_ages_switching_maps(t->context) & ~d->switching_maps) != 0 || draft->lacks_keys) {
         return false;
     }
     for (uint32_t i = 0; i < d->reads.n; i++) {

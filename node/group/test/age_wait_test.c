@@ -434,6 +434,25 @@ TABLES_TEST(the_same_holds_if_the_migration_has_also_renamed_a_column, {WATCHED_
     end_switch(f, &host);
 }
 
+TABLES_TEST(a_script_that_began_with_the_triggers_runs_again, {WATCHED_PAGES})
+{
+    struct group_host host;
+    struct call c;
+    begin_switch(f, &host, (struct test_table[]){{PAGES}, {0}});
+    call_begin_draft(f, &c, "hdel page:7 title -");
+    start_refresh(f);
+    loader_answer_row(f, "title 100 views 1", last_batch(f));
+    group_resume(&c.r);
+    fixture_turn(f);
+    assert_non_null(c.draft);
+    group_resume(&c.r);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_false(c.done);
+    fixture_depose(f);
+    end_switch(f, &host);
+}
+
 TABLES_TEST(new_triggers_are_trusted_only_after_the_refresh_of_dirty_rows, {PAGES})
 {
     struct group_host host;

@@ -270,6 +270,16 @@ WATCH_TEST(so_is_a_row_that_has_changed_and_was_added_to_during_its_load)
     assert_lag_lasts_until_refresh(w);
 }
 
+WATCH_TEST(the_lag_outlasts_the_last_trigger_until_dirty_rows_are_refreshed)
+{
+    struct world *w = *state;
+    make_dirty_row(w);
+    w->answer.triggers = (struct change_triggers){0};
+    w->answer.missed = true;
+    tell(w, 11, 5, NULL, 0);
+    assert_lag_lasts_until_refresh(w);
+}
+
 WATCH_TEST(a_new_leader_refreshes_its_dirty_rows)
 {
     struct world *w = *state;

@@ -135,6 +135,7 @@ static void call_run_steps(struct call *c, struct transaction *t)
         } else if (step_is(step, "hdel")) {
             const struct transaction_change change = {.fields = step->words + 2, .n_fields = 1, .step = 1};
             uint32_t removed;
+            transaction_go_by_copy(t, key);
             transaction_get(t, key, &now);
             transaction_update(
                 t, key, VALUE_HASH, value_hash_remove(now.value, change.fields, 1, &removed), 0, &change);
