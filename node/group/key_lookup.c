@@ -1,5 +1,10 @@
 #include "node/group/key_lookup.h"
 
+static bool view_is_leaders(enum key_view view)
+{
+    return view == VIEW_NEWEST || view == VIEW_WRITER;
+}
+
 /* Does @e show what the database has, or will have after the flush? */
 static bool entry_is_current(const struct group_context *g, const struct state_entry *e)
 {
@@ -78,7 +83,7 @@ static void lookup_collection(
     const struct group_context *g, struct bytes key, enum key_view view, struct key_lookup *out)
 {
     enum { TERM_SHIFT = 42, GROUP_SHIFT = 34 };
-    struct collection *c = view == VIEW_NEWEST ? collections_find(&g->collections, key) : NULL;
+    struct collection *c = view_is_leaders(view) ? collections_find(&g->collections, key) : NULL;
     *out = (struct key_lookup){.state = KEY_NOT_LOADED, .now.version_known = true, .entry = g->absence};
     if (c != NULL && c->state == COLLECTION_READY) {
         out->state = c->value != NULL ? KEY_PRESENT : KEY_ABSENT;
@@ -106,7 +111,7 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
     }
     out->collection = NULL;
     out->entry = state_find(&g->state, key);
-    out->pending = view == VIEW_NEWEST ? overlay_find(&g->overlay, key) : NULL;
+    out->pending = view_is_leaders(view) ? overlay_find(&g->overlay, key) : NULL;
     /* A key that is being loaded stays unknown: else a request could overtake one that waits for the load. */
     if (out->entry == NULL && out->pending == NULL &&
         ((group_filter_lacks(g, key) && loads_find(&g->loads, key) == NULL) ||
@@ -132,5 +137,9 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
     /* A missing key keeps the version of its last write, by which WATCH notices a delete. */
     out->now =
         (struct transaction_value){.version_known = out->now.version_known, .version = out->now.version};
-    out->now.null_row = out->pending == NULL && out->entry->absent && out->entry->null_row;
+    if (out->pending == NULL && out->entry->null_row) {
+        const uint64_t expires_at_ms = state_entry_row_expires_at_ms(out->entry);
+        out->now.null_row = expires_at_ms == 0 || expires_at_ms > stamp_ms;
+        out->state = !out->now.null_row && view == VIEW_WRITER ? KEY_MAYBE_EXPIRED : KEY_ABSENT;
+    }
 }

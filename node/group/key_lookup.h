@@ -7,7 +7,10 @@
 #include "node/group/requests/transaction.h"
 
 enum key_view {
-    VIEW_NEWEST,  /* the leader's view: the key's newest pending write, else as VIEW_APPLIED */
+    VIEW_NEWEST, /* the leader's view: the key's newest pending write, else as VIEW_APPLIED */
+    /* Likewise. But an expired row whose value is NULL must be deleted, or the new value would expire with
+     * it. For others, such a row is no key, and stays. */
+    VIEW_WRITER,
     VIEW_APPLIED, /* the applied entry, unless the row in the database may differ from it */
     VIEW_STALE,   /* the applied entry, unless it is blind; an expired key is KEY_ABSENT */
 };
@@ -37,6 +40,11 @@ struct key_lookup {
  * memory nor the key filter has. A mapped collection has only the leader's view. */
 void key_lookup(const struct group_context *g, struct bytes key, enum key_view view, uint64_t stamp_ms,
     struct key_lookup *out);
+
+static inline enum key_view key_view_of(const struct group_request *r)
+{
+    return r->stale ? VIEW_STALE : request_is_read_only(r) ? VIEW_NEWEST : VIEW_WRITER;
+}
 
 /* Must the key be loaded before a request may read it? */
 static inline bool key_must_load(const struct key_lookup *k)

@@ -356,13 +356,26 @@ static struct state_entry *oldest_absence(const struct state *s)
     return list_entry(s->keys.absent.next, struct state_entry, link);
 }
 
+static void limit_absences(struct state *s)
+{
+    if (s->keys.absences > STATE_ABSENCES_MAX) {
+        state_drop(s, oldest_absence(s));
+    }
+}
+
 void state_put_absent(struct state *s, struct bytes key)
 {
     if (state_find(s, key) == NULL) {
-        state_add_absence(s, key);
-        if (s->keys.absences > STATE_ABSENCES_MAX) {
-            state_drop(s, oldest_absence(s));
-        }
+        state_add_absence(s, key, false);
+        limit_absences(s);
+    }
+}
+
+void state_put_null_row(struct state *s, struct bytes key, uint64_t expires_at_ms)
+{
+    if (state_find(s, key) == NULL) {
+        entry_expiry_part(state_add_absence(s, key, true))->at_ms = expires_at_ms;
+        limit_absences(s);
     }
 }
 

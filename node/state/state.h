@@ -428,6 +428,8 @@ void state_put_clean(struct state *s, struct bytes key, uint8_t type, struct val
     uint64_t expires_at_ms);
 /* Remember that PostgreSQL has no row for @key. Ignored if the key has an entry. */
 void state_put_absent(struct state *s, struct bytes key);
+/* Likewise, for a row whose value is NULL. */
+void state_put_null_row(struct state *s, struct bytes key, uint64_t expires_at_ms);
 /* Forget @e, a clean entry or an absence. @e must not be retained. */
 void state_forget(struct state *s, struct state_entry *e);
 /* Evict clean entries, in the order of evict.h, then absences, until @bytes of memory are free or nothing is

@@ -24,7 +24,7 @@ static bool value_fits_inside(size_t key_len, size_t value_len)
 
 static size_t entry_size(size_t key_len, bool has_value, size_t value_len, bool expires)
 {
-    size_t size = entry_value_offset(key_len, has_value && expires);
+    size_t size = entry_value_offset(key_len, expires);
     if (has_value && value_fits_inside(key_len, value_len)) {
         size += sizeof(struct value) + value_len;
     } else if (has_value) {
@@ -35,12 +35,14 @@ static size_t entry_size(size_t key_len, bool has_value, size_t value_len, bool 
 
 static size_t entry_size_with(size_t key_len, const struct value *value, uint64_t expires_at_ms)
 {
-    return entry_size(key_len, value != NULL, value != NULL ? value->len : 0, expires_at_ms != 0);
+    return entry_size(
+        key_len, value != NULL, value != NULL ? value->len : 0, value != NULL && expires_at_ms != 0);
 }
 
 size_t state_entry_size(const struct state_entry *e)
 {
-    return entry_size(e->key_len, e->has_value, state_entry_value_len(e), e->expires);
+    return entry_size(
+        e->key_len, e->has_value, state_entry_value_len(e), (e->has_value && e->expires) || e->null_row);
 }
 
 static struct state_entry *entry_alloc(struct state *s, size_t size)
@@ -247,12 +249,16 @@ struct state_entry *state_add(
     return entry_create(s, key, entry_size_with(key.len, value, expires_at_ms));
 }
 
-void state_add_absence(struct state *s, struct bytes key)
+struct state_entry *state_add_absence(struct state *s, struct bytes key, bool null_row)
 {
-    struct state_entry *e = entry_create(s, key, entry_size_with(key.len, NULL, 0));
+    struct state_entry *e = entry_create(s, key, entry_size(key.len, false, 0, null_row));
+    s->memory.bytes -= state_entry_bytes(e);
+    e->null_row = null_row;
+    s->memory.bytes += state_entry_bytes(e);
     e->absent = true;
     list_push_back(&s->keys.absent, &e->link);
     s->keys.absences++;
+    return e;
 }
 
 /* Free @e, whose value is @value. If the value is inside the entry, the allocation lives until the value's
@@ -358,7 +364,7 @@ static struct state_entry *entry_move(struct state *s, struct state_entry *old, 
 {
     struct state_entry *e = entry_alloc(s, size);
     struct pool_mark mark = e->mark;
-    memcpy(e, old, entry_value_offset(old->key_len, old->expires));
+    memcpy(e, old, entry_value_offset(old->key_len, old->expires || old->null_row));
     e->mark = mark;
     state_table_replace(s->table, old, e);
     if (e->expires) {
@@ -456,6 +462,7 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     e->type = type;
     e->version = version;
     s->memory.bytes -= state_entry_bytes(e);
+    e->null_row = false;
     e = entry_set_content(s, e, value, value != NULL ? expires_at_ms : 0); /* a tombstone does not expire */
     s->memory.bytes += state_entry_bytes(e);
     return e;

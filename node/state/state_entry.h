@@ -69,7 +69,8 @@ struct state_entry {
     bool has_value : 1; /* false: a tombstone, or absent */
     bool value_inside : 1;
     bool absent : 1;
-    /* Only in an absence: the row of a string mapping exists, but its value column is NULL. */
+    /* Only in an absence: the row of a string mapping exists, but its value column is NULL. The entry has
+     * that row's entry_expiry, but is not in state.keys.expiring. */
     bool null_row : 1;
     /* local: another program may have changed the row. Set only in retained entries that are not dirty. */
     bool maybe_changed : 1;
@@ -174,6 +175,11 @@ static inline bool state_entry_is_head(const struct state_entry *e)
 static inline uint64_t state_entry_expires_at_ms(const struct state_entry *e)
 {
     return e->expires ? entry_expiry_part(e)->at_ms : 0;
+}
+/* Likewise, but also for a `null_row`. */
+static inline uint64_t state_entry_row_expires_at_ms(const struct state_entry *e)
+{
+    return e->expires || e->null_row ? entry_expiry_part(e)->at_ms : 0;
 }
 static inline bool state_entry_expired(const struct state_entry *e, uint64_t stamp_ms)
 {

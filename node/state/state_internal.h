@@ -50,7 +50,7 @@ void state_move(struct state *to, struct state *from);
  * @expires_at_ms, which the caller passes to state_assign next. */
 struct state_entry *state_add(
     struct state *s, struct bytes key, const struct value *value, uint64_t expires_at_ms);
-void state_add_absence(struct state *s, struct bytes key);
+struct state_entry *state_add_absence(struct state *s, struct bytes key, bool null_row);
 void state_entries_free_all(struct state *s);
 /* Move a few thousand entries at most, to free blocks of sparse pools. Entries of other sizes can then use
  * that memory. */

@@ -182,6 +182,36 @@ APP_TEST(expired_rows_are_deleted_in_memory_or_not)
     cache(a, "EXISTS user:2", "0");
 }
 
+APP_TEST(a_row_whose_value_is_null_has_its_expiry_like_any_other)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE hits (id int PRIMARY KEY, n int, until timestamptz);"
+                  "SELECT wb.map('hits:<id>', 'hits', value => 'n', adds => '{n}', expires => 'until')");
+    app_pause_flush(a, true);
+    sql(a,
+        "INSERT INTO hits SELECT i, NULL,"
+        " CASE WHEN i <= 3 THEN timestamptz '2100-01-01' ELSE '2001-01-01' END"
+        " FROM generate_series(1, 6) AS i",
+        "");
+    cache(a, "INCR hits:1", "1");
+    cache(a, "EXPIRETIME hits:1", "4102444800");
+    cache(a, "WB.ADD hits:2 n 2", "OK");
+    cache(a, "EXPIRETIME hits:2", "4102444800");
+    cache(a, "SET hits:3 3 KEEPTTL", "OK");
+    cache(a, "PERSIST hits:3", "1");
+    cache(a, "INCRBY hits:4 4", "4");
+    cache(a, "WB.ADD hits:5 n 5", "OK");
+    app_pause_flush(a, false);
+    sql(a, "INSERT INTO hits VALUES (7, NULL, now() + '0.5 s')", "");
+    cache(a, "EXISTS hits:6", "0");
+    cache(a, "EXISTS hits:7", "0");
+    sql_soon(a, "SELECT until < now() - interval '0.1 s' FROM hits WHERE id = 7", "t");
+    cache(a, "INCRBY hits:7 7", "7");
+    all_flushed(a);
+    sql(a, "SELECT id, n, until IS NULL FROM hits ORDER BY id",
+        "1|1|f 2|2|f 3|3|t 4|4|t 5|5|t 6|NULL|f 7|7|t");
+}
+
 APP_TEST(a_row_whose_expiry_others_have_extended_stays)
 {
     struct app *a = *state;

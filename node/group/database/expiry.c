@@ -28,6 +28,16 @@ enum {
 
 /* ---- Keys in memory ---- */
 
+static enum key_view view_of_waiting_requests(const struct load *load)
+{
+    list_for_each (it, next, &load->waits) {
+        if (key_view_of(list_entry(it, struct load_wait, of_load)->request) == VIEW_WRITER) {
+            return VIEW_WRITER;
+        }
+    }
+    return VIEW_NEWEST;
+}
+
 void expiry_on_loaded(struct open_entry *entry, const struct load_batch *batch)
 {
     uint64_t stamp_ms = group_stamp(entry->context);
@@ -39,7 +49,7 @@ void expiry_on_loaded(struct open_entry *entry, const struct load_batch *batch)
             continue;
         }
         struct key_lookup k;
-        key_lookup(entry->context, load->key, VIEW_NEWEST, stamp_ms, &k);
+        key_lookup(entry->context, load->key, view_of_waiting_requests(load), stamp_ms, &k);
         if (key_must_expire(&k) && row_order_may_expire(entry->rounds, k.entry, !list_empty(&load->waits))) {
             /* If the log has no room, the key is loaded again later. */
             open_entry_expire_key(entry, load->key);

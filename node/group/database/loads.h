@@ -31,22 +31,29 @@ struct load {
     bool dead;
     bool written; /* dead because of a write; the key is known now, but requests may still wait */
     bool invalidated;
-    uint64_t heard_ms;          /* siblings.heard_ms when it was invalidated first */
-    bool unusable;              /* dead, and its row cannot even be merged into a dirty copy */
-    bool reloads;               /* held until a Reload with its row has applied */
-    uint64_t held_for_index;    /* of the Reload or Forget for which it is held */
-    bool confirms_delete;       /* it is repeated because it found no row; writes of the key wait */
-    bool collects;              /* in loads.collecting */
-    uint8_t postponed;          /* how often it was postponed */
-    const struct load_row *row; /* set only while the answer is handled; NULL: there is no row */
-    bool null_row;              /* set like `row`: the row exists, but its mapped value is NULL */
-    uint8_t absence;            /* likewise: ABSENCE_*, if the row is marked as deleted; else 0 */
-    struct bytes hidden_value;  /* likewise: the value of that row, if some of it survives an undelete */
-    bool differs;               /* the row differs from the entry in memory */
-    uint64_t old_version;       /* version of that entry */
+    uint64_t heard_ms;           /* siblings.heard_ms when it was invalidated first */
+    bool unusable;               /* dead, and its row cannot even be merged into a dirty copy */
+    bool reloads;                /* held until a Reload with its row has applied */
+    uint64_t held_for_index;     /* of the Reload or Forget for which it is held */
+    bool confirms_delete;        /* it is repeated because it found no row; writes of the key wait */
+    bool collects;               /* in loads.collecting */
+    uint8_t postponed;           /* how often it was postponed */
+    const struct load_row *row;  /* set only while the answer is handled; NULL: there is no row */
+    bool null_row;               /* set like `row`: the row exists, but its mapped value is NULL */
+    uint64_t null_expires_at_ms; /* of such a row, also if it has expired, and so is no `null_row` */
+    uint8_t absence;             /* likewise: ABSENCE_*, if the row is marked as deleted; else 0 */
+    struct bytes hidden_value;   /* likewise: the value of that row, if some of it survives an undelete */
+    bool differs;                /* the row differs from the entry in memory */
+    uint64_t old_version;        /* version of that entry */
     struct bytes key;
     uint8_t key_data[];
 };
+
+/* Has @load found a row whose value is NULL, expired or not? */
+static inline bool load_found_null_value(const struct load *load)
+{
+    return load->null_row || load->null_expires_at_ms != 0;
+}
 
 /* A request that waits for a load. */
 struct load_wait {

@@ -237,11 +237,11 @@ static void apply_loaded_row(struct group_context *g, struct load *load, const s
     } else if (row != NULL) {
         state_put_clean(&g->state, row->key, row->type, value_create(row->value), database_row_version(row),
             row->expires_at_ms);
+    } else if (e == NULL && load_found_null_value(load)) {
+        state_put_null_row(&g->state, load->key, load->null_expires_at_ms);
     } else if (e == NULL) {
         state_put_absent(&g->state, load->key);
-        e = state_find(&g->state, load->key);
-        e->null_row = load->null_row;
-        e->type = load->absence;
+        state_find(&g->state, load->key)->type = load->absence;
     }
 }
 
@@ -253,6 +253,7 @@ static void note_null_rows(
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);
         load->null_row = false;
+        load->null_expires_at_ms = 0;
         load->absence = 0;
         load->hidden_value = bytes_of(NULL, 0);
     }
@@ -265,6 +266,7 @@ static void note_null_rows(
             load->absence = has_expired ? ABSENCE_LAPSED : ABSENCE_HIDDEN;
         } else if (load != NULL) {
             load->null_row = !has_expired;
+            load->null_expires_at_ms = row->expires_at_ms;
         }
     }
 }

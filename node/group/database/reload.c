@@ -362,9 +362,9 @@ static void reload_retained(struct state_entry *e, struct load *load, struct rel
     INVARIANT(!state_entry_dirty(e) && overlay_find(&pending->queue->context->overlay, load->key) == NULL);
     const struct load_row *row = load->row;
     if (!e->has_value &&
-        (load->null_row || (row == NULL && tombstone_may_mislead(state_entry_row(e), load)))) {
+        (load_found_null_value(load) || (row == NULL && tombstone_may_mislead(state_entry_row(e), load)))) {
         /* Have the retained delete (tombstone) forgotten. It cannot record whether the row exists, with a
-         * NULL value or marked as deleted; the entry that the next load makes (state_put_absent) can. */
+         * NULL value or marked as deleted; the entry that the next load makes can. */
         e->maybe_changed = load->differs = true;
         load->old_version = e->version;
         return;

@@ -443,7 +443,7 @@ static bool wait_for_loads(
     for (uint32_t i = 0; i < r->n; i++) {
         struct key_lookup k;
         if (only == NULL) {
-            key_lookup(g, request_key(r, i), r->stale ? VIEW_STALE : VIEW_NEWEST, stamp_ms, &k);
+            key_lookup(g, request_key(r, i), key_view_of(r), stamp_ms, &k);
         }
         enum load_need need = find_load_need(g, r, i, only != NULL ? only : &k);
         bool only_checks_maps = need == LOAD_NOT_NEEDED && r->progress.checks_maps && r->progress.loads == 0;

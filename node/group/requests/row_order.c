@@ -74,7 +74,7 @@ bool row_order_may_expire(struct flush_rounds *f, const struct state_entry *e, b
         return true;
     }
     const bool is_guarded = group_guards_cascades(g) && map_starts_cascades(map);
-    const bool follows_round = state_entry_expires_at_ms(e) <= round->ended_stamp_ms;
+    const bool follows_round = state_entry_row_expires_at_ms(e) <= round->ended_stamp_ms;
     if ((follows_round && (!is_guarded || f->guards.permit.round != 0)) ||
         flush_rounds_are_skipped(f, ROUND_FLUSH)) {
         return true;

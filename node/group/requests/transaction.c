@@ -297,13 +297,15 @@ void transaction_rely_on_type(struct transaction *t)
     t->request->progress.relies_on_type = true;
 }
 
-/* The expiry that @row keeps if @t has deleted its key, and now writes it without one; else 0. */
-static uint64_t find_expiry_of_replaced_row(struct transaction *t, const struct row_write *row)
+/* The expiry that @row keeps if its absent key is written without one; else 0. The row is still there if its
+ * value is NULL, or if @t has only just deleted it. */
+static uint64_t find_kept_expiry(struct transaction *t, const struct row_write *row)
 {
-    if (row->replaced == NULL || !row->map->def->expires_by_default) {
+    if (!row->null_row && (row->replaced == NULL || !row->map->def->expires_by_default)) {
         return 0;
     }
-    return transaction_lookup(t, row->key)->now.expires_at_ms;
+    const struct key_lookup *k = transaction_lookup(t, row->key);
+    return k->now.null_row ? state_entry_row_expires_at_ms(k->entry) : k->now.expires_at_ms;
 }
 
 static bool update_mapped_row(struct transaction *t, const struct map *map, struct update *u)
@@ -342,7 +344,7 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
     }
     u->value = row.value;
     if (u->expires_at_ms == 0 && (row.changed_columns & CHANGED_EXPIRY) == 0) {
-        u->expires_at_ms = find_expiry_of_replaced_row(t, &row);
+        u->expires_at_ms = find_kept_expiry(t, &row);
     }
     transaction_await_merge(t, &row);
     const bool follows_write = update_deletes(t, u) && transaction_keep_before_delete(t, map, u->key);
@@ -508,7 +510,7 @@ static bool transaction_write_addition(
     }
     transaction_await_merge(t, row);
     if (expires_at_ms == 0) {
-        expires_at_ms = find_expiry_of_replaced_row(t, row);
+        expires_at_ms = find_kept_expiry(t, row);
     }
     struct transaction_write *w = write_set_put(&t->writes, row->key, row->value, row->type, expires_at_ms);
     w->put = w->partial = true;

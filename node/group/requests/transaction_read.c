@@ -7,7 +7,7 @@ const struct key_lookup *transaction_lookup(struct transaction *t, struct bytes 
 {
     const bool is_only_key = transaction_is_only_key(t, key);
     if (!t->lookup_cached || !is_only_key) {
-        key_lookup(t->context, key, t->request->stale ? VIEW_STALE : VIEW_NEWEST, t->stamp_ms, &t->lookup);
+        key_lookup(t->context, key, key_view_of(t->request), t->stamp_ms, &t->lookup);
         t->lookup_cached = is_only_key;
     }
     return &t->lookup;

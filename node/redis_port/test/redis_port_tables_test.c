@@ -662,13 +662,26 @@ TEST_WITH(a_row_whose_string_is_null_is_a_row_unless_it_has_expired, setup, tear
     t->map.has_is_string = t->map.is_string = 1;
     t->map.n_fields = 2;
     t->map.creates = 0;
+    t->map.sql_expires = TEXT("until");
     remap(t, true);
     const struct redis_call_of_test *call = send_waiting(t, "SET user:1 a");
     answer_null_row(t, 5);
     assert_begins((const char *)call->reply.data, "-ERR users has no such row");
+    assert_sends(t, "user:1 expired;");
+    commit(t, true);
+    invalidate_user(t); /* others have inserted such a row again */
+    call = send_waiting(t, "SET user:1 a");
+    answer_null_row(t, 5);
+    answer_null_row(t, 5);
+    assert_begins((const char *)call->reply.data, "-ERR users has no such row");
+    assert_sends(t, "user:1 expired;");
+    commit(t, true);
+    t->map.sql_expires = NULL;
+    remap(t, true);
     invalidate_user(t);
     call = send_waiting(t, "SET user:1 a");
     answer_null_row(t, 0);
+    answer_null_row(t, 0); /* after the retained delete is forgotten */
     assert_reply(call, "+OK\r\n");
     assert_sends(t, "user:1 name=a;");
 

@@ -123,7 +123,9 @@ static void make_sparse(struct state *s, int len, uint64_t expires_at_ms)
 {
     char room[20];
     for (uint32_t i = 0; i < SPARSE_KEYS; i++) {
-        if (len < 0) {
+        if (len < 0 && expires_at_ms != 0) {
+            state_put_null_row(s, numbered_key(i, room), expires_at_ms);
+        } else if (len < 0) {
             state_put_absent(s, numbered_key(i, room));
         } else {
             state_put_clean(s, numbered_key(i, room), VALUE_STRING, filled(len, (char)i), 1, expires_at_ms);
@@ -154,7 +156,9 @@ TEST(compaction_frees_the_room_of_dropped_keys_and_keeps_the_order_of_eviction)
         state_check_invariants(&s);
         for (uint32_t i = 0; i < SPARSE_KEYS; i += KEPT_EACH) {
             char room[20];
-            assert_filled(state_entry_value(state_find(&s, numbered_key(i, room))), len, (char)i);
+            const struct state_entry *e = state_find(&s, numbered_key(i, room));
+            assert_filled(state_entry_value(e), len, (char)i);
+            assert_int_equal(state_entry_row_expires_at_ms(e), shape % 2 * 1000);
             assert_int_equal(state_evict(&s, 1), 1);
             assert_null(state_find(&s, numbered_key(i, room)));
         }
