@@ -383,7 +383,7 @@ static enum status replace_state(struct group *group, struct state_restore *succ
     }
     group_filter_uncover(g);
     g->maps_changes++;
-    g->ages.misfit_maps = 0;
+    copy_ages_on_remapped(g);
     memset(g->incremented_fields, 0, sizeof g->incremented_fields);
     return status;
 }

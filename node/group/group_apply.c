@@ -446,7 +446,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
     state_apply_maps(&g->state, maps);
     /* Reset the timers that belong to the old mappings. */
     g->maps_changes++;
-    g->ages.misfit_maps = 0;
+    copy_ages_on_remapped(g);
     memset(g->table_away_until_ms, 0, sizeof g->table_away_until_ms);
     memset(g->incremented_fields, 0, sizeof g->incremented_fields);
     group->reloads.next_at_ms = 0;

@@ -186,6 +186,21 @@ APP_TEST(a_row_that_sql_has_deleted_does_not_pass_on_what_was_set_once)
     sql(a, "SELECT id, title, views FROM posts", "1|b|1");
 }
 
+APP_TEST(a_transaction_does_not_take_a_row_that_sql_has_removed_for_a_soft_deleted_one)
+{
+    struct app *a = *state;
+    app_change(
+        a, POSTS "ALTER TABLE posts ADD gone timestamptz;" MAP_POSTS("max_age => 0.1, deletes => 'gone'"));
+    app_pause_flush(a, true);
+    cache(a, "HINCRBY post:1 views 100", "100");
+    sql(a, "DELETE FROM posts", "");
+    cache_soon(a, "EXISTS post:1", "0");
+    app_pause_flush(a, false);
+    transaction(a, "post:1", (const char *const[]){"EXISTS post:1", "WB.ADD post:1 views 1", NULL}, "0 OK");
+    all_flushed(a);
+    sql(a, "SELECT id, views FROM posts", "1|1");
+}
+
 APP_TEST(a_cached_row_expires_when_sql_says_so)
 {
     struct app *a = *state;

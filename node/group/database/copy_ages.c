@@ -44,19 +44,36 @@ void copy_ages_forget(struct copy_ages *a)
     memset(a->silent_since_ms, 0, sizeof a->silent_since_ms);
 }
 
+void copy_ages_on_remapped(struct group_context *g)
+{
+    g->ages.misfit_maps = 0;
+    g->ages.remapped_ms = g->leader_ready ? g->now_ms : 0;
+}
+
+static uint64_t find_outdated_maps(const struct group_context *g)
+{
+    static_assert(MAPS_MAX <= 64);
+    return g->ages.database_generation > maps_generation(g->state.maps) ? UINT64_MAX : g->ages.misfit_maps;
+}
+
 uint64_t copy_ages_switching_maps(const struct group_context *g)
 {
     if (!g->leader_ready || g->siblings == NULL || g->siblings->heard_ms == 0) {
         return 0;
     }
-    static_assert(MAPS_MAX <= 64);
-    return g->ages.database_generation > maps_generation(g->state.maps) ? UINT64_MAX : g->ages.misfit_maps;
+    return g->ages.remapped_ms != 0 ? UINT64_MAX : find_outdated_maps(g);
 }
 
 bool copy_ages_apply_to(const struct group_context *g, const struct map *map)
 {
     return map_has_max_age(map) || (map != NULL && (copy_ages_switching_maps(g) >> map->index & 1) != 0 &&
                                        map->kind->read_back && !map_allows(map, MAP_USE_MEMBERS));
+}
+
+bool copy_ages_apply_to_key(const struct group_context *g, const struct map *map, struct bytes key)
+{
+    return map_has_max_age(map) || (find_outdated_maps(g) >> map->index & 1) != 0 ||
+           refreshes_heard_of_key_ms(g, key) < g->ages.remapped_ms;
 }
 
 bool copy_ages_apply(const struct group_context *g)
@@ -179,6 +196,9 @@ static bool oldest_age_is_useless(const struct group_context *g)
 void copy_ages_turn(struct group_context *g)
 {
     struct copy_ages *a = &g->ages;
+    if (a->remapped_ms != 0 && (!g->leader_ready || refreshes_heard_ms(&g->refreshes) >= a->remapped_ms)) {
+        a->remapped_ms = 0;
+    }
     for (int i = 0; i < FREED_IN_TURN_MAX && !list_empty(&a->all) && oldest_age_is_useless(g); i++) {
         copy_age_free(a, list_entry(a->all.next, struct copy_age, link));
     }

@@ -9,7 +9,8 @@
  * row that is in use never gets too old, and a row that nobody uses is not loaded again.
  *
  * If loads show that the database has newer mappings, any table may have lost its triggers, and its rows with
- * unflushed writes cannot be dropped. Until the mappings arrive, all its copies count as too old. */
+ * unflushed writes cannot be dropped. Until the mappings arrive, all its copies count as too old. Refreshes
+ * (refresh.h) wait meanwhile, so a row stays too old until its own refresh has ended. */
 #ifndef WB_NODE_COPY_AGES_H
 #define WB_NODE_COPY_AGES_H
 
@@ -44,6 +45,7 @@ struct copy_ages {
     uint64_t pending_seq;
     uint64_t database_generation; /* of the mappings, by the last load that was answered */
     uint64_t misfit_maps;         /* bits by map.index: since then, a load has found the table altered */
+    uint64_t remapped_ms;         /* when the mappings arrived; 0: no refresh from before is left */
 };
 
 void copy_ages_init(struct copy_ages *a);
@@ -55,6 +57,10 @@ uint64_t copy_ages_switching_maps(const struct group_context *g);
 /* Must a request ask for the age of a copy of @map (may be NULL)? For that of any copy? */
 bool copy_ages_apply_to(const struct group_context *g, const struct map *map);
 bool copy_ages_apply(const struct group_context *g);
+/* If so for @map: also for its row @key? */
+bool copy_ages_apply_to_key(const struct group_context *g, const struct map *map, struct bytes key);
+/* The state has got other mappings. */
+void copy_ages_on_remapped(struct group_context *g);
 /* The newest copy of the key of @load has all that the load has read, or cannot be used until it has. */
 void copy_ages_confirm(struct group_context *g, const struct load *load);
 /* Call these when loads of @map are sent, and when some have ended. */

@@ -111,12 +111,12 @@ static bool read_loads_anyway(const struct group_context *g, const struct map *m
     return !map_allows(map, MAP_USE_MEMBERS) && (w != NULL ? w->blind : state_entry_blind(e));
 }
 
-/* NULL if the row of @key cannot be loaded. The key of a collection, which is dirty if it was written before
- * its mapping, has no row. */
+/* NULL if the row of @key cannot be loaded, or has a maximum age instead. The key of a collection, which is
+ * dirty if it was written before its mapping, has no row. */
 static const struct map *readable_map(const struct group_context *g, struct bytes key)
 {
     const struct map *map = maps_find(g->state.maps, key);
-    return map != NULL && map->kind->read_back && map->def->broken == NULL &&
+    return map != NULL && map->kind->read_back && map->def->broken == NULL && !map_has_max_age(map) &&
                    maps_find_collection(g->state.maps, key) == NULL
                ? map
                : NULL;
@@ -250,4 +250,10 @@ void refreshes_turn(struct group_context *g, void (*on_clean)(struct group_conte
 uint64_t refreshes_heard_ms(const struct refreshes *r)
 {
     return list_empty(&r->all) ? UINT64_MAX : list_entry(r->all.next, struct refresh, link)->heard_ms;
+}
+
+uint64_t refreshes_heard_of_key_ms(const struct group_context *g, struct bytes key)
+{
+    const struct refresh *row = refreshes_find(g, key);
+    return row != NULL ? row->heard_ms : UINT64_MAX;
 }

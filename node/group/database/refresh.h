@@ -37,5 +37,7 @@ void refreshes_on_refused(struct refreshes *r);
 void refreshes_turn(struct group_context *g, void (*on_clean)(struct group_context *g, struct bytes key));
 /* The earliest heard_ms of a refresh that has not ended; UINT64_MAX if there is none. */
 uint64_t refreshes_heard_ms(const struct refreshes *r);
+/* Likewise, for that of @key. */
+uint64_t refreshes_heard_of_key_ms(const struct group_context *g, struct bytes key);
 
 #endif

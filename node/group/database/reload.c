@@ -86,29 +86,31 @@ static void find_unflushed(const struct group_context *g, const struct state_row
     }
 }
 
-/* The own copy (state_own_copy.h) that the key will have once its pending writes have applied. It is
- * borrowed, and has no value if there is none. @row and @w are as above. */
-static struct row_copy find_own_copy(
-    const struct overlay *o, const struct state_row *row, const struct pending_write *w)
+/* The own copy (state_own_copy.h) that @key will have once its pending writes have applied. The caller owns
+ * its value, which is NULL if there is none. @row and @w are as above. */
+static struct row_copy find_own_copy(const struct overlay *o, const struct map *map, struct bytes key,
+    const struct state_row *row, const struct pending_write *w)
 {
-    struct row_copy own = {0};
+    const uint64_t applied = row != NULL ? row->changed | row->batched : 0;
+    const struct pending_write *before_reload = NULL;
     bool precedes_reload = false;
-    for (; w != NULL; w = overlay_older(o, w)) {
-        if (w->value == NULL) {
-            return own;
-        }
-        if (precedes_reload) {
-            own = (struct row_copy){w->expires_at_ms, w->value};
-        }
+    for (; w != NULL && w->value != NULL; w = overlay_older(o, w)) {
+        before_reload = precedes_reload ? w : before_reload;
         precedes_reload = pending_write_is_reload(w);
     }
-    if (row != NULL && row->own_copy != NULL) {
-        return *row->own_copy;
+    if (w == NULL && row != NULL && row->own_copy != NULL) {
+        return (struct row_copy){row->own_copy->expires_at_ms, value_ref(row->own_copy->value)};
     }
-    if (row != NULL && precedes_reload && own_copy_is_needed(row->map, row->changed | row->batched)) {
-        return (struct row_copy){state_entry_expires_at_ms(row->entry), state_entry_value(row->entry)};
+    if (w == NULL && row != NULL && precedes_reload && row->entry->has_value &&
+        own_copy_is_needed(map, applied)) {
+        const struct row_copy copy = {state_entry_expires_at_ms(row->entry), state_entry_value(row->entry)};
+        return own_copy_make(map, key, copy, applied);
     }
-    return own;
+    if (before_reload == NULL) {
+        return (struct row_copy){0};
+    }
+    const struct row_copy copy = {before_reload->expires_at_ms, before_reload->value};
+    return own_copy_make(map, key, copy, applied | overlay_changed_columns(o, before_reload));
 }
 
 /* Set @texts to the row that the flush will write to, if the load has found none: the row that it inserts, or
@@ -241,7 +243,7 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
     const bool keeps_nulls = row != NULL && (overlay_changed_columns(&g->overlay, w) & CHANGED_MADE) == 0;
     const uint64_t nulls = keeps_nulls ? nulls_among(row->nulls, map->field_bits) : 0;
     unflushed.stale_fields = state_row_stale_fields(&g->state, map, row, unflushed.changed_columns | nulls);
-    const struct row_copy own = find_own_copy(&g->overlay, row, w);
+    const struct row_copy own = find_own_copy(&g->overlay, map, load->key, row, w);
     if (load->row == NULL && own.value != NULL && own_copy_is_needed(map, unflushed.changed_columns)) {
         const struct row_copy inserted = own_copy_restore(
             map, load->key, own, (struct row_copy){old.expires_at_ms, old.value}, unflushed.changed_columns);
@@ -249,6 +251,7 @@ static void reload_dirty(struct open_entry *entry, struct load *load, struct sta
         now.value = inserted.value;
         now.expires_at_ms = inserted.expires_at_ms;
     }
+    value_unref(own.value);
     const bool blind = w != NULL ? w->blind : row->blind;
     /* A blind whole value deletes the row only if that has expired, and a load finds no such row. */
     const bool keeps_row = blind && map->keeps_columns && load->row != NULL &&

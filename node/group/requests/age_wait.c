@@ -37,7 +37,7 @@ static enum copy_verdict judge_copy(
     const struct group_request *r = t->request;
     const struct bytes key = request_key(r, i);
     const struct key_lookup *k = transaction_lookup(t, key);
-    if (k->pending == NULL && k->entry == NULL) {
+    if ((k->pending == NULL && k->entry == NULL) || !copy_ages_apply_to_key(g, map, key)) {
         return COPY_FITS; /* a blind write needs none */
     }
     const struct transaction_write *w = write_set_find(&t->writes, key);
@@ -49,7 +49,10 @@ static enum copy_verdict judge_copy(
         goes_by_copy = goes_by_copy || (k->state != KEY_ABSENT && (w->changed_columns & map->once_bits) != 0);
     }
     const bool needs_newest = goes_by_copy || (w != NULL && write_prefers_newest(r, map, k));
-    if (!needs_newest && k->state != KEY_ABSENT && adds && !map->insert_differs &&
+    /* If SQL has deleted the row, an addition would insert it with the unflushed updates of the old one. */
+    const bool joins_updates = (k->pending != NULL || state_entry_dirty(k->entry)) &&
+                               (transaction_unflushed_marks(t, key) & (CHANGED_MADE | CHANGED_BARE)) == 0;
+    if (!needs_newest && k->state != KEY_ABSENT && adds && !joins_updates && !map->insert_differs &&
         !addition_needs_row(map, k)) {
         return COPY_FITS;
     }

@@ -73,7 +73,7 @@ static bool written_after(const struct state *s, const struct state_entry *e, ui
 static bool is_recent(const struct listing_step *step, const struct state_entry *e)
 {
     return state_entry_dirty(e) ||
-           (!e->loaded && written_after(step->state, e, step->scan->listing->flushed_index));
+           (!e->loaded && !e->absent && written_after(step->state, e, step->scan->listing->flushed_index));
 }
 
 static void listing_offer_key(

@@ -579,6 +579,10 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
         }
         return false;
     }
+    if (!row.blind && row.hidden && write_set_find(&t->writes, row.key) == NULL &&
+        lookup_shows_removal_by_others(t, transaction_lookup(t, row.key))) {
+        transaction_need_stored_row(t, row.key); /* the row may be gone, and not hidden */
+    }
     struct value *member = NULL;
     if (map_allows(row.map, MAP_USE_MEMBERS) && row.blind) {
         row.old = member = transaction_member_row(t, row.map, row.key, row.old);

@@ -151,6 +151,19 @@ TABLES_TEST(an_addition_needs_no_load_and_causes_none, {PAGES})
     assert_loads(f, "title a views 100", "id=7 title=a views=108");
 }
 
+TABLES_TEST(an_addition_does_not_bring_back_the_increments_of_a_deleted_row, {PAGES})
+{
+    struct call c;
+    begin_with_row(f);
+    update_now(f, "incr page:7 views 100", STATUS_OK, NULL);
+    fixture_pass(f, MAX_AGE_MS);
+    call_update(f, &c, "add page:7 views 1");
+    assert_false(c.done);
+    loader_answer_row(f, NULL, last_batch(f));
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_row(f, "page:7", "id=7 views=1");
+}
+
 TABLES_TEST(a_write_does_not_go_by_a_young_absence, {PAGES})
 {
     static const char *const writes[][3] = {
@@ -353,6 +366,35 @@ TABLES_TEST(a_load_that_was_planned_ends_with_its_mapping, {PAGES}, {USERS})
     assert_int_equal(f->loads, loads);
 }
 
+static void note_end_of_step(struct group_request *r)
+{
+    list_entry(r, struct ask, r)->done = true;
+}
+
+TABLES_TEST(a_listing_does_not_go_by_an_absence_in_an_adopted_database, {PAGES, .listed = true})
+{
+    const struct load_row row = {.key = bytes_from_text("page:7"), .type = VALUE_HASH};
+    struct key_listing at = {0};
+    size_t listed_bytes = 0;
+    f->group->context.state.version_base = 1000;
+    load_row(f, "page:7", NULL);
+    while (at.pass != LISTING_DONE) {
+        struct ask step = {.scan = {.listing = &at, .looks = 3},
+            .r = {.op = GROUP_SCAN, .scan = &step.scan, .deadline_ms = UINT64_MAX, .done = note_end_of_step}};
+        group_submit(f->group, &step.r);
+        fixture_turn(f);
+        loader_answer_pages(f, &(struct load_result){.rows = &row,
+                                   .n = at.table != 0,
+                                   .fence_found = true,
+                                   .last_batch = last_batch(f),
+                                   .maps_generation = maps_generation(f->db_maps)});
+        assert_done(&step, STATUS_OK);
+        listed_bytes += step.scan.keys.len;
+        buf_deinit(&step.scan.keys);
+    }
+    assert_true(listed_bytes > row.key.len);
+}
+
 TABLES_TEST(ages_leave_memory_with_their_copies_and_with_time, {PAGES})
 {
     const struct copy_ages *ages = &f->group->context.ages;
@@ -378,7 +420,7 @@ static void begin_switch(struct fixture *f, struct group_host *host, const struc
     host->siblings.heard_ms = f->now_ms;
     f->group->context.config.flush.age_ms = 3600000;
     load_row(f, "page:7", "title 5 views 1");
-    update_now(f, "incr page:7 views 1", STATUS_OK, "2");
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
     tables_define(f, tables);
 }
 
@@ -396,6 +438,17 @@ static void start_refresh(struct fixture *f)
     group_invalidate_all(f->group);
     for (int turns = 0; f->loads == loads; turns++) {
         assert_in_range(turns, 0, 3);
+        fixture_pass(f, 10);
+    }
+}
+
+static void answer_all_loads(struct fixture *f)
+{
+    for (int turns = 0; turns < 10; turns++) {
+        if (f->group->context.loads.n > 0) {
+            loader_answer_row(f, "title 100 views 1", last_batch(f));
+        }
+        fixture_commit(f, UINT32_MAX);
         fixture_pass(f, 10);
     }
 }
@@ -453,6 +506,31 @@ TABLES_TEST(a_script_that_began_with_the_triggers_runs_again, {WATCHED_PAGES})
     end_switch(f, &host);
 }
 
+TABLES_TEST(a_write_waits_for_the_refresh_that_the_change_of_another_mapping_has_delayed, {WATCHED_PAGES})
+{
+    struct group_host host;
+    struct call c;
+    begin_switch(f, &host, (struct test_table[]){{WATCHED_PAGES}, {USERS}, {0}});
+    start_refresh(f);
+    loader_answer_row(f, "title 100 views 1", last_batch(f));
+    tables_adopt(f);
+    call_update(f, &c, "incr page:7 title 1");
+    answer_all_loads(f);
+    call_end(f, &c, STATUS_OK, "101");
+    assert_false(copy_ages_apply(&f->group->context));
+    end_switch(f, &host);
+}
+
+TABLES_TEST(the_watch_does_not_wait_for_a_table_with_a_maximum_age, {PAGES})
+{
+    struct group_host host;
+    begin_switch(f, &host, (struct test_table[]){{PAGES}, {0}});
+    group_invalidate_all(f->group);
+    fixture_pass(f, 10);
+    assert_true(invalidation_heard_ms(&f->group->invalidation) == UINT64_MAX);
+    end_switch(f, &host);
+}
+
 TABLES_TEST(new_triggers_are_trusted_only_after_the_refresh_of_dirty_rows, {PAGES})
 {
     struct group_host host;
@@ -461,13 +539,7 @@ TABLES_TEST(new_triggers_are_trusted_only_after_the_refresh_of_dirty_rows, {PAGE
     tables_adopt(f);
     call_update(f, &c, "incr page:7 title 1");
     assert_false(c.done);
-    for (int turns = 0; turns < 10; turns++) {
-        if (f->group->context.loads.n > 0) {
-            loader_answer_row(f, "title 100 views 1", last_batch(f));
-        }
-        fixture_commit(f, UINT32_MAX);
-        fixture_pass(f, 10);
-    }
+    answer_all_loads(f);
     call_end(f, &c, STATUS_OK, "101");
     update_now(f, "incr page:7 title 1", STATUS_OK, "102");
     end_switch(f, &host);

@@ -218,6 +218,12 @@ static void list(void *data, uint64_t token, const struct flush_identity *id, co
     buf_append(&f->load_asked, range->first.data, range->first.len);
 }
 
+static void list_table(void *data, uint64_t token, const struct flush_identity *id, const struct map *map,
+    struct bytes after, uint32_t rows_max)
+{
+    list(data, token, id, &(struct load_range){.first = after, .rows_max = rows_max});
+}
+
 static void load_table(void *data, uint64_t token, const struct flush_identity *id, const struct map *map,
     const struct bytes *keys, uint32_t n)
 {
@@ -241,6 +247,7 @@ static const struct loader_ops loader_ops = {.load = load,
     .read_changes = read_changes,
     .find_expired = find_expired,
     .list = list,
+    .list_table = list_table,
     .load_table = load_table,
     .load_members = load_members};
 

@@ -55,6 +55,21 @@ TABLES_TEST(so_has_the_insert_of_an_addition, {VISITORS})
     assert_sends(f, "user:1 made bare name=Bo (city=Oslo) source=NULL (expires);");
 }
 
+TABLES_TEST(an_addition_to_the_copy_of_a_deleted_row_does_not_pass_on_what_was_set_once, {VISITORS})
+{
+    f->group->context.state.level = LEVEL_OWN_COPIES;
+    load_row(f, "user:1", "source old");
+    update_now(f, "add user:1 name Bo", STATUS_OK, NULL);
+    reload_visitor(f, NULL);
+    struct call second;
+    call_init_update(&second, "add user:1 source new");
+    call_submit(f, &second);
+    reload_visitor(f, NULL);
+    call_end(f, &second, STATUS_OK, NULL);
+    assert_row(f, "user:1", "id=1 name=Bo");
+    assert_sends(f, "user:1 made bare name=Bo source=NULL;");
+}
+
 TABLES_TEST(so_has_the_insert_before_a_soft_delete,
     {.prefix = "user:", .fields = "name2 city3 source4", .expires = true, .deletes_softly = true})
 {

@@ -48,6 +48,25 @@ bool own_copy_is_needed(const struct map *map, uint64_t changed_columns)
            ((changed_columns & CHANGED_BARE) != 0 && map->once_bits != 0);
 }
 
+struct row_copy own_copy_make(
+    const struct map *map, struct bytes key, struct row_copy copy, uint64_t changed_columns)
+{
+    const uint64_t unnamed = (changed_columns & CHANGED_MADE) == 0 ? map->once_bits & ~changed_columns : 0;
+    if (unnamed == 0) {
+        return (struct row_copy){copy.expires_at_ms, value_create(value_bytes(copy.value))};
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(map, key, value_bytes(copy.value), texts);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        texts[i] = (map->fields[i].bit & unnamed) != 0 ? map->fields[i].initial : texts[i];
+    }
+    struct buf joined = {0};
+    map_join_value(map, texts, &joined);
+    copy.value = value_create(buf_bytes(&joined));
+    buf_deinit(&joined);
+    return copy;
+}
+
 void state_apply_own_copy(struct state *s, struct bytes key)
 {
     const struct state_entry *e = s->level >= LEVEL_OWN_COPIES ? state_find(s, key) : NULL;
@@ -55,7 +74,8 @@ void state_apply_own_copy(struct state *s, struct bytes key)
     if (row != NULL && row->own_copy == NULL && own_copy_is_needed(row->map, row->changed | row->batched) &&
         (((row->changed | row->batched) & (CHANGED_DELETES | CHANGED_NEW)) == 0 ||
             map_keeps_deleted_columns(row->map))) {
-        state_own_copy_keep(s, row, state_row_copy_to_send(row));
+        const struct row_copy copy = {state_entry_expires_at_ms(e), state_entry_value(e)};
+        state_own_copy_keep(s, row, own_copy_make(row->map, key, copy, row->changed | row->batched));
     }
 }
 

@@ -30,6 +30,10 @@ void state_own_copy_end(struct state *s, struct state_row *row);
 
 /* Would an insert with the @changed_columns take a column from the copy that a reload can replace? */
 bool own_copy_is_needed(const struct map *map, uint64_t changed_columns);
+/* The own copy for the @copy of @key, whose unflushed writes have the @changed_columns. It lacks the `once`
+ * columns that they do not name: those may be of a row that SQL has deleted. The caller owns its value. */
+struct row_copy own_copy_make(
+    const struct map *map, struct bytes key, struct row_copy copy, uint64_t changed_columns);
 /* The copy @now of @key, with the columns that an insert with the @changed_columns takes from @own. The
  * caller owns the value of the result. */
 struct row_copy own_copy_restore(const struct map *map, struct bytes key, struct row_copy own,

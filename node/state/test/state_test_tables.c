@@ -69,6 +69,7 @@ static void describe_test_table(struct table_message *m, const struct test_table
     def->has_cascades = def->cascades = def->has_deletes_cascade = def->deletes_cascade = table->cascades;
     def->sql_deleted = table->deletes_softly ? (char *)"deleted_at" : NULL;
     def->has_is_referenced = def->is_referenced = table->is_referenced;
+    def->has_listed = def->listed = table->listed;
     def->has_max_age_ms = table->max_age_ms != 0;
     def->max_age_ms = table->max_age_ms;
     def->fields = m->list;

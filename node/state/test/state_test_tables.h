@@ -14,7 +14,7 @@ struct test_table {
     const char *fields;
     const char *initial; /* the default of all columns, or NULL */
     const char *table;   /* NULL: named like the prefix */
-    bool appends, is_string, without_creates, expires, deletes_softly;
+    bool appends, is_string, without_creates, expires, deletes_softly, listed;
     bool not_null;      /* all columns are */
     bool is_referenced; /* by a table that is not mapped */
     bool has_parent;    /* the first of `fields` references the first table, with a cascade */
