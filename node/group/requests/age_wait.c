@@ -21,7 +21,7 @@ static bool transaction_goes_by_copies(const struct transaction *t)
            (t->request->progress.goes_by_aged_copy || transaction_is_refused(t));
 }
 
-/* Should a write of @r to the row of @k, know whether the row exists, although it can do without? */
+/* Should a write of @r to the row of @k know whether the row exists, although it can do without? */
 static bool write_prefers_newest(
     const struct group_request *r, const struct map *map, const struct key_lookup *k)
 {
@@ -37,7 +37,7 @@ static enum copy_verdict judge_copy(
     const struct group_request *r = t->request;
     const struct bytes key = request_key(r, i);
     const struct key_lookup *k = transaction_lookup(t, key);
-    if ((k->pending == NULL && k->entry == NULL) || !copy_ages_apply_to_key(g, map, key)) {
+    if (k->pending == NULL && k->entry == NULL) {
         return COPY_FITS; /* a blind write needs none */
     }
     const struct transaction_write *w = write_set_find(&t->writes, key);
@@ -78,8 +78,8 @@ static struct old_copies load_old_copies(struct transaction *t, bool goes_by_cop
     struct old_copies old = {COPY_FITS, COPY_FITS};
     for (uint32_t i = 0; i < r->n; i++) {
         const struct map *map = transaction_map(t, request_key(r, i));
-        const enum copy_verdict verdict =
-            copy_ages_apply_to(g, map) ? judge_copy(t, i, map, goes_by_copies) : COPY_FITS;
+        const bool has_age = copy_ages_apply_to(g, map) && copy_ages_apply_to_key(g, map, request_key(r, i));
+        const enum copy_verdict verdict = has_age ? judge_copy(t, i, map, goes_by_copies) : COPY_FITS;
         if (verdict == COPY_FITS) {
             continue;
         }

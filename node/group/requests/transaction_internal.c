@@ -32,9 +32,8 @@ void transaction_go_by_copy(struct transaction *t, struct bytes key)
 void transaction_rely_on_copy(struct transaction *t, struct bytes key)
 {
     const struct map *map = transaction_map(t, key);
-    if (copy_ages_apply_to(t->context, map)) {
-        t->request->progress.goes_by_aged_copy = true;
-    } else if (map != NULL && map->kind->read_back) {
+    transaction_go_by_copy(t, key);
+    if (map != NULL && map->kind->read_back && !map_has_max_age(map)) {
         t->request->progress.relies_on_copy = true;
     }
 }

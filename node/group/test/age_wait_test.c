@@ -514,6 +514,9 @@ TABLES_TEST(a_write_waits_for_the_refresh_that_the_change_of_another_mapping_has
     start_refresh(f);
     loader_answer_row(f, "title 100 views 1", last_batch(f));
     tables_adopt(f);
+    state_put_absent(&f->group->context.state, bytes_from_text("page:8"));
+    call_update(f, &c, "del page:8");
+    assert_true(c.done && c.r.progress.relies_on_copy); /* other rows are still left to the watch */
     call_update(f, &c, "incr page:7 title 1");
     answer_all_loads(f);
     call_end(f, &c, STATUS_OK, "101");
