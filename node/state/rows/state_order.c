@@ -103,12 +103,12 @@ void state_order_forget(struct state_row *row)
     row_unlist(row);
 }
 
-/* An unconditional write after a flushed delete goes to whatever row has the key. So that row counts as the
- * current life, also if the key's earlier life has begun with CHANGED_NEW. */
+/* An unconditional write or delete after a flushed delete goes to whatever row has the key. So that row
+ * counts as the current life, also if the key's earlier life has begun with CHANGED_NEW. */
 static void past_adopt_for_unconditional_write(struct state *s, struct state_row *row, uint64_t batch)
 {
-    const bool is_unconditional =
-        (row->changed & (CHANGED_MADE | CHANGED_BARE)) != 0 && (row->changed & CHANGED_NEW) == 0;
+    const bool is_unconditional = (row->changed & (CHANGED_MADE | CHANGED_BARE | CHANGED_DELETED)) != 0 &&
+                                  (row->changed & CHANGED_NEW) == 0;
     if (s->level >= LEVEL_UNCONDITIONAL_LIVES && is_unconditional && (row->flags & PAST_EXCLUSIVE) != 0 &&
         (row->batched & CHANGED_NEW) == 0) {
         row_lives_adopt(&state_row_extend(s, row)->past.lives, &s->timeline, batch);

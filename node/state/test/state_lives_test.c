@@ -149,6 +149,20 @@ TEST(an_upsert_after_the_delete_of_a_conditional_insert_stays_an_upsert)
     }
 }
 
+/* A collection can show a row that SQL has inserted while the key's own delete is still retained. */
+TEST(a_second_delete_after_a_conditional_insert_is_repeated)
+{
+    struct state s;
+    init(&s);
+    s.level = LEVEL_UNCONDITIONAL_LIVES;
+    write_and_flush(&s, INSERT);
+    const uint64_t deleted = write_and_flush(&s, CHANGED_DELETED);
+    write_and_flush(&s, CHANGED_DELETED);
+    go_back(&s, deleted);
+    flush_as(&s, CHANGED_DELETED);
+    state_deinit(&s);
+}
+
 TEST(a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further)
 {
     struct state s;
