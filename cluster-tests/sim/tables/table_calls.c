@@ -362,8 +362,19 @@ void __wrap_request_move(struct group_request *r, enum request_state next, struc
 
 void table_calls_excuse_copies(const struct group_request *r)
 {
-    if (r == newest.request) {
-        lower_known_time_of_call(&newest.evaluation, true);
+    struct evaluation *e = &newest.evaluation;
+    if (r != newest.request) {
+        return;
+    }
+    lower_known_time_of_call(e, true);
+    /* The node does not tell which copy was old. */
+    bool depends_on_all = e->is_modelled && call_is_modelled(newest.calls, e->call);
+    for_each_row_of (row, e->call) {
+        depends_on_all = depends_on_all && e->firm_us[row % FAKE_FAMILY] != 0;
+    }
+    if (depends_on_all) {
+        oracle_fail(newest.calls->oracle, e->call->commands[0].row,
+            "call %u computes a write from an old copy", e->call->number);
     }
 }
 

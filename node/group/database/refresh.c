@@ -18,6 +18,7 @@ struct refresh {
     enum refresh_state state;
     uint64_t heard_ms;
     uint64_t later_heard_ms; /* of a change since the load began; 0: there is none */
+    bool has_tried;          /* a load was started since the row's last report */
     bool was_in_batch;       /* at the last merge */
     uint64_t index;          /* REFRESH_APPLYING: of an entry at or behind the merge; 0: not known yet */
     struct bytes key;
@@ -144,6 +145,7 @@ void refreshes_add(struct group_context *g, struct bytes key, uint64_t heard_ms)
     } else if (row->later_heard_ms == 0 || heard_ms < row->later_heard_ms) {
         row->later_heard_ms = heard_ms;
     }
+    row->has_tried = false;
     group_wake_at(g, g->refreshes.next_at_ms);
 }
 
@@ -194,8 +196,11 @@ static void refresh_start_load(struct group_context *g, struct refresh *row, con
         return;
     }
     row->state = REFRESH_DUE;
-    if (!group_table_is_away(g, map) && !(row->was_in_batch && key_is_in_batch(g, row->key))) {
+    /* Somebody has committed to the table, so the lock that has made a load fail may have ended. */
+    const bool may_load = !row->has_tried || !group_table_is_away(g, map);
+    if (may_load && !(row->was_in_batch && key_is_in_batch(g, row->key))) {
         loads_start(&g->loads, row->key);
+        row->has_tried = true;
         row->state = REFRESH_LOADING;
         row->later_heard_ms = 0;
     }

@@ -21,12 +21,17 @@ static bool transaction_goes_by_copies(const struct transaction *t)
            (t->request->progress.goes_by_aged_copy || transaction_is_refused(t));
 }
 
-/* Should a write of @r to the row of @k know whether the row exists, although it can do without? */
-static bool write_prefers_newest(
-    const struct group_request *r, const struct map *map, const struct key_lookup *k)
+/* Should the write @w to the row of @k know whether the row exists, although it can do without? */
+static bool write_prefers_newest(struct transaction *t, const struct map *map, const struct key_lookup *k,
+    const struct transaction_write *w)
 {
-    const bool creates = k->state == KEY_ABSENT && k->pending == NULL && !state_entry_dirty(k->entry);
-    return creates || r->durability == GROUP_FLUSHED || map->def->sql_expires != NULL;
+    const bool is_dirty = k->pending != NULL || state_entry_dirty(k->entry);
+    /* If SQL has deleted the row, an addition would insert it with the unflushed updates of the old one. */
+    const bool joins_updates = is_dirty && (w->changed_columns & CHANGED_BARE) != 0 &&
+                               (transaction_unflushed_marks(t, w->key) & (CHANGED_MADE | CHANGED_BARE)) == 0;
+    const bool creates = k->state == KEY_ABSENT && !is_dirty;
+    return creates || joins_updates || t->request->durability == GROUP_FLUSHED ||
+           map->def->sql_expires != NULL;
 }
 
 /* Judge the copy of the @i'th key of @t, a row of @map. */
@@ -41,18 +46,15 @@ static enum copy_verdict judge_copy(
         return COPY_FITS; /* a blind write needs none */
     }
     const struct transaction_write *w = write_set_find(&t->writes, key);
-    const bool adds = request_only_adds(r, i, map);
     if (w != NULL) {
         /* SQL may have expired the row. A change of some columns would then be deleted with it. */
-        goes_by_copy = goes_by_copy || (map->def->sql_expires != NULL && (adds || request_reads_key(r, i)));
+        goes_by_copy =
+            goes_by_copy || (map->def->sql_expires != NULL && (w->partial || request_reads_key(r, i)));
         /* SQL may have deleted the row. The flush would then insert it with the copy's `once` values. */
         goes_by_copy = goes_by_copy || (k->state != KEY_ABSENT && (w->changed_columns & map->once_bits) != 0);
     }
-    const bool needs_newest = goes_by_copy || (w != NULL && write_prefers_newest(r, map, k));
-    /* If SQL has deleted the row, an addition would insert it with the unflushed updates of the old one. */
-    const bool joins_updates = (k->pending != NULL || state_entry_dirty(k->entry)) &&
-                               (transaction_unflushed_marks(t, key) & (CHANGED_MADE | CHANGED_BARE)) == 0;
-    if (!needs_newest && k->state != KEY_ABSENT && adds && !joins_updates && !map->insert_differs &&
+    const bool needs_newest = goes_by_copy || (w != NULL && write_prefers_newest(t, map, k, w));
+    if (!needs_newest && k->state != KEY_ABSENT && request_only_adds(r, i, map) && !map->insert_differs &&
         !addition_needs_row(map, k)) {
         return COPY_FITS;
     }

@@ -234,6 +234,17 @@ static bool request_may_try_load(
     return r->progress.loads < OPTIONAL_LOADS_MAX && !group_table_is_away(g, map);
 }
 
+/* Would a blind write build on an applied copy that may lack a change by others? A copy that awaits its
+ * reload may be from a mapping without triggers. Only its columns of `once` could reach the table. */
+static bool lookup_is_outdated(
+    const struct group_context *g, const struct map *map, const struct key_lookup *k)
+{
+    const struct state_entry *e = k->pending == NULL ? k->entry : NULL;
+    return e != NULL &&
+           (group_doubts_entry(g, e) ||
+               (map->once_bits != 0 && e->has_value && state_entry_needs_reload(e) && !state_entry_blind(e)));
+}
+
 /* Should an addition try to load the row of @k, which others have changed? If they have deleted it, the copy
  * must not pass for that of a stored row. And a collection must not take a row that it leaves out for a new
  * one. */
@@ -241,9 +252,8 @@ static bool addition_wants_key(const struct group_context *g, const struct group
     const struct map *map, const struct key_lookup *k)
 {
     const bool may_be_hidden = map_hides_members(map);
-    return k->pending == NULL &&
-           (k->entry != NULL ? (map->insert_differs || may_be_hidden) && group_doubts_entry(g, k->entry)
-                             : may_be_hidden) &&
+    return (((map->insert_differs || may_be_hidden) && lookup_is_outdated(g, map, k)) ||
+               (may_be_hidden && k->pending == NULL && k->entry == NULL)) &&
            request_may_try_load(g, r, map);
 }
 
@@ -283,10 +293,10 @@ static bool request_needs_key(
 static bool request_wants_key(const struct group_context *g, const struct group_request *r,
     const struct map *map, const struct key_lookup *k)
 {
-    const bool is_outdated = k->pending == NULL && k->entry != NULL && k->entry->maybe_changed;
     return map != NULL &&
            (map->def->key_has_sequence || map->def->sql_expires != NULL ||
-               (map->needs_old_texts && (is_outdated || (lookup_is_blind(k) && addition_may_miss(map))))) &&
+               (map->needs_old_texts &&
+                   (lookup_is_outdated(g, map, k) || (lookup_is_blind(k) && addition_may_miss(map))))) &&
            request_may_try_load(g, r, map);
 }
 

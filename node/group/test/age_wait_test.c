@@ -156,12 +156,26 @@ TABLES_TEST(an_addition_does_not_bring_back_the_increments_of_a_deleted_row, {PA
     struct call c;
     begin_with_row(f);
     update_now(f, "incr page:7 views 100", STATUS_OK, NULL);
-    fixture_pass(f, MAX_AGE_MS);
     call_update(f, &c, "add page:7 views 1");
     assert_false(c.done);
     loader_answer_row(f, NULL, last_batch(f));
     call_end(f, &c, STATUS_OK, NULL);
     assert_row(f, "page:7", "id=7 views=1");
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+}
+
+TABLES_TEST(
+    nor_those_of_a_string, {.prefix = "hits:", .fields = "+n2", .is_string = true, .max_age_ms = MAX_AGE_MS})
+{
+    struct call c;
+    f->group->context.config.flush.age_ms = 3600000;
+    load_row(f, "hits:7", "n 1");
+    update_now(f, "incr hits:7 - 100", STATUS_OK, "101");
+    call_begin(f, &c, "add hits:7 n 1");
+    assert_false(c.done);
+    loader_answer_row(f, NULL, last_batch(f));
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_row(f, "hits:7", "1");
 }
 
 TABLES_TEST(a_write_does_not_go_by_a_young_absence, {PAGES})
@@ -280,6 +294,16 @@ TABLES_TEST(an_outage_does_not_let_a_copy_pass_on_what_was_set_once,
     update_now(f, "add page:7 title new views 1", STATUS_DATABASE_DOWN, "table with max_age");
     update_now(f, "add page:7 views 1", STATUS_OK, NULL);
     update_now(f, "add page:8 title new views 1", STATUS_OK, NULL);
+}
+
+TABLES_TEST(an_addition_to_a_string_depends_on_the_expiry_of_its_row,
+    {.prefix = "note:", .fields = "text2", .is_string = true, .expires = true, .max_age_ms = MAX_AGE_MS})
+{
+    struct call c;
+    load_row(f, "note:7", NULL);
+    f->group->context.table_away_until_ms[0] = UINT64_MAX;
+    call_begin(f, &c, "add note:7 text a");
+    call_end(f, &c, STATUS_DATABASE_DOWN, "table with max_age");
 }
 
 TABLES_TEST(mappings_that_the_log_does_not_get_delay_one_request_and_not_the_next, {PAGES})
@@ -545,5 +569,43 @@ TABLES_TEST(new_triggers_are_trusted_only_after_the_refresh_of_dirty_rows, {PAGE
     answer_all_loads(f);
     call_end(f, &c, STATUS_OK, "101");
     update_now(f, "incr page:7 title 1", STATUS_OK, "102");
+    end_switch(f, &host);
+}
+
+TABLES_TEST(new_triggers_do_not_let_an_old_copy_pass_on_what_was_set_once,
+    {.prefix = "page:", .fields = "@title2 +views3", .max_age_ms = MAX_AGE_MS})
+{
+    struct call c;
+    load_row(f, "page:7", "title old views 1");
+    update_now(f, "incr page:7 views 1", STATUS_OK, NULL);
+    const uint64_t batch = assert_sends(f, "page:7 views+=1;");
+    mark_exact(f, batch);
+    db_committed(f, batch);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    tables_define(f, (struct test_table[]){{.prefix = "page:", .fields = "@title2 +views3"}, {0}});
+    tables_adopt(f);
+    call_update(f, &c, "add page:7 title new views 1");
+    assert_false(c.done);
+    loader_answer_row(f, NULL, last_batch(f));
+    fixture_commit(f, UINT32_MAX);
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare title=new views+=1;");
+}
+
+TABLES_TEST(a_reported_row_is_refreshed_at_once_after_a_lock_of_its_table, {WATCHED_PAGES})
+{
+    struct group_host host;
+    begin_switch(f, &host, (struct test_table[]){{WATCHED_PAGES}, {0}});
+    const unsigned loads = f->loads;
+    for (unsigned reports = 1; reports <= 3; reports++) {
+        group_invalidate_key(f->group, bytes_from_text("page:7"));
+        fixture_pass(f, 10);
+        assert_int_equal(f->loads, loads + reports);
+        group_loader_events.load_failed(
+            f->group, f->load_token, &(struct flush_error){.class = FLUSH_ERROR_TRANSIENT});
+        fixture_pass(f, 100);
+        assert_int_equal(f->loads, loads + reports); /* only a report says that the lock may have ended */
+    }
     end_switch(f, &host);
 }
