@@ -48,8 +48,7 @@ static enum copy_verdict judge_copy(
     const struct transaction_write *w = write_set_find(&t->writes, key);
     if (w != NULL) {
         /* SQL may have expired the row. A change of some columns would then be deleted with it. */
-        goes_by_copy =
-            goes_by_copy || (map->def->sql_expires != NULL && (w->partial || request_reads_key(r, i)));
+        goes_by_copy = goes_by_copy || (map->def->sql_expires != NULL && request_reads_key(r, i));
         /* SQL may have deleted the row. The flush would then insert it with the copy's `once` values. */
         goes_by_copy = goes_by_copy || (k->state != KEY_ABSENT && (w->changed_columns & map->once_bits) != 0);
     }

@@ -568,6 +568,9 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     if (t->reads != NULL) {
         transaction_use_key(t, &row.key, false); /* a draft is checked by what it has read */
     }
+    if (row.map->def->sql_expires != NULL) {
+        transaction_go_by_copy(t, key); /* SQL may have expired the row */
+    }
     uint64_t expires_at_ms;
     row.blind = !transaction_find_base(t, &row, &expires_at_ms);
     if (row.type == VALUE_STRING && row.blind && transaction_lookup(t, row.key)->state == KEY_NOT_LOADED &&

@@ -306,6 +306,15 @@ TABLES_TEST(an_addition_to_a_string_depends_on_the_expiry_of_its_row,
     call_end(f, &c, STATUS_DATABASE_DOWN, "table with max_age");
 }
 
+TABLES_TEST(so_does_an_addition_that_a_whole_value_follows, {PAGES, .expires = true})
+{
+    struct call c;
+    begin_with_row(f);
+    f->group->context.table_away_until_ms[0] = UINT64_MAX;
+    call_begin(f, &c, "add page:7 views 1; set page:7 title b");
+    call_end(f, &c, STATUS_DATABASE_DOWN, "table with max_age");
+}
+
 TABLES_TEST(mappings_that_the_log_does_not_get_delay_one_request_and_not_the_next, {PAGES})
 {
     struct call c;
