@@ -153,6 +153,8 @@ enum {
     LEVEL_BLIND_EXPIRIES = 8,
     /* A rewind repeats an unconditional write as such, also if an earlier life of its key was conditional. */
     LEVEL_UNCONDITIONAL_LIVES = 8,
+    /* A rewind does not insert a row that is dirty only because a load was merged into it. */
+    LEVEL_RELOADS_STAY_UNSENT = 8,
     /* A cascading delete follows each earlier move of its group, also after a lock, an abort or a refusal. */
     LEVEL_CASCADES_AFTER_MOVES = 8,
     /* An insert takes no columns from a row that others have inserted and deleted (state_own_copy.h). */

@@ -324,10 +324,19 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
     }
 }
 
-/* Lower first_dirty of all dirty keys to @oldest, the oldest write of the undone batches. Those batches may
- * have had older values of any of these keys, and no record says of which keys. */
-static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
+/* Is @row (may be NULL) queued only by a merged load, so that the database lacks none of its writes? */
+static bool row_needs_no_rewrite(const struct state *s, const struct state_row *row, const struct rewind *to)
 {
+    return s->level >= LEVEL_RELOADS_STAY_UNSENT && row != NULL && row->changed == 0 &&
+           !state_row_has_due_addition(row) &&
+           row_lives_at(&state_row_past(row)->lives, &s->timeline, to->batch) == LIFE_CURRENT;
+}
+
+/* Lower first_dirty of all dirty keys to the oldest write of the undone batches. Those batches may have had
+ * older values of any of these keys, and no record says of which keys. */
+static void dirty_backdate(struct state *s, const struct rewind *to)
+{
+    const struct dirty_place *oldest = &to->oldest;
     list_for_each (link, tmp, &s->aside.all) {
         struct state_aside *a = list_entry(link, struct state_aside, link);
         if (a->first_dirty > oldest->first_dirty) {
@@ -345,7 +354,9 @@ static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
     }
     list_for_each (link, tmp, &s->flush.queue) {
         struct state_entry *e = state_queue_entry(link);
-        state_row_rewound(s, e, false);
+        if (!row_needs_no_rewrite(s, state_entry_row(e), to)) {
+            state_row_rewound(s, e, false);
+        }
         if (e->pin->queued.first_dirty <= oldest->first_dirty) {
             continue;
         }
@@ -391,7 +402,7 @@ static void rows_rewind(struct state *s, uint64_t last_batch)
     }
     records_rewind(s, &to);
     if (any) {
-        dirty_backdate(s, &to.oldest);
+        dirty_backdate(s, &to);
     }
     if (any && s->level >= LEVEL_EVENT_ORDER && s->maps != NULL && s->maps->any_appends) {
         state_sort_queued_events(s); /* a batch may have had them in any order, since the flush sorts it */

@@ -163,6 +163,22 @@ TEST(a_second_delete_after_a_conditional_insert_is_repeated)
     state_deinit(&s);
 }
 
+/* SQL may have deleted the row. The database lacks no write of it, so it must stay deleted. */
+TEST(a_row_that_only_a_reload_has_queued_is_not_inserted_again)
+{
+    struct state s;
+    init(&s);
+    s.level = LEVEL_RELOADS_STAY_UNSENT;
+    const uint64_t kept = write_and_flush(&s, UPDATE);
+    put(&s, s.applied_index + 1, "other", "1");
+    const uint64_t lost = begin(&s, s.applied_index + 1)->id;
+    assert_true(flushed(&s, s.applied_index + 1, lost, kept));
+    write_key(&s, NOTHING);
+    go_back(&s, kept);
+    flush_as(&s, NOTHING);
+    state_deinit(&s);
+}
+
 TEST(a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further)
 {
     struct state s;
