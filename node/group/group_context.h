@@ -52,6 +52,7 @@ struct group_context {
     uint32_t maps_changes; /* how often the mappings have changed on this replica */
     uint32_t cursor_epoch; /* see group_cursor_epoch */
     bool doubts_copies;    /* the sweeps of a new leader have not ended: see database/invalidation.h */
+    bool owes_doubt;       /* it began to lead while the database was away, so those sweeps are yet to come */
     bool drains;           /* the leader holds requests, and flushes the rest before a split */
     struct log_mark split; /* the last Split */
     struct log_mark

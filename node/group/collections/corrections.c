@@ -51,7 +51,7 @@ void corrections_turn(struct corrections *c)
         return; /* a follower cannot refresh retained entries */
     }
     /* Until the sweeps have ended, an entry in memory may be older than its row. */
-    bool provisional = c->invalidation->sweeping || c->invalidation->sweep_later;
+    bool provisional = g->owes_doubt || c->invalidation->sweeping || c->invalidation->sweep_later;
     if (!provisional) {
         list_splice_back(&rows->due, &rows->later);
     }

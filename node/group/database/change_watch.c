@@ -125,10 +125,10 @@ static bool watch_take_answer(struct change_watch *w, const struct changes_answe
 static void watch_doubt_copies_of_new_leaders(struct change_watch *w)
 {
     for (uint32_t i = 0; w->any_undoubted && i < w->groups->n; i++) {
-        if (w->undoubted[i] && w->groups->all[i]->leader_ready) {
+        if (w->groups->all[i]->owes_doubt && w->groups->all[i]->leader_ready) {
             w->ops->doubt_copies(w->host, i);
         }
-        w->undoubted[i] = false;
+        w->groups->all[i]->owes_doubt = false;
     }
     w->any_undoubted = false;
 }
@@ -165,7 +165,7 @@ void change_watch_on_leader_ready(struct change_watch *w, uint32_t group)
         return;
     }
     if (w->failed || watch_meets_silence(w)) {
-        w->undoubted[group] = w->any_undoubted = true;
+        w->groups->all[group]->owes_doubt = w->any_undoubted = true;
     } else {
         w->ops->doubt_copies(w->host, group);
     }
@@ -197,8 +197,9 @@ static bool watch_still_owes_doubts(struct change_watch *w)
 {
     w->any_undoubted = false;
     for (uint32_t i = 0; i < w->groups->n; i++) {
-        w->undoubted[i] = w->undoubted[i] && w->groups->all[i]->leader_ready;
-        w->any_undoubted = w->any_undoubted || w->undoubted[i];
+        struct group_context *g = w->groups->all[i];
+        g->owes_doubt = g->owes_doubt && g->leader_ready;
+        w->any_undoubted = w->any_undoubted || g->owes_doubt;
     }
     return w->any_undoubted;
 }

@@ -62,8 +62,7 @@ struct change_watch {
     struct xact_set seen;            /* owns `open` */
     uint32_t full_answers;           /* in a row */
     bool failed;                     /* the last question */
-    /* Groups that began to lead while the database was away, and whether there is any. */
-    bool undoubted[LIMIT_GROUPS], any_undoubted;
+    bool any_undoubted;              /* a group has `owes_doubt` */
 
     uint64_t answered_ms; /* what siblings.heard_ms becomes in the next turn */
     uint64_t known_ms;    /* where the lag begins; 0: nothing is watched */

@@ -631,6 +631,27 @@ TABLES_TEST(a_preloaded_copy_keeps_what_others_wrote_after_a_flush, HASHES)
     assert_hash(f, "a=9");
 }
 
+TABLES_TEST(also_if_the_watch_has_no_answer_when_the_node_becomes_leader, HASHES)
+{
+    struct group_context *g = &f->group->context;
+    fixture_depose(f);
+    follow_preload(f, THIS_NODE, "h{1}");
+    const uint64_t batch = f->last_index + 2;
+    answer_member(f, "9", batch);
+    follow_write(f, "h{1}:a", "1");
+    follow_flush(f, 1);
+    g->owes_doubt = true;
+    fixture_elect(f, 2, batch);
+    fixture_pass(f, 100);
+    group_doubt_copies(f->group);
+    g->owes_doubt = false;
+    fixture_pass(f, 10);
+    assert_int_equal(g->loads.n, 1);
+    loader_answer_row(f, "v 9", batch);
+    fixture_commit(f, UINT32_MAX);
+    assert_hash(f, "a=9");
+}
+
 /* Else the next leader would show an older member than the last one, until it has loaded the row. */
 TABLES_TEST(a_preloaded_copy_takes_the_rows_that_the_leader_reloads, HASHES)
 {
