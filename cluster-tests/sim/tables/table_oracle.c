@@ -496,6 +496,14 @@ static void blame_lost_delete(struct table_oracle *o, unsigned child, int parent
     }
 }
 
+/* Has @f inserted the child @row, or moved it to another parent? */
+static bool flush_sets_parent(const struct table_oracle *o, const struct fake_flush *f, unsigned row)
+{
+    const struct fake_tuple *before = &f->before->all[row], *after = &f->after.all[row];
+    return !before->exists || (after->exists && fake_row_parent(o->schema, row, after) !=
+                                                    fake_row_parent(o->schema, row, before));
+}
+
 void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commit)
 {
     const struct fake_flush *f = commit->tables;
@@ -544,9 +552,9 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
             free_parts = PART_ALL; /* map-restore.md: a missing row is inserted before its soft delete */
         }
         const bool is_linked_by_sql = (o->rows[row].foreign_parts >> FAKE_LINK_COLUMN & 1) != 0;
-        if (is_linked_by_sql && o->rows[row].rewound && !f->before->all[row].exists && got.cascaded[row] &&
-            !wanted.cascaded[row]) {
-            free_parts = PART_ALL; /* it is inserted from memory, under the parent that SQL had given it */
+        if (is_linked_by_sql && o->rows[row].rewound && got.cascaded[row] && !wanted.cascaded[row] &&
+            flush_sets_parent(o, f, row)) {
+            free_parts = PART_ALL; /* it is written from memory, with the parent that SQL had given it */
         }
         /* flush.md, "When the wait ends early": the delete overtakes a write that knows of no parent. */
         if (is_linked_by_sql && o->sim->has_skipped_waits && f->cascaded[row] && ends[row] == UINT64_MAX &&
