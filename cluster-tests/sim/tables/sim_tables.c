@@ -43,7 +43,8 @@ struct sim_tables {
     unsigned preload_permille, evict_permille, switch_permille;
     uint64_t refused_until_us[FAKE_ROWS];
     uint64_t refusals_us; /* when the database was last replaced, or deletes stopped waiting for a child */
-    uint64_t lost;        /* all that groups have ever counted */
+    uint64_t deletes_arrive_us; /* those that have waited for the last child in the quarantine */
+    uint64_t lost;              /* all that groups have ever counted */
     bool has_untried_rows;
     char unsettled[SIM_TRACE_BYTES];
 };
@@ -409,16 +410,22 @@ void sim_tables_check_progress(struct sim *sim)
     }
 }
 
+static void note_refused_children(struct sim_tables *t)
+{
+    const struct fake_content *db = &t->sim->db.content;
+    for (size_t i = 0; i < db->n_quarantine; i++) {
+        const int row = fake_row_of_key(buf_bytes(&db->quarantine[i].key));
+        if (row >= 0 && fake_table_of(&t->schema, (unsigned)row)->link != LINK_NONE) {
+            t->deletes_arrive_us = t->sim->clock.now_us + ARRIVAL_US;
+        }
+    }
+}
+
 bool sim_tables_deletes_may_wait(const struct sim *sim)
 {
     const struct sim_tables *t = sim->tables;
-    for (size_t i = 0; t != NULL && t->refusals_us != 0 && i < sim->db.content.n_quarantine; i++) {
-        int row = fake_row_of_key(buf_bytes(&sim->db.content.quarantine[i].key));
-        if (row >= 0 && fake_table_of(&t->schema, (unsigned)row)->link != LINK_NONE) {
-            return sim->clock.now_us < t->refusals_us + REFUSED_CHILD_US;
-        }
-    }
-    return false;
+    return t != NULL && t->refusals_us != 0 && sim->clock.now_us < t->refusals_us + REFUSED_CHILD_US &&
+           sim->clock.now_us < t->deletes_arrive_us;
 }
 
 /* ---- The end of the run ---- */
@@ -549,6 +556,7 @@ static void on_tables_tick(struct sim_event *event)
     if (sim->recover != NULL && sim->recover->begun) {
         return;
     }
+    note_refused_children(t);
     if (tables_can_be_mapped(sim) &&
         (t->schema.generation == 0 || sim->fault_free || sim_chance(&sim->clock, REPAIR_PERMILLE))) {
         repair_schema(t);
