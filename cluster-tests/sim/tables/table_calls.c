@@ -19,6 +19,7 @@ struct evaluation {
     struct table_call *call;
     uint32_t group;
     uint64_t term, proposal;
+    uint64_t last_index; /* of the leader's log; other entries may come between that and the proposal */
     uint32_t writes_begin, writes_end; /* in its entry */
     uint64_t writes_before;            /* group_context.writes_accepted */
     bool has_only_id;
@@ -297,6 +298,7 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
     *e = (struct evaluation){.call = call,
         .group = s->index,
         .term = g->term,
+        .last_index = raft_last_index(s->io.io.data),
         .writes_before = g->writes_accepted,
         .stamp_ms = r->stamp_ms,
         .owner = primary->sequence.owners[fake_row_id(call_first_row(call))],
@@ -426,8 +428,9 @@ static bool take_found_rows(struct table_calls *calls, const struct evaluation *
         struct fake_tuple *tuple = &model->family[row % FAKE_FAMILY], wanted = model_readable(t, tuple);
         const struct fake_tuple *found = &e->found[row % FAKE_FAMILY], got = model_readable(t, found);
         unsigned parts = e->found_parts[row % FAKE_FAMILY];
-        bool is_certain =
-            e->was_certain[row % FAKE_FAMILY] && oracle_row_is_certain(o, row, evaluation_known_us(e, row));
+        /* A drop that was proposed after the evaluation is concurrent with the call. */
+        bool is_certain = o->rows[row].dropped_index <= e->last_index && e->was_certain[row % FAKE_FAMILY] &&
+                          oracle_row_is_certain(o, row, evaluation_known_us(e, row));
         if (is_certain && (fake_tuples_differ(&wanted, &got) & parts & ~columns_kept_while_hidden(t)) != 0) {
             oracle_fail(o, row, "call %u finds %s, but single statements make %s", e->call->number,
                 fake_tuple_describe(&got).chars, fake_tuple_describe(&wanted).chars);

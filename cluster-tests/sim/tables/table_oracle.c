@@ -208,6 +208,7 @@ void oracle_row_dropped(struct table_oracle *o, unsigned row, uint64_t index, co
                 lacks_row && (s->sql.verb <= SQL_INSERT || !statement_is_pending(o, s)); /* a delete stays */
         }
     }
+    r->dropped_index = index;
     update_view(o, &o->sim->db.content.tuples);
     bool has_cause = r->unmodelled || r->rewound || r->troubled || r->refused_index != 0 ||
                      (r->foreign_parts & PART_LIFE) != 0 || (has_last_copy && strcmp(reason, "mapping") == 0);

@@ -42,6 +42,7 @@ struct oracle_row {
     bool unmodelled;        /* it has had a command or a mapping whose increments the oracle does not know */
     bool troubled;          /* PostgreSQL has had a reason to refuse it */
     uint64_t refused_index; /* the last one at which it was in quarantine */
+    uint64_t dropped_index; /* of its last record for wb.dropped */
     int64_t added;          /* by all statements, to the columns in `adds` */
 };
 
