@@ -103,6 +103,16 @@ static bool entry_has_made_record(
            key_is_inner_of(state_entry_key(e), INNER_DROPPED) && !entry_writes_key(entry, state_entry_key(e));
 }
 
+/* A client may still use an id that an earlier database has given out. */
+static bool record_has_future_id(const struct sim *sim, const struct fake_record *r)
+{
+    const bool is_keyed_by_parent =
+        r->row >= 0 && (fake_row_table((unsigned)r->row) == 0 ||
+                           fake_table_of(&sim->db.content.schema, (unsigned)r->row)->link == LINK_BY_KEY);
+    return r->fields[FAKE_LINK_COLUMN] >= sim->switchover.next_id ||
+           (is_keyed_by_parent && fake_row_id((unsigned)r->row) >= sim->switchover.next_id);
+}
+
 /* A key can have two records, of which one has the foreign key. */
 static bool key_is_recorded_with_future_id(
     const struct sim *sim, const Wblog__Entry *entry, const struct state *state, const char *key)
@@ -111,7 +121,7 @@ static bool key_is_recorded_with_future_id(
         if (entry_has_made_record(entry, state, state_queue_entry(it))) {
             const struct fake_record r =
                 fake_record_parse(value_bytes(state_entry_value(state_queue_entry(it))));
-            if (strcmp(r.key, key) == 0 && r.fields[FAKE_LINK_COLUMN] >= sim->switchover.next_id) {
+            if (strcmp(r.key, key) == 0 && record_has_future_id(sim, &r)) {
                 return true;
             }
         }
