@@ -97,9 +97,9 @@ APP_TEST(a_write_that_is_computed_from_a_young_copy_does_not_undo_sql)
 
 APP_TEST(a_write_that_ignores_the_copy_needs_no_load)
 {
-    static const char *const writes[][2] = {{"HSET post:1 title b seen 9", "0"},
-        {"WB.ADD post:1 seen 10", "OK"}, {"HINCRBY post:1 views 1", "1"}, {"HSET post:1 views 7", "0"},
-        {"HINCRBY post:1 views 1", "8"}};
+    static const char *const writes[][2] = {{"WB.ADD post:1 seen 9", "OK"},
+        {"HSET post:1 title b seen 10", "0"}, {"WB.ADD post:1 seen 11", "OK"},
+        {"HINCRBY post:1 views 1", "1"}, {"HSET post:1 views 7", "0"}, {"HINCRBY post:1 views 1", "8"}};
     struct app *a = *state;
     app_change(a, POSTS MAP_POSTS("max_age => 3600"));
     cache(a, "HGET post:1 title", "a");
@@ -112,6 +112,25 @@ APP_TEST(a_write_that_ignores_the_copy_needs_no_load)
     assert_int_equal(old_copies_used(a), before);
     sql(a, "COMMIT", "");
     app_pause_flush(a, false);
+}
+
+APP_TEST(the_first_addition_after_an_update_looks_for_the_row_but_can_do_without)
+{
+    struct app *a = *state;
+    app_change(a, POSTS MAP_POSTS("max_age => 3600"));
+    app_pause_flush(a, true);
+    cache(a, "HINCRBY post:1 views 100", "100");
+    cache(a, "HINCRBY post:2 views 100", "100");
+    sql(a, "DELETE FROM posts WHERE id = 1", "");
+    cache(a, "WB.ADD post:1 views 1", "OK");
+    const uint64_t before = old_copies_used(a);
+    sql(a, "BEGIN; LOCK TABLE posts", "");
+    cache(a, "WB.ADD post:2 views 1", "OK");
+    assert_int_equal(old_copies_used(a), before + 1);
+    sql(a, "COMMIT", "");
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "SELECT views FROM posts WHERE id <= 2 ORDER BY id", "1 101");
 }
 
 APP_TEST(a_write_whose_reply_promises_the_row_finds_that_sql_has_deleted_it)
