@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-tests/harness/group_sums.h"
+#include "cluster-tests/harness/guardian.h"
 #include "cluster-tests/harness/postgres/pg_copy.h"
 #include "cluster-tests/harness/program.h"
 #include "cluster-tests/harness/tables/visitors.h"
@@ -149,6 +150,17 @@ static bool only_sound_groups_flush(struct cluster *c, void *data)
     return settled;
 }
 
+/* A survivor that led a lost group may have appended entries after the others died. A later rescue would
+ * report such a log as not written, which rescue_test covers. */
+static void remove_replicas(struct app *a, unsigned node, const bool *lost)
+{
+    for (unsigned group = 0; group < GROUPS; group++) {
+        if (lost[group]) {
+            guardian_remove_folder(TEXT("%s/node-%u/group-%u", a->cluster->dir, node, group));
+        }
+    }
+}
+
 APP_TEST(a_rescue_writes_the_groups_without_a_majority_and_skips_the_others)
 {
     struct app *a = *state;
@@ -186,6 +198,7 @@ APP_TEST(a_rescue_writes_the_groups_without_a_majority_and_skips_the_others)
         if (node != dead[0] && node != dead[1]) {
             cluster_kill(a->cluster, node);
             dead[n_dead++] = node;
+            remove_replicas(a, node, lost);
         }
     }
     expect_rescue(a, dead, NODES, TEXT("*\n%u keys were written*--begin-again*", KEYS - lost_keys));
