@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -160,6 +161,20 @@ def production(build):
         yield json.loads(ready)
 
 
+def check_first_counter(project):
+    """readme_test follows that page, too, but has no Python that can run the package."""
+    steps = []
+    for language, code in manual.blocks("../start/first-counter"):
+        if language == "console":
+            code = "\n".join(re.findall(r"(?m)^\$ (.*)", code))
+        elif language == "python":
+            code = "python3 -c " + shlex.quote(code)
+        steps += ['redis-cli -u "$WBCACHE_URL" WB.RESET', code]  # in place of a reader's pause
+    script = "\n".join([*steps, "createdb blog"])  # with the login that the page exports
+    output = project.run("wbdev --free-ports -- bash -ec " + shlex.quote(script), PGPASSWORD="wrong")
+    assert "[{'views': 143}]" in output
+
+
 def check_schema_files(project):
     """The dumps of the mapped database have nothing of the cache, and structure.sql loads."""
     before = (project.folder / "db/schema.rb").read_text()
@@ -213,6 +228,8 @@ def under_wbdev(blocks):
 def follow_guide(project, cluster, guide, rounds):
     sections = manual.sections(guide)
     project.follow(sections.pop(""))
+    if guide == "django":
+        check_first_counter(project)
     count, test = sections.pop("Count"), sections.pop("Test")
     prints = GUIDES[guide].prints
     output = project.follow(count)
