@@ -121,8 +121,8 @@ function(wb_on_each_debian SCRIPT)
   foreach(release bookworm trixie)
     add_test(NAME ${name}.${release} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${SCRIPT} ${release})
     # Each compiles the product, so only one runs at a time, and they start first.
-    set_tests_properties(${name}.${release} PROPERTIES LABELS "cluster;long" SKIP_RETURN_CODE 77 COST 1000
-                         RESOURCE_LOCK debian_root TIMEOUT 7200)
+    set_tests_properties(${name}.${release} PROPERTIES LABELS "cluster;long;install" SKIP_RETURN_CODE 77
+                         COST 1000 RESOURCE_LOCK debian_root TIMEOUT 7200)
   endforeach()
 endfunction()
 
