@@ -191,7 +191,7 @@ struct flush_identity {
     uint32_t group;
     uint64_t version_base;
     /* Only for an acquire: how many groups this group knows to exist. The acquire first gives each of them
-     * that has no fence row a copy of its parent's row. */
+     * that has no fence row a copy of its origin's row. */
     uint32_t groups_known;
 };
 
@@ -201,7 +201,7 @@ struct flush_identity {
 static inline uint32_t flush_describing_group(uint32_t born, uint32_t rows, uint32_t group)
 {
     while (group >= rows) {
-        group = slot_parent(born, group);
+        group = slot_origin(born, group);
     }
     return group;
 }

@@ -75,11 +75,11 @@ struct slot_range slot_map_range(struct slot_map map, uint32_t group)
     return (struct slot_range){slot_first(part, width), slot_first(part + 1, width)};
 }
 
-uint32_t slot_parent(uint32_t born, uint32_t child)
+uint32_t slot_origin(uint32_t born, uint32_t offshoot)
 {
     uint32_t width = born;
-    while (2 * width <= child) {
+    while (2 * width <= offshoot) {
         width *= 2;
     }
-    return child - width;
+    return offshoot - width;
 }

@@ -29,7 +29,7 @@ struct slot_range {
 
 uint32_t slot_map_group(struct slot_map map, uint16_t slot);
 struct slot_range slot_map_range(struct slot_map map, uint32_t group);
-/* The group from which @child splits off. @child is at least @born. */
-uint32_t slot_parent(uint32_t born, uint32_t child);
+/* The group from which @offshoot splits off. @offshoot is at least @born. */
+uint32_t slot_origin(uint32_t born, uint32_t offshoot);
 
 #endif

@@ -103,7 +103,7 @@ static void hear_peers(struct host_group *g)
     }
 }
 
-/* The home of @group by the placement; 0: there is none. A child that is not counted yet stays where it
+/* The home of @group by the placement; 0: there is none. An offshoot that is not counted yet stays where it
  * is. */
 static uint64_t placed_home(const struct raft_host *host, uint32_t group)
 {

@@ -2,7 +2,7 @@
 #include "cluster-tests/sim/sim_cases.h"
 
 #include "node/group/database/invalidation.h"
-#include "node/group/requests/request_queue.h"
+#include "node/group/requests/queue/request_queue.h"
 #include "node/state/rows/state_remake.h"
 #include "node/state/state_internal.h"
 #include "raft/replica/replica_private.h"

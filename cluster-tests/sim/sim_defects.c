@@ -9,7 +9,7 @@
 #include "flush/flush_error.h"
 #include "node/group/admin/upgrade.h"
 #include "node/group/requests/evaluator.h"
-#include "node/group/requests/row_order.h"
+#include "node/group/requests/rounds/row_order.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/rows/state_collections.h"
 #include "node/state/state_internal.h"
@@ -128,11 +128,11 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_MOVE_IGNORES_LOGS] = "move-ignores-logs",
         [SIM_NO_FLOOR] = "no-floor",
         [SIM_LIST_UNCONFIRMED] = "list-unconfirmed",
-        [SIM_CHILD_UNSEEN] = "child-unseen",
+        [SIM_OFFSHOOT_UNSEEN] = "offshoot-unseen",
         [SIM_SPLITS_DIRTY] = "splits-dirty",
         [SIM_SEEDS_AGAIN] = "seeds-again",
         [SIM_SNAPSHOTS_NOT_HELD] = "snapshots-not-held",
-        [SIM_CHILD_COUNTED_LAST] = "child-counted-last",
+        [SIM_OFFSHOOT_COUNTED_LAST] = "offshoot-counted-last",
         [SIM_KEYS_STAY_OWN] = "keys-stay-own",
         [SIM_SESSION_IDS_SHARED] = "session-ids-shared",
         [SIM_SPLIT_BLAMED] = "split-blamed",
@@ -730,18 +730,18 @@ __typeof__(group_report) __real_group_report, __wrap_group_report;
 void __wrap_group_report(const struct group *group, struct group_report *out)
 {
     __real_group_report(group, out);
-    if (active == SIM_CHILD_UNSEEN && choosing_replicas) {
+    if (active == SIM_OFFSHOOT_UNSEEN && choosing_replicas) {
         out->groups_known = 0;
     }
 }
 
 __typeof__(state_may_split) __real_state_may_split, __wrap_state_may_split;
-bool __wrap_state_may_split(const struct state *s, uint32_t group, uint32_t child)
+bool __wrap_state_may_split(const struct state *s, uint32_t group, uint32_t offshoot)
 {
     if (active == SIM_SPLITS_DIRTY && s->flush.batch_count == 0) {
-        return s->claimed && child == state_next_child(s, group);
+        return s->claimed && offshoot == state_next_offshoot(s, group);
     }
-    return __real_state_may_split(s, group, child);
+    return __real_state_may_split(s, group, offshoot);
 }
 
 __typeof__(replica_hold_snapshots) __real_replica_hold_snapshots, __wrap_replica_hold_snapshots;
@@ -754,7 +754,7 @@ __typeof__(placement_advance) __real_placement_advance, __wrap_placement_advance
 bool __wrap_placement_advance(const struct cluster_nodes *m, const struct cluster_nodes_view *view,
     struct placement_pace *pace, uint64_t now_ms, struct cluster_nodes *next)
 {
-    if (active == SIM_CHILD_COUNTED_LAST && cluster_nodes_are_placed(m)) {
+    if (active == SIM_OFFSHOOT_COUNTED_LAST && cluster_nodes_are_placed(m)) {
         struct cluster_nodes_view blind = *view;
         blind.groups_known = m->placement.n_replica_sets;
         if (__real_placement_advance(m, &blind, pace, now_ms, next)) {

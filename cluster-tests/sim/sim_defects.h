@@ -114,13 +114,13 @@ enum sim_defect {
     SIM_MOVE_IGNORES_LOGS,  /* ... or another configuration than the leader */
     SIM_NO_FLOOR,           /* replicas ignore the floor of their row */
     SIM_LIST_UNCONFIRMED,   /* a wiped node votes again by a list that nobody has confirmed */
-    SIM_CHILD_UNSEEN,       /* a node opens a child that the list has not counted only if it has the seed */
-    SIM_SPLITS_DIRTY,       /* a group splits although keys are dirty */
-    SIM_SEEDS_AGAIN,        /* a seed that a replay makes replaces the log of the child */
-    SIM_SNAPSHOTS_NOT_HELD, /* the parent takes snapshots while the child depends on its log */
-    SIM_CHILD_COUNTED_LAST, /* the planner counts a child only when it has nothing else to do */
-    SIM_KEYS_STAY_OWN,      /* the parent goes on serving the keys of its child */
-    SIM_SESSION_IDS_SHARED, /* session ids do not contain the group */
+    SIM_OFFSHOOT_UNSEEN, /* a node opens an offshoot that the list has not counted only if it has the seed */
+    SIM_SPLITS_DIRTY,    /* a group splits although keys are dirty */
+    SIM_SEEDS_AGAIN,     /* a seed that a replay makes replaces the log of the offshoot */
+    SIM_SNAPSHOTS_NOT_HELD,    /* the origin takes snapshots while the offshoot depends on its log */
+    SIM_OFFSHOOT_COUNTED_LAST, /* the planner counts an offshoot only when it has nothing else to do */
+    SIM_KEYS_STAY_OWN,         /* the origin goes on serving the keys of its offshoot */
+    SIM_SESSION_IDS_SHARED,    /* session ids do not contain the group */
     /* only in runs with the relay */
     SIM_SPLIT_BLAMED,       /* after a split, a command that has begun is refused like one that has not */
     SIM_WRITES_PASS_UNSEEN, /* a command is repeated although a later one has written its key */

@@ -135,9 +135,9 @@ static void fail_unsettled(struct sim *sim)
             q->sqlstate, q->attempts);
     }
     for (uint32_t g = sim->n_born; g < sim->n_groups; g++) {
-        if (sim_ready_leader(sim, g) == NULL) { /* which also keeps its parent and its nodes from settling */
+        if (sim_ready_leader(sim, g) == NULL) { /* which also keeps its origin and its nodes from settling */
             sim_history_fail(
-                &sim->history, "the child %" PRIu32 " has no leader long after the last fault", g);
+                &sim->history, "the offshoot %" PRIu32 " has no leader long after the last fault", g);
         }
     }
     sim_roster_check_all_vote(sim);

@@ -31,7 +31,7 @@ struct sim_replica {
     bool held;              /* `replica` is open, or was when the process crashed */
     bool closed;            /* else it is open, or still closing */
     bool starting;
-    bool kept_unopened;               /* the folder of an uncounted child, from before the node's start */
+    bool kept_unopened;               /* the folder of an uncounted offshoot, from before the node's start */
     bool compacts;                    /* it asks for a snapshot after this turn */
     uint64_t ready_term;              /* the term in which it is a ready leader; 0: it is none */
     uint64_t led_us;                  /* when it was last seen as ready leader, or started */

@@ -253,7 +253,7 @@ void sim_node_boot(struct sim_node *n)
         bool starts = roster_starts_with(&n->copy.members, &n->identity, n->index + 1, sim->n_born, g);
         if (n->wiped || (!starts && g < n->copy.members.placement.n_replica_sets) ||
             sim_scale_seed_replaces_log(s)) {
-            delete_folder(s); /* like the product, keep the vote of a child that is not counted yet */
+            delete_folder(s); /* like the product, keep the vote of an offshoot that is not counted yet */
         }
         s->kept_unopened = !starts && s->disk.term != 0;
         if (starts) {

@@ -381,7 +381,7 @@ void sim_op_start(struct sim_op *op, struct sim_client *client, unsigned node)
     op->client = client;
     op->attempts_left = 1;
     if (op->kind == SIM_UPDATE && op->group >= sim->n_born && sim_chance(&sim->clock, OLD_MAP_PERMILLE)) {
-        op->group = slot_parent(sim->n_born, op->group); /* and so it has the parent's session */
+        op->group = slot_origin(sim->n_born, op->group); /* and so it has the parent's session */
     }
     if (client != NULL) {
         struct sim_session *s = &client->sessions[op->group];

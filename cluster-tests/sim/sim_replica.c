@@ -110,7 +110,7 @@ static bool env_group0_identity(void *data, struct flush_identity *out)
 static bool env_wants_seed(void *data, const struct group_split *split)
 {
     struct sim_replica *s = data;
-    return roster_wants_seed(&s->node->roster, split->child, split->voters, split->n_voters);
+    return roster_wants_seed(&s->node->roster, split->offshoot, split->voters, split->n_voters);
 }
 
 static void env_seed(
@@ -121,8 +121,8 @@ static void env_seed(
         .at.index = index, .n_voters = split->n_voters, .snapshot = *snapshot, .campaigns = leads};
     memcpy(seed.voters, split->voters, sizeof seed.voters);
     *snapshot = (struct buf){0};
-    roster_seed(&s->node->roster, split->child, &seed);
-    sim_scale_seeded(s, split->child);
+    roster_seed(&s->node->roster, split->offshoot, &seed);
+    sim_scale_seeded(s, split->offshoot);
 }
 
 static const struct group_report *env_leader_report(void *data, uint32_t group)

@@ -1,10 +1,10 @@
-/* The messages of rounds (node/group/requests/flush_rounds.h) between simulated nodes. Unlike on the
+/* The messages of rounds (node/group/requests/rounds/flush_rounds.h) between simulated nodes. Unlike on the
  * product's links, they can overtake each other. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster-tests/sim/sim_internal.h"
-#include "node/group/requests/flush_rounds.h"
+#include "node/group/requests/rounds/flush_rounds.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 

@@ -98,7 +98,7 @@ static bool scan_may_give(const struct sim_op *op, const struct sim_key *key)
 {
     uint32_t group = key->group, born = op->sim->n_born;
     while (group > op->group && group >= (op->stale ? born : op->n_groups)) {
-        group = slot_parent(born, group);
+        group = slot_origin(born, group);
     }
     return group == op->group;
 }

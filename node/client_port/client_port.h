@@ -5,7 +5,7 @@
 
 #include "node/access/access.h"
 #include "node/access/recent_clients.h"
-#include "node/group/requests/cursors.h"
+#include "node/group/requests/listing/cursors.h"
 #include "node/group/group.h"
 #include "node/latency/hot_sampler.h"
 #include "node/latency/outcomes.h"

@@ -1,30 +1,30 @@
-wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.c admin/upgrade.c
-  admin/split.c requests/foreign.c admin/verify.c
-  collections/collections.c collections/collection_loads.c collections/corrections.c
-  collections/large_repair.c collections/large_salvage.c
-  collections/large_sweep.c collections/large_trees.c
-  requests/large_read.c requests/large_write.c
-  collections/member_rows.c collections/preload.c collections/changed_members.c requests/member_write.c
-  requests/age_wait.c database/copy_ages.c
-  requests/budget_wait.c requests/type_wait.c requests/watch_wait.c requests/young_id_wait.c
-  requests/flush_rounds.c requests/round_work.c requests/cascade_guards.c requests/round_message.c
-  requests/deleted_parents.c requests/revived_rows.c requests/row_defaults.c requests/row_order.c
-  requests/lacking_fields.c requests/omitted_fields.c
-  requests/transaction_internal.c requests/transaction_read.c
-  database/aside.c database/bloom.c database/change_watch.c database/database_reads.c database/expiry.c
-  database/flush_driver.c database/flush_due.c database/heartbeat.c database/invalidation.c
-  database/key_lease.c database/key_scan.c database/loads.c
-  database/quarantine_retry.c database/read_through.c database/reload.c database/retry_parents.c
-  database/retry_timing.c database/sent_batch.c
-  database/refresh.c database/xact_set.c dirty_budget.c group.c group_info.c
-  group_apply.c group_context.c group_host.c key_lookup.c log_change.c overlay.c requests/added_keys.c
-  requests/column_text.c requests/commit_delay.c requests/cursors.c requests/draft.c requests/evaluator.c
-  requests/retries.c
-  requests/flush_waiters.c requests/native.c requests/open_entry.c
-  requests/operation.c requests/operation_hash.c requests/outcome.c requests/ready_queue.c
-  requests/request_order.c requests/request_queue.c requests/row_write.c requests/scan.c
-  requests/stopwatches.c requests/transaction.c requests/write_set.c stamp.c
-  requests/own_writes.c near_limits.c near_limits_measure.c)
+wb_core(group_core
+  dirty_budget.c group.c group_apply.c group_context.c group_host.c group_info.c key_lookup.c log_change.c
+  near_limits.c near_limits_measure.c overlay.c stamp.c
+  admin/admin.c admin/cluster_commands.c admin/replica_compare.c admin/split.c admin/upgrade.c
+  admin/verify.c
+  collections/changed_members.c collections/collection_loads.c collections/collections.c
+  collections/corrections.c collections/large_repair.c collections/large_salvage.c collections/large_sweep.c
+  collections/large_trees.c collections/member_rows.c collections/preload.c
+  database/aside.c database/bloom.c database/change_watch.c database/copy_ages.c database/database_reads.c
+  database/expiry.c database/flush_driver.c database/flush_due.c database/heartbeat.c
+  database/invalidation.c database/key_lease.c database/key_scan.c database/loads.c
+  database/quarantine_retry.c database/read_through.c database/refresh.c database/reload.c
+  database/retry_parents.c database/retry_timing.c database/sent_batch.c database/xact_set.c
+  requests/added_keys.c requests/commit_delay.c requests/draft.c requests/evaluator.c requests/large_read.c
+  requests/large_write.c requests/open_entry.c requests/outcome.c requests/retries.c requests/transaction.c
+  requests/transaction_internal.c requests/transaction_read.c requests/write_set.c
+  requests/listing/cursors.c requests/listing/own_writes.c requests/listing/scan.c
+  requests/native/native.c requests/native/operation.c requests/native/operation_hash.c
+  requests/queue/foreign.c requests/queue/ready_queue.c requests/queue/request_order.c
+  requests/queue/request_queue.c requests/queue/stopwatches.c
+  requests/rounds/cascade_guards.c requests/rounds/flush_rounds.c requests/rounds/round_message.c
+  requests/rounds/round_work.c requests/rounds/row_order.c
+  requests/rows/column_text.c requests/rows/deleted_parents.c requests/rows/known_row.c
+  requests/rows/lacking_fields.c requests/rows/member_write.c requests/rows/omitted_fields.c
+  requests/rows/revived_rows.c requests/rows/row_defaults.c requests/rows/row_write.c
+  requests/waits/age_wait.c requests/waits/budget_wait.c requests/waits/flush_waiters.c
+  requests/waits/type_wait.c requests/waits/watch_wait.c requests/waits/young_id_wait.c)
 target_link_libraries(group_core PUBLIC state_core flush_core)
 
 if(BUILD_TESTING)

@@ -6,7 +6,7 @@
 #include "flush/flush_error.h"
 #include "node/group/database/database_reads.h"
 #include "node/group/group_private.h"
-#include "node/group/requests/foreign.h"
+#include "node/group/requests/queue/foreign.h"
 #include "node/state/snapshots/snapshot_writer.h"
 #include "node/state/state_recovery.h"
 #include "node/state/snapshots/state_restore.h"

@@ -25,9 +25,9 @@ struct group_log_progress {
     uint64_t last_index, stored_index, commit_index; /* stored: on this node's disk */
 };
 
-/* The group @child splits off, and begins with these voters. */
+/* The group @offshoot splits off, and begins with these voters. */
 struct group_split {
-    uint32_t child;
+    uint32_t offshoot;
     uint32_t voters[LIMIT_REPLICAS];
     unsigned n_voters;
 };
@@ -51,9 +51,9 @@ struct group_env {
     void (*announce_work)(void *data);
     /* May be NULL: then group_request.waits is not measured. */
     struct group_log_progress (*log_progress)(void *data);
-    /* Called while @split applies: does this node need the child's first snapshot? NULL means no. If so, seed
-     * follows at once, and takes over @snapshot, the child's state at the log index @index. @leads: this node
-     * leads the parent. */
+    /* Called while @split applies: does this node need the offshoot's first snapshot? NULL means no. If so,
+     * seed follows at once, and takes over @snapshot, the offshoot's state at the log index @index. @leads:
+     * this node leads the origin. */
     bool (*wants_seed)(void *data, const struct group_split *split);
     void (*seed)(
         void *data, const struct group_split *split, uint64_t index, struct buf *snapshot, bool leads);
@@ -127,7 +127,8 @@ void group_set_budgets(struct group *group, const struct group_config *budgets);
  * that up. Call this again whenever the list may have changed, and on a new leader. A split that has already
  * applied is ignored. */
 void group_want_split(struct group *group, const struct group_split *split);
-/* How many groups this one knows to exist: its youngest child or itself, and all before. 0 before Genesis. */
+/* How many groups this one knows to exist: its youngest offshoot or itself, and all before. 0 before
+ * Genesis. */
 uint32_t group_groups_known(const struct group *group);
 /* This number changes when the cursors of scans and of `verify` become invalid: at a split, and when the node
  * ceases to hold the group. A listing (struct key_listing) that has begun before is answered INVALID. */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/group/group_private.h"
-#include "node/group/requests/foreign.h"
+#include "node/group/requests/queue/foreign.h"
 #include "node/state/state_dropped.h"
 #include "node/state/snapshots/snapshot_writer.h"
 #include "node/state/rows/state_order.h"
@@ -158,7 +158,7 @@ static void apply_flush_begin(struct group *group, const Wblog__Entry *entry)
         batch->term = g->state.level >= LEVEL_FLUSH_PROGRESS ? entry->term : 0;
         state_apply_order(&g->state, batch,
             &(struct state_order){.rewrites_us = begin->has_rewrites_us ? begin->rewrites_us : UINT64_MAX,
-                .remakes_us = begin->has_remakes_us ? begin->remakes_us : UINT64_MAX});
+                .redeletes_us = begin->has_redeletes_us ? begin->redeletes_us : UINT64_MAX});
     }
     if (entry_is_ours(g, entry)) {
         flush_driver_on_begun(&group->flush, batch);
@@ -488,14 +488,14 @@ static void apply_genesis(struct group *group, const Wblog__Entry *entry)
     }
 }
 
-/* Hand the node the first snapshot of the child, if it wants one. */
-static void seed_child(struct group_context *g, const Wblog__Split *m)
+/* Hand the node the first snapshot of the offshoot, if it wants one. */
+static void seed_offshoot(struct group_context *g, const Wblog__Split *m)
 {
-    struct group_split split = {.child = m->child, .n_voters = (unsigned)m->n_voters};
+    struct group_split split = {.offshoot = m->offshoot, .n_voters = (unsigned)m->n_voters};
     memcpy(split.voters, m->voters, m->n_voters * sizeof *m->voters);
     if (g->env.wants_seed != NULL && g->env.wants_seed(g->env.data, &split)) {
         struct buf snapshot = {0};
-        state_snapshot_child(&g->state, split.child, &snapshot);
+        state_snapshot_offshoot(&g->state, split.offshoot, &snapshot);
         g->env.seed(g->env.data, &split, g->state.applied_index, &snapshot, g->leader_ready);
     }
 }
@@ -504,12 +504,12 @@ static void apply_split(struct group *group, const Wblog__Split *split)
 {
     struct group_context *g = &group->context;
     if (split->n_voters == 0 || split->n_voters > LIMIT_REPLICAS ||
-        !state_may_split(&g->state, g->config.group, split->child)) {
+        !state_may_split(&g->state, g->config.group, split->offshoot)) {
         return;
     }
-    seed_child(g, split);
+    seed_offshoot(g, split);
     flush_waiters_answer(&group->flush_waiters, NULL); /* while the quarantine is whole */
-    state_apply_split(&g->state, g->config.group, split->child);
+    state_apply_split(&g->state, g->config.group, split->offshoot);
     foreign_requests_refuse(&group->queue);
     list_for_each (it, next, &g->collections.all) {
         struct collection *c = list_entry(it, struct collection, all);

@@ -69,7 +69,7 @@ struct group_context {
     bool cascades_wait_alone; /* without their transactions, for whose moves another group waits */
     uint32_t cascades_awaited_group;
     uint64_t settled_index, settled_stamp_ms; /* see round_work_settle */
-    uint64_t skipped_waits;                   /* of requests/row_order.h; also those that were cut short */
+    uint64_t skipped_waits;          /* of requests/rounds/row_order.h; also those that were cut short */
     struct state_entry *absence;     /* what key_lookup finds for a key that is absent without a load */
     uint64_t event_ms, events_in_ms; /* the time in the last event's id, and how many ids have that time */
     uint64_t writes_accepted;        /* as the leader, before they are coalesced */
@@ -134,7 +134,7 @@ static inline bool group_lease_proves_reads(const struct group_context *g)
 /* True while new mappings, or a rewind of mapped rows, are about to be proposed or in flight, or the
  * QuarantineDrop of a mapped key is in flight. No request is evaluated meanwhile: a write would be checked
  * against mappings, or build on a value, that are gone when the write applies. Also true just before a split,
- * and while the Split is in flight: the child may serve before this leader has applied that entry. */
+ * and while the Split is in flight: the offshoot may serve before this leader has applied that entry. */
 bool group_requests_are_held(const struct group_context *g);
 /* Can a rewind outdate what a write builds on? */
 bool group_rewind_holds_requests(const struct group_context *g);

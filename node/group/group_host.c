@@ -18,8 +18,8 @@ void group_host_invalidate_key(struct group_host *host, struct bytes key)
     uint32_t born = host->siblings.all[0]->config.group_count;
     uint32_t group = group_siblings_group_of(&host->siblings, key);
     group_invalidate_key(host->groups[group], key);
-    while (group >= born && group_groups_known(host->groups[slot_parent(born, group)]) <= group) {
-        group = slot_parent(born, group);
+    while (group >= born && group_groups_known(host->groups[slot_origin(born, group)]) <= group) {
+        group = slot_origin(born, group);
         group_invalidate_key(host->groups[group], key);
     }
 }

@@ -110,6 +110,6 @@ void group_report(const struct group *group, struct group_report *out)
         g->leader_ready && g->flush.published.holds_us > 0 ? (uint64_t)g->flush.published.holds_us / 1000 : 0;
     out->last_batch = aside_expected_batch(&g->state);
     out->rewrites_us = order.rewrites_us;
-    out->remakes_us = order.remakes_us;
+    out->redeletes_us = order.redeletes_us;
     out->settled_in = aside_settled_in(g);
 }

@@ -17,7 +17,7 @@
 #include "node/group/database/reload.h"
 #include "node/group/group_host.h"
 #include "node/group/requests/evaluator.h"
-#include "node/group/requests/scan.h"
+#include "node/group/requests/listing/scan.h"
 
 struct group {
     struct group_context context;

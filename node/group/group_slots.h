@@ -15,8 +15,9 @@ static inline struct slot_map group_slot_map(const struct group *group, struct s
 /* By @map, has @group split since the cluster had @groups_then groups? */
 static inline bool group_has_split_since(struct slot_map map, uint32_t group, uint32_t groups_then)
 {
-    for (uint32_t child = groups_then > map.born ? groups_then : map.born; child < map.groups; child++) {
-        if (slot_parent(map.born, child) == group) {
+    for (uint32_t offshoot = groups_then > map.born ? groups_then : map.born; offshoot < map.groups;
+        offshoot++) {
+        if (slot_origin(map.born, offshoot) == group) {
             return true;
         }
     }

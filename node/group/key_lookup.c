@@ -90,7 +90,7 @@ static void lookup_collection(
         out->collection = c;
         out->now.value = c->value;
         out->now.type = c->map->kind->key_type;
-        /* A client can WATCH under one leader, and EXEC under the next, or in a child, whose terms begin
+        /* A client can WATCH under one leader, and EXEC under the next, or in an offshoot, whose terms begin
          * again. */
         uint64_t leader = (g->term << TERM_SHIFT) + ((uint64_t)g->state.slots.group << GROUP_SHIFT);
         out->now.version = UINT64_C(1) << 62 | (leader + c->version) % (UINT64_C(1) << 62);

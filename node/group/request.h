@@ -8,13 +8,13 @@
  *   WAIT_APPLY    the log entry with its writes                         WAIT_FLUSH, with GROUP_FLUSHED
  *   WAIT_OVERLAY  the log entry of a write that the request has read    READY
  *   WAIT_LEASE    a barrier that proves that this node still leads      READY
- *   WAIT_FLUSH    a round (requests/row_order.h); the flushed index     DONE
- *   WAIT_DATABASE a flush (requests/row_order.h), the watch, or a check READY
- *   WAIT_BUDGET   room in the dirty budget: see requests/budget_wait.h  READY
+ *   WAIT_FLUSH    a round (requests/rounds/row_order.h); the flushed index     DONE
+ *   WAIT_DATABASE a flush (requests/rounds/row_order.h), the watch, or a check READY
+ *   WAIT_BUDGET   room in the dirty budget: see requests/waits/budget_wait.h  READY
  *   WAIT_ADMIN    see admin/group_admin.h                               READY
  *   PAUSED        group_resume: see transaction_pause                   READY
  *
- * Any state can end in DONE. request_set_state (requests/request_queue.c) checks each move.
+ * Any state can end in DONE. request_set_state (requests/queue/request_queue.c) checks each move.
  *
  * A request that writes nothing is evaluated in the order of its connection's requests. Its answer is then
  * kept until the writes that it has read have applied, and the leader's lease is valid. The answer is
@@ -26,7 +26,7 @@
 #ifndef WB_NODE_REQUEST_H
 #define WB_NODE_REQUEST_H
 
-#include "node/group/requests/operation.h"
+#include "node/group/requests/native/operation.h"
 #include "node/latency/latency.h"
 #include "node/state/write_ids.h"
 #include "proto/base/list.h"
@@ -147,7 +147,8 @@ struct group_transaction {
     bool read_only; /* the function writes nothing; required for a stale request */
 };
 
-/* The position of a listing of all keys (requests/scan.c). Zero it to begin. Valid on one replica only. */
+/* The position of a listing of all keys (requests/listing/scan.c). Zero it to begin. Valid on one replica
+ * only. */
 struct key_listing {
     enum { LISTING_NEW, LISTING_MEMORY, LISTING_ROWS, LISTING_DONE } pass;
     uint32_t from_len;

@@ -97,7 +97,8 @@ static bool node_group_cluster_identity(void *data, struct flush_identity *out)
 static bool node_group_wants_seed(void *data, const struct group_split *split)
 {
     const struct node_group *g = data;
-    return roster_wants_seed(raft_host_roster(g->node->raft), split->child, split->voters, split->n_voters);
+    return roster_wants_seed(
+        raft_host_roster(g->node->raft), split->offshoot, split->voters, split->n_voters);
 }
 
 static void node_group_seed(
@@ -108,7 +109,7 @@ static void node_group_seed(
         .at.index = index, .n_voters = split->n_voters, .snapshot = *snapshot, .campaigns = leads};
     memcpy(seed.voters, split->voters, sizeof seed.voters);
     buf_init(snapshot);
-    roster_seed(raft_host_roster(g->node->raft), split->child, &seed);
+    roster_seed(raft_host_roster(g->node->raft), split->offshoot, &seed);
 }
 
 static void node_group_send_round(void *data, uint64_t node_id, struct bytes message)

@@ -61,18 +61,19 @@ void node_follow_nodes(struct node *n, uint64_t now_ms)
 void node_drive_split(struct node *n)
 {
     const struct placement *p = &n->members.placement;
-    struct node_group *parent = p->splitting ? &n->groups[slot_parent(p->born, p->n_replica_sets)] : NULL;
+    struct node_group *origin = p->splitting ? &n->groups[slot_origin(p->born, p->n_replica_sets)] : NULL;
     struct group_split split = {0};
     const struct replica_set *set =
-        parent != NULL ? roster_split_is_due(raft_host_roster(n->raft), parent->index, &split.child) : NULL;
-    if (n->splitting != NULL && (set == NULL || n->splitting != parent)) {
+        origin != NULL ? roster_split_is_due(raft_host_roster(n->raft), origin->index, &split.offshoot)
+                       : NULL;
+    if (n->splitting != NULL && (set == NULL || n->splitting != origin)) {
         group_want_split(n->splitting->group, NULL);
     }
-    n->splitting = set != NULL ? parent : NULL;
+    n->splitting = set != NULL ? origin : NULL;
     if (set != NULL) {
         split.n_voters = set->n_voters;
         memcpy(split.voters, set->nodes, set->n_voters * sizeof *split.voters);
-        group_want_split(parent->group, &split);
+        group_want_split(origin->group, &split);
     }
 }
 

@@ -46,7 +46,7 @@ static const struct replica_set *redis_replica_set_of(const struct node *n, uint
 {
     const struct placement *p = &n->members.placement;
     while (group >= p->n_replica_sets) {
-        group = slot_parent(p->born, group);
+        group = slot_origin(p->born, group);
     }
     return &p->replica_sets[group];
 }
@@ -76,7 +76,7 @@ static void follow_splits(struct node *n)
     struct node_redis *r = &n->redis;
     for (; r->n_groups < n->slot_map.groups; r->n_groups++) {
         describe_group(n, r->n_groups);
-        r->leader[r->n_groups] = r->leader[slot_parent(n->slot_map.born, r->n_groups)];
+        r->leader[r->n_groups] = r->leader[slot_origin(n->slot_map.born, r->n_groups)];
     }
     n->slow_log.map = n->slot_map;
     redis_port_set_size(r->port, r->n_groups, r->n_nodes);

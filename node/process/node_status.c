@@ -514,10 +514,10 @@ static void node_fill_topology(void *data, struct arena *arena, Wbrpc__TopologyR
         if (i < placement->n_replica_sets) {
             leader->n_holders = placement->replica_sets[i].n_voters;
             leader->holders = (uint32_t *)(uintptr_t)placement->replica_sets[i].nodes;
-        } else if (i >= n->slot_map.born) { /* a child that the list has not counted yet */
-            const Wbrpc__GroupLeader *parent = out->groups[slot_parent(n->slot_map.born, i)];
-            leader->n_holders = parent->n_holders;
-            leader->holders = parent->holders;
+        } else if (i >= n->slot_map.born) { /* an offshoot that the list has not counted yet */
+            const Wbrpc__GroupLeader *origin = out->groups[slot_origin(n->slot_map.born, i)];
+            leader->n_holders = origin->n_holders;
+            leader->holders = origin->holders;
         }
         out->groups[i] = leader;
     }

@@ -9,7 +9,7 @@ target_link_libraries(relay_core PUBLIC redis_core)
 
 wb_shell(redis_port
   redis_port.c access.c relay/back.c clear.c reset.c conn.c discovery.c
-  dispatcher.c pipeline_order.c relay/front.c job.c keyed.c relay/lane.c relay/part_queue.c
+  dispatcher.c pipeline_order.c relay/front.c job.c keyed.c relay/lane.c relay/leg_queue.c
   meter.c multi.c oversize.c own.c pending.c reply.c
   scan.c script.c relay/share.c view.c walk.c)
 target_link_libraries(redis_port PUBLIC access_shell fiber relay_core script_core latency_shell rpc_shell

@@ -45,7 +45,7 @@ struct redis_flow *redis_conn_flow(struct redis_conn *c, uint32_t group)
     }
     if (c->flows[group] == NULL) {
         struct redis_flow *flow = c->flows[group] = xcalloc(1, sizeof *flow);
-        list_init(&flow->parts);
+        list_init(&flow->legs);
         list_init(&flow->link);
     }
     return c->flows[group];

@@ -19,13 +19,13 @@ struct redis_conns {
 
 /* The relayed commands of one connection for one group. relay/lane.h explains rounds. */
 struct redis_flow {
-    /* At the front. The counts leave out long parts. */
-    struct list parts; /* of redis_part.flow_link, oldest first */
-    struct list link;  /* in its lane, while parts are parked */
+    /* At the front. The counts leave out long legs. */
+    struct list legs; /* of redis_leg.flow_link, oldest first */
+    struct list link; /* in its lane, while legs are parked */
     uint32_t n, sent, parked;
-    uint32_t answered;   /* parts of this round */
-    uint32_t released;   /* the parts that were last released for a round; 0: none ever were */
-    bool stopped;        /* the round has ended: no further part is sent */
+    uint32_t answered;   /* legs of this round */
+    uint32_t released;   /* the legs that were last released for a round; 0: none ever were */
+    bool stopped;        /* the round has ended: no further leg is sent */
     bool deferred;       /* the back has ended it */
     uint64_t blocked_ms; /* when the client last had no room for a round */
 

@@ -455,10 +455,10 @@ static void end_relayed_exec(struct redis_relay *relay, const struct relay_messa
 
 static void relay_exec(struct redis_relay *relay, struct exec *e)
 {
-    relay->part.kind = exec_reads_only(e) ? REDIS_PART_READ : REDIS_PART_WRITE;
-    relay->part.commands.queue = e->queue;
-    relay->part.commands.watched = e->watched;
-    relay->part.has_script = e->has_script;
+    relay->leg.kind = exec_reads_only(e) ? REDIS_LEG_READ : REDIS_LEG_WRITE;
+    relay->leg.commands.queue = e->queue;
+    relay->leg.commands.watched = e->watched;
+    relay->leg.has_script = e->has_script;
     relay->runs_alone = e->has_local;
     relay->data = e;
     relay->end = end_relayed_exec;

@@ -700,12 +700,12 @@ uint64_t redis_pendings_wake_ms(const struct redis_pendings *all)
 void redis_pendings_on_split(struct redis_pendings *all)
 {
     struct slot_map map = all->context->map;
-    uint32_t child = map.groups - 1;
-    list_for_each (it, next, &all->waiting[slot_parent(map.born, child)].list) {
+    uint32_t offshoot = map.groups - 1;
+    list_for_each (it, next, &all->waiting[slot_origin(map.born, offshoot)].list) {
         struct redis_pending *p = list_entry(it, struct redis_pending, link);
-        if (!p->d.conn->client->relayed && slot_map_group(map, p->slot) == child) {
+        if (!p->d.conn->client->relayed && slot_map_group(map, p->slot) == offshoot) {
             stop_waiting(p);
-            p->group = child;
+            p->group = offshoot;
             wait_for_leader(p);
         }
     }

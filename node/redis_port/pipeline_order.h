@@ -1,5 +1,5 @@
 /* Makes the delete of a row on which others may depend a barrier in its pipeline. A group keeps that order
- * among its own keys (group/requests/row_order.h), but a child may be in another group. Pure.
+ * among its own keys (group/requests/rounds/row_order.h), but a child may be in another group. Pure.
  *
  * Each command has a *class*. It starts only when no command of another class is unanswered.
  *

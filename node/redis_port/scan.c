@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/group/requests/own_writes.h"
+#include "node/group/requests/listing/own_writes.h"
 #include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/glob.h"
 #include "node/redis_port/commands/local/local.h"

@@ -194,11 +194,11 @@ void redis_walk_next_group(struct redis_walk *w)
 
 /* @set was made when there were *@n_groups groups. Bring both up to @map: add the groups that have split off
  * those members that are not below @first. */
-static void add_children(struct group_set *set, uint32_t *n_groups, uint32_t first, struct slot_map map)
+static void add_offshoots(struct group_set *set, uint32_t *n_groups, uint32_t first, struct slot_map map)
 {
     for (; *n_groups < map.groups; ++*n_groups) {
-        uint32_t parent = slot_parent(map.born, *n_groups);
-        if (parent >= first && group_set_has(set, parent)) {
+        uint32_t origin = slot_origin(map.born, *n_groups);
+        if (origin >= first && group_set_has(set, origin)) {
             group_set_add(set, *n_groups);
         }
     }
@@ -208,7 +208,7 @@ static void add_children(struct group_set *set, uint32_t *n_groups, uint32_t fir
 static void walk_choose_groups(struct redis_walk *w, const struct redis_node_view *view)
 {
     struct redis_client *client = w->d.conn->client;
-    add_children(&client->map.here, &client->map.groups, 0, view->map);
+    add_offshoots(&client->map.here, &client->map.groups, 0, view->map);
     w->at.n_groups = view->map.groups;
     for (uint32_t g = 0; g < view->map.groups; g++) {
         bool expected;
@@ -279,7 +279,7 @@ static void walk_continue(struct redis_walk *w)
     const struct redis_node_view *view = redis_view_get(w->d.view);
     redis_pause_end(w->d.context, &w->pause);
     if (w->begun && !w->plain) {
-        add_children(&w->at.groups, &w->at.n_groups, w->at.group, view->map);
+        add_offshoots(&w->at.groups, &w->at.n_groups, w->at.group, view->map);
     }
     if (w->d.conn->closed && (w->ops->needs_client || w->plain)) {
         redis_walk_reply(w);

@@ -16,7 +16,7 @@
 #ifndef WB_NODE_REDIS_PORT_WALK_H
 #define WB_NODE_REDIS_PORT_WALK_H
 
-#include "node/group/requests/cursors.h"
+#include "node/group/requests/listing/cursors.h"
 #include "node/redis_port/reply.h"
 
 /* What all walks share. */

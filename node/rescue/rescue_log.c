@@ -196,7 +196,7 @@ static void rescue_random(void *data, void *out, unsigned len)
 /* A group without a usable log writes nothing in a rescue, so no row waits for it (state_order.h). */
 static const struct group_report *rescue_leader_report(void *data, uint32_t group)
 {
-    static const struct group_report idle = {.rewrites_us = UINT64_MAX, .remakes_us = UINT64_MAX};
+    static const struct group_report idle = {.rewrites_us = UINT64_MAX, .redeletes_us = UINT64_MAX};
     return &idle;
 }
 
@@ -350,8 +350,8 @@ static enum rescue_verdict rescue_judge(
         return RESCUE_FOREIGN;
     }
     bool continues = journal_replay(log, fence);
-    /* A log that has missed a split still has keys of the child, which may have written them since. */
-    bool missed_split = state_next_child(group_state(log->group), log->index) < groups;
+    /* A log that has missed a split still has keys of the offshoot, which may have written them since. */
+    bool missed_split = state_next_offshoot(group_state(log->group), log->index) < groups;
     if (!missed_split && !continues && rescue_settle(log, &fence->progress)) {
         return RESCUE_FITS;
     }

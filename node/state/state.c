@@ -20,7 +20,7 @@ static const size_t list_offsets[] = {offsetof(struct state, flush.queue),
     offsetof(struct state, quarantine.rows), offsetof(struct state, aside.all),
     offsetof(struct state, aside.waiting), offsetof(struct state, retained.batches),
     offsetof(struct state, reloads), offsetof(struct state, rewinds.rewrites),
-    offsetof(struct state, rewinds.remakes), offsetof(struct state, retained.additions),
+    offsetof(struct state, rewinds.redeletes), offsetof(struct state, retained.additions),
     offsetof(struct state, sibling_rows)};
 enum { STATE_LISTS = sizeof list_offsets / sizeof list_offsets[0] };
 

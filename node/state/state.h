@@ -111,7 +111,7 @@ struct state_drops {
     void *data;
 };
 
-/* The slots of a group that has split, or is a child. All zero for any other group. See state_split.h. */
+/* The slots of a group that has split, or is an offshoot. All zero for any other group. See state_split.h. */
 struct state_slots {
     uint32_t group;
     uint32_t groups;         /* the number of groups after the last split that this group took part in */
@@ -181,7 +181,7 @@ struct state_rewinds {
     uint64_t stamp_ms; /* from level 5 on: log timestamp of the last rewind */
     /* How far the flush had come before it. The group is recovering until the flushed index is here again. */
     uint64_t recover_index;
-    struct list rewrites, remakes; /* of row_extra.undone, in no order: see state_order.h */
+    struct list rewrites, redeletes; /* of row_extra.undone, in no order: see state_order.h */
 };
 
 struct state_loss {
@@ -246,7 +246,7 @@ struct state {
     struct state_keys keys;
     struct state_memory memory;
     struct state_drops drops; /* local */
-    bool has_foreign; /* local: clean copies of the child's keys may be left; see state_drop_outdated */
+    bool has_foreign; /* local: clean copies of the offshoot's keys may be left; see state_drop_outdated */
     unsigned doubt_epoch : DOUBT_EPOCH_BITS; /* local: changes when a new leader doubts all copies */
     /* the way to the database */
     struct state_control control;

@@ -195,7 +195,7 @@ void state_order_refused(struct state *s, struct state_row *row);
 void state_order_trimmed(struct state_row *row);
 /* The database went back in time, and its last batch is @batch. @undone: it lacks the last flush of @row. */
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone);
-/* Put @row into state.rewinds.remakes, state.rewinds.rewrites or neither, as its flags say. */
+/* Put @row into state.rewinds.redeletes, state.rewinds.rewrites or neither, as its flags say. */
 void state_order_list(struct state *s, struct state_row *row);
 /* Clear the row_past, `flags`, `flushed_in` and `nulls` of @row, which is then no longer awaited. */
 void state_order_forget(struct state_row *row);

@@ -37,7 +37,7 @@ static void put_with_members(
     scalars.applied_index = index;
     scalars.unproven = true;
     scalars.members = (struct cluster_nodes *)(uintptr_t)members;
-    snapshot_put_whole(s, &(struct snapshot_draft){.out = out, .has_values = true, .child = &scalars});
+    snapshot_put_whole(s, &(struct snapshot_draft){.out = out, .has_values = true, .offshoot = &scalars});
 }
 
 void state_snapshot_recovered(
@@ -47,7 +47,7 @@ void state_snapshot_recovered(
     uint64_t index = p->replica_sets[group].floor.index;
     const struct cluster_nodes *members = group == 0 ? list : NULL;
     if (p->replica_sets[group].keeps_log && s->claimed && s->level >= LEVEL_RECOVERY &&
-        state_next_child(s, group) >= groups) {
+        state_next_offshoot(s, group) >= groups) {
         put_with_members(s, index, members, out);
         return;
     }

@@ -15,7 +15,7 @@
 
 /* Append the seed of @group, whose row in @list names this node as the seeder, to @out. @groups groups exist.
  * If the row keeps the log, @s has applied all of it. The seed has no keys nevertheless if @s has missed a
- * split: the child may have written them since. */
+ * split: the offshoot may have written them since. */
 void state_snapshot_recovered(const struct state *s, const struct cluster_nodes *list, uint32_t group,
     uint32_t groups, struct buf *out);
 

@@ -18,7 +18,7 @@ bool state_owns_key(const struct state *s, struct bytes key)
     return !state_has_split(s) || state_slots_have(&s->slots, key);
 }
 
-uint32_t state_next_child(const struct state *s, uint32_t group)
+uint32_t state_next_offshoot(const struct state *s, uint32_t group)
 {
     CHECK(s->born);
     uint32_t width = s->group_count;
@@ -28,37 +28,37 @@ uint32_t state_next_child(const struct state *s, uint32_t group)
     return group + width;
 }
 
-bool state_may_split(const struct state *s, uint32_t group, uint32_t child)
+bool state_may_split(const struct state *s, uint32_t group, uint32_t offshoot)
 {
-    return s->claimed && s->level >= LEVEL_SPLITS && child < LIMIT_GROUPS &&
-           child == state_next_child(s, group) && state_is_flushed(s);
+    return s->claimed && s->level >= LEVEL_SPLITS && offshoot < LIMIT_GROUPS &&
+           offshoot == state_next_offshoot(s, group) && state_is_flushed(s);
 }
 
-/* What both sides of a split rest on. A batch in flight would be answered to the parent alone. */
-static void assert_splittable(const struct state *s, uint32_t group, uint32_t child)
+/* What both sides of a split rest on. A batch in flight would be answered to the origin alone. */
+static void assert_splittable(const struct state *s, uint32_t group, uint32_t offshoot)
 {
     CHECK(s->claimed && s->flush.batch_count == 0);
-    CHECK(child < LIMIT_GROUPS && child == state_next_child(s, group));
+    CHECK(offshoot < LIMIT_GROUPS && offshoot == state_next_offshoot(s, group));
 }
 
-void state_snapshot_child(const struct state *s, uint32_t child, struct buf *out)
+void state_snapshot_offshoot(const struct state *s, uint32_t offshoot, struct buf *out)
 {
-    assert_splittable(s, slot_parent(s->group_count, child), child);
+    assert_splittable(s, slot_origin(s->group_count, offshoot), offshoot);
     struct state scalars = *s;
-    scalars.slots = state_slots_of(s, child, child + 1, s->applied_index);
+    scalars.slots = state_slots_of(s, offshoot, offshoot + 1, s->applied_index);
     scalars.members = NULL;
     scalars.level_held = false;
     scalars.lost.rows = scalars.lost.stamp_ms = 0;
     scalars.lost.causes = 0;
     scalars.discarded.orphans = scalars.discarded.duplicates = 0;
-    /* The id of an event is its timestamp and the leader's term. The child's terms begin again, so its
-     * timestamps must be later than all of the parent. */
+    /* The id of an event is its timestamp and the leader's term. The offshoot's terms begin again, so its
+     * timestamps must be later than all of the origin. */
     scalars.stamp_ms++;
-    snapshot_put_whole(s, &(struct snapshot_draft){.out = out, .has_values = true, .child = &scalars});
+    snapshot_put_whole(s, &(struct snapshot_draft){.out = out, .has_values = true, .offshoot = &scalars});
 }
 
-/* Turn @e, which is retained or in quarantine, into a foreign copy. It does not count as trimmed: the child
- * has it. */
+/* Turn @e, which is retained or in quarantine, into a foreign copy. It does not count as trimmed: the
+ * offshoot has it. */
 static void hand_over_entry(struct state *s, struct state_entry *e)
 {
     if (state_entry_quarantine(e) != NULL) {
@@ -73,12 +73,12 @@ static void hand_over_entry(struct state *s, struct state_entry *e)
     state_release_if_clean(s, e);
 }
 
-void state_apply_split(struct state *s, uint32_t group, uint32_t child)
+void state_apply_split(struct state *s, uint32_t group, uint32_t offshoot)
 {
-    assert_splittable(s, group, child);
-    struct slot_range whole = state_slots_of(s, group, child, 0).range;
-    struct slot_range given = state_slots_of(s, child, child + 1, 0).range;
-    s->slots = state_slots_of(s, group, child + 1, s->applied_index);
+    assert_splittable(s, group, offshoot);
+    struct slot_range whole = state_slots_of(s, group, offshoot, 0).range;
+    struct slot_range given = state_slots_of(s, offshoot, offshoot + 1, 0).range;
+    s->slots = state_slots_of(s, group, offshoot + 1, s->applied_index);
     CHECK(s->slots.range.first == whole.first && s->slots.range.end == given.first &&
           given.end == whole.end && "each slot stays with exactly one side");
     s->has_foreign = true;

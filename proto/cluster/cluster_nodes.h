@@ -71,7 +71,7 @@ struct placement {
     uint32_t born;           /* the number of groups at the cluster's birth */
     uint32_t n_replica_sets; /* the groups that the list has counted */
     uint32_t groups_wanted;  /* by the operator; n_replica_sets can be higher */
-    bool splitting;          /* the group slot_parent(born, n_replica_sets) should split now */
+    bool splitting;          /* the group slot_origin(born, n_replica_sets) should split now */
     bool paused;             /* an operator has stopped splits, and moves for balance */
     bool guarded;            /* see placement_awaits_clients */
     /* From the fence rows, for a seeder that has no log at all. Zero until the first recovery. */

@@ -161,19 +161,19 @@ static const char *broken_by_first_placement(const struct cluster_nodes *next)
 
 static const char *broken_by_splits(const struct placement *was, const struct placement *p)
 {
-    for (uint32_t child = p->born; child < p->n_replica_sets; child++) {
-        const struct replica_set *set = &p->replica_sets[child];
-        uint32_t parent = slot_parent(p->born, child);
-        if (child >= was->n_replica_sets) {
-            if (!set->moving || memcmp(set->nodes, p->replica_sets[parent].nodes, sizeof set->nodes) != 0) {
-                return "a child begins on the nodes of its parent, and is moving";
+    for (uint32_t offshoot = p->born; offshoot < p->n_replica_sets; offshoot++) {
+        const struct replica_set *set = &p->replica_sets[offshoot];
+        uint32_t origin = slot_origin(p->born, offshoot);
+        if (offshoot >= was->n_replica_sets) {
+            if (!set->moving || memcmp(set->nodes, p->replica_sets[origin].nodes, sizeof set->nodes) != 0) {
+                return "an offshoot begins on the nodes of its origin, and is moving";
             }
-        } else if (was->replica_sets[child].floor.index == 0 && was->replica_sets[parent].moving &&
-                   !p->replica_sets[parent].moving) {
-            return "the move of a parent ends only after its child has settled";
+        } else if (was->replica_sets[offshoot].floor.index == 0 && was->replica_sets[origin].moving &&
+                   !p->replica_sets[origin].moving) {
+            return "the move of an origin ends only after its offshoot has settled";
         }
     }
-    if (p->splitting && !was->splitting && p->replica_sets[slot_parent(p->born, p->n_replica_sets)].moving) {
+    if (p->splitting && !was->splitting && p->replica_sets[slot_origin(p->born, p->n_replica_sets)].moving) {
         return "a moving group is not asked to split";
     }
     return NULL;

@@ -354,7 +354,7 @@ static bool may_hand_over(const struct plan *p, enum duty duty, struct handover 
 {
     const struct placement *placement = &p->m->placement;
     if (!p->groups[h.group].healthy || !p->nodes[h.to].eligible || h.to == h.from ||
-        (placement->splitting && h.group == slot_parent(placement->born, placement->n_replica_sets))) {
+        (placement->splitting && h.group == slot_origin(placement->born, placement->n_replica_sets))) {
         return false;
     }
     bool votes = plan_has_duty(p, DUTY_HOLD, h.group, h.to);
@@ -501,14 +501,15 @@ static bool find_chain(const struct plan *p, enum duty duty, struct chain *out)
 
 /* ---- Bookkeeping ---- */
 
-/* The child begins on the nodes of its parent. Any node that the parent's replica set names may have applied
- * the split, because no move of the parent has ended since. If the parent has a seeder, that node has found
- * the split at the end of its log. The child's voters are lost too, so it is recovered like its parent. */
-void placement_count_child(struct cluster_nodes *next)
+/* The offshoot begins on the nodes of its origin. Any node that the origin's replica set names may have
+ * applied the split, because no move of the origin has ended since. If the origin has a seeder, that node has
+ * found the split at the end of its log. The offshoot's voters are lost too, so it is recovered like its
+ * origin. */
+void placement_count_offshoot(struct cluster_nodes *next)
 {
     struct placement *placement = &next->placement;
     struct replica_set *set = &placement->replica_sets[placement->n_replica_sets];
-    *set = placement->replica_sets[slot_parent(placement->born, placement->n_replica_sets)];
+    *set = placement->replica_sets[slot_origin(placement->born, placement->n_replica_sets)];
     set->moving = true;
     if (set->seeder == 0) {
         set->floor = (struct log_floor){0, 0};
@@ -518,11 +519,12 @@ void placement_count_child(struct cluster_nodes *next)
     placement->splitting = false;
 }
 
-/* Until a child has settled once, the log of its parent may be all that the child can be made from. */
-static bool has_unsettled_child(const struct placement *placement, uint32_t g)
+/* Until an offshoot has settled once, the log of its origin may be all that the offshoot can be made from. */
+static bool has_unsettled_offshoot(const struct placement *placement, uint32_t g)
 {
-    for (uint32_t child = placement->born; child < placement->n_replica_sets; child++) {
-        if (placement->replica_sets[child].floor.index == 0 && slot_parent(placement->born, child) == g) {
+    for (uint32_t offshoot = placement->born; offshoot < placement->n_replica_sets; offshoot++) {
+        if (placement->replica_sets[offshoot].floor.index == 0 &&
+            slot_origin(placement->born, offshoot) == g) {
             return true;
         }
     }
@@ -536,7 +538,7 @@ static bool end_moves(
     for (uint32_t g = 0; g < m->placement.n_replica_sets; g++) {
         struct replica_set *set = &next->placement.replica_sets[g];
         struct log_floor settled = view->groups[g].settled;
-        if (set->moving && settled.index != 0 && !has_unsettled_child(&m->placement, g)) {
+        if (set->moving && settled.index != 0 && !has_unsettled_offshoot(&m->placement, g)) {
             set->moving = false;
             set->seeder = 0;
             set->keeps_log = false;
@@ -599,14 +601,14 @@ static bool split_is_possible(const struct plan *p, const struct cluster_nodes_v
         placement_awaits_clients(placement, view->cross_slot)) {
         return false;
     }
-    uint32_t parent = slot_parent(placement->born, placement->n_replica_sets);
-    for (unsigned i = 0; i < p->groups[parent].n_voters; i++) {
-        if (p->nodes[p->groups[parent].voters[i]].disk_low) {
+    uint32_t origin = slot_origin(placement->born, placement->n_replica_sets);
+    for (unsigned i = 0; i < p->groups[origin].n_voters; i++) {
+        if (p->nodes[p->groups[origin].voters[i]].disk_low) {
             return false;
         }
     }
-    return !placement->replica_sets[parent].moving && view->groups[parent].leader_id != 0 &&
-           view->groups[parent].may_split;
+    return !placement->replica_sets[origin].moving && view->groups[origin].leader_id != 0 &&
+           view->groups[origin].may_split;
 }
 
 /* If @interval_ms have passed since *@last_ms, or that is 0, set it to @now_ms and return true. */
@@ -657,7 +659,7 @@ static bool plan_next_list(const struct cluster_nodes *m, const struct cluster_n
     *next = *m;
     next->version++;
     if (view->groups_known > placement->n_replica_sets && placement->n_replica_sets < LIMIT_GROUPS) {
-        placement_count_child(next);
+        placement_count_offshoot(next);
         return true;
     }
     if (join_and_leave(m, view, next) || end_moves(m, view, next)) {

@@ -30,7 +30,7 @@ void placement_begin(
     struct cluster_nodes *m, const struct cluster_nodes_view *view, unsigned replicas, uint64_t version);
 
 /* Give the next group, which has split off, a replica set of the version of @next. */
-void placement_count_child(struct cluster_nodes *next);
+void placement_count_offshoot(struct cluster_nodes *next);
 
 /* Write what @m still has to do, such as "6 of 12 groups; group 0 is splitting". Returns false, and writes
  * "", if there is nothing. */

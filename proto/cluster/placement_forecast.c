@@ -58,7 +58,7 @@ bool placement_describe(const struct cluster_nodes *m, char text[LIMIT_REFUSAL_B
     struct buf parts = {0}; /* each begins with "; " */
     if (p->n_replica_sets < p->groups_wanted) {
         buf_printf(&parts, "; %" PRIu32 " of %" PRIu32 " groups; group %" PRIu32 " %s", p->n_replica_sets,
-            p->groups_wanted, slot_parent(p->born, p->n_replica_sets),
+            p->groups_wanted, slot_origin(p->born, p->n_replica_sets),
             p->splitting ? "is splitting" : "splits next");
     }
     describe_moves(p, &parts);

@@ -86,7 +86,7 @@ static bool could_be_elected(
     return is_voter && votes > own->n_voters / 2;
 }
 
-/* Is @set that of a child, or of an earlier recovery, whose nodes only need time for their seeds? */
+/* Is @set that of an offshoot, or of an earlier recovery, whose nodes only need time for their seeds? */
 static bool waits_for_seed(const struct recovery_view *view, const struct replica_set *set)
 {
     for (unsigned i = 0; i < set->n_nodes; i++) {
@@ -123,7 +123,7 @@ static uint64_t add_gap(uint64_t known, uint64_t gap)
     return known <= UINT64_MAX - gap ? known + gap : UINT64_MAX;
 }
 
-/* One floor serves all groups: a child of which nothing is known has gone on from its parent's index. */
+/* One floor serves all groups: an offshoot of which nothing is known has gone on from its origin's index. */
 static struct log_floor choose_floor(const struct placement *p, const struct recovery_view *view)
 {
     struct log_floor floor = {0, 0};
@@ -145,8 +145,8 @@ static struct log_floor choose_floor(const struct placement *p, const struct rec
 /* Has @r yet to apply one of its group's splits? */
 static bool has_unapplied_split(const struct placement *p, const struct group_report *r)
 {
-    for (uint32_t child = p->born; child < p->n_replica_sets; child++) {
-        if (child >= r->groups_known && slot_parent(p->born, child) == r->group) {
+    for (uint32_t offshoot = p->born; offshoot < p->n_replica_sets; offshoot++) {
+        if (offshoot >= r->groups_known && slot_origin(p->born, offshoot) == r->group) {
             return true;
         }
     }
@@ -478,7 +478,7 @@ enum cluster_nodes_verdict recovery_plan(const struct cluster_nodes *m, const st
         choose_remaining_voters(&out->next, view);
     }
     while (cluster_nodes_are_placed(m) && p->n_replica_sets < view->groups) {
-        placement_count_child(&out->next);
+        placement_count_offshoot(&out->next);
     }
     for (uint32_t g = 0; g < cluster_nodes_count_sets(&out->next); g++) {
         if (needs_new_start(view, g, &p->replica_sets[g])) {

@@ -16,7 +16,7 @@ static void fill_group_report(const struct group_report *from, Wbpeer__GroupRepo
     to->fresh_as_of_ms = from->fresh_as_of_ms;
     to->last_batch = from->last_batch;
     to->rewrites_us = from->rewrites_us;
-    to->remakes_us = from->remakes_us;
+    to->redeletes_us = from->redeletes_us;
     to->has_settled_in = from->settled_in != 0;
     to->settled_in = from->settled_in;
     to->last_term = from->last.term;
@@ -65,7 +65,7 @@ static bool read_group_report(const Wbpeer__GroupReport *from, struct group_repo
         .fresh_as_of_ms = from->fresh_as_of_ms,
         .last_batch = from->last_batch,
         .rewrites_us = from->rewrites_us,
-        .remakes_us = from->remakes_us,
+        .redeletes_us = from->redeletes_us,
         .settled_in = from->settled_in,
         .last = {from->last_term, from->last_index},
         .n_servers = (uint32_t)from->n_servers,

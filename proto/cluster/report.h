@@ -32,7 +32,7 @@ struct group_report {
     enum split_obstacle split_obstacle;
     uint64_t fresh_as_of_ms;
     /* For the order of writes after a rewind: see node/state/rows/state_order.h. */
-    uint64_t last_batch, rewrites_us, remakes_us;
+    uint64_t last_batch, rewrites_us, redeletes_us;
     /* Not 0: the leader has found that this incarnation of the database (flush.h) has all that the group has
      * flushed, and no row waits to be written again. That stays true as long as the incarnation lasts. */
     uint64_t settled_in;

@@ -169,6 +169,12 @@ static inline bool map_starts_cascades(const struct map *map)
     return map_deletes_rows(map) && map->def->deletes_cascade;
 }
 
+/* Does a write of a whole value take columns from the old row? */
+static inline bool map_builds_on_row(const struct map *map)
+{
+    return map->needs_old_texts || map->keeps_columns;
+}
+
 /* Can a row of @map, which has members, be left out of its hash because its value is NULL? */
 static inline bool map_value_is_nullable(const struct map *map)
 {

@@ -77,19 +77,19 @@ static void rule_moves(const struct survey *s, struct problems *out)
 static void rule_split(const struct survey *s, struct problems *out)
 {
     const struct placement *placement = s->placement;
-    uint32_t parent = slot_parent(placement->born, placement->n_replica_sets);
+    uint32_t origin = slot_origin(placement->born, placement->n_replica_sets);
     if (placement->paused || s->group_count >= placement->groups_wanted ||
         s->group_count != placement->n_replica_sets) {
         return;
     }
-    const struct survey_group *g = &s->groups[parent];
+    const struct survey_group *g = &s->groups[origin];
     node_set full = survey_set_nodes(s, g->set, g->set->n_voters) & nodes_short_of_disk(s);
     if (g->leader == 0 || (g->status->split_waits_for == NULL && stopped_voters(s, g) == 0 && full == 0)) {
         return;
     }
     struct problem *p = problem_add(out, PROBLEM_SPLIT_STUCK, s, 0);
-    p->groups[parent] = true;
-    buf_printf(&p->title, "group %" PRIu32 " cannot split", parent);
+    p->groups[origin] = true;
+    buf_printf(&p->title, "group %" PRIu32 " cannot split", origin);
     if (g->status->split_waits_for != NULL) {
         problem_quote(p, PROBLEM_FOR_ALL, g->status->split_waits_for);
     } else if (full != 0) {

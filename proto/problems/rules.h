@@ -24,7 +24,7 @@ struct survey_group {
     /* The leader's status of the group; without a leader, that of the replica with the highest commit
      * index; without any replica, zeros. */
     const Wbrpc__GroupStatus *status;
-    const struct replica_set *set; /* NULL: there is no placement. An uncounted child has its parent's */
+    const struct replica_set *set; /* NULL: there is no placement. An uncounted offshoot has its origin's */
     node_set holders;              /* the nodes that should have a replica */
     bool electing;     /* under a placement: a leader is missing only just now, and all voters answer */
     node_set leader;   /* a set of at most one node: the leader with the highest term */

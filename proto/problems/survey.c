@@ -204,7 +204,7 @@ static void find_holders(const struct survey *s, uint32_t group, struct survey_g
         return;
     }
     while (group >= s->placement->n_replica_sets) {
-        group = slot_parent(s->placement->born, group);
+        group = slot_origin(s->placement->born, group);
     }
     g->set = &s->placement->replica_sets[group];
     g->holders = survey_set_nodes(s, g->set, g->set->n_nodes);

@@ -7,8 +7,8 @@
 #include "proto/test/test.h"
 
 static struct cluster_nodes before, next;
-static struct replica_set *const parent = &next.placement.replica_sets[0];
-static struct replica_set *const child = &next.placement.replica_sets[1];
+static struct replica_set *const origin = &next.placement.replica_sets[0];
+static struct replica_set *const offshoot = &next.placement.replica_sets[1];
 
 /* Make `next` the present list, and prepare an unchanged next one. */
 static void accept_next(void)
@@ -28,7 +28,7 @@ static int setup(void **state)
     cluster_nodes_erase(&next, 6);
     next.nodes[4].state = NODE_JOINING;
     next.nodes[4].voter = false;
-    *parent = (struct replica_set){{1, 2, 3}, 3, 3, .version = 5, .floor = {2, 50}};
+    *origin = (struct replica_set){{1, 2, 3}, 3, 3, .version = 5, .floor = {2, 50}};
     accept_next();
     return 0;
 }
@@ -55,15 +55,15 @@ static void assert_breaks(const char *words)
 /* Node @id takes the place of node 3. */
 static void begin_move_to(uint32_t id)
 {
-    *parent = (struct replica_set){{1, 2, id, 3}, 3, 4, true, next.version, .floor = parent->floor};
+    *origin = (struct replica_set){{1, 2, id, 3}, 3, 4, true, next.version, .floor = origin->floor};
 }
 
-static void count_child(void)
+static void count_offshoot(void)
 {
     next.placement.n_replica_sets = 2;
-    *child = *parent;
-    child->moving = true;
-    child->floor = (struct log_floor){0, 0};
+    *offshoot = *origin;
+    offshoot->moving = true;
+    offshoot->floor = (struct log_floor){0, 0};
 }
 
 LIST_TEST(a_list_keeps_its_invariants)
@@ -76,15 +76,15 @@ LIST_TEST(a_list_keeps_its_invariants)
     assert_breaks("not listed");
     next.placement.n_replica_sets = 0;
     assert_breaks("from `born`");
-    parent->n_voters = 0;
+    origin->n_voters = 0;
     assert_breaks("has a voter");
-    parent->nodes[2] = 1;
+    origin->nodes[2] = 1;
     assert_breaks("names a node once");
-    parent->n_voters = 2;
+    origin->n_voters = 2;
     assert_breaks("is moving");
-    parent->floor.index = 0;
+    origin->floor.index = 0;
     assert_breaks("has an index");
-    parent->version = next.version + 1;
+    origin->version = next.version + 1;
     assert_breaks("not newer");
 }
 
@@ -114,21 +114,21 @@ LIST_TEST(nodes_come_and_go_along_the_arrows)
 
 LIST_TEST(a_node_keeps_its_replica_until_a_move_ends_with_a_floor)
 {
-    *parent = (struct replica_set){{1, 2, 4}, 3, 3, true, next.version, .floor = parent->floor};
+    *origin = (struct replica_set){{1, 2, 4}, 3, 3, true, next.version, .floor = origin->floor};
     assert_breaks("loses its replica");
     begin_move_to(5);
     assert_breaks("new voter is UP");
     begin_move_to(4);
-    parent->version--;
+    origin->version--;
     assert_breaks("begins a move");
     begin_move_to(4);
     assert_allowed();
 
-    parent->n_nodes = 3;
+    origin->n_nodes = 3;
     assert_breaks("loses its replica");
-    *parent = (struct replica_set){{1, 2, 4}, 3, 3, .floor = {1, 90}};
+    *origin = (struct replica_set){{1, 2, 4}, 3, 3, .floor = {1, 90}};
     assert_breaks("never falls");
-    *parent = (struct replica_set){{1, 2, 4}, 3, 3, .floor = {2, 90}};
+    *origin = (struct replica_set){{1, 2, 4}, 3, 3, .floor = {2, 90}};
     assert_allowed();
 }
 
@@ -138,39 +138,39 @@ LIST_TEST(the_first_placement_drops_no_replica)
     assert_breaks("first placement");
 }
 
-LIST_TEST(a_child_begins_and_settles_on_the_nodes_of_its_parent)
+LIST_TEST(an_offshoot_begins_and_settles_on_the_nodes_of_its_origin)
 {
-    count_child();
-    child->nodes[2] = 4;
-    assert_breaks("nodes of its parent");
+    count_offshoot();
+    offshoot->nodes[2] = 4;
+    assert_breaks("nodes of its origin");
     begin_move_to(4);
     next.placement.splitting = true;
     assert_breaks("not asked to split");
-    count_child();
+    count_offshoot();
     assert_allowed();
 
     next.placement.n_replica_sets = 1;
     assert_breaks("never merge");
-    child->moving = false;
+    offshoot->moving = false;
     assert_breaks("ends with a floor");
     begin_move_to(4);
     assert_allowed();
-    *parent = (struct replica_set){{1, 2, 4}, 3, 3, .floor = {2, 90}};
-    assert_breaks("child has settled");
+    *origin = (struct replica_set){{1, 2, 4}, 3, 3, .floor = {2, 90}};
+    assert_breaks("offshoot has settled");
 }
 
 LIST_TEST(only_a_recovery_puts_a_group_on_other_nodes_at_once)
 {
-    *parent = (struct replica_set){{3, 4}, 2, 2, true, next.version, .floor = {1, 900}, .seeder = 3};
+    *origin = (struct replica_set){{3, 4}, 2, 2, true, next.version, .floor = {1, 900}, .seeder = 3};
     assert_string_equal(list_broken_step(&before, &next, LIST_STEP_RECOVERY), "a floor never falls");
-    parent->floor.term = 9;
+    origin->floor.term = 9;
     assert_null(list_broken_step(&before, &next, LIST_STEP_RECOVERY));
     assert_breaks("loses its replica");
 }
 
 LIST_TEST(a_list_that_arrives_broken_aborts_nothing)
 {
-    before.placement.replica_sets[0].version = parent->version = 99;
+    before.placement.replica_sets[0].version = origin->version = 99;
     assert_non_null(list_broken_step(&before, &next, LIST_STEP_ORDINARY));
     list_check_step(&before, &next, LIST_STEP_ORDINARY);
 }

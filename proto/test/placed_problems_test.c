@@ -232,9 +232,9 @@ TEST(a_new_group_has_a_moment_for_its_first_election)
     placement->splitting = true;
     w.nodes[1].status.group_count = 25; /* only the leader of group 0 has applied the split */
     expect_both("leader-starting, scaling", "*24 of 48 groups*");
-    Wbrpc__GroupStatus *child = give_replica(1, 24);
+    Wbrpc__GroupStatus *offshoot = give_replica(1, 24);
     expect_both("leader-starting, scaling", "*");
-    child->contact_age_ms = 4000;
+    offshoot->contact_age_ms = 4000;
     expect_both("no-leader, scaling", "a leader is missing in group 24|*");
 }
 

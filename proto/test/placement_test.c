@@ -58,8 +58,8 @@ static void check_end_of_move(const struct cluster *c, uint32_t g)
     assert_true(after->floor.index >= c->groups[g].settled.index &&
                 after->floor.index >= p->replica_sets[g].floor.index);
     assert_true(c->view.groups_known <= p->n_replica_sets);
-    for (uint32_t child = p->born; child < p->n_replica_sets; child++) {
-        assert_true(slot_parent(p->born, child) != g || p->replica_sets[child].floor.index != 0);
+    for (uint32_t offshoot = p->born; offshoot < p->n_replica_sets; offshoot++) {
+        assert_true(slot_origin(p->born, offshoot) != g || p->replica_sets[offshoot].floor.index != 0);
     }
 }
 
@@ -93,18 +93,18 @@ static void check_set_change(struct cluster *c, uint32_t g)
 static void check_splits(const struct cluster *c)
 {
     const struct placement *before = &c->m.placement, *after = &c->next.placement;
-    uint32_t parent = slot_parent(before->born, before->n_replica_sets);
-    const struct replica_set *set = &before->replica_sets[parent];
+    uint32_t origin = slot_origin(before->born, before->n_replica_sets);
+    const struct replica_set *set = &before->replica_sets[origin];
     assert_int_equal(
         after->n_replica_sets, before->n_replica_sets + (c->view.groups_known > before->n_replica_sets));
     if (after->n_replica_sets > before->n_replica_sets) {
-        const struct replica_set *child = &after->replica_sets[before->n_replica_sets];
-        assert_true(child->n_nodes == set->n_nodes && child->n_voters == set->n_voters);
-        assert_memory_equal(child->nodes, set->nodes, set->n_nodes * sizeof *set->nodes);
-        assert_true(child->moving && child->floor.index == 0 && child->version == c->next.version);
+        const struct replica_set *offshoot = &after->replica_sets[before->n_replica_sets];
+        assert_true(offshoot->n_nodes == set->n_nodes && offshoot->n_voters == set->n_voters);
+        assert_memory_equal(offshoot->nodes, set->nodes, set->n_nodes * sizeof *set->nodes);
+        assert_true(offshoot->moving && offshoot->floor.index == 0 && offshoot->version == c->next.version);
         assert_false(after->splitting);
     } else if (after->splitting && !before->splitting) {
-        assert_true(!set->moving && c->groups[parent].leader_id != 0 && c->groups[parent].may_split);
+        assert_true(!set->moving && c->groups[origin].leader_id != 0 && c->groups[origin].may_split);
         for (unsigned i = 0; i < set->n_voters; i++) {
             assert_false(node_ids_has(&c->view.disk_low, set->nodes[i]));
         }
@@ -532,7 +532,7 @@ CLUSTER_TEST(the_first_split_waits_for_clients_of_several_slots_unless_it_is_for
     }
 }
 
-CLUSTER_TEST(a_late_child_is_counted_and_holds_back_the_move_of_its_parent)
+CLUSTER_TEST(a_late_offshoot_is_counted_and_holds_back_the_move_of_its_origin)
 {
     struct cluster *c = placed_cluster(state, 4, 1, 1);
     CHANGE(c, SCALE, .groups = 2);

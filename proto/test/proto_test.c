@@ -44,7 +44,7 @@ TEST(every_slot_is_in_exactly_its_groups_range)
 }
 
 /* Each split is compared with the map before it, so the ranges always cover all slots. */
-TEST(a_split_halves_the_range_of_the_parent_and_changes_no_other)
+TEST(a_split_halves_the_range_of_the_origin_and_changes_no_other)
 {
     for (uint32_t born = 1; born <= LIMIT_GROUPS; born++) {
         struct slot_range ranges[LIMIT_GROUPS];
@@ -53,11 +53,11 @@ TEST(a_split_halves_the_range_of_the_parent_and_changes_no_other)
         }
         for (struct slot_map map = {born, born}; map.groups <= LIMIT_GROUPS; map.groups++) {
             if (map.groups > born) {
-                uint32_t child = map.groups - 1, middle = slot_map_range(map, child).first;
-                struct slot_range *parent = &ranges[slot_parent(born, child)];
-                assert_in_range(2 * middle, parent->first + parent->end - 1, parent->first + parent->end + 1);
-                ranges[child] = (struct slot_range){middle, parent->end};
-                parent->end = middle;
+                uint32_t offshoot = map.groups - 1, middle = slot_map_range(map, offshoot).first;
+                struct slot_range *origin = &ranges[slot_origin(born, offshoot)];
+                assert_in_range(2 * middle, origin->first + origin->end - 1, origin->first + origin->end + 1);
+                ranges[offshoot] = (struct slot_range){middle, origin->end};
+                origin->end = middle;
             }
             for (uint32_t g = 0; g < map.groups; g++) {
                 struct slot_range range = slot_map_range(map, g);

@@ -157,22 +157,22 @@ RULE(a_log_is_dropped_if_the_fence_row_has_a_later_term_or_batch)
 
 RULE(a_survivor_that_has_not_applied_a_split_is_told)
 {
-    const struct recovered_group *parent = &world.plan.groups[0];
+    const struct recovered_group *origin = &world.plan.groups[0];
     silence("45");
-    world.view.groups = 3; /* group 2 is the child of group 0 */
-    assert_true(recover("45") == NODES_CHANGED && parent->keeps_log && !parent->may_lack_split);
-    world.view.groups = 4; /* group 3 is the child of group 1 */
+    world.view.groups = 3; /* group 2 is the offshoot of group 0 */
+    assert_true(recover("45") == NODES_CHANGED && origin->keeps_log && !origin->may_lack_split);
+    world.view.groups = 4; /* group 3 is the offshoot of group 1 */
     world.reports[6].applied_index = INDEX - 1;
-    assert_true(recover("45") == NODES_CHANGED && parent->keeps_log && parent->may_lack_split);
+    assert_true(recover("45") == NODES_CHANGED && origin->keeps_log && origin->may_lack_split);
     world.reports[6].applied_index = INDEX;
-    assert_true(recover("45") == NODES_CHANGED && !parent->keeps_log && !parent->may_lack_split);
+    assert_true(recover("45") == NODES_CHANGED && !origin->keeps_log && !origin->may_lack_split);
     world.reports[6].groups_known = 4;
-    assert_true(recover("45") == NODES_CHANGED && parent->keeps_log && !parent->may_lack_split);
+    assert_true(recover("45") == NODES_CHANGED && origin->keeps_log && !origin->may_lack_split);
 }
 
-RULE(a_group_without_survivors_and_an_uncounted_child_begin_empty)
+RULE(a_group_without_survivors_and_an_uncounted_offshoot_begin_empty)
 {
-    world.view.groups = 4; /* group 2 is the child of group 0, and group 3 that of group 1 */
+    world.view.groups = 4; /* group 2 is the offshoot of group 0, and group 3 that of group 1 */
     lose("456");
     assert_true(world.plan.n_groups == 2 && world.plan.groups[1].group == 3);
     assert_int_equal(world.plan.groups[0].survivor_id, 0);
@@ -209,13 +209,13 @@ RULE(a_repeated_recovery_changes_nothing_unless_the_seeder_is_lost_too)
     assert_false(world.list.placement.replica_sets[1].keeps_log);
 }
 
-RULE(a_split_at_the_end_of_the_survivors_log_makes_a_recovered_child)
+RULE(a_split_at_the_end_of_the_survivors_log_makes_a_recovered_offshoot)
 {
     world.list.placement.replica_sets[2] = world.list.placement.replica_sets[0];
     world.list.placement.n_replica_sets = world.view.groups = 3;
     world.list.placement.replica_sets[2].floor.index = 0;
     lose("45");
-    placement_count_child(&world.list);
+    placement_count_offshoot(&world.list);
     const struct replica_set *replica_sets = world.list.placement.replica_sets;
     assert_true(replica_sets[3].seeder == 6 && replica_sets[3].floor.index == replica_sets[1].floor.index);
 }

@@ -9,7 +9,7 @@
  *              Each group has its own sequence of parts; offset 0 abandons an unfinished one
  *   STATUS     the answer to a STATUS_REQUEST, whose bytes this module does not interpret
  *   REPORT     a report (proto/cluster/report.h), which this module does not interpret either
- *   ROUND      likewise, a message of node/group/requests/flush_rounds.h
+ *   ROUND      likewise, a message of node/group/requests/rounds/flush_rounds.h
  *
  * The other kinds have no body. Numbers are big endian. A new kind must be negotiated in the greeting. */
 #ifndef WB_RAFT_LINK_CODEC_H

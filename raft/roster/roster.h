@@ -141,7 +141,7 @@ struct roster_group {
     uint64_t term;                   /* the highest for which a peer has reported a leader */
     uint64_t leader_id, source_id;   /* the leader of that term, or 0, and the peer that says so */
     struct replica_seed *seed;       /* owned; waits for the replica */
-    uint64_t own_index;              /* of a child: an index after its seed; 0: none was seen yet */
+    uint64_t own_index;              /* of an offshoot: an index after its seed; 0: none was seen yet */
     uint64_t last_batch, settled_in; /* the last that a leader has reported, on any node */
 };
 
@@ -283,14 +283,14 @@ uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t 
 struct slot_map roster_slot_map(const struct roster *r);
 /* The state of a replica knows of @groups groups. Call this after each apply and restore. */
 void roster_note_groups(struct roster *r, uint32_t groups);
-/* The replica set of @group whose voters should split it now, with the number of the child in *@child. NULL:
- * the list does not ask for that, this node does not lead the group, its configuration is not the replica
- * set, or too few of the replica set's voters have a vote. */
-const struct replica_set *roster_split_is_due(struct roster *r, uint32_t group, uint32_t *child);
-/* A split applies on this node: does the replica of @child, which begins with @voters, need its seed? */
-bool roster_wants_seed(const struct roster *r, uint32_t child, const uint32_t *voters, unsigned n_voters);
-/* Take over @seed, whose term is ignored, for the replica of @child. May be called inside libraft. */
-void roster_seed(struct roster *r, uint32_t child, const struct replica_seed *seed);
+/* The replica set of @group whose voters should split it now, with the number of the offshoot in *@offshoot.
+ * NULL: the list does not ask for that, this node does not lead the group, its configuration is not the
+ * replica set, or too few of the replica set's voters have a vote. */
+const struct replica_set *roster_split_is_due(struct roster *r, uint32_t group, uint32_t *offshoot);
+/* A split applies on this node: does the replica of @offshoot, which begins with @voters, need its seed? */
+bool roster_wants_seed(const struct roster *r, uint32_t offshoot, const uint32_t *voters, unsigned n_voters);
+/* Take over @seed, whose term is ignored, for the replica of @offshoot. May be called inside libraft. */
+void roster_seed(struct roster *r, uint32_t offshoot, const struct replica_seed *seed);
 
 /* A report has arrived on the link to @node_id. False: it is malformed. */
 bool roster_on_report(struct roster *r, uint64_t node_id, struct bytes report, uint64_t now_ms);

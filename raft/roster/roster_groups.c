@@ -6,18 +6,18 @@
  * on this node obeys. For example, C is down while a group moves from ABC to ADE. B is given the group again,
  * empty. C returns, and believes in ABC: without the floor, it would win with B's vote.
  *
- * A split. Each voter that applies the entry seeds its replica of the child, unless that has a log already.
- * The parent takes no snapshot until the child has committed an entry of its own. So a seed that a crash has
- * kept from the disk is made again, and the other voters get the entry, rather than a snapshot that is past
- * it. A node that has missed the entry nevertheless opens the child empty. No message ever opens a
- * replica. */
+ * A split. Each voter that applies the entry seeds its replica of the offshoot, unless that has a log
+ * already. The origin takes no snapshot until the offshoot has committed an entry of its own. So a seed that
+ * a crash has kept from the disk is made again, and the other voters get the entry, rather than a snapshot
+ * that is past it. A node that has missed the entry nevertheless opens the offshoot empty. No message ever
+ * opens a replica. */
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "raft/roster/roster_private.h"
 
-/* The term of every seed of a split. The child's first leader has a higher one. */
+/* The term of every seed of a split. The offshoot's first leader has a higher one. */
 enum { SEED_TERM = 1 };
 
 const struct replica_set *roster_replica_set(const struct roster *r, uint32_t group)
@@ -70,7 +70,8 @@ void roster_note_logs(struct roster *r)
 
 /* ---- Splits ---- */
 
-/* A child needs an election, and a node that has lost its folder gets its vote back only from a leader. */
+/* An offshoot needs an election, and a node that has lost its folder gets its vote back only from a
+ * leader. */
 static bool replica_set_can_elect(const struct roster *r, const struct replica_set *set)
 {
     unsigned votes = 0;
@@ -82,11 +83,11 @@ static bool replica_set_can_elect(const struct roster *r, const struct replica_s
     return 2 * votes > set->n_voters;
 }
 
-const struct replica_set *roster_split_is_due(struct roster *r, uint32_t group, uint32_t *child)
+const struct replica_set *roster_split_is_due(struct roster *r, uint32_t group, uint32_t *offshoot)
 {
     const struct placement *p = &r->copy.members.placement;
     struct replica *replica = r->config.replicas[group];
-    if (!p->splitting || slot_parent(p->born, p->n_replica_sets) != group || p->replica_sets[group].moving ||
+    if (!p->splitting || slot_origin(p->born, p->n_replica_sets) != group || p->replica_sets[group].moving ||
         replica == NULL) {
         return NULL;
     }
@@ -96,14 +97,14 @@ const struct replica_set *roster_split_is_due(struct roster *r, uint32_t group, 
         !replica_set_can_elect(r, &p->replica_sets[group])) {
         return NULL;
     }
-    *child = p->n_replica_sets;
+    *offshoot = p->n_replica_sets;
     return &p->replica_sets[group];
 }
 
-bool roster_wants_seed(const struct roster *r, uint32_t child, const uint32_t *voters, unsigned n_voters)
+bool roster_wants_seed(const struct roster *r, uint32_t offshoot, const uint32_t *voters, unsigned n_voters)
 {
-    const struct replica_set *set = roster_replica_set(r, child);
-    struct replica *replica = r->config.replicas[child];
+    const struct replica_set *set = roster_replica_set(r, offshoot);
+    struct replica *replica = r->config.replicas[offshoot];
     if ((set != NULL && !replica_set_names(set, r->config.node_id)) ||
         (replica != NULL && raft_last_index(&replica->raft) > 0)) {
         return false;
@@ -125,18 +126,18 @@ void roster_free_seed(struct roster_group *group)
     }
 }
 
-void roster_seed(struct roster *r, uint32_t child, const struct replica_seed *seed)
+void roster_seed(struct roster *r, uint32_t offshoot, const struct replica_seed *seed)
 {
-    struct roster_group *group = &r->groups[child];
+    struct roster_group *group = &r->groups[offshoot];
     roster_free_seed(group);
     group->seed = xmalloc(sizeof *group->seed);
     *group->seed = *seed;
     group->seed->at.term = SEED_TERM;
-    roster_note_groups(r, child + 1);
+    roster_note_groups(r, offshoot + 1);
     r->poll_due = true;
-    struct replica *parent = r->config.replicas[slot_parent(r->config.group_count, child)];
-    if (parent != NULL) {
-        replica_hold_snapshots(parent, true);
+    struct replica *origin = r->config.replicas[slot_origin(r->config.group_count, offshoot)];
+    if (origin != NULL) {
+        replica_hold_snapshots(origin, true);
     }
 }
 
@@ -148,8 +149,8 @@ static void plant_seed(struct roster *r, uint32_t g)
     }
 }
 
-/* Might a majority of the child @g still need seeds? */
-static bool child_depends_on_parent(struct roster *r, uint32_t g)
+/* Might a majority of the offshoot @g still need seeds? */
+static bool offshoot_depends_on_origin(struct roster *r, uint32_t g)
 {
     struct roster_group *group = &r->groups[g];
     struct replica *replica = r->config.replicas[g];
@@ -168,12 +169,12 @@ static bool child_depends_on_parent(struct roster *r, uint32_t g)
     return group->own_index == 0 || report.applied_index < group->own_index;
 }
 
-static void hold_snapshots_of_parents(struct roster *r)
+static void hold_snapshots_of_origins(struct roster *r)
 {
     bool held[LIMIT_GROUPS] = {false};
     for (uint32_t g = r->config.group_count; g < r->groups_known; g++) {
-        if (child_depends_on_parent(r, g)) {
-            held[slot_parent(r->config.group_count, g)] = true;
+        if (offshoot_depends_on_origin(r, g)) {
+            held[slot_origin(r->config.group_count, g)] = true;
         }
     }
     for (uint32_t g = 0; g < r->groups_known; g++) {
@@ -196,7 +197,8 @@ static bool replica_is_ahead_of_list(const struct roster *r, uint32_t g)
     return view.version > r->copy.members.version;
 }
 
-/* A child that the list has not counted yet is held by the nodes whose replicas of the parent know of it. */
+/* An offshoot that the list has not counted yet is held by the nodes whose replicas of the origin know of
+ * it. */
 static bool should_hold_group(const struct roster *r, uint32_t g)
 {
     const struct replica_set *set = roster_replica_set(r, g);
@@ -206,10 +208,10 @@ static bool should_hold_group(const struct roster *r, uint32_t g)
     if (r->config.replicas[g] != NULL || r->groups[g].seed != NULL) {
         return true;
     }
-    struct replica *parent = r->config.replicas[slot_parent(r->config.group_count, g)];
+    struct replica *origin = r->config.replicas[slot_origin(r->config.group_count, g)];
     struct group_report report = {0};
-    if (parent != NULL) {
-        replica_report(parent, &report);
+    if (origin != NULL) {
+        replica_report(origin, &report);
     }
     return report.groups_known > g;
 }
@@ -261,5 +263,5 @@ void roster_poll_groups(struct roster *r)
         }
     }
     roster_note_logs(r);
-    hold_snapshots_of_parents(r);
+    hold_snapshots_of_origins(r);
 }

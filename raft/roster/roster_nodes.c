@@ -82,7 +82,8 @@ static void add_leaving_nodes(
     }
 }
 
-/* The configuration that the list wants for @group. A child that is not counted yet keeps its first one. */
+/* The configuration that the list wants for @group. An offshoot that is not counted yet keeps its first
+ * one. */
 static struct configuration_target target_of(const struct roster *r, uint32_t group)
 {
     const struct cluster_nodes *list = &r->copy.members;

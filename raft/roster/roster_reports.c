@@ -105,7 +105,7 @@ static void note_flushes(struct roster *r, uint64_t node_id, const struct node_r
             continue;
         }
         r->groups[g->group].last_batch = g->last_batch;
-        /* A parent does not answer for its child, so the child must be among the known groups. */
+        /* An origin does not answer for its offshoot, so the offshoot must be among the known groups. */
         if (g->settled_in != 0 && g->groups_known <= r->groups_known) {
             r->groups[g->group].settled_in = g->settled_in;
         }
@@ -185,7 +185,7 @@ static uint64_t hash_news(const struct node_report *report)
     for (const struct group_report *g = report->held; g < report->held + report->n_held; g++) {
         const uint64_t news[] = {g->group, g->term, g->leader_id, g->configuration_index,
             g->applied_index >= g->configuration_index, g->groups_known, g->split_obstacle,
-            g->rewrites_us == UINT64_MAX, g->remakes_us == UINT64_MAX};
+            g->rewrites_us == UINT64_MAX, g->redeletes_us == UINT64_MAX};
         hash = bytes_hash(bytes_of(news, sizeof news), hash);
     }
     return hash;

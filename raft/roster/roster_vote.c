@@ -94,7 +94,7 @@ static uint32_t groups_caught_up(const struct roster *r, uint32_t *held)
             continue;
         }
         (*held)++;
-        /* Entries that wait may include a split, whose child must catch up too. */
+        /* Entries that wait may include a split, whose offshoot must catch up too. */
         if (replica_caught_up(replica) && !(roster_rules(r)->runs_planner && replica_replaying(replica))) {
             n++;
         }

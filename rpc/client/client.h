@@ -140,8 +140,8 @@ struct call {
     int refused_by;     /* the node whose answer, or lost connection, set `refusal` */
     /* a write in a session */
     uint64_t session; /* 0: the write has no sequence number yet */
-    /* The index of that session in wbcache.sessions. After a split it can be the parent of the call's group:
-     * the child has inherited the session. */
+    /* The index of that session in wbcache.sessions. After a split it can be the origin of the call's group:
+     * the offshoot has inherited the session. */
     uint32_t session_group;
     uint64_t sequence;
     uint64_t first_awaited;   /* the session's lowest pending sequence number, as last sent */

@@ -1,9 +1,9 @@
 /* Sessions: the library opens one with each group that it writes to, and numbers its writes in it, so that a
  * write can be sent again without being executed again (docs/reference/protocol.md).
  *
- * A group that splits off inherits its parent's sessions. A write that already has a number keeps it, and
- * stays in the parent's list here, so that neither side drops its result. New writes to the child get a new
- * session, so the two sides never use one number for different writes. */
+ * A group that splits off inherits its origin's sessions. A write that already has a number keeps it, and
+ * stays in the origin's list here, so that neither side drops its result. New writes to the offshoot get a
+ * new session, so the two sides never use one number for different writes. */
 #include <string.h>
 
 #include "proto/base/check.h"

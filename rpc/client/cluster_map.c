@@ -152,10 +152,10 @@ void cluster_map_grow(struct cluster_map *map, uint32_t group_count)
         return;
     }
     while (map->group_count < group_count) {
-        uint32_t child = map->group_count++, parent = slot_parent(map->groups_at_birth, child);
-        map->leaders[child] = map->leaders[parent];
-        map->confirmed[child] = false;
-        memcpy(map->holders[child], map->holders[parent], sizeof map->holders[child]);
+        uint32_t offshoot = map->group_count++, origin = slot_origin(map->groups_at_birth, offshoot);
+        map->leaders[offshoot] = map->leaders[origin];
+        map->confirmed[offshoot] = false;
+        memcpy(map->holders[offshoot], map->holders[origin], sizeof map->holders[offshoot]);
         map->placed = true;
     }
 }
@@ -284,7 +284,7 @@ uint32_t cluster_map_next_part(
     for (uint32_t part = after < count_then ? count_then : after + 1; part < map->group_count; part++) {
         uint32_t ancestor = part;
         while (ancestor > group && ancestor >= count_then && ancestor >= map->groups_at_birth) {
-            ancestor = slot_parent(map->groups_at_birth, ancestor);
+            ancestor = slot_origin(map->groups_at_birth, ancestor);
         }
         if (ancestor == group) {
             return part;

@@ -53,7 +53,7 @@ int cluster_map_add(struct cluster_map *map, struct bytes address);
  * many groups, a group beyond the count, an unlisted leader, an invalid address) or has another number of
  * groups at birth than before. */
 enum status cluster_map_learn(struct cluster_map *map, const Wbrpc__TopologyReply *reply);
-/* A node has said that there are @group_count groups. A new group is assumed to be where its parent is. */
+/* A node has said that there are @group_count groups. A new group is assumed to be where its origin is. */
 void cluster_map_grow(struct cluster_map *map, uint32_t group_count);
 
 /* Adopt the @list of nodes from a status answer, if it is newer than the map's. */

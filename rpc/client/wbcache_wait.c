@@ -61,7 +61,7 @@ int wbcache_flush(struct wbcache *cache)
     client_enter(cache);
     uint64_t deadline_ms = client_now_ms() + cache->options.deadline_ms;
     int code = client_need_topology(cache, deadline_ms);
-    /* A group that has split says so in its answer. Its children are flushed in the next round. */
+    /* A group that has split says so in its answer. Its offshoots are flushed in the next round. */
     for (uint32_t first = 0, end; code == WBCACHE_OK && first < cache->map.group_count; first = end) {
         end = cache->map.group_count;
         code = flush_groups(cache, first, end, deadline_ms);

@@ -177,12 +177,12 @@ unsigned sim_history_check_pairs(struct sim_history *h, const struct fake_commit
     return torn;
 }
 
-/* While a group has no fence row, that of its parent speaks for its keys. */
+/* While a group has no fence row, that of its origin speaks for its keys. */
 static const struct fake_fence *fence_of_key(const struct sim_history *h, const struct sim_key *key)
 {
     uint32_t group = key->group;
     while (group >= h->n_born && !group_fence(h, group)->present) {
-        group = slot_parent(h->n_born, group);
+        group = slot_origin(h->n_born, group);
     }
     return group_fence(h, group);
 }

@@ -424,7 +424,7 @@ static struct sim_outcome *session_outcome(
     struct sim_history *h, uint32_t group, uint64_t session, uint64_t sequence)
 {
     while (group >= h->n_born) {
-        group = slot_parent(h->n_born, group);
+        group = slot_origin(h->n_born, group);
     }
     return sim_outcome_at(&h->groups[group].once, session, sequence);
 }

@@ -179,8 +179,9 @@ const char *sim_scale_find_unsettled(struct sim *sim)
         for (const struct cluster_node *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
             const struct sim_replica *s = &sim->nodes[node->id - 1].replicas[g];
             bool named = replica_set_names(&p->replica_sets[g], node->id);
-            /* A node that crashes just after a split keeps the child's folder for its vote. If the child
-             * moves away before the node opens that folder, only the node's next start deletes it. */
+            /* A node that crashes just after a split keeps the offshoot's folder for its vote. If the
+             * offshoot moves away before the node opens that folder, only the node's next start deletes
+             * it. */
             if (s->held != named || (!named && s->disk.term != 0 && !s->kept_unopened)) {
                 return "a node has other replicas than the rows say";
             }

@@ -569,15 +569,15 @@ void sim_history_applied(
     add_entry(h, group, index, entry, state);
 }
 
-void sim_history_split(struct sim_history *h, uint32_t child, const struct state *parent)
+void sim_history_split(struct sim_history *h, uint32_t offshoot, const struct state *origin)
 {
-    struct sim_group_history *g = &h->groups[child];
-    h->groups[slot_parent(h->n_born, child)].has_split = true;
-    *g = h->groups[slot_parent(h->n_born, child)];
+    struct sim_group_history *g = &h->groups[offshoot];
+    h->groups[slot_origin(h->n_born, offshoot)].has_split = true;
+    *g = h->groups[slot_origin(h->n_born, offshoot)];
     g->points = NULL;
     g->n = 0;
-    g->newest = parent->applied_index;
-    g->stamp_ms = parent->stamp_ms;
+    g->newest = origin->applied_index;
+    g->stamp_ms = origin->stamp_ms;
     g->unseeded = true;
     g->term = g->many_keys = g->quarantines = g->drops = g->losses = g->lost = 0;
     g->after_ms = g->stamp_ms;
@@ -585,9 +585,9 @@ void sim_history_split(struct sim_history *h, uint32_t child, const struct state
     sim_outcomes_init(&g->once);
     for (struct sim_key *key = h->keys; key < h->keys + h->n_keys; key++) {
         key->group =
-            slot_map_group((struct slot_map){h->n_born, child + 1}, slot_of(bytes_from_text(key->name)));
+            slot_map_group((struct slot_map){h->n_born, offshoot + 1}, slot_of(bytes_from_text(key->name)));
         const struct sim_record *r = sim_history_newest_before(key, UINT64_MAX);
-        if (key->group == child && r != NULL && !key->quarantined && r->version > key->db_most &&
+        if (key->group == offshoot && r != NULL && !key->quarantined && r->version > key->db_most &&
             r->version > key->excused) {
             sim_history_fail(
                 h, "%s: splits off before its write at %" PRIu64 " is flushed", key->name, r->index);

@@ -16,7 +16,7 @@
 
 #include "cluster-tests/sim/fakes/fake_db.h"
 #include "cluster-tests/sim/sim_outcome.h"
-#include "node/group/requests/operation.h"
+#include "node/group/requests/native/operation.h"
 #include "node/state/state.h"
 #include "proto/log.pb-c.h"
 
@@ -166,9 +166,9 @@ void sim_history_applied(
 /* Check @state, to which a replica was restored from a snapshot. */
 void sim_history_restored(struct sim_history *h, uint32_t group, const struct state *state);
 
-/* Note that @child has split off by the entry that @parent has just applied. Call it before
+/* Note that @offshoot has split off by the entry that @origin has just applied. Call it before
  * sim_history_applied. */
-void sim_history_split(struct sim_history *h, uint32_t child, const struct state *parent);
+void sim_history_split(struct sim_history *h, uint32_t offshoot, const struct state *origin);
 
 /* ---- The database (sim_check_database.c) ---- */
 

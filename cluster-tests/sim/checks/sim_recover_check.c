@@ -123,8 +123,8 @@ static struct log_floor find_best_log(const struct sim *sim, const struct cluste
             best = end;
         }
     }
-    for (uint32_t child = sim->n_born; child < sim->n_groups; child++) {
-        if (slot_parent(sim->n_born, child) == group && !log_has(best, sim->recover->splits[child])) {
+    for (uint32_t offshoot = sim->n_born; offshoot < sim->n_groups; offshoot++) {
+        if (slot_origin(sim->n_born, offshoot) == group && !log_has(best, sim->recover->splits[offshoot])) {
             return (struct log_floor){0, 0};
         }
     }
@@ -347,8 +347,8 @@ void sim_recover_compare(struct sim *sim)
         compare_key(sim, key);
     }
     for (uint32_t g = 0; g < count_groups(sim); g++) {
-        if (state_next_child(group_state(sim_ready_leader(sim, g)->group), g) < count_groups(sim)) {
-            sim_history_fail(&sim->history, "group %" PRIu32 " still has the slots of a child", g);
+        if (state_next_offshoot(group_state(sim_ready_leader(sim, g)->group), g) < count_groups(sim)) {
+            sim_history_fail(&sim->history, "group %" PRIu32 " still has the slots of an offshoot", g);
         }
     }
     if (cluster_nodes_are_placed(&sim->members->list) != r->was_placed) {

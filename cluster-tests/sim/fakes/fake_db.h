@@ -78,8 +78,8 @@ enum fake_db_defect {
     FAKE_DB_CASCADES_UNORDERED, /* nodes are not told that deletes cascade, and write them again at once */
     FAKE_DB_DELETE_JOINED,      /* a delete that is done again, and the insert after it, become an update */
     /* only in runs with splits */
-    FAKE_DB_FENCES_LATE,  /* a child's fence row is copied only when the child acquires it */
-    FAKE_DB_FENCES_EMPTY, /* a child's fence row begins without a batch */
+    FAKE_DB_FENCES_LATE,  /* an offshoot's fence row is copied only when the offshoot acquires it */
+    FAKE_DB_FENCES_EMPTY, /* an offshoot's fence row begins without a batch */
     FAKE_DB_DEFECTS
 };
 /* The name for wbsim --defect, as "no-fence"; NULL for FAKE_DB_SOUND. */

@@ -254,7 +254,7 @@ bool transaction_meets_lock(const struct backend *b)
 
 /* ---- COMMIT ---- */
 
-/* Give each group that has split off, and has no fence row, a copy of its parent's. */
+/* Give each group that has split off, and has no fence row, a copy of its origin's. */
 static void add_fences(struct fake_db *db, const struct flush_identity *id)
 {
     uint32_t groups = id->groups_known;
@@ -263,7 +263,7 @@ static void add_fences(struct fake_db *db, const struct flush_identity *id)
     }
     for (uint32_t g = fake_content_fence_rows(&db->content, id); g < groups; g++) {
         struct fake_fence *fence = &db->content.fences[g];
-        fake_fence_copy(fence, &db->content.fences[slot_parent(id->group_count, g)]);
+        fake_fence_copy(fence, &db->content.fences[slot_origin(id->group_count, g)]);
         fence->term = fence->lost = fence->progress.batch = 0;
         db->fences_copied++;
         if (db->defect == FAKE_DB_FENCES_EMPTY) {
@@ -660,7 +660,7 @@ static void commit_claim(struct backend *b)
     for (unsigned g = 0; g < SIM_GROUPS_MAX; g++) {
         struct fake_fence *fence = &b->db->content.fences[g];
         if (g >= id->group_count) {
-            fence->present = fence->present && now.found == FLUSH_DB_OURS; /* a late claim leaves children */
+            fence->present = fence->present && now.found == FLUSH_DB_OURS; /* a late claim leaves offshoots */
         } else if (!fence_is_ours(fence, id)) {
             fence->present = true;
             memcpy(fence->cluster_id, id->cluster_id, CLUSTER_ID_BYTES);

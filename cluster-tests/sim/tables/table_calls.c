@@ -313,7 +313,7 @@ void table_calls_evaluated(struct table_calls *calls, struct table_call *call, c
         /* A new leader must first correct its preloaded collections. The lag includes only SQL's changes. */
         bool awaits_correction = (known->troubled || (!n->sim->config->watch && known->foreign_parts != 0)) &&
                                  changed_members_are_pending(&g->changed_members);
-        /* promises.md, "During an outage" */
+        /* without-postgresql.md lists this case */
         const bool lacks_first_life = !flush_rounds_work(&s->group->rounds, ROUND_FLUSH) &&
                                       calls->oracle->view.rows.all[row].hidden &&
                                       !primary->tuples.all[row].exists;

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "node/group/requests/native.h"
+#include "node/group/requests/native/native.h"
 #include "proto/base/alloc.h"
 
 enum { DEADLINE_MS = 1500 };

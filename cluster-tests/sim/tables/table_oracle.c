@@ -55,8 +55,9 @@ static void await_clean_copy(struct oracle_row *r)
     }
 }
 
-/* promises.md, "During an outage": a row that is created, soft-deleted and written again before it is in
- * @rows is inserted as by its last write. So is one whose first insert was refused, as SQL would have it. */
+/* without-postgresql.md lists this case: a row that is created, soft-deleted and written again before it is
+ * in @rows is inserted as by its last write. So is one whose first insert was refused, as SQL would have
+ * it. */
 static bool first_life_may_be_skipped(
     const struct table_oracle *o, const struct fake_rows *rows, unsigned row)
 {

@@ -29,9 +29,9 @@ static bool database_fits_state(const struct sim *sim, uint32_t group, const str
  * continues the indexes of @state. */
 static bool key_is_flushed_after_split(const struct sim_node *n, const struct state *state, struct bytes key)
 {
-    for (uint32_t child = n->n_groups; child < SIM_GROUPS_MAX; child++) {
-        if (n->sim->db.content.fences[child].last_batch > state->applied_index &&
-            slot_map_group((struct slot_map){n->sim->n_born, child + 1}, slot_of(key)) == child) {
+    for (uint32_t offshoot = n->n_groups; offshoot < SIM_GROUPS_MAX; offshoot++) {
+        if (n->sim->db.content.fences[offshoot].last_batch > state->applied_index &&
+            slot_map_group((struct slot_map){n->sim->n_born, offshoot + 1}, slot_of(key)) == offshoot) {
             n->sim->result->rows_beyond_split++;
             return true;
         }

@@ -50,7 +50,7 @@ struct sim_recover {
     struct list writes;
     struct sim_restart restarts[SIM_RESTARTS_MAX];
     unsigned n_restarts;
-    struct log_floor splits[SIM_GROUPS_MAX];           /* the entry at which each child has split off */
+    struct log_floor splits[SIM_GROUPS_MAX];           /* the entry at which each offshoot has split off */
     uint64_t forgotten[SIM_NODES_MAX][SIM_GROUPS_MAX]; /* the last index of a folder lost since the plan */
     uint64_t list_version;                             /* the newest before the first recovery */
     bool was_placed;

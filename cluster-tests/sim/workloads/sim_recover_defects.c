@@ -72,8 +72,8 @@ void sim_recover_spoil_plan(const struct recovery_view *view, struct recovery *p
 
 uint32_t sim_recover_spoil_groups(const struct state *state, uint32_t group, uint32_t groups)
 {
-    if (active == SIM_MISSED_SPLIT_KEPT && state->claimed && state_next_child(state, group) < groups) {
-        return state_next_child(state, group);
+    if (active == SIM_MISSED_SPLIT_KEPT && state->claimed && state_next_offshoot(state, group) < groups) {
+        return state_next_offshoot(state, group);
     }
     return groups;
 }

@@ -22,7 +22,7 @@ void __wrap_redis_lanes_on_answer(
     bool overtakes_unseen =
         sim_defect_is_on(answer->wrote != 0 ? SIM_WRITES_PASS_UNSEEN : SIM_READS_PASS_UNSEEN);
     if (link != NULL && answer->kind == RELAY_DONE && overtakes_unseen) {
-        list_entry(link, struct redis_part, in_table)->key_bits = 0; /* it seems to share no key */
+        list_entry(link, struct redis_leg, in_table)->key_bits = 0; /* it seems to share no key */
     }
     if (answer->kind == RELAY_IN_DOUBT && sim_defect_is_on(SIM_DOUBTS_REPEATED)) {
         changed.kind = RELAY_NOT_RUN;

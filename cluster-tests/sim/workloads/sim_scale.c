@@ -156,7 +156,7 @@ void sim_scale_want_splits(struct sim_node *n)
 {
     for (uint32_t g = 0; n->sim->scale != NULL && g < n->n_groups; g++) {
         struct group_split split = {0};
-        const struct replica_set *set = roster_split_is_due(&n->roster, g, &split.child);
+        const struct replica_set *set = roster_split_is_due(&n->roster, g, &split.offshoot);
         if (set != NULL) {
             split.n_voters = set->n_voters;
             memcpy(split.voters, set->nodes, sizeof split.voters);
@@ -165,7 +165,7 @@ void sim_scale_want_splits(struct sim_node *n)
     }
 }
 
-/* Crash some or all of the nodes that should have the child. */
+/* Crash some or all of the nodes that should have the offshoot. */
 static void on_split_strike(struct sim_event *event)
 {
     struct sim_scale *scale = list_entry(event, struct sim_scale, strike);
@@ -182,20 +182,21 @@ static void on_split_wipe(struct sim_event *event)
 {
     struct sim_scale *scale = list_entry(event, struct sim_scale, strike);
     struct sim *sim = scale->sim;
-    uint32_t parent = slot_parent(sim->n_born, scale->struck);
+    uint32_t origin = slot_origin(sim->n_born, scale->struck);
     if (sim_scheduled(&sim->fault)) {
-        sim_faults_wipe(sim, draw_node_of_set(sim, &sim->members->list.placement.replica_sets[parent]));
+        sim_faults_wipe(sim, draw_node_of_set(sim, &sim->members->list.placement.replica_sets[origin]));
     }
 }
 
-/* Crash nodes before or after their seeds are on disk, or wipe one while the list has not counted @child. */
-static void strike_at_split(struct sim *sim, uint32_t child)
+/* Crash nodes before or after their seeds are on disk, or wipe one while the list has not counted
+ * @offshoot. */
+static void strike_at_split(struct sim *sim, uint32_t offshoot)
 {
     struct sim_scale *scale = sim->scale;
     struct sim_clock *c = &sim->clock;
     bool wipes = sim_chance(c, 300);
     sim->result->split_strikes++;
-    scale->struck = child;
+    scale->struck = offshoot;
     scale->slow_seeds = !wipes && sim_chance(c, 600);
     if (wipes) {
         scale->plan_us = c->now_us + sim_random(c, UNCOUNTED_MAX_US);
@@ -204,30 +205,30 @@ static void strike_at_split(struct sim *sim, uint32_t child)
     sim_schedule(c, &scale->strike, NULL, sim_random(c, most_us), wipes ? on_split_wipe : on_split_strike);
 }
 
-void sim_scale_split(const struct sim_replica *parent)
+void sim_scale_split(const struct sim_replica *origin)
 {
-    struct sim *sim = parent->node->sim;
+    struct sim *sim = origin->node->sim;
     struct sim_scale *scale = sim->scale;
-    uint32_t child = sim->n_groups++;
-    uint64_t index = group_state(parent->group)->applied_index;
-    sim_trace(
-        sim, "group %" PRIu32 ": at %" PRIu64 " group %" PRIu32 " splits off", parent->index, index, child);
+    uint32_t offshoot = sim->n_groups++;
+    uint64_t index = group_state(origin->group)->applied_index;
+    sim_trace(sim, "group %" PRIu32 ": at %" PRIu64 " group %" PRIu32 " splits off", origin->index, index,
+        offshoot);
     sim->result->splits++;
-    scale->of[child].split_index = index;
-    scale->of[child].split_us = sim->clock.now_us;
-    sim_history_split(&sim->history, child, group_state(parent->group));
-    sim->levels[child] = sim->levels[parent->index];
-    sim->db.hid_refusal[child] = sim->db.hid_refusal[parent->index];
-    sim->members->committed[child] = (struct sim_committed){.scanned_index = index,
-        .newest = {.index = index, .voters = sim->members->committed[parent->index].newest.voters}};
+    scale->of[offshoot].split_index = index;
+    scale->of[offshoot].split_us = sim->clock.now_us;
+    sim_history_split(&sim->history, offshoot, group_state(origin->group));
+    sim->levels[offshoot] = sim->levels[origin->index];
+    sim->db.hid_refusal[offshoot] = sim->db.hid_refusal[origin->index];
+    sim->members->committed[offshoot] = (struct sim_committed){.scanned_index = index,
+        .newest = {.index = index, .voters = sim->members->committed[origin->index].newest.voters}};
     for (unsigned i = 0; i < sim->n_clients; i++) {
         if (sim_chance(&sim->clock, 500)) {
-            sim->clients[i].sessions[parent->index].id = 0; /* both sides open sessions at the same indexes */
+            sim->clients[i].sessions[origin->index].id = 0; /* both sides open sessions at the same indexes */
         }
     }
     if (sim_scheduled(&sim->fault) && !sim_scheduled(&scale->strike) &&
         sim_chance(&sim->clock, scale->strike_permille)) {
-        strike_at_split(sim, child);
+        strike_at_split(sim, offshoot);
     }
 }
 
@@ -244,23 +245,23 @@ void sim_scale_opened(struct sim_replica *s)
     }
 }
 
-void sim_scale_seeded(struct sim_replica *parent, uint32_t child)
+void sim_scale_seeded(struct sim_replica *origin, uint32_t offshoot)
 {
-    struct sim *sim = parent->node->sim;
-    sim_trace(sim, "node %u group %" PRIu32 ": has a seed", parent->node->index, child);
+    struct sim *sim = origin->node->sim;
+    sim_trace(sim, "node %u group %" PRIu32 ": has a seed", origin->node->index, offshoot);
     sim->result->seeds++;
-    parent->compacts = sim_chance(&sim->clock, 700) || sim->scale->loses_seeds;
+    origin->compacts = sim_chance(&sim->clock, 700) || sim->scale->loses_seeds;
 }
 
-bool sim_scale_seed_replaces_log(const struct sim_replica *child)
+bool sim_scale_seed_replaces_log(const struct sim_replica *offshoot)
 {
-    const struct sim *sim = child->node->sim;
-    if (sim->config->node_defect != SIM_SEEDS_AGAIN || child->index < sim->n_born) {
+    const struct sim *sim = offshoot->node->sim;
+    if (sim->config->node_defect != SIM_SEEDS_AGAIN || offshoot->index < sim->n_born) {
         return false;
     }
-    const struct sim_disk *parent = &child->node->replicas[slot_parent(sim->n_born, child->index)].disk;
-    uint64_t index = sim->scale->of[child->index].split_index;
-    return parent->snapshot_index < index && index < sim_disk_next_index(parent);
+    const struct sim_disk *origin = &offshoot->node->replicas[slot_origin(sim->n_born, offshoot->index)].disk;
+    uint64_t index = sim->scale->of[offshoot->index].split_index;
+    return origin->snapshot_index < index && index < sim_disk_next_index(origin);
 }
 
 /* ---- A run ---- */

@@ -35,10 +35,10 @@ struct sim_scale {
     struct cluster_nodes old_list;         /* an earlier list, as a node that lags could pass it on */
     uint64_t deaf_until_us[SIM_NODES_MAX]; /* reports to the node arrive only then */
     bool loses_seeds;                      /* no seed reaches its disk before such a strike */
-    bool slow_seeds; /* replicas of the child that open before the strike have slow disks */
+    bool slow_seeds; /* replicas of the offshoot that open before the strike have slow disks */
     struct sim_event strike, sleep;
     struct sim_node *sleeper; /* the node that was last kept down for long */
-    uint32_t struck;          /* the child of the split at which it strikes */
+    uint32_t struck;          /* the offshoot of the split at which it strikes */
 
     struct sim_link links[SIM_NODES_MAX][SIM_NODES_MAX]; /* [lower index][higher index] */
     uint64_t links_opened;
@@ -61,17 +61,17 @@ bool sim_scale_plans_now(struct sim *sim);
 void sim_scale_list_applied(struct sim *sim, const struct cluster_nodes *list);
 /* Tell the groups of @n which of them should split. */
 void sim_scale_want_splits(struct sim_node *n);
-/* @parent was the first to apply a split. */
-void sim_scale_split(const struct sim_replica *parent);
-/* @parent has made the seed of @child. */
-void sim_scale_seeded(struct sim_replica *parent, uint32_t child);
+/* @origin was the first to apply a split. */
+void sim_scale_split(const struct sim_replica *origin);
+/* @origin has made the seed of @offshoot. */
+void sim_scale_seeded(struct sim_replica *origin, uint32_t offshoot);
 
 /* @s has opened in a running node. */
 void sim_scale_opened(struct sim_replica *s);
 /* Perhaps replace the list that the empty folder of @n has fetched by an older one. */
 void sim_scale_age_list(struct sim_node *n);
-/* For the defect SIM_SEEDS_AGAIN: will the start of the node of @child seed it again? */
-bool sim_scale_seed_replaces_log(const struct sim_replica *child);
+/* For the defect SIM_SEEDS_AGAIN: will the start of the node of @offshoot seed it again? */
+bool sim_scale_seed_replaces_log(const struct sim_replica *offshoot);
 
 /* ---- sim_links.c: reports ---- */
 

@@ -96,7 +96,7 @@ bool pg_fence_survey(const char *dsn, const char *schema, const struct pg_limits
     uv_run(&loop, UV_RUN_DEFAULT);
     CHECK(uv_loop_close(&loop) == 0);
     for (uint32_t i = out->rows; s.done && out->rows > 0 && i < LIMIT_GROUPS; i++) {
-        const struct surveyed_fence *parent = &out->groups[slot_parent(out->group_count, i)];
+        const struct surveyed_fence *parent = &out->groups[slot_origin(out->group_count, i)];
         out->groups[i] = (struct surveyed_fence){
             .last_batch = parent->last_batch, .fresh_as_of_ms = parent->fresh_as_of_ms};
     }

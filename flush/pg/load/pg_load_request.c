@@ -54,11 +54,11 @@ static void load_request_set_identity(struct pg_load_request *r, const struct fl
 {
     r->id = *id;
     uint32_t n = 1, group;
-    for (group = id->group; group >= id->group_count; group = slot_parent(id->group_count, group)) {
+    for (group = id->group; group >= id->group_count; group = slot_origin(id->group_count, group)) {
         n++;
     }
     pg_array_begin(&r->lineage, PG_OID_INT4, n, false);
-    for (group = id->group; group >= id->group_count; group = slot_parent(id->group_count, group)) {
+    for (group = id->group; group >= id->group_count; group = slot_origin(id->group_count, group)) {
         pg_array_int4(&r->lineage, group);
     }
     pg_array_int4(&r->lineage, group);

@@ -61,7 +61,7 @@ COMMENT ON FUNCTION wb.flush_advance_batch IS 'For nodes: flush_advance, which a
 
 -- One row that says how new table entry is. Without the rows of all groups nothing can be said. Groups that
 -- have split off add rows, in the order of the groups, while group_count stays. While the row of a new group
--- is missing, the row of its parent describes its keys, too (SCHEMA_ADD_FENCES).
+-- is missing, the row of its origin describes its keys, too (SCHEMA_ADD_FENCES).
 CREATE OR REPLACE VIEW wb.freshness AS
 SELECT CASE WHEN count(*) >= max(group_count) AND count(*) = max(group_id) + 1
                  AND bool_and(fresh_as_of IS NOT NULL AND NOT recovering)

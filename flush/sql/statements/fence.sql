@@ -28,8 +28,8 @@ SELECT pg_catalog.set_config('wbcache.flushing', 'on', false),
 
 -- SCHEMA_ADD_FENCES
 -- Give each group that has split off, and has no row, a copy of the row of its nearest ancestor. That row
--- describes the child's keys, too: after a split the parent changes its row only behind this statement. The
--- ancestors of group g are g modulo $2, 2 * $2, 4 * $2 and so on. Lost rows stay the parent's.
+-- describes the offshoot's keys, too: after a split the origin changes its row only behind this statement.
+-- The ancestors of group g are g modulo $2, 2 * $2, 4 * $2 and so on. Lost rows stay the origin's.
 --
 -- Concurrent inserts wait for each other in one order. The lock on the ancestor does not delay its batches;
 -- it makes another cluster that adopts the database wait for the new row, and so delete it.

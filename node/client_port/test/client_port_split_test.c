@@ -14,7 +14,7 @@ static const Wbrpc__Response *ask_knowing(struct bench *b, Wbrpc__Request *msg, 
     return bench_ask(b, msg);
 }
 
-CLIENT_PORT_TEST(group_that_has_split_is_refused_until_the_client_knows_its_child)
+CLIENT_PORT_TEST(group_that_has_split_is_refused_until_the_client_knows_its_offshoot)
 {
     const Wbrpc__Request__OpCase ops[] = {WBRPC__REQUEST__OP_FLUSH, WBRPC__REQUEST__OP_SCAN};
     struct bench b;
@@ -51,7 +51,7 @@ CLIENT_PORT_TEST(client_that_knows_more_groups_than_the_node_is_told_to_try_agai
     bench_deinit(&b);
 }
 
-CLIENT_PORT_TEST(request_that_waits_during_a_split_is_sent_to_the_leader_of_the_child)
+CLIENT_PORT_TEST(request_that_waits_during_a_split_is_sent_to_the_leader_of_the_offshoot)
 {
     struct bench b;
     struct words w;

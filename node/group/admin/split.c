@@ -15,7 +15,8 @@ void splitter_want(struct splitter *s, const struct group_split *split)
     struct group_context *g = s->context;
     bool was_wanted = s->wanted;
     s->wanted = split != NULL && group_serves(g) && g->state.level >= LEVEL_SPLITS &&
-                split->child == state_next_child(&g->state, g->config.group) && split->child < LIMIT_GROUPS;
+                split->offshoot == state_next_offshoot(&g->state, g->config.group) &&
+                split->offshoot < LIMIT_GROUPS;
     if (s->wanted) {
         CHECK(
             split->n_voters > 0 && split->n_voters <= LIMIT_REPLICAS); /* or all replicas ignore the Split */
@@ -98,11 +99,11 @@ static void drain_and_propose(struct splitter *s)
     CHECK(g->drains &&
           !group_is_in_flight(g, g->split)); /* no write may come between the flush and the Split */
     Wblog__Split split = WBLOG__SPLIT__INIT;
-    split.child = s->split.child;
+    split.offshoot = s->split.offshoot;
     split.n_voters = s->split.n_voters;
     split.voters = s->split.voters;
     s->urgent_index = g->state.applied_index;
-    if (log_is_at_rest(s) && state_may_split(&g->state, g->config.group, split.child) &&
+    if (log_is_at_rest(s) && state_may_split(&g->state, g->config.group, split.offshoot) &&
         group_propose(g, LOG_COMMAND(SPLIT, split, &split), LOG_ORDINARY, &g->split) == STATUS_OK) {
         end_attempt(s);
     } else if (g->now_ms >= s->since_ms + DRAIN_MAX_MS) {
@@ -137,7 +138,7 @@ void splitter_turn(struct splitter *s)
     if (!g->leader_ready) {
         return;
     }
-    if (!s->wanted || s->split.child != state_next_child(&g->state, g->config.group)) {
+    if (!s->wanted || s->split.offshoot != state_next_offshoot(&g->state, g->config.group)) {
         s->wanted = false;
         end_attempt(s);
     } else if (!group_is_in_flight(g, g->split)) {

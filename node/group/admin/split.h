@@ -6,8 +6,8 @@
  *   DRAINING   requests are held, and the rest is flushed. Then the Split is proposed. After a second without
  *              that, the attempt is given up for some seconds
  *
- * The flush is off while the Split is in flight, and then acquires the fence again, which gives the child its
- * fence row. That row is a copy of the parent's, so the parent must not write a batch or a fresh_as_of
+ * The flush is off while the Split is in flight, and then acquires the fence again, which gives the offshoot
+ * its fence row. That row is a copy of the origin's, so the origin must not write a batch or a fresh_as_of
  * before. */
 #ifndef WB_NODE_SPLIT_H
 #define WB_NODE_SPLIT_H

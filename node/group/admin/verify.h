@@ -17,7 +17,7 @@
 #define WB_NODE_VERIFY_H
 
 #include "node/group/admin/group_admin.h"
-#include "node/group/requests/request_queue.h"
+#include "node/group/requests/queue/request_queue.h"
 
 struct verifier {
     struct group_context *context;

@@ -9,7 +9,7 @@
 #define WB_NODE_COLLECTION_LOADS_H
 
 #include "node/group/database/invalidation.h"
-#include "node/group/requests/request_queue.h"
+#include "node/group/requests/queue/request_queue.h"
 
 /* The collections that wait for their next page. */
 struct page_queue {

@@ -12,7 +12,7 @@
 #define WB_NODE_LARGE_REPAIR_H
 
 #include "node/group/collections/large_salvage.h"
-#include "node/group/requests/request_queue.h"
+#include "node/group/requests/queue/request_queue.h"
 
 struct large_repair {
     struct request_queue *queue;

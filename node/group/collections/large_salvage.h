@@ -6,7 +6,7 @@
 #ifndef WB_NODE_LARGE_SALVAGE_H
 #define WB_NODE_LARGE_SALVAGE_H
 
-#include "node/group/requests/request_queue.h"
+#include "node/group/requests/queue/request_queue.h"
 
 struct large_salvage;
 

@@ -12,7 +12,7 @@
 #ifndef WB_NODE_LARGE_SWEEP_H
 #define WB_NODE_LARGE_SWEEP_H
 
-#include "node/group/requests/request_queue.h"
+#include "node/group/requests/queue/request_queue.h"
 
 enum { SWEEP_PAGE_ANCHORS = 64, SWEEP_STEP_BUCKETS = 1024 };
 

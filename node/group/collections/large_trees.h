@@ -5,7 +5,7 @@
 #ifndef WB_NODE_LARGE_TREES_H
 #define WB_NODE_LARGE_TREES_H
 
-#include "node/group/requests/request_queue.h"
+#include "node/group/requests/queue/request_queue.h"
 
 struct large_trees {
     struct group_context *context;

@@ -46,7 +46,7 @@ uint64_t aside_expected_batch(const struct state *s)
 {
     /* While a group writes rows again after a rewind, expect its batches in flight in the database, too. Such
      * a batch may have committed just before a second rewind, and would still count as flushed. */
-    bool rewrites = !list_empty(&s->rewinds.rewrites) || !list_empty(&s->rewinds.remakes);
+    bool rewrites = !list_empty(&s->rewinds.rewrites) || !list_empty(&s->rewinds.redeletes);
     return rewrites ? s->flush.newest_batch : s->flush.last_batch;
 }
 
@@ -54,7 +54,7 @@ uint64_t aside_settled_in(const struct group_context *g)
 {
     /* Without the lease, a newer leader may have flushed batches that this one does not miss. */
     bool settled = g->leader_ready && (g->flush.state == FLUSH_ACTIVE || g->flush.state == FLUSH_RESTING) &&
-                   list_empty(&g->state.rewinds.rewrites) && list_empty(&g->state.rewinds.remakes) &&
+                   list_empty(&g->state.rewinds.rewrites) && list_empty(&g->state.rewinds.redeletes) &&
                    g->env.lease_valid(g->env.data);
     return settled ? g->flush.incarnation : 0;
 }
@@ -195,15 +195,16 @@ static void add_order_of(const struct aside *a, uint32_t i, struct state_order *
     if (!current && !has_settled(g, i)) {
         *order = (struct state_order){0};
     } else if (other != NULL) {
-        state_order_add(&other->state, !list_empty(&g->state.rewinds.remakes), order);
+        state_order_add(&other->state, !list_empty(&g->state.rewinds.redeletes), order);
     } else if (report != NULL) {
         order->rewrites_us =
             report->rewrites_us < order->rewrites_us ? report->rewrites_us : order->rewrites_us;
-        order->remakes_us = report->remakes_us < order->remakes_us ? report->remakes_us : order->remakes_us;
+        order->redeletes_us =
+            report->redeletes_us < order->redeletes_us ? report->redeletes_us : order->redeletes_us;
     }
 }
 
-/* Find the times of the earliest rewrite and remake (state_order.h) that any group has yet to flush. They
+/* Find the times of the earliest rewrite and redelete (state_order.h) that any group has yet to flush. They
  * decide which rows of the next batch must wait. */
 static struct state_order find_rewrite_order(const struct aside *a)
 {
@@ -234,7 +235,7 @@ bool aside_awaits_other(const struct aside *a, uint32_t *other)
     for (uint32_t i = 0; *other == NO_GROUP && i < count_groups(g); i++) {
         struct state_order order = {UINT64_MAX, UINT64_MAX};
         add_order_of(a, i, &order);
-        if (i != g->config.group && (order.rewrites_us != UINT64_MAX || order.remakes_us != UINT64_MAX)) {
+        if (i != g->config.group && (order.rewrites_us != UINT64_MAX || order.redeletes_us != UINT64_MAX)) {
             *other = i;
         }
     }
@@ -249,8 +250,8 @@ enum status aside_propose_begin(struct aside *a, Wblog__FlushBegin *begin)
     struct state_order order = find_rewrite_order(a);
     begin->has_rewrites_us = order.rewrites_us != UINT64_MAX;
     begin->rewrites_us = order.rewrites_us;
-    begin->has_remakes_us = order.remakes_us != UINT64_MAX;
-    begin->remakes_us = order.remakes_us;
+    begin->has_redeletes_us = order.redeletes_us != UINT64_MAX;
+    begin->redeletes_us = order.redeletes_us;
     return group_propose(a->context, LOG_COMMAND(FLUSH_BEGIN, flush_begin, begin), LOG_ESSENTIAL, NULL);
 }
 

@@ -1,5 +1,6 @@
 /* When a load has last confirmed each copy of a table with a maximum age (wbmap.Map.max_age_ms). No trigger
- * reports changes of such a table. requests/age_wait.h lets requests wait for copies that are too old. Pure.
+ * reports changes of such a table. requests/waits/age_wait.h lets requests wait for copies that are too old.
+ * Pure.
  *
  * The ages are local, and are kept apart from the copies: a copy without an age is too old. So whatever
  * brings a copy into memory other than a load, such as the log or a snapshot, needs no care, and forgetting

@@ -5,7 +5,7 @@
 
 #include "node/group/dirty_budget.h"
 #include "node/group/requests/open_entry.h"
-#include "node/group/requests/row_order.h"
+#include "node/group/requests/rounds/row_order.h"
 #include "node/state/state_split.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"

@@ -389,7 +389,7 @@ void invalidation_deinit(struct invalidation *inv)
     refreshes_deinit(&inv->context->refreshes);
 }
 
-/* ---- Copies of earlier mappings, and of keys that have gone to a child ---- */
+/* ---- Copies of earlier mappings, and of keys that have gone to an offshoot ---- */
 
 void invalidation_on_outdated(struct invalidation *inv)
 {

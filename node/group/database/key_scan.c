@@ -161,9 +161,9 @@ static bool scan_keeps_key(const struct key_scan *s, struct bytes key)
         if (group < born) {
             return false;
         }
-        uint32_t child = group;
-        group = slot_parent(born, child);
-        if (state_groups_known(&s->groups->all[group]->state) > child) {
+        uint32_t offshoot = group;
+        group = slot_origin(born, offshoot);
+        if (state_groups_known(&s->groups->all[group]->state) > offshoot) {
             return false;
         }
     }

@@ -4,7 +4,7 @@
 #include "node/group/database/expiry.h"
 #include "node/group/database/invalidation.h"
 #include "node/group/database/reload.h"
-#include "node/group/requests/revived_rows.h"
+#include "node/group/requests/rows/revived_rows.h"
 #include "proto/base/check.h"
 
 enum {

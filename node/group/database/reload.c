@@ -1,7 +1,7 @@
 #include "node/group/database/reload.h"
 
 #include "node/group/database/database_reads.h"
-#include "node/group/requests/revived_rows.h"
+#include "node/group/requests/rows/revived_rows.h"
 #include "node/state/rows/state_order.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"

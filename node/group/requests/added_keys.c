@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/group/requests/request_queue.h"
+#include "node/group/requests/queue/request_queue.h"
 #include "proto/base/alloc.h"
 #include "proto/base/arena.h"
 #include "proto/base/hash_table.h"

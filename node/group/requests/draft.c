@@ -4,7 +4,7 @@
  * in one step. */
 #include <stdlib.h>
 
-#include "node/group/requests/request_order.h"
+#include "node/group/requests/queue/request_order.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"

@@ -2,9 +2,9 @@
 
 #include "node/group/dirty_budget.h"
 #include "node/group/requests/large_write.h"
-#include "node/group/requests/native.h"
-#include "node/group/requests/revived_rows.h"
-#include "node/group/requests/row_order.h"
+#include "node/group/requests/native/native.h"
+#include "node/group/requests/rows/revived_rows.h"
+#include "node/group/requests/rounds/row_order.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
 

@@ -13,12 +13,12 @@
 #ifndef WB_NODE_EVALUATOR_H
 #define WB_NODE_EVALUATOR_H
 
-#include "node/group/requests/age_wait.h"
-#include "node/group/requests/budget_wait.h"
+#include "node/group/requests/waits/age_wait.h"
+#include "node/group/requests/waits/budget_wait.h"
 #include "node/group/requests/retries.h"
-#include "node/group/requests/type_wait.h"
-#include "node/group/requests/watch_wait.h"
-#include "node/group/requests/young_id_wait.h"
+#include "node/group/requests/waits/type_wait.h"
+#include "node/group/requests/waits/watch_wait.h"
+#include "node/group/requests/waits/young_id_wait.h"
 
 struct evaluator {
     struct group_context *context;

@@ -1,6 +1,6 @@
 #include "node/group/requests/large_read.h"
 
-#include "node/group/requests/young_id_wait.h"
+#include "node/group/requests/waits/young_id_wait.h"
 #include "proto/base/alloc.h"
 
 bool large_read_head(struct transaction *t, uint8_t type, const struct value *value, struct large_head *out)

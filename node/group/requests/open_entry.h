@@ -5,8 +5,8 @@
 #define WB_NODE_OPEN_ENTRY_H
 
 #include "node/group/requests/commit_delay.h"
-#include "node/group/requests/flush_rounds.h"
-#include "node/group/requests/request_order.h"
+#include "node/group/requests/rounds/flush_rounds.h"
+#include "node/group/requests/queue/request_order.h"
 
 struct open_entry {
     struct group_context *context;

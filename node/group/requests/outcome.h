@@ -17,7 +17,7 @@
 #ifndef WB_NODE_OUTCOME_H
 #define WB_NODE_OUTCOME_H
 
-#include "node/group/requests/operation.h"
+#include "node/group/requests/native/operation.h"
 #include "proto/base/buf.h"
 
 /* Append the @n results to @out. The version of a `written` one must be its ordinal in the entry. `type` and

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/group/requests/outcome.h"
-#include "node/group/requests/row_order.h"
+#include "node/group/requests/rounds/row_order.h"
 #include "proto/base/check.h"
 
 /* The most that a result takes in a log entry, without its value. */
@@ -84,7 +84,7 @@ void retries_refuse_foreign(struct retries *rs, struct group_request *r)
 {
     const struct state *s = &rs->context->state;
     const struct session_result *known = NULL;
-    /* Only the child knows whether its key is flushed, or in quarantine. */
+    /* Only the offshoot knows whether its key is flushed, or in quarantine. */
     if (!request_has_session(r) || r->durability == GROUP_FLUSHED ||
         sessions_look(&s->sessions, r->update.session, r->update.sequence, &known) != SESSION_DONE ||
         known->index > s->slots.index) {

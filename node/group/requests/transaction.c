@@ -3,7 +3,7 @@
 #include "node/group/requests/added_keys.h"
 #include "proto/maps/key_spelling.h"
 #include "node/group/requests/large_write.h"
-#include "node/group/requests/row_write.h"
+#include "node/group/requests/rows/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/state_dropped.h"
 #include "proto/base/check.h"
@@ -103,89 +103,25 @@ static bool transaction_creates_key(struct transaction *t, struct bytes key)
     return t->context->state.level >= LEVEL_CREATED_KEYS && transaction_lookup(t, key)->state == KEY_ABSENT;
 }
 
-/* Can the row of @map, whose lookup is @k, have expired without our knowledge? Not if our own expiry is in
- * the future: a rewind may still have to write it. */
-static bool row_may_have_expired(
-    const struct transaction *t, const struct map *map, const struct key_lookup *k)
-{
-    if (map->def->sql_expires == NULL || map_starts_cascades(map) || !key_must_load(k) ||
-        k->pending != NULL || t->context->state.level < LEVEL_REMAKES) {
-        return false;
-    }
-    if (k->entry == NULL || !k->entry->pinned) {
-        return true;
-    }
-    uint64_t expires_at_ms = state_entry_expires_at_ms(k->entry);
-    return !state_entry_dirty(k->entry) && expires_at_ms != 0 && expires_at_ms <= t->stamp_ms;
-}
-
-/* The same for the key of @row, after the writes that @t has made so far. */
-static bool row_is_hidden(
-    const struct transaction *t, const struct row_write *row, const struct key_lookup *k)
-{
-    const struct transaction_write *own = write_set_find(&t->writes, row->key);
-    if (own != NULL && !own->blind) {
-        return own->value == NULL && row->map->def->sql_deleted != NULL;
-    }
-    /* A draft goes by what it has read: the copy may have been evicted since. */
-    const struct transaction_write *read = t->reads != NULL ? write_set_find(t->reads, row->key) : NULL;
-    return read != NULL ? read->row_state == ROW_HIDDEN : lookup_shows_hidden_row(t, row->map, k);
-}
-
-static bool lookup_shows_removal_by_others(const struct transaction *t, const struct key_lookup *k)
-{
-    return k->state == KEY_ABSENT && (k->pending != NULL || !k->entry->absent) &&
-           (lookup_marks(t, k) & CHANGED_DELETES) == 0;
-}
-
-/* Fill in the key's previous state in @row, and check the write against the key's mapping. */
+/* Check the write @row against its key's mapping, and against what is known of the key's row. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
-    const struct transaction_write *own = write_set_find(&t->writes, row->key);
-    struct key_lookup k = *transaction_lookup(t, row->key);
-    const bool builds_on_row = row->map->needs_old_texts || row->map->keeps_columns;
-    if (t->reads != NULL && builds_on_row) {
+    if (t->reads != NULL && map_builds_on_row(row->map)) {
         transaction_use_key(t, &row->key, false); /* a draft is checked by what it has read */
     }
-    if (t->reads != NULL) {
-        transaction_read_in_draft(t, row->key, &k.now);
-    } else {
-        transaction_note_read(t, k.pending);
-    }
-    row->old = k.now.value;
-    if (own != NULL) {
-        row->old = own->blind ? NULL : own->value;
-    }
-    if (own == NULL && (k.state != KEY_NOT_LOADED || transaction_known_read(t, row->key) != NULL)) {
-        row->absent = row->old == NULL && t->context->state.level >= LEVEL_EXCLUSIVE_INSERTS;
-        row->null_row = k.now.null_row;
-    }
-    row->hidden = row->old == NULL && row_is_hidden(t, row, &k);
-    row->follows_insert =
-        own != NULL && own->value != NULL && (own->changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
-    row->copy = row->old;
-    row->bare_may_be_new = t->context->state.level >= LEVEL_NEW_BARE_ROWS;
-    row->follows_delete = own != NULL && own->value == NULL;
-    row->replaced = row->follows_delete && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
-    row->old_fits = row->old != NULL && (lookup_marks(t, &k) & CHANGED_UNCHECKED) == 0;
-    if (builds_on_row && row->old == NULL && t->reads == NULL && !row_write_is_partial(row)) {
-        struct transaction_value copy;
-        row->blind = !transaction_find_copy(t, row->key, &copy);
-        row->copy = copy.type == row->map->kind->row_type ? copy.value : NULL;
-    }
+    row->old = known_row_for_write(t, row->map, row->key, row_write_is_partial(row));
     if (!row_write_check(row)) {
-        if (row->hidden && own == NULL && lookup_shows_removal_by_others(t, &k)) {
-            transaction_need_stored_row(t, row->key); /* the row may be gone, and not hidden */
+        if (known_row_may_be_gone(t, row->key, &row->old)) {
+            transaction_need_stored_row(t, row->key);
         }
         transaction_refuse(t, "%s", row->refusal);
         return false;
     }
-    if (row->copy != NULL && row->map->needs_old_texts && row->type == VALUE_HASH && row->value != NULL &&
+    if (row->old.copy != NULL && row->map->needs_old_texts && row->type == VALUE_HASH && row->value != NULL &&
         !row_write_is_partial(row)) {
         transaction_rely_on_copy(t, row->key); /* it keeps columns of the copy, whose row may be gone */
     }
-    if (own == NULL && (row->changed_columns & CHANGED_MADE) != 0 && row_may_have_expired(t, row->map, &k) &&
-        transaction_known_read(t, row->key) == NULL) {
+    if ((row->changed_columns & CHANGED_MADE) != 0 && known_row_may_have_expired(t, row->map, row->key)) {
         row->changed_columns |= CHANGED_EXPIRED; /* see state_remake.h */
     }
     return true;
@@ -301,7 +237,8 @@ void transaction_rely_on_type(struct transaction *t)
  * value is NULL, or if @t has only just deleted it. */
 static uint64_t find_kept_expiry(struct transaction *t, const struct row_write *row)
 {
-    if (!row->null_row && (row->replaced == NULL || !row->map->def->expires_by_default)) {
+    if (row->old.absence != ABSENT_VALUE &&
+        (row->old.replaced == NULL || !row->map->def->expires_by_default)) {
         return 0;
     }
     const struct key_lookup *k = transaction_lookup(t, row->key);
@@ -331,6 +268,7 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
         .sets_expiry = u->expires_at_ms != 0 && (u->change == NULL || u->change->expiry),
         .value = u->value,
         .wide_sums = t->context->state.level >= LEVEL_WIDE_SUMS,
+        .bare_may_be_new = t->context->state.level >= LEVEL_NEW_BARE_ROWS,
         .arena = &t->writes.arena,
         .relies_on_type = &t->request->progress.relies_on_type,
         .sums = &sums};
@@ -361,10 +299,10 @@ static bool update_mapped_row(struct transaction *t, const struct map *map, stru
         changed_columns |= CHANGED_CLEARS;
     }
     w->made =
-        w->made || (row.absent && !row.null_row && (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0);
+        w->made || (row.old.absence == ABSENT_ROW && (changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0);
     w->put = w->put || follows_write;
-    w->revives = w->revives || (row.hidden && row.replaced == NULL && u->value != NULL);
-    w->blind = row.blind && u->value != NULL;
+    w->revives = w->revives || (row.old.hidden && row.old.replaced == NULL && u->value != NULL);
+    w->blind = row.old.blind && u->value != NULL;
     transaction_join_changes(t, w, changed_columns, &sums);
     return !map_allows(map, MAP_USE_MEMBERS) || transaction_follow_member(t, map, u->key, u->value);
 }
@@ -426,58 +364,13 @@ static void transaction_refuse_unmapped(struct transaction *t, struct bytes key,
     }
 }
 
-/* May another command of @t read @key? */
-static bool transaction_reads_key(const struct transaction *t, struct bytes key)
-{
-    for (uint32_t i = 0; i < t->request->n; i++) {
-        if (bytes_equal(request_key(t->request, i), key) && request_reads_key(t->request, i)) {
-            return true;
-        }
-    }
-    return request_has_open_keys(t->request); /* a script need not declare the key */
-}
-
-/* Set the copy that an addition to the key of @row builds on. Returns whether the row is known, and sets
- * *@expires_at_ms. */
-static bool transaction_find_base(struct transaction *t, struct row_write *row, uint64_t *expires_at_ms)
-{
-    struct key_lookup k = *transaction_lookup(t, row->key);
-    struct transaction_value now;
-    if (transaction_known_read(t, row->key) != NULL) {
-        transaction_read_in_draft(t, row->key, &k.now);
-    }
-    bool known = transaction_find_copy(t, row->key, &now), own = now.own;
-    if (!own && (known || t->reads != NULL)) {
-        known = true;
-        transaction_get(t, row->key, &now);
-    }
-    if (!own && t->reads == NULL && k.pending == NULL && state_entry_lacks_row(k.entry)) {
-        known = false; /* join the additions that wait for the row */
-        now = (struct transaction_value){.value = state_entry_value(k.entry), .type = k.entry->type};
-    }
-    row->replaced = own && now.value == NULL && k.now.type == row->map->kind->row_type ? k.now.value : NULL;
-    row->old = now.value;
-    row->type = now.value != NULL ? now.type : row->map->kind->row_type;
-    row->null_row = now.null_row;
-    row->hidden = now.value == NULL && row_is_hidden(t, row, &k);
-    *expires_at_ms = now.expires_at_ms;
-    if (!known || row->old != NULL || row->null_row || (row->map->def->creates && !row->hidden)) {
-        return known;
-    }
-    /* No row is inserted. Unless a client has deleted the row, another program may have made it by now, or
-     * have brought it back. */
-    return own || t->reads != NULL ||
-           (row->hidden && (t->request->progress.row_loads > 0 || transaction_reads_key(t, row->key))) ||
-           (lookup_marks(t, &k) & CHANGED_DELETES) != 0;
-}
-
 /* Write the record of the addition @row, which has no row to go to. */
 static void transaction_give_up_addition(struct transaction *t, const struct row_write *row)
 {
     if (t->context->state.level < LEVEL_DROP_RECORDS) {
         return;
     }
-    const struct dropped_write dropped = {.reason = row->hidden ? DROP_DELETED : DROP_MISSING,
+    const struct dropped_write dropped = {.reason = row->old.hidden ? DROP_DELETED : DROP_MISSING,
         .key = row->key,
         .map = row->map,
         .type = row->type,
@@ -497,7 +390,7 @@ static bool transaction_write_addition(
     struct transaction *t, struct row_write *row, const struct bytes *pairs, size_t n, uint64_t expires_at_ms)
 {
     bool has_no_effect =
-        !row->blind && row->old == NULL && !row->null_row && (row->hidden || !row->map->def->creates);
+        !row->old.blind && !known_row_exists(&row->old) && (row->old.hidden || !row->map->def->creates);
     if (!row_write_add(row, pairs, n)) {
         transaction_refuse(t, "%s", row->refusal);
         return false;
@@ -514,7 +407,7 @@ static bool transaction_write_addition(
     }
     struct transaction_write *w = write_set_put(&t->writes, row->key, row->value, row->type, expires_at_ms);
     w->put = w->partial = true;
-    w->blind = row->blind;
+    w->blind = row->old.blind;
     transaction_join_changes(t, w, row->changed_columns, row->sums);
     return !map_allows(row->map, MAP_USE_MEMBERS) ||
            transaction_follow_member(t, row->map, row->key, row->value);
@@ -572,8 +465,9 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
         transaction_go_by_copy(t, key); /* SQL may have expired the row */
     }
     uint64_t expires_at_ms;
-    row.blind = !transaction_find_base(t, &row, &expires_at_ms);
-    if (row.type == VALUE_STRING && row.blind && transaction_lookup(t, row.key)->state == KEY_NOT_LOADED &&
+    row.old = known_row_for_addition(t, row.map, row.key, &row.type, &expires_at_ms);
+    if (row.type == VALUE_STRING && row.old.blind &&
+        transaction_lookup(t, row.key)->state == KEY_NOT_LOADED &&
         addition_needs_row(row.map, transaction_lookup(t, row.key))) { /* the request could have been a SET */
         transaction_refuse(t, "the row of %s may have %s, and cannot be read now: use SET",
             row.map->def->sql_table, row.map->def->sql_expires != NULL ? "expired" : "been deleted");
@@ -582,19 +476,18 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
         }
         return false;
     }
-    if (!row.blind && row.hidden && write_set_find(&t->writes, row.key) == NULL &&
-        lookup_shows_removal_by_others(t, transaction_lookup(t, row.key))) {
-        transaction_need_stored_row(t, row.key); /* the row may be gone, and not hidden */
+    if (!row.old.blind && known_row_may_be_gone(t, row.key, &row.old)) {
+        transaction_need_stored_row(t, row.key);
     }
     struct value *member = NULL;
-    if (map_allows(row.map, MAP_USE_MEMBERS) && row.blind) {
-        row.old = member = transaction_member_row(t, row.map, row.key, row.old);
+    if (map_allows(row.map, MAP_USE_MEMBERS) && row.old.blind) {
+        row.old.value = member = transaction_member_row(t, row.map, row.key, row.old.value);
         if (member == NULL && absent_member_needs_row(t, row.map) &&
             key_must_load(transaction_lookup(t, row.key))) {
             t->request->progress.needs_rows = t->lacks_keys = true;
         }
-        row.blind =
-            map_has_member_fields(row.map) && (member != NULL || (row.map->def->creates && !row.hidden));
+        row.old.blind =
+            map_has_member_fields(row.map) && (member != NULL || (row.map->def->creates && !row.old.hidden));
     }
     bool accepted = transaction_write_addition(t, &row, pairs, n, expires_at_ms);
     value_unref(member);

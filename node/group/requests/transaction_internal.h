@@ -2,7 +2,7 @@
 #ifndef WB_NODE_TRANSACTION_INTERNAL_H
 #define WB_NODE_TRANSACTION_INTERNAL_H
 
-#include "node/group/requests/request_order.h"
+#include "node/group/requests/queue/request_order.h"
 #include "node/group/requests/write_set.h"
 
 struct transaction {

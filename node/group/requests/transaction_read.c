@@ -1,5 +1,5 @@
 /* What a transaction reads: its own writes, else what its draft has read, else the group's newest value. */
-#include "node/group/requests/revived_rows.h"
+#include "node/group/requests/rows/revived_rows.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
 

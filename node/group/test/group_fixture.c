@@ -267,7 +267,7 @@ static void take_seed(
     struct fixture *f = data;
     buf_deinit(&f->seed);
     f->seed = *snapshot;
-    f->child = split->child;
+    f->offshoot = split->offshoot;
 }
 
 static const struct group_report *leader_report(void *data, uint32_t group)
@@ -322,12 +322,12 @@ static void fixture_create_group(struct fixture *f, uint32_t group, uint32_t gro
     f->group = group_create(&config, &env);
 }
 
-void fixture_init_child(struct fixture *f, const struct fixture *parent)
+void fixture_init_offshoot(struct fixture *f, const struct fixture *origin)
 {
-    fixture_create_group(f, parent->child, 1, false);
-    f->now_ms = parent->now_ms;
-    f->db_maps = parent->db_maps;
-    assert_int_equal(group_on_restore(f->group, buf_bytes(&parent->seed)), STATUS_OK);
+    fixture_create_group(f, origin->offshoot, 1, false);
+    f->now_ms = origin->now_ms;
+    f->db_maps = origin->db_maps;
+    assert_int_equal(group_on_restore(f->group, buf_bytes(&origin->seed)), STATUS_OK);
     f->last_index = group_state(f->group)->applied_index;
     fixture_elect(f, 2, group_state(f->group)->flush.last_batch);
 }

@@ -67,9 +67,9 @@ struct fixture {
     unsigned expired_searches;
     struct expired_page expired_page; /* of the last search */
     uint64_t contact_age_ms;
-    /* the first snapshot of the newest child; empty: there is none */
+    /* the first snapshot of the newest offshoot; empty: there is none */
     struct buf seed;
-    uint32_t child;
+    uint32_t offshoot;
     const struct group_report *report; /* of the leader of any other group; borrowed */
     struct last_heard last_heard;
     unsigned db_restarts;
@@ -89,8 +89,8 @@ struct ask {
 /* Create a group that is a ready leader, in term 1. With @ready its cluster also has an identity, has claimed
  * the database and flushes (ACTIVE, last batch 0). */
 void fixture_init(struct fixture *f, uint32_t group, bool adopt, bool ready);
-/* Create the newest child of @parent, whose cluster was born with one group, as a leader that flushes. */
-void fixture_init_child(struct fixture *f, const struct fixture *parent);
+/* Create the newest offshoot of @origin, whose cluster was born with one group, as a leader that flushes. */
+void fixture_init_offshoot(struct fixture *f, const struct fixture *origin);
 void fixture_deinit(struct fixture *f);
 /* Like fixture_deinit, but fails the test if a request is still pending. */
 void fixture_deinit_idle(struct fixture *f);

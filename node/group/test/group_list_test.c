@@ -1,5 +1,5 @@
 /* Listings of all keys against a model, with writes, flushes, evictions and loads at every point; cursors. */
-#include "node/group/requests/cursors.h"
+#include "node/group/requests/listing/cursors.h"
 #include "node/group/group_private.h"
 #include "node/group/test/group_admin_test_help.h"
 

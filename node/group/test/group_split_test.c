@@ -1,12 +1,12 @@
 /* Splits: the leader's way to one, the requests that it overtakes, and what each side has afterwards. The
- * first split leaves the keys with the hash tags b and c to the parent, and gives a and d to the child. */
+ * first split leaves the keys with the hash tags b and c to the origin, and gives a and d to the offshoot. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_tables_test_help.h"
 #include "node/state/test/state_check.h"
 
 #define SPLIT_TEST(name) TABLES_TEST(name, {.prefix = "unused:", .fields = "title2"})
 
-static const struct group_split first_split = {.child = 1, .voters = {1, 2, 3}, .n_voters = 3};
+static const struct group_split first_split = {.offshoot = 1, .voters = {1, 2, 3}, .n_voters = 3};
 
 static const struct state_entry *entry_of(const struct fixture *f, const char *key)
 {
@@ -49,11 +49,11 @@ static void split_now(struct fixture *f)
 }
 
 /* Apply a Split of another leader. */
-static void apply_split_of(struct fixture *f, uint32_t child)
+static void apply_split_of(struct fixture *f, uint32_t offshoot)
 {
     uint32_t voter = 1;
     Wblog__Split split = WBLOG__SPLIT__INIT;
-    split.child = child;
+    split.offshoot = offshoot;
     split.n_voters = 1;
     split.voters = &voter;
     fixture_apply(f, LOG_COMMAND(SPLIT, split, &split));
@@ -63,41 +63,41 @@ static void apply_split_of(struct fixture *f, uint32_t child)
 
 SPLIT_TEST(each_side_keeps_its_retained_and_quarantined_keys)
 {
-    struct fixture child;
+    struct fixture offshoot;
     quarantine_now(f, "{a}bad", "1");
     quarantine_now(f, "{b}bad", "2");
     set_now(f, "a", "3");
     set_now(f, "b", "4");
     uint64_t version = entry_of(f, "a")->version;
     split_now(f);
-    fixture_init_child(&child, f);
+    fixture_init_offshoot(&offshoot, f);
     assert_true(entry_of(f, "a") == NULL && entry_of(f, "{a}bad") == NULL);
-    assert_true(entry_of(&child, "b") == NULL && entry_of(&child, "{b}bad") == NULL);
+    assert_true(entry_of(&offshoot, "b") == NULL && entry_of(&offshoot, "{b}bad") == NULL);
     assert_non_null(state_entry_quarantine(entry_of(f, "{b}bad")));
-    assert_non_null(state_entry_quarantine(entry_of(&child, "{a}bad")));
+    assert_non_null(state_entry_quarantine(entry_of(&offshoot, "{a}bad")));
     assert_row(f, "b", "4");
-    assert_row(&child, "a", "3");
-    set_now(&child, "a", "5");
-    assert_true(entry_of(&child, "a")->version > version);
-    fixture_deinit_idle(&child);
+    assert_row(&offshoot, "a", "3");
+    set_now(&offshoot, "a", "5");
+    assert_true(entry_of(&offshoot, "a")->version > version);
+    fixture_deinit_idle(&offshoot);
 }
 
-SPLIT_TEST(a_change_by_another_program_is_not_forgotten_in_the_child)
+SPLIT_TEST(a_change_by_another_program_is_not_forgotten_in_the_offshoot)
 {
-    struct fixture child;
+    struct fixture offshoot;
     struct ask get;
     set_now(f, "a", "old");
     settle_batches(f);
     group_invalidate_key(f->group, bytes_from_text("a"));
     split_now(f);
-    fixture_init_child(&child, f);
-    group_doubt_copies(child.group);
-    ask_get(&child, &get, "a", 1);
-    fixture_turn(&child);
+    fixture_init_offshoot(&offshoot, f);
+    group_doubt_copies(offshoot.group);
+    ask_get(&offshoot, &get, "a", 1);
+    fixture_turn(&offshoot);
     assert_false(get.done);
-    loader_fail(&child, "away");
+    loader_fail(&offshoot, "away");
     assert_done(&get, STATUS_DATABASE_DOWN);
-    fixture_deinit_idle(&child);
+    fixture_deinit_idle(&offshoot);
 }
 
 SPLIT_TEST(requests_go_on_during_the_first_flush_and_wait_during_the_second)
@@ -164,7 +164,7 @@ SPLIT_TEST(an_obstacle_is_reported_and_holds_no_request)
     assert_int_equal(obstacle_of(f), SPLIT_FLUSH_PAUSED);
 }
 
-SPLIT_TEST(a_split_is_ignored_with_dirty_keys_or_with_another_child)
+SPLIT_TEST(a_split_is_ignored_with_dirty_keys_or_with_another_offshoot)
 {
     set_now(f, "a", "1");
     apply_split_of(f, 1);
@@ -351,7 +351,7 @@ SPLIT_TEST(a_listing_ends_at_a_split_and_the_next_has_only_own_keys)
 SPLIT_TEST(a_retry_finds_its_result_on_both_sides_and_new_sessions_differ)
 {
     const struct operation set = {.kind = OPERATION_SET, .key = bytes_from_text("a")};
-    struct fixture child;
+    struct fixture offshoot;
     struct ask first, again;
     uint64_t session = open_session_now(f);
     ask_once(f, &first, &set, session, 1, false);
@@ -366,14 +366,14 @@ SPLIT_TEST(a_retry_finds_its_result_on_both_sides_and_new_sessions_differ)
     fixture_turn(f);
     assert_done(&again, STATUS_NOT_LEADER);
 
-    fixture_init_child(&child, f);
-    ask_once(&child, &again, &set, session, 1, true);
-    fixture_turn(&child);
+    fixture_init_offshoot(&offshoot, f);
+    ask_once(&offshoot, &again, &set, session, 1, true);
+    fixture_turn(&offshoot);
     assert_done(&again, STATUS_OK);
     assert_int_equal(again.result.version, first.result.version);
-    assert_int_equal(child.last_index, f->last_index);
-    assert_int_not_equal(open_session_now(&child), open_session_now(f));
-    fixture_deinit_idle(&child);
+    assert_int_equal(offshoot.last_index, f->last_index);
+    assert_int_not_equal(open_session_now(&offshoot), open_session_now(f));
+    fixture_deinit_idle(&offshoot);
 }
 
 static void note_session_opened(struct group_request *r)
@@ -381,7 +381,7 @@ static void note_session_opened(struct group_request *r)
     assert_int_equal(r->status, STATUS_OK);
 }
 
-SPLIT_TEST(many_sessions_at_once_take_no_ids_of_the_child)
+SPLIT_TEST(many_sessions_at_once_take_no_ids_of_the_offshoot)
 {
     static struct group_request opens[STATE_SPLIT_SESSIONS_MAX + 1];
     split_now(f);
@@ -393,22 +393,22 @@ SPLIT_TEST(many_sessions_at_once_take_no_ids_of_the_child)
     assert_int_equal(fixture_commit(f, UINT32_MAX), 2);
 }
 
-TABLES_TEST(the_ids_of_events_rise_in_a_child_whose_terms_begin_again,
+TABLES_TEST(the_ids_of_events_rise_in_an_offshoot_whose_terms_begin_again,
     {.prefix = "views:", .fields = "path2", .appends = true})
 {
-    struct fixture child;
+    struct fixture offshoot;
     assert_true(slot_of(bytes_from_text("views:3")) >= SLOT_COUNT / 2);
     fixture_depose(f);
     fixture_elect(f, 7, 0);
     update_now(f, "xadd views:3 path /a", STATUS_OK, "1000010-7000000");
     split_now(f);
-    fixture_init_child(&child, f);
-    assert_int_equal(group_state(child.group)->retained.n_additions, 1);
-    update_now(&child, "xadd views:3 path /b", STATUS_OK, "1000011-2000000");
-    fixture_deinit_idle(&child);
+    fixture_init_offshoot(&offshoot, f);
+    assert_int_equal(group_state(offshoot.group)->retained.n_additions, 1);
+    update_now(&offshoot, "xadd views:3 path /b", STATUS_OK, "1000011-2000000");
+    fixture_deinit_idle(&offshoot);
 }
 
-/* ---- A child that has moved to other nodes ---- */
+/* ---- An offshoot that has moved to other nodes ---- */
 
 /* Resume the rows that are set aside, and flush. Returns whether rows are set aside again. */
 static bool rows_still_wait(struct fixture *f)
@@ -426,19 +426,19 @@ static bool rows_still_wait(struct fixture *f)
     return group_state(f->group)->aside.n > 0;
 }
 
-/* A group that has split, on a node that does not hold the child. */
+/* A group that has split, on a node that does not hold the offshoot. */
 struct split_node {
     struct group_host host;
-    struct fixture child;
+    struct fixture offshoot;
 };
 
 static void split_node_init(struct fixture *f, struct split_node *n)
 {
     split_now(f);
-    fixture_init_child(&n->child, f);
+    fixture_init_offshoot(&n->offshoot, f);
     group_host_init(&n->host, NULL, NULL);
     group_host_add(&n->host, f->group);
-    group_host_add(&n->host, n->child.group);
+    group_host_add(&n->host, n->offshoot.group);
 }
 
 static void delete_row(struct fixture *f)
@@ -454,7 +454,7 @@ static void delete_row(struct fixture *f)
 static void split_and_delete_row(struct fixture *f, struct split_node *n)
 {
     split_node_init(f, n);
-    group_set_held(n->child.group, false);
+    group_set_held(n->offshoot.group, false);
     delete_row(f);
     assert_true(rows_still_wait(f));
 }
@@ -463,7 +463,7 @@ static void split_node_deinit(struct fixture *f, struct split_node *n)
 {
     f->group->host = NULL;
     f->group->context.siblings = NULL;
-    fixture_deinit(&n->child);
+    fixture_deinit(&n->offshoot);
     group_host_deinit(&n->host);
 }
 
@@ -471,7 +471,7 @@ TABLES_TEST(a_cascading_delete_waits_until_the_other_leader_reports_no_rewrites,
     {.prefix = "user:", .fields = "name2", .cascades = true})
 {
     struct split_node n;
-    struct group_report report = {.rewrites_us = 5, .remakes_us = UINT64_MAX};
+    struct group_report report = {.rewrites_us = 5, .redeletes_us = UINT64_MAX};
     split_and_delete_row(f, &n);
     assert_int_equal(obstacle_of(f), SPLIT_ROWS_LOCKED);
     f->report = &report;
@@ -519,7 +519,7 @@ TABLES_TEST(a_silent_group_whose_last_batch_is_gone_holds_up_rows_in_any_incarna
     split_node_deinit(f, &n);
 }
 
-/* The child's batch may have committed on the old server. Its rows would then be written again later. */
+/* The offshoot's batch may have committed on the old server. Its rows would then be written again later. */
 TABLES_TEST(after_a_failover_a_cascading_delete_waits_for_the_batches_that_others_had_in_flight,
     {.prefix = "user:", .fields = "name2", .cascades = true})
 {
@@ -528,11 +528,11 @@ TABLES_TEST(after_a_failover_a_cascading_delete_waits_for_the_batches_that_other
     f->db_last_batches = nothing_stored;
     split_node_init(f, &n);
     assert_false(rows_still_wait(f));
-    struct state *child = &n.child.group->context.state;
-    state_apply_begin(child, child->applied_index + 1, child->stamp_ms);
-    state_apply_write(child, 0, bytes_from_text("{a}k"), VALUE_STRING, NULL, 0);
-    state_apply_begin(child, child->applied_index + 1, child->stamp_ms);
-    uint64_t batch = state_apply_flush_begin(child, 1, 1024)->id;
+    struct state *offshoot = &n.offshoot.group->context.state;
+    state_apply_begin(offshoot, offshoot->applied_index + 1, offshoot->stamp_ms);
+    state_apply_write(offshoot, 0, bytes_from_text("{a}k"), VALUE_STRING, NULL, 0);
+    state_apply_begin(offshoot, offshoot->applied_index + 1, offshoot->stamp_ms);
+    uint64_t batch = state_apply_flush_begin(offshoot, 1, 1024)->id;
     delete_row(f);
     f->db_restarts++;
     db_failed(f, FLUSH_ERROR_OUTAGE, "the server has closed the connection");
@@ -540,7 +540,7 @@ TABLES_TEST(after_a_failover_a_cascading_delete_waits_for_the_batches_that_other
         assert_true(rows_still_wait(f));
     }
 
-    state_apply_flush_abort(child, batch);
+    state_apply_flush_abort(offshoot, batch);
     assert_false(rows_still_wait(f) && rows_still_wait(f) && rows_still_wait(f));
     assert_string_equal(f->sent_rows, "user:{b} deleted;");
     split_node_deinit(f, &n);
@@ -551,11 +551,11 @@ TABLES_TEST(a_cascading_delete_waits_for_batches_that_were_flushed_during_a_slow
     {.prefix = "user:", .fields = "name2", .cascades = true})
 {
     struct split_node n;
-    struct group_report report = {.last_batch = 50, .rewrites_us = UINT64_MAX, .remakes_us = UINT64_MAX};
+    struct group_report report = {.last_batch = 50, .rewrites_us = UINT64_MAX, .redeletes_us = UINT64_MAX};
     f->db_last_batches = last_batches;
     f->report = &report;
     split_node_init(f, &n);
-    group_set_held(n.child.group, false);
+    group_set_held(n.offshoot.group, false);
     assert_false(rows_still_wait(f));
     delete_row(f);
     db_failed(f, FLUSH_ERROR_OUTAGE, "the server has closed the connection");
@@ -576,14 +576,14 @@ TABLES_TEST(a_cascading_delete_does_not_trust_a_replica_or_report_that_is_behind
     {.prefix = "user:", .fields = "name2", .cascades = true})
 {
     struct split_node n;
-    struct group_report report = {.last_batch = 49, .rewrites_us = UINT64_MAX, .remakes_us = UINT64_MAX};
+    struct group_report report = {.last_batch = 49, .rewrites_us = UINT64_MAX, .redeletes_us = UINT64_MAX};
     f->db_last_batches = last_batches;
     split_node_init(f, &n);
-    assert_in_range(group_state(n.child.group)->applied_index, 1, 49);
+    assert_in_range(group_state(n.offshoot.group)->applied_index, 1, 49);
     delete_row(f);
     assert_true(rows_still_wait(f) && rows_still_wait(f));
 
-    group_set_held(n.child.group, false);
+    group_set_held(n.offshoot.group, false);
     f->report = &report;
     assert_true(rows_still_wait(f) && rows_still_wait(f));
     report.last_batch = 50;
@@ -598,7 +598,7 @@ TABLES_TEST(a_cascading_delete_does_not_wait_for_ever_for_the_reports_of_a_busy_
 {
     struct split_node n;
     uint64_t stored[] = {0, 50};
-    struct group_report report = {.last_batch = 49, .rewrites_us = UINT64_MAX, .remakes_us = UINT64_MAX};
+    struct group_report report = {.last_batch = 49, .rewrites_us = UINT64_MAX, .redeletes_us = UINT64_MAX};
     f->db_last_batches = stored;
     f->report = &report;
     split_and_delete_row(f, &n);

@@ -1,6 +1,6 @@
 #include "node/redis_port/commands/expiry.h"
 
-#include "node/group/requests/operation.h"
+#include "node/group/requests/native/operation.h"
 #include "proto/base/check.h"
 
 bool redis_expiry_at(int64_t number, struct redis_expiry_unit unit, uint64_t now_ms, int64_t *at_ms)

@@ -7,15 +7,15 @@
 
 /* ---- Keys of several slots ---- */
 
-/* Return the index of a key of @part that is not in the slot of the first key, or 0 if there is none. */
-static uint32_t find_other_slot(const struct redis_part *part)
+/* Return the index of a key of @leg that is not in the slot of the first key, or 0 if there is none. */
+static uint32_t find_other_slot(const struct redis_leg *leg)
 {
-    if (part->n_keys < 2) {
+    if (leg->n_keys < 2) {
         return 0;
     }
-    uint16_t slot = slot_of(part->keys[0].key);
-    for (uint32_t i = 1; i < part->n_keys; i++) {
-        if (slot_of(part->keys[i].key) != slot) {
+    uint16_t slot = slot_of(leg->keys[0].key);
+    for (uint32_t i = 1; i < leg->n_keys; i++) {
+        if (slot_of(leg->keys[i].key) != slot) {
             return i;
         }
     }
@@ -33,9 +33,9 @@ void redis_relay_note_cross_slot(const struct redis_relay *relay)
     redis_meter_note_cross_slot(relay->d.meter, relay->d.conn->client, redis_dispatch_ms(&relay->d));
 }
 
-/* ---- A command as one part ---- */
+/* ---- A command as one leg ---- */
 
-static void reroute_whole_part(struct redis_part *part);
+static void reroute_whole_leg(struct redis_leg *leg);
 
 /* Send the composed reply, which frees @relay. */
 static void finish_relay(struct redis_relay *relay, const struct relay_message *answer)
@@ -45,7 +45,7 @@ static void finish_relay(struct redis_relay *relay, const struct relay_message *
     if (relay->runs_alone) {
         c->run_alone--;
     }
-    bool walked = relay->runs_alone && relay->part.kind != REDIS_PART_READ && relay->part.n_keys == 0;
+    bool walked = relay->runs_alone && relay->leg.kind != REDIS_LEG_READ && relay->leg.n_keys == 0;
     if (walked || (d.request->reply.len > 0 && d.request->reply.data[0] != '-')) {
         c->served_ms = d.context->now_ms;
     }
@@ -61,9 +61,8 @@ static void finish_relay(struct redis_relay *relay, const struct relay_message *
         .decided = answer->decided,
         .status = (enum status)answer->status,
         .too_big = answer->too_big,
-        .keyed =
-            d.command->run != NULL || (relay->part.n_keys > 0 && strncmp(d.command->name, "wb.", 3) != 0),
-        .key = relay->part.n_keys > 0 ? &relay->part.keys[0].key : NULL};
+        .keyed = d.command->run != NULL || (relay->leg.n_keys > 0 && strncmp(d.command->name, "wb.", 3) != 0),
+        .key = relay->leg.n_keys > 0 ? &relay->leg.keys[0].key : NULL};
     redis_meter_count(d.meter, &answered);
     if (relay->end != NULL) {
         relay->end(relay, answer);
@@ -72,9 +71,9 @@ static void finish_relay(struct redis_relay *relay, const struct relay_message *
     redis_conn_unref(c);
 }
 
-static void whole_part_done(struct redis_part *part, const struct relay_message *answer)
+static void whole_leg_done(struct redis_leg *leg, const struct relay_message *answer)
 {
-    struct redis_relay *relay = list_entry(part, struct redis_relay, part);
+    struct redis_relay *relay = list_entry(leg, struct redis_relay, leg);
     buf_append(&relay->d.request->reply, answer->body.data, answer->body.len);
     if (answer->cross_slot != 0) {
         redis_relay_note_cross_slot(relay);
@@ -86,9 +85,9 @@ static void init_relay(struct redis_relay *relay, struct redis_front *front, con
 {
     const struct redis_client *client = d->conn->client;
     *relay = (struct redis_relay){.d = *d, .front = front, .awaited = true};
-    relay->part = (struct redis_part){.conn = d->conn,
+    relay->leg = (struct redis_leg){.conn = d->conn,
         .request = d->request,
-        .kind = redis_command_may_write(d->command) ? REDIS_PART_WRITE : REDIS_PART_READ,
+        .kind = redis_command_may_write(d->command) ? REDIS_LEG_WRITE : REDIS_LEG_READ,
         .commands.command = {.args = d->request->args,
             .n = d->request->n,
             .database = client->database,
@@ -96,15 +95,15 @@ static void init_relay(struct redis_relay *relay, struct redis_front *front, con
         .protocol = client->protocol,
         .has_script = d->command->script != REDIS_NO_SCRIPT,
         .deadline_ms = redis_deadline_ms(d),
-        .done = whole_part_done,
-        .reroute = reroute_whole_part};
+        .done = whole_leg_done,
+        .reroute = reroute_whole_leg};
 }
 
 static void count_relay(struct redis_relay *relay)
 {
     struct redis_conn *c = relay->d.conn;
-    enum redis_part_kind kind = relay->part.kind;
-    relay->d.request->read_only = kind == REDIS_PART_READ || kind == REDIS_PART_LONG_READ;
+    enum redis_leg_kind kind = relay->leg.kind;
+    relay->d.request->read_only = kind == REDIS_LEG_READ || kind == REDIS_LEG_LONG_READ;
     c->refs++;
     if (relay->runs_alone) {
         c->run_alone++;
@@ -119,87 +118,87 @@ struct redis_relay *redis_relay_create(struct redis_front *front, const struct r
 {
     struct redis_relay *relay = arena_alloc(&d->request->arena, sizeof *relay);
     init_relay(relay, front, d);
-    relay->part.group = group;
-    relay->part.keys = keys;
-    relay->part.n_keys = n;
+    relay->leg.group = group;
+    relay->leg.keys = keys;
+    relay->leg.n_keys = n;
     return relay;
 }
 
 void redis_relay_start(struct redis_relay *relay)
 {
     const struct redis_dispatch *d = &relay->d;
-    if (relay->part.n_keys > 1 && redis_any_keys_fit(d->context, d->conn->client) && !may_cut_command(d) &&
-        find_other_slot(&relay->part) != 0) {
+    if (relay->leg.n_keys > 1 && redis_any_keys_fit(d->context, d->conn->client) && !may_cut_command(d) &&
+        find_other_slot(&relay->leg) != 0) {
         redis_relay_note_cross_slot(relay);
     }
     count_relay(relay);
-    redis_lanes_add(&relay->front->lanes, &relay->part, redis_dispatch_ms(&relay->d));
+    redis_lanes_add(&relay->front->lanes, &relay->leg, redis_dispatch_ms(&relay->d));
 }
 
 /* ---- A command in pieces ---- */
 
 struct split_relay {
-    struct redis_relay relay; /* its `part` is only the pattern for those of the pieces */
+    struct redis_relay relay; /* its `leg` is only the pattern for those of the pieces */
     struct relay_split split;
-    /* NULL: the pieces make up the command. Otherwise they stand for this part, whose group has split. */
-    struct redis_part *replaced;
+    /* NULL: the pieces make up the command. Otherwise they stand for this leg, whose group has split. */
+    struct redis_leg *replaced;
     uint32_t groups;            /* by which the pieces were made */
     uint32_t started, answered; /* pieces */
     size_t bytes;               /* its share of redis_front.piece_bytes */
     struct relay_message summary;
 };
 
-struct piece_part {
-    struct redis_part part;
+struct piece_leg {
+    struct redis_leg leg;
     struct split_relay *whole;
     struct relay_piece *piece;
 };
 
-static void piece_done(struct redis_part *part, const struct relay_message *answer);
-static void reroute_piece(struct redis_part *part);
+static void piece_done(struct redis_leg *leg, const struct relay_message *answer);
+static void reroute_piece(struct redis_leg *leg);
 
-static void find_piece_keys(struct piece_part *p, const struct redis_dispatch *d)
+static void find_piece_keys(struct piece_leg *p, const struct redis_dispatch *d)
 {
     uint32_t step = (uint32_t)d->command->key_step, n = (p->piece->n - 1) / step;
     struct redis_key_use *keys = arena_alloc(&d->request->arena, n * sizeof *keys);
     for (uint32_t i = 0; i < n; i++) {
         keys[i] = (struct redis_key_use){.key = p->piece->args[1 + i * step]};
     }
-    p->part.keys = keys;
-    p->part.n_keys = redis_merge_keys(keys, n);
+    p->leg.keys = keys;
+    p->leg.n_keys = redis_merge_keys(keys, n);
 }
 
 static void start_next_piece(struct split_relay *s)
 {
     const struct redis_dispatch *d = &s->relay.d;
-    struct piece_part *p = arena_alloc(&d->request->arena, sizeof *p);
-    *p = (struct piece_part){.part = s->relay.part, .whole = s, .piece = &s->split.pieces[s->started++]};
-    p->part.group = p->piece->group;
-    p->part.commands.command.args = p->piece->args;
-    p->part.commands.command.n = p->piece->n;
-    p->part.done = piece_done;
-    p->part.reroute = reroute_piece;
+    struct piece_leg *p = arena_alloc(&d->request->arena, sizeof *p);
+    *p = (struct piece_leg){.leg = s->relay.leg, .whole = s, .piece = &s->split.pieces[s->started++]};
+    p->leg.group = p->piece->group;
+    p->leg.commands.command.args = p->piece->args;
+    p->leg.commands.command.n = p->piece->n;
+    p->leg.done = piece_done;
+    p->leg.reroute = reroute_piece;
     if (s->split.in_turn) {
-        p->part.deadline_ms = redis_dispatch_ms(d) + d->context->config.request_timeout_ms;
+        p->leg.deadline_ms = redis_dispatch_ms(d) + d->context->config.request_timeout_ms;
     }
     if (s->split.n_keys > 0) {
         find_piece_keys(p, d);
     }
     struct redis_lanes *lanes = &s->relay.front->lanes;
     if (s->replaced != NULL) {
-        redis_lanes_add_again(lanes, &p->part);
+        redis_lanes_add_again(lanes, &p->leg);
     } else if (s->groups != lanes->map.groups) {
-        p->part.reroute(&p->part);
+        p->leg.reroute(&p->leg);
     } else {
-        redis_lanes_add(lanes, &p->part, redis_dispatch_ms(d));
+        redis_lanes_add(lanes, &p->leg, redis_dispatch_ms(d));
     }
 }
 
 static void finish_split_relay(struct split_relay *s)
 {
     struct buf merged = {0};
-    struct resp_writer w = {.out = s->replaced != NULL ? &merged : &s->relay.d.request->reply,
-        .protocol = s->relay.part.protocol};
+    struct resp_writer w = {
+        .out = s->replaced != NULL ? &merged : &s->relay.d.request->reply, .protocol = s->relay.leg.protocol};
     relay_merge(&s->split, redis_next_random(s->relay.d.context), &w);
     for (uint32_t i = 0; i < s->split.n; i++) {
         buf_deinit(&s->split.pieces[i].reply);
@@ -217,7 +216,7 @@ static void finish_split_relay(struct split_relay *s)
 }
 
 /* Keep the reply of a piece until the other pieces have theirs, or an error if there is no room for it. */
-static void keep_piece_reply(struct piece_part *p, struct bytes reply)
+static void keep_piece_reply(struct piece_leg *p, struct bytes reply)
 {
     enum { SMALL_BYTES = 4096 }; /* always kept, like all replies of writes */
     struct split_relay *s = p->whole;
@@ -233,9 +232,9 @@ static void keep_piece_reply(struct piece_part *p, struct bytes reply)
     front->piece_bytes += reply.len;
 }
 
-static void piece_done(struct redis_part *part, const struct relay_message *answer)
+static void piece_done(struct redis_leg *leg, const struct relay_message *answer)
 {
-    struct piece_part *p = list_entry(part, struct piece_part, part);
+    struct piece_leg *p = list_entry(leg, struct piece_leg, leg);
     struct split_relay *s = p->whole;
     keep_piece_reply(p, answer->body);
     s->answered++;
@@ -271,77 +270,77 @@ static void start_split_relay(struct split_relay *s)
 
 /* ---- After a split of a group ---- */
 
-static void replace_part(
-    const struct redis_relay *relay, struct redis_part *part, const struct relay_split *split)
+static void replace_leg(
+    const struct redis_relay *relay, struct redis_leg *leg, const struct relay_split *split)
 {
     struct split_relay *s = arena_alloc(&relay->d.request->arena, sizeof *s);
     *s = (struct split_relay){
-        .relay = {.d = relay->d, .front = relay->front, .part = *part}, .split = *split, .replaced = part};
+        .relay = {.d = relay->d, .front = relay->front, .leg = *leg}, .split = *split, .replaced = leg};
     while (s->started < s->split.n) {
         start_next_piece(s);
     }
 }
 
-/* End @part, which has left its lane, with @error. */
-static void refuse_part(struct redis_part *part, const char *error)
+/* End @leg, which has left its lane, with @error. */
+static void refuse_leg(struct redis_leg *leg, const char *error)
 {
     struct buf reply = {0};
-    resp_error(&(struct resp_writer){.out = &reply, .protocol = part->protocol}, error);
-    part->done(part, &(struct relay_message){.decided = false, .body = buf_bytes(&reply)});
+    resp_error(&(struct resp_writer){.out = &reply, .protocol = leg->protocol}, error);
+    leg->done(leg, &(struct relay_message){.decided = false, .body = buf_bytes(&reply)});
     buf_deinit(&reply);
 }
 
-/* @part, of the command of @relay, has keys. */
-static void reroute_by_keys(const struct redis_relay *relay, struct redis_part *part)
+/* @leg, of the command of @relay, has keys. */
+static void reroute_by_keys(const struct redis_relay *relay, struct redis_leg *leg)
 {
     const struct redis_dispatch *d = &relay->d;
     struct redis_lanes *lanes = &relay->front->lanes;
-    uint16_t slot = slot_of(part->keys[0].key);
-    uint32_t other = find_other_slot(part);
+    uint16_t slot = slot_of(leg->keys[0].key);
+    uint32_t other = find_other_slot(leg);
     if (other == 0) {
-        part->group = slot_map_group(lanes->map, slot);
-        redis_lanes_add_again(lanes, part);
+        leg->group = slot_map_group(lanes->map, slot);
+        redis_lanes_add_again(lanes, leg);
         return;
     }
     if (!may_cut_command(d)) {
-        refuse_part(part, redis_slots_error(d, slot, slot_of(part->keys[other].key)));
+        refuse_leg(leg, redis_slots_error(d, slot, slot_of(leg->keys[other].key)));
         return;
     }
-    const struct redis_queued *command = &part->commands.command;
+    const struct redis_queued *command = &leg->commands.command;
     struct relay_split split;
     const char *error =
         relay_split_keys(d->command, command->args, command->n, lanes->map, &d->request->arena, &split);
     if (error != NULL) {
-        refuse_part(part, error);
+        refuse_leg(leg, error);
     } else {
-        replace_part(relay, part, &split);
+        replace_leg(relay, leg, &split);
     }
 }
 
-static void reroute_whole_part(struct redis_part *part)
+static void reroute_whole_leg(struct redis_leg *leg)
 {
-    struct redis_relay *relay = list_entry(part, struct redis_relay, part);
-    if (part->n_keys > 0) {
-        reroute_by_keys(relay, part);
+    struct redis_relay *relay = list_entry(leg, struct redis_relay, leg);
+    if (leg->n_keys > 0) {
+        reroute_by_keys(relay, leg);
     } else {
-        redis_lanes_add_again(&relay->front->lanes, part); /* a SCAN comes to the new group later */
+        redis_lanes_add_again(&relay->front->lanes, leg); /* a SCAN comes to the new group later */
     }
 }
 
-static void reroute_piece(struct redis_part *part)
+static void reroute_piece(struct redis_leg *leg)
 {
-    const struct redis_relay *relay = &list_entry(part, struct piece_part, part)->whole->relay;
-    if (part->n_keys > 0) {
-        reroute_by_keys(relay, part);
+    const struct redis_relay *relay = &list_entry(leg, struct piece_leg, leg)->whole->relay;
+    if (leg->n_keys > 0) {
+        reroute_by_keys(relay, leg);
         return;
     }
     /* A command for all groups needs a piece for the new one, too. */
     struct resp_request *request = relay->d.request;
     struct relay_split split;
     relay_split_groups(relay->d.command, request->args, request->n, 2, &request->arena, &split);
-    split.pieces[0].group = part->group;
+    split.pieces[0].group = leg->group;
     split.pieces[1].group = relay->front->lanes.map.groups - 1;
-    replace_part(relay, part, &split);
+    replace_leg(relay, leg, &split);
 }
 
 /* ---- The kinds of commands ---- */
@@ -403,7 +402,7 @@ void redis_relay_flush_wait(struct redis_front *front, struct redis_dispatch *d)
 {
     struct redis_relay *relay = create_keyed_relay(front, d);
     if (relay != NULL) {
-        relay->part.kind = REDIS_PART_LONG_READ;
+        relay->leg.kind = REDIS_LEG_LONG_READ;
         relay->awaited = false;
         redis_relay_start(relay);
     }
@@ -412,7 +411,7 @@ void redis_relay_flush_wait(struct redis_front *front, struct redis_dispatch *d)
 void redis_relay_scan(struct redis_front *front, struct redis_dispatch *d, uint32_t group)
 {
     struct redis_relay *relay = redis_relay_create(front, d, group, NULL, 0);
-    relay->part.kind = REDIS_PART_LONG_READ;
+    relay->leg.kind = REDIS_LEG_LONG_READ;
     relay->runs_alone = true;
     redis_relay_start(relay);
 }
@@ -426,9 +425,9 @@ void redis_relay_to_all(struct redis_front *front, struct redis_dispatch *d)
     struct split_relay *s = create_split_relay(front, d, &split);
     s->relay.runs_alone = true;
     if (split.writes) {
-        s->relay.part.kind = REDIS_PART_CLEAR;
+        s->relay.leg.kind = REDIS_LEG_CLEAR;
     } else if (d->command->local == redis_local_keys) {
-        s->relay.part.kind = REDIS_PART_LONG_READ;
+        s->relay.leg.kind = REDIS_LEG_LONG_READ;
     }
     start_split_relay(s);
 }

@@ -1,5 +1,5 @@
 /* The front: passes a plain client's commands that need a group to the groups' leaders, and their replies
- * back to the client. Most commands are one part (relay/lane.h); relay/split.h makes several of some. */
+ * back to the client. Most commands are one leg (relay/lane.h); relay/split.h makes several of some. */
 #ifndef WB_NODE_REDIS_PORT_FRONT_H
 #define WB_NODE_REDIS_PORT_FRONT_H
 
@@ -16,8 +16,8 @@ struct redis_front {
 struct redis_relay {
     struct redis_dispatch d; /* holds a reference to d.conn */
     /* The creator may change these before redis_relay_start. */
-    struct redis_part part; /* of a command that is not split */
-    bool runs_alone;        /* later commands of the connection wait for the reply */
+    struct redis_leg leg; /* of a command that is not split */
+    bool runs_alone;      /* later commands of the connection wait for the reply */
     void *data;
     /* Called when the reply is in the request, before it is sent. May be NULL. */
     void (*end)(struct redis_relay *relay, const struct relay_message *answer);
@@ -33,7 +33,7 @@ static inline bool redis_is_at_front(const struct redis_dispatch *d)
     return d->conn->client->plain && !d->conn->client->relayed;
 }
 
-/* Create a relay of the command as one part for @group, with the @n sorted and distinct @keys, which must
+/* Create a relay of the command as one leg for @group, with the @n sorted and distinct @keys, which must
  * live as long as the request. */
 struct redis_relay *redis_relay_create(struct redis_front *front, const struct redis_dispatch *d,
     uint32_t group, const struct redis_key_use *keys, uint32_t n);

@@ -1,6 +1,6 @@
-/* Both ports while the only group of a relay_cluster splits. Node 0 leads the parent and the child; plain
- * clients are at node 1, which does not hold the child. The keys b, c and f stay; a, d and e go to the child.
- * The database has no rows, so the child begins without keys. */
+/* Both ports while the only group of a relay_cluster splits. Node 0 leads the origin and the offshoot; plain
+ * clients are at node 1, which does not hold the offshoot. The keys b, c and f stay; a, d and e go to the
+ * offshoot. The database has no rows, so the offshoot begins without keys. */
 #include <string.h>
 
 #include "node/group/group_private.h"
@@ -11,8 +11,8 @@
 
 struct world {
     struct relay_cluster c;
-    struct fixture absent[RELAY_NODES]; /* the child on a node without its replica */
-    struct fixture child;
+    struct fixture absent[RELAY_NODES]; /* the offshoot on a node without its replica */
+    struct fixture offshoot;
     struct redis_bench *leader, *front;
 };
 
@@ -29,7 +29,7 @@ static void init_world(struct world *w)
     for (unsigned i = 0; i < RELAY_NODES; i++) {
         fixture_init(&w->absent[i], 0, false, false);
         group_set_held(w->absent[i].group, false);
-        w->c.nodes[i].child = &w->absent[i];
+        w->c.nodes[i].offshoot = &w->absent[i];
         w->c.nodes[i].spread.groups = 2;
         w->c.nodes[i].spread.electing[1] = true;
     }
@@ -42,8 +42,8 @@ static void deinit_world(struct world *w)
     for (unsigned i = 0; i < RELAY_NODES; i++) {
         fixture_deinit(&w->absent[i]);
     }
-    if (w->child.group != NULL) {
-        fixture_deinit(&w->child);
+    if (w->offshoot.group != NULL) {
+        fixture_deinit(&w->offshoot);
     }
 }
 
@@ -67,12 +67,12 @@ static void store_batches(struct fixture *f)
     f->sent_n = 0;
 }
 
-/* Flush, and propose the split. The parent holds all requests from now on. */
+/* Flush, and propose the split. The origin holds all requests from now on. */
 static void propose_split(struct world *w)
 {
     struct fixture *f = &w->leader->f;
     const struct group_context *g = &f->group->context;
-    group_want_split(f->group, &(struct group_split){.child = 1, .voters = {1}, .n_voters = 1});
+    group_want_split(f->group, &(struct group_split){.offshoot = 1, .voters = {1}, .n_voters = 1});
     for (unsigned i = 0; !group_is_in_flight(g, g->split); i++) {
         assert_true(i < 100);
         relay_cluster_commit(&w->c, UINT32_MAX);
@@ -97,23 +97,23 @@ static void apply_split(struct world *w)
     tell_of_split(w->leader);
 }
 
-static void elect_child(struct world *w)
+static void elect_offshoot(struct world *w)
 {
-    fixture_init_child(&w->child, &w->leader->f);
-    w->leader->child = &w->child;
+    fixture_init_offshoot(&w->offshoot, &w->leader->f);
+    w->leader->offshoot = &w->offshoot;
     for (unsigned i = 0; i < RELAY_NODES; i++) {
         w->c.nodes[i].spread.electing[1] = false;
     }
 }
 
-/* Let all nodes learn of the split that has applied, and of the child's leader. */
+/* Let all nodes learn of the split that has applied, and of the offshoot's leader. */
 static void complete_split(struct world *w)
 {
     for (unsigned i = 0; i < RELAY_NODES; i++) {
         tell_of_split(&w->c.nodes[i]);
     }
     relay_cluster_settle(&w->c);
-    elect_child(w);
+    elect_offshoot(w);
     relay_cluster_settle(&w->c);
 }
 
@@ -143,7 +143,7 @@ static const char *const pipeline[] = {"INCR a", ":1\r\n", "INCR b", ":1\r\n", "
     "*1\r\n:8\r\n", "DEL a b e", ":2\r\n", "EXISTS a b d d", ":2\r\n", "INCR b", ":1\r\n"};
 enum { PIPELINE_N = sizeof pipeline / sizeof pipeline[0] / 2 };
 
-/* The front learns of the split after @learns_at commands, and the parent has applied it after
+/* The front learns of the split after @learns_at commands, and the origin has applied it after
  * @applied_at. */
 static void run_pipeline(unsigned learns_at, unsigned applied_at)
 {
@@ -181,7 +181,7 @@ TEST(a_pipeline_keeps_its_order_whenever_the_front_learns_of_the_split)
     }
 }
 
-SPLIT_TEST(a_doubtful_write_is_asked_about_in_the_parent)
+SPLIT_TEST(a_doubtful_write_is_asked_about_in_the_origin)
 {
     const struct redis_call_of_test *ran = send_plain(w, "INCR a");
     relay_cluster_exchange(&w->c);
@@ -189,7 +189,7 @@ SPLIT_TEST(a_doubtful_write_is_asked_about_in_the_parent)
     relay_cluster_break(&w->c, 1, 0);
     propose_split(w);
     apply_split(w);
-    elect_child(w);
+    elect_offshoot(w);
     tell_of_split(w->front);
     const struct redis_call_of_test *later = send_plain(w, "INCRBY d 10");
     redis_bench_turn(w->front);
@@ -198,7 +198,7 @@ SPLIT_TEST(a_doubtful_write_is_asked_about_in_the_parent)
     assert_reply(ran, ":1\r\n");
     assert_reply(lost, ":1\r\n");
     assert_reply(later, ":11\r\n");
-    assert_null(state_find(group_state(w->child.group), bytes_from_text("a")));
+    assert_null(state_find(group_state(w->offshoot.group), bytes_from_text("a")));
 }
 
 SPLIT_TEST(a_read_that_loads_is_not_overtaken_by_a_script_on_another_key)
@@ -302,7 +302,7 @@ SPLIT_TEST(a_back_of_release_0_3_is_not_believed_that_the_split_has_refused_a_co
     assert_fails(del, "-TRYAGAIN ");
 }
 
-SPLIT_TEST(a_back_that_does_not_know_the_child_yet_is_a_pause)
+SPLIT_TEST(a_back_that_does_not_know_the_offshoot_yet_is_a_pause)
 {
     split_at_once(w);
     w->front->spread.leader[1] = 2;
@@ -349,7 +349,7 @@ SPLIT_TEST(a_long_delete_follows_the_split_between_its_pieces)
     }
     propose_split(w);
     apply_split(w);
-    elect_child(w);
+    elect_offshoot(w);
     relay_cluster_assert(&w->c, 0, "MSET a 1 b 1", OK);
     const struct redis_call_of_test *del = redis_bench_send_args(w->front, w->front->conn, args, 1 + N);
     tell_of_split(w->front);
@@ -357,12 +357,12 @@ SPLIT_TEST(a_long_delete_follows_the_split_between_its_pieces)
     assert_reply(del, ":2\r\n");
 }
 
-/* Send @words at a front that has not heard of the split, while a is in the child and b in the parent. */
+/* Send @words at a front that has not heard of the split, while a is in the offshoot and b in the origin. */
 static const struct redis_call_of_test *ask_outdated_front(struct world *w, const char *words)
 {
     propose_split(w);
     apply_split(w);
-    elect_child(w);
+    elect_offshoot(w);
     relay_cluster_assert(&w->c, 0, "MSET a 1 b 1", OK);
     const struct redis_call_of_test *call = send_plain(w, words);
     relay_cluster_settle(&w->c);
@@ -372,27 +372,27 @@ static const struct redis_call_of_test *ask_outdated_front(struct world *w, cons
     return call;
 }
 
-SPLIT_TEST(keys_covers_the_child)
+SPLIT_TEST(keys_covers_the_offshoot)
 {
     assert_reply(ask_outdated_front(w, "KEYS *"), "*2\r\n$1\r\nb\r\n$1\r\na\r\n");
 }
 
-SPLIT_TEST(dbsize_covers_the_child)
+SPLIT_TEST(dbsize_covers_the_offshoot)
 {
     assert_reply(ask_outdated_front(w, "DBSIZE"), ":2\r\n");
 }
 
-SPLIT_TEST(flushdb_covers_the_child)
+SPLIT_TEST(flushdb_covers_the_offshoot)
 {
     assert_reply(ask_outdated_front(w, "FLUSHDB"), OK);
     relay_cluster_assert(&w->c, 1, "EXISTS a b", ":0");
 }
 
-SPLIT_TEST(waitflush_waits_for_the_child)
+SPLIT_TEST(waitflush_waits_for_the_offshoot)
 {
     const struct redis_call_of_test *wait = ask_outdated_front(w, "WB.WAITFLUSH a 4000");
     assert_false(wait->done);
-    store_batches(&w->child);
+    store_batches(&w->offshoot);
     relay_cluster_settle(&w->c);
     assert_reply(wait, ":1\r\n");
 }
@@ -427,7 +427,7 @@ static void scan_across_split(struct world *w, struct redis_bench *b, void *conn
     assert_string_equal(found, "abcdef");
 }
 
-SPLIT_TEST(a_plain_scan_goes_on_into_the_child)
+SPLIT_TEST(a_plain_scan_goes_on_into_the_offshoot)
 {
     scan_across_split(w, w->front, w->front->conn);
 }
@@ -452,7 +452,7 @@ SPLIT_TEST(a_front_without_the_group_learns_how_many_results_a_session_may_keep)
     }
     assert_reply(incr, ":1\r\n");
     assert_int_not_equal(told, 0);
-    assert_int_equal(told, redis_session_results_max(w->child.group));
+    assert_int_equal(told, redis_session_results_max(w->offshoot.group));
 }
 
 /* ---- Clients that a split would break ---- */
@@ -497,7 +497,7 @@ SPLIT_TEST(only_commands_that_need_one_group_name_their_client)
 
 /* ---- The cluster port ---- */
 
-SPLIT_TEST(held_commands_wait_for_the_leader_of_the_child)
+SPLIT_TEST(held_commands_wait_for_the_leader_of_the_offshoot)
 {
     void *conn = redis_bench_connect(w->leader, 9);
     propose_split(w);
@@ -509,14 +509,14 @@ SPLIT_TEST(held_commands_wait_for_the_leader_of_the_child)
     relay_cluster_settle(&w->c);
     assert_reply(stays, OK);
     assert_false(first->done || second->done);
-    elect_child(w);
+    elect_offshoot(w);
     relay_cluster_settle(&w->c);
     assert_reply(first, ":1\r\n");
     assert_reply(second, ":2\r\n");
     redis_bench_disconnect(w->leader, conn);
 }
 
-SPLIT_TEST(a_held_command_is_redirected_to_the_leader_of_the_child)
+SPLIT_TEST(a_held_command_is_redirected_to_the_leader_of_the_offshoot)
 {
     void *conn = redis_bench_connect(w->leader, 9);
     propose_split(w);
@@ -554,14 +554,14 @@ SPLIT_TEST(a_node_without_the_group_redirects_reads_and_ends_listings)
     redis_bench_disconnect(w->front, conn);
 }
 
-SPLIT_TEST(a_scan_of_the_cluster_port_goes_on_into_the_child)
+SPLIT_TEST(a_scan_of_the_cluster_port_goes_on_into_the_offshoot)
 {
     void *conn = redis_bench_connect(w->leader, 9);
     scan_across_split(w, w->leader, conn);
     redis_bench_disconnect(w->leader, conn);
 }
 
-SPLIT_TEST(flushdb_of_the_cluster_port_reports_a_child_on_another_node)
+SPLIT_TEST(flushdb_of_the_cluster_port_reports_an_offshoot_on_another_node)
 {
     void *conn = redis_bench_connect(w->leader, 9);
     relay_cluster_assert(&w->c, 1, "MSET a 1 b 1", OK);

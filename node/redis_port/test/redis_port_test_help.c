@@ -38,7 +38,7 @@ void resp_conn_close(struct resp_conn *conn, bool after_replies)
 static struct group *group_of(void *data, uint32_t group)
 {
     const struct redis_bench *b = data;
-    return group == 1 && b->child != NULL ? b->child->group : b->f.group;
+    return group == 1 && b->offshoot != NULL ? b->offshoot->group : b->f.group;
 }
 
 static int leader_of(void *data, uint32_t group)
@@ -109,7 +109,7 @@ static void view(void *data, struct redis_node_view *out)
     *out = (struct redis_node_view){.nodes = b->nodes,
         .n_nodes = 3,
         .self = b->self,
-        .map = b->child != NULL ? b->port->context.map : (struct slot_map){groups, groups},
+        .map = b->offshoot != NULL ? b->port->context.map : (struct slot_map){groups, groups},
         .leader = leaders,
         .leader_known = known,
         .cluster_name = "test",
@@ -253,11 +253,11 @@ void redis_bench_turn(struct redis_bench *b)
     redis_port_answer_early(b->port);
     redis_port_turn(b->port, b->f.now_ms);
     fixture_turn(&b->f);
-    if (b->child != NULL) {
-        unsigned child_loads = b->child->loads;
-        fixture_pass(b->child, b->f.now_ms - b->child->now_ms);
-        fixture_commit(b->child, UINT32_MAX);
-        answer_loads(b->child, child_loads);
+    if (b->offshoot != NULL) {
+        unsigned offshoot_loads = b->offshoot->loads;
+        fixture_pass(b->offshoot, b->f.now_ms - b->offshoot->now_ms);
+        fixture_commit(b->offshoot, UINT32_MAX);
+        answer_loads(b->offshoot, offshoot_loads);
     }
     redis_port_end_turn(b->port);
     if (b->answer_loads) {

@@ -34,7 +34,7 @@ struct bench_frame {
 /* The node at index i of `nodes` has the id i + 1. */
 struct redis_bench {
     struct fixture f;
-    struct fixture *child; /* NULL, or group 1 after a split, which commits in each turn; borrowed */
+    struct fixture *offshoot; /* NULL, or group 1 after a split, which commits in each turn; borrowed */
     struct redis_port *port;
     struct slow_log slow_log; /* without a logger */
     void *conn;               /* the connection that most tests use */

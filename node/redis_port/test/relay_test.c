@@ -585,8 +585,7 @@ RELAY_TEST(a_listing_and_a_change_of_the_user_wait_for_earlier_commands)
 {
     send_at_1(c, "SET new 1");
     const struct redis_call_of_test *size = send_at_1(c, "DBSIZE");
-    assert_int_equal(
-        c->nodes[1].port->front.lanes.totals.parts_n, 1); /* after a failover it could overtake */
+    assert_int_equal(c->nodes[1].port->front.lanes.totals.legs_n, 1); /* after a failover it could overtake */
     relay_cluster_settle(c);
     assert_reply(size, ":3\r\n");
     send_at_1(c, "INCR n");

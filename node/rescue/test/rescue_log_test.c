@@ -373,7 +373,7 @@ static int write_log_with_split(void **state)
 {
     begin_log_at_level(LEVEL_RELEASE_0_3);
     Wblog__Split split = WBLOG__SPLIT__INIT;
-    split.child = 1;
+    split.offshoot = 1;
     split.n_voters = 1;
     split.voters = (uint32_t[]){1};
     APPEND(split, SPLIT, &split);

@@ -1,5 +1,5 @@
 /* Records what each flush does to a mapped row (struct row_past), and decides from that record which rows
- * must wait after a rewind. state_order.h has the rules and the terms "rewrite" and "remake". */
+ * must wait after a rewind. state_order.h has the rules and the terms "rewrite" and "redelete". */
 #include "node/state/rows/state_order.h"
 
 #include "node/state/state_internal.h"
@@ -30,9 +30,8 @@ bool state_row_deletes_again(const struct state_row *row)
            row->map->def->creates;
 }
 
-/* A remake that only repeats a delete. A key with a newer delete takes its place in the order as that
- * delete. */
-static bool row_is_undone_remake(const struct state_row *row)
+/* A key with a newer delete is no redelete: it takes its place in the order as that delete. */
+static bool row_is_redelete(const struct state_row *row)
 {
     return state_row_deletes_again(row) && !state_row_follows_delete(row);
 }
@@ -58,7 +57,7 @@ bool state_entry_may_move(const struct state_entry *e)
 bool state_entry_starts_cascade(const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);
-    return row != NULL && (row->flags & PAST_DELETING) != 0 && !row_is_undone_remake(row) &&
+    return row != NULL && (row->flags & PAST_DELETING) != 0 && !row_is_redelete(row) &&
            map_starts_cascades(row->map);
 }
 
@@ -89,7 +88,7 @@ void state_order_list(struct state *s, struct state_row *row)
     row_unlist(row);
     if ((row->flags & PAST_AWAITED) != 0) {
         struct list *list =
-            (row->flags & PAST_DELETE_AGAIN) != 0 ? &s->rewinds.remakes : &s->rewinds.rewrites;
+            (row->flags & PAST_DELETE_AGAIN) != 0 ? &s->rewinds.redeletes : &s->rewinds.rewrites;
         list_push_back(list, &state_row_extend(s, row)->undone);
     }
 }
@@ -356,9 +355,9 @@ void state_order_returned(struct state *s, struct state_row *row)
 
 /* ---- The order ---- */
 
-static bool row_is_cascading_remake(const struct state_row *row)
+static bool row_is_cascading_redelete(const struct state_row *row)
 {
-    return row_is_undone_remake(row) && map_starts_cascades(row->map);
+    return row_is_redelete(row) && map_starts_cascades(row->map);
 }
 
 static void lower(uint64_t *us, uint64_t to)
@@ -369,18 +368,18 @@ static void lower(uint64_t *us, uint64_t to)
 static void order_add_row(const struct state_row *row, struct state_order *order)
 {
     INVARIANT((row->flags & PAST_AWAITED) != 0 && state_entry_dirty(row->entry));
-    if (row_is_cascading_remake(row)) {
-        lower(&order->remakes_us, state_row_past(row)->deleted_us);
+    if (row_is_cascading_redelete(row)) {
+        lower(&order->redeletes_us, state_row_past(row)->deleted_us);
     }
     if (state_entry_fears_cascade(row->entry) && !state_row_follows_delete(row)) {
         lower(&order->rewrites_us,
-            row_is_cascading_remake(row) ? state_row_past(row)->deleted_us : state_row_past(row)->since_us);
+            row_is_cascading_redelete(row) ? state_row_past(row)->deleted_us : state_row_past(row)->since_us);
     }
 }
 
 void state_order_add(const struct state *s, bool exact, struct state_order *order)
 {
-    list_for_each (link, tmp, &s->rewinds.remakes) {
+    list_for_each (link, tmp, &s->rewinds.redeletes) {
         order_add_row(list_entry(link, struct row_extra, undone)->row, order);
     }
     list_for_each (link, tmp, &s->rewinds.rewrites) {
@@ -391,19 +390,19 @@ void state_order_add(const struct state *s, bool exact, struct state_order *orde
     }
 }
 
-/* Must @row, to which a delete could cascade, wait for the earliest remake? @remakes_us is the time of that
- * remake's delete. Also count the row in state.lost.rows if it was flushed both before and after that
- * delete. */
-static bool write_waits(struct state *s, struct state_row *row, uint64_t remakes_us)
+/* Must @row, to which a delete could cascade, wait for the earliest redelete? @redeletes_us is the time of
+ * that redelete's first delete. Also count the row in state.lost.rows if it was flushed both before and after
+ * that delete. */
+static bool write_waits(struct state *s, struct state_row *row, uint64_t redeletes_us)
 {
     const struct row_past *past = state_row_past(row);
     bool awaited = state_row_is_awaited(row);
     uint64_t last_us = awaited && (row->flags & PAST_WRITTEN) == 0 ? past->flushed_us : UINT64_MAX - 1;
-    if (remakes_us != 0 && last_us < remakes_us) {
+    if (redeletes_us != 0 && last_us < redeletes_us) {
         return false;
     }
-    if (awaited && past->since_us < remakes_us) {
-        row->extra->past.since_us = last_us; /* the remake need not wait for it any more */
+    if (awaited && past->since_us < redeletes_us) {
+        row->extra->past.since_us = last_us; /* the redelete need not wait for it any more */
         state_count_lost(s, 1, LOSS_ORDER);
     }
     return true;
@@ -413,14 +412,14 @@ static bool row_waits(struct state *s, struct state_entry *e, const void *data)
 {
     const struct state_order *order = data;
     struct state_row *row = state_entry_row(e);
-    if (row != NULL && row_is_cascading_remake(row)) {
+    if (row != NULL && row_is_cascading_redelete(row)) {
         return order->rewrites_us < state_row_past(row)->deleted_us ||
-               order->remakes_us < state_row_past(row)->deleted_us;
+               order->redeletes_us < state_row_past(row)->deleted_us;
     }
     if (state_entry_starts_cascade(e) && order->rewrites_us != UINT64_MAX) {
         return true;
     }
-    return state_entry_fears_cascade(e) && write_waits(s, row, order->remakes_us);
+    return state_entry_fears_cascade(e) && write_waits(s, row, order->redeletes_us);
 }
 
 static void untie_cascading_deletes(struct state *s, const struct state_batch *b)
@@ -440,7 +439,7 @@ void state_apply_order(struct state *s, struct state_batch *b, const struct stat
         untie_cascading_deletes(s, b);
     }
     state_aside_hold_early_deletes(s, b);
-    bool pending = order->rewrites_us != UINT64_MAX || order->remakes_us != UINT64_MAX;
+    bool pending = order->rewrites_us != UINT64_MAX || order->redeletes_us != UINT64_MAX;
     if ((pending || s->aside.n > 0) &&
         (state_order_matters(s) || (s->maps != NULL && s->maps->any_appends))) {
         state_aside_select(s, b, row_waits, order, true);

@@ -3,12 +3,12 @@
  *
  *   - A delete waits until all groups have written their rewrites: the undone rows to which a delete could
  *     cascade. For example, an order may since have been moved away from the customer who is deleted.
- *   - A remake (state_remake.h) is here a key whose flushed delete was undone, and which has a value. The
- *     delete is repeated before the row is written. A remake waits only for the rewrites and remakes that are
- *     older than its delete. Later writes to which a delete could cascade wait for the remake.
+ *   - A redelete is a key whose flushed delete was undone, and which has a value. The delete is repeated
+ *     before the row is written. A redelete waits only for the rewrites and redeletes that are older than its
+ *     delete. Later writes to which a delete could cascade wait for the redelete.
  *
  * Times are those of the database's clock, which all groups share. A row that was flushed both before and
- * after the delete of a remake has no right place in this order: it is written after the remake, and is
+ * after the delete of a redelete has no right place in this order: it is written after the redelete, and is
  * counted in `lost`. Deletes stop waiting for a rewrite that the database keeps refusing, and that rewrite is
  * counted in `lost`, too. */
 #ifndef WB_NODE_STATE_ORDER_H
@@ -16,25 +16,25 @@
 
 #include "node/state/state.h"
 
-/* The times of the earliest rewrite and the earliest remake that are still to be written. UINT64_MAX: there
+/* The times of the earliest rewrite and the earliest redelete that are still to be written. UINT64_MAX: there
  * is none; 0: the time is not known. */
 struct state_order {
     uint64_t rewrites_us;
-    uint64_t remakes_us;
+    uint64_t redeletes_us;
 };
 
-/* Values of rewrites_us that are later than any remake, so that only deletes wait: with their transactions,
+/* Values of rewrites_us that are later than any redelete, so that only deletes wait: with their transactions,
  * or without them. */
 #define ORDER_DELETES_WAIT       (UINT64_MAX - 1)
 #define ORDER_DELETES_WAIT_ALONE (UINT64_MAX - 2)
 
 /* Can a delete of one mapped row change another? If not, the order does not matter. */
 bool state_order_matters(const struct state *s);
-/* Lower the times in *@order to those of the earliest rewrite and remake in @s. Unless @exact, the search
+/* Lower the times in *@order to those of the earliest rewrite and redelete in @s. Unless @exact, the search
  * stops at the first rewrite, so rewrites_us only tells whether there is any. */
 void state_order_add(const struct state *s, bool exact, struct state_order *order);
-/* Set aside those rows of @b, which has just begun, that must wait for the rewrites and remakes in @order, or
- * for earlier events (state_aside.h). */
+/* Set aside those rows of @b, which has just begun, that must wait for the rewrites and redeletes in @order,
+ * or for earlier events (state_aside.h). */
 void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order);
 
 /* Is the dirty entry @e a write to a row that a cascading delete could change? So is a soft delete that
@@ -42,7 +42,7 @@ void state_apply_order(struct state *s, struct state_batch *b, const struct stat
 bool state_entry_fears_cascade(const struct state_entry *e);
 /* May the unflushed writes of @e move its row to another parent, away from such a delete? */
 bool state_entry_may_move(const struct state_entry *e);
-/* Is @e, which is in a batch, a delete that can cascade? A delete that a remake only repeats does not
+/* Is @e, which is in a batch, a delete that can cascade? A delete that a redelete only repeats does not
  * count. */
 bool state_entry_starts_cascade(const struct state_entry *e);
 

@@ -4,8 +4,8 @@
  * that is no remake, but an update of all columns.
  *
  * If the delete can cascade, there is no remake: the second write waits until the delete is flushed
- * (requests/row_order.h). Other foreign keys would refuse the delete, so a child that is written after the
- * delete should reach the database after the remake:
+ * (requests/rounds/row_order.h). Other foreign keys would refuse the delete, so a child that is written after
+ * the delete should reach the database after the remake:
  *
  *   - In one batch, the rows get rounds. Each round writes, parents first, and then deletes, children first.
  *     A child is in the round of its parent's insert. A delete is in no round before that of an older child,
@@ -17,7 +17,7 @@
  * CHANGED_EXPIRED, and is a remake whose delete applies only if the row had expired at the time of the SET.
  * Whether it applied is not known, so a rewind does not repeat that delete, but counts the row as lost.
  *
- * A rewind can undo a delete that was flushed, and so make a remake, too: state_order.h orders those. */
+ * A key whose flushed delete a rewind has undone is no remake, but a redelete: see state_order.h. */
 #ifndef WB_NODE_STATE_REMAKE_H
 #define WB_NODE_STATE_REMAKE_H
 

@@ -345,8 +345,8 @@ static bool entry_was_dirty_at_rewind(const struct state *s, const struct state_
 uint64_t state_row_stale_fields(
     const struct state *s, const struct map *map, const struct state_row *row, uint64_t changed_columns)
 {
-    if (!(map->needs_old_texts || map->keeps_columns) || map->kind->appended ||
-        map->kind->row_type != VALUE_HASH || s->level < LEVEL_DEFAULTS_AFTER_DELETES ||
+    if (!map_builds_on_row(map) || map->kind->appended || map->kind->row_type != VALUE_HASH ||
+        s->level < LEVEL_DEFAULTS_AFTER_DELETES ||
         (changed_columns & (CHANGED_MADE | CHANGED_UNCHECKED)) != CHANGED_MADE ||
         (row != NULL && entry_was_dirty_at_rewind(s, row->entry))) {
         return 0;

@@ -60,7 +60,7 @@ struct row_extra {
     struct state_row *row;
     uint64_t overwritten_at;   /* local: the index of a rewind that found a flushed field set anew */
     uint64_t deleted_stamp_ms; /* local: the log's time at its newest delete; 0: unknown */
-    /* with PAST_AWAITED: in state.rewinds.remakes if PAST_DELETE_AGAIN, else in state.rewinds.rewrites */
+    /* with PAST_AWAITED: in state.rewinds.redeletes if PAST_DELETE_AGAIN, else in state.rewinds.rewrites */
     struct list undone;
     /* local, and only in a member of a collection: see state_collections.h */
     struct list siblings;
@@ -77,7 +77,7 @@ struct state_row {
      * The row is loaded only if a client reads it, or a rewind would write its old fields. */
     bool blind;
     /* A command has brought the row back, and no load was merged since. So the copy may lack the columns that
-     * the row has kept: see node/group/requests/revived_rows.h. */
+     * the row has kept: see node/group/requests/rows/revived_rows.h. */
     bool revived;
     bool had_value; /* local: before the write that is being applied */
     bool missing;   /* local: see state_entry_lacks_row. The key reads as absent */
@@ -109,7 +109,7 @@ static inline const struct row_past *state_row_past(const struct state_row *row)
     return &state_row_extra(row)->past;
 }
 
-/* Is @row in state.rewinds.remakes or state.rewinds.rewrites? */
+/* Is @row in state.rewinds.redeletes or state.rewinds.rewrites? */
 static inline bool state_row_is_awaited(const struct state_row *row)
 {
     return row->extra != NULL && !list_empty(&row->extra->undone);

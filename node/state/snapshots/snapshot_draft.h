@@ -10,9 +10,9 @@ struct snapshot_draft {
     bool has_values;    /* the encoder copies all values into `out`, and takes no references */
     struct buf values;  /* references to the values, each with its offset in `out` */
     size_t value_bytes; /* the sum of the values' lengths */
-    /* NULL, or a seed (of a child, or of a recovery) is encoded: it has the fields of `child` that are not
-     * lists, and only the keys in its slots. */
-    const struct state *child;
+    /* NULL, or a seed (of an offshoot, or of a recovery) is encoded: it has the fields of `offshoot` that are
+     * not lists, and only the keys in its slots. */
+    const struct state *offshoot;
 };
 
 /* Note that the bytes of @value are to be inserted at @at. @at points into the output, behind the positions

@@ -449,7 +449,7 @@ static void put_batch(const struct state_batch *b, struct snapshot_draft *draft)
 
 static bool draft_omits(const struct snapshot_draft *draft, const struct state_entry *e)
 {
-    return draft->child != NULL && !state_owns_key(draft->child, state_entry_key(e));
+    return draft->offshoot != NULL && !state_owns_key(draft->offshoot, state_entry_key(e));
 }
 
 static void put_quarantine(const struct state_quarantine *q, struct snapshot_draft *draft)
@@ -662,7 +662,7 @@ static void put_write_id_limits(const struct write_ids *w, struct buf *out)
 static void put_element(
     const struct state *s, enum snapshot_part part, struct list *link, struct snapshot_draft *draft)
 {
-    const struct state *scalars = draft->child != NULL ? draft->child : s;
+    const struct state *scalars = draft->offshoot != NULL ? draft->offshoot : s;
     switch (part) {
     case PART_SCALARS:
         snapshot_put_scalars(scalars, draft->out);

@@ -218,7 +218,7 @@ static void sum_entry(void *data, struct state_entry *e)
     CHECK(state_find(s, state_entry_key(e)) == e && "a key is found, and has one entry");
     CHECK(pool_record_bytes(e) == state_entry_size(e) && "an entry is in the pool of its size");
     CHECK((state_owns_key(s, state_entry_key(e)) || (s->has_foreign && !e->pinned)) &&
-          "a key of the child is only a clean copy, until the sweep has dropped it");
+          "a key of the offshoot is only a clean copy, until the sweep has dropped it");
     totals->bytes += state_entry_bytes(e);
     if (e->absent) {
         totals->absences++;

@@ -53,8 +53,8 @@ struct run {
     size_t n_executed;
     struct buf snapshot, entry; /* space for one of each */
     uint32_t number;            /* of the group */
-    struct buf seed;            /* of the child, if the last entry was a Split that took effect */
-    uint32_t child;
+    struct buf seed;            /* of the offshoot, if the last entry was a Split that took effect */
+    uint32_t offshoot;
 };
 
 static bool run_wants_seed(void *data, const struct group_split *split)
@@ -67,10 +67,10 @@ static void keep_seed(
 {
     struct run *r = data;
     r->seed = *snapshot;
-    r->child = split->child;
+    r->offshoot = split->offshoot;
 }
 
-/* A replica of the group @number. @seeds: the run that gets the seeds of its children, or NULL. */
+/* A replica of the group @number. @seeds: the run that gets the seeds of its offshoots, or NULL. */
 static struct group *new_group(uint32_t number, struct run *seeds)
 {
     static const struct flusher_ops no_flusher;
@@ -162,15 +162,15 @@ static uint64_t replicated_bytes(const struct state *s)
 /* The group had @bytes_before, and has just split. */
 static void check_both_sides(struct run *r, uint64_t bytes_before)
 {
-    struct group *child = restored_group(buf_bytes(&r->seed), r->child, r), *unused = child;
+    struct group *offshoot = restored_group(buf_bytes(&r->seed), r->offshoot, r), *unused = offshoot;
     buf_deinit(&r->seed);
-    state_check_invariants(group_state(child));
-    CHECK(replicated_bytes(group_state(r->group)) + replicated_bytes(group_state(child)) == bytes_before);
-    if (group_state(child)->applied_index % 4 != 0) {
+    state_check_invariants(group_state(offshoot));
+    CHECK(replicated_bytes(group_state(r->group)) + replicated_bytes(group_state(offshoot)) == bytes_before);
+    if (group_state(offshoot)->applied_index % 4 != 0) {
         drop_twin(r);
         unused = r->group;
-        r->group = child;
-        r->number = r->child;
+        r->group = offshoot;
+        r->number = r->offshoot;
     }
     group_destroy(unused);
 }

@@ -284,11 +284,11 @@ static void make_flush_begin(struct maker *m, Wblog__Entry *entry)
     }
     /* The rows of this group, and perhaps those of another group, that must be written again. */
     struct state_order order = {.rewrites_us = has_bit(options, 2) ? choose(m) : UINT64_MAX,
-        .remakes_us = has_bit(options, 3) ? choose(m) : UINT64_MAX};
+        .redeletes_us = has_bit(options, 3) ? choose(m) : UINT64_MAX};
     state_order_add(m->state, true, &order);
-    begin->has_rewrites_us = begin->has_remakes_us = true;
+    begin->has_rewrites_us = begin->has_redeletes_us = true;
     begin->rewrites_us = order.rewrites_us;
-    begin->remakes_us = order.remakes_us;
+    begin->redeletes_us = order.redeletes_us;
 }
 
 static void make_flushed(struct maker *m, Wblog__Entry *entry)
@@ -571,8 +571,8 @@ static void make_members(struct maker *m, Wblog__Entry *entry)
 static void make_split(struct maker *m, Wblog__Entry *entry)
 {
     static uint32_t voters[] = {1, 2, 3};
-    entry->split->child = m->state->born ? state_next_child(m->state, m->state->slots.group) : 1;
-    entry->split->child += choose(m) % 4;
+    entry->split->offshoot = m->state->born ? state_next_offshoot(m->state, m->state->slots.group) : 1;
+    entry->split->offshoot += choose(m) % 4;
     entry->split->n_voters = 3;
     entry->split->voters = voters;
 }

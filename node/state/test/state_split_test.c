@@ -145,7 +145,7 @@ static void flush_group(struct cluster *c, uint32_t group, bool retries, unsigne
 static void acquire_fences(struct cluster *c)
 {
     for (; c->db->fence_rows < c->groups; c->db->fence_rows++) {
-        c->db->last_batches[c->db->fence_rows] = c->db->last_batches[slot_parent(1, c->db->fence_rows)];
+        c->db->last_batches[c->db->fence_rows] = c->db->last_batches[slot_origin(1, c->db->fence_rows)];
     }
     for (uint32_t group = 0; group < c->groups; group++) {
         for_each_replica (s, c, group) {
@@ -156,20 +156,20 @@ static void acquire_fences(struct cluster *c)
 
 static void try_split(struct cluster *c)
 {
-    uint32_t child = c->groups, parent = slot_parent(1, child);
-    const struct state *first = c->replicas[parent];
-    assert_int_equal(state_may_split(first, parent, child), first->flush.queued == 0);
-    if (first->flush.queued > 0 || child == GROUPS_MAX) {
+    uint32_t offshoot = c->groups, origin = slot_origin(1, offshoot);
+    const struct state *first = c->replicas[origin];
+    assert_int_equal(state_may_split(first, origin, offshoot), first->flush.queued == 0);
+    if (first->flush.queued > 0 || offshoot == GROUPS_MAX) {
         return;
     }
     for (unsigned i = 0; i < REPLICAS; i++) {
-        struct state *s = &c->replicas[parent][i];
+        struct state *s = &c->replicas[origin][i];
         struct buf seed = {0};
         at(s, s->applied_index + 1);
-        state_snapshot_child(s, child, &seed);
-        state_apply_split(s, parent, child);
-        state_init(&c->replicas[child][i], i);
-        assert_int_equal(state_restore(&c->replicas[child][i], buf_bytes(&seed)), STATUS_OK);
+        state_snapshot_offshoot(s, offshoot, &seed);
+        state_apply_split(s, origin, offshoot);
+        state_init(&c->replicas[offshoot][i], i);
+        assert_int_equal(state_restore(&c->replicas[offshoot][i], buf_bytes(&seed)), STATUS_OK);
         buf_deinit(&seed);
     }
     c->groups++;
@@ -233,20 +233,20 @@ TEST(both_sides_of_splits_write_again_what_the_database_has_lost)
     assert_true(undone_splits > RUNS / 2);
 }
 
-TEST(the_children_of_a_group_follow_the_order_of_all_splits)
+TEST(the_offshoots_of_a_group_follow_the_order_of_all_splits)
 {
     for (uint32_t born = 1; born <= 7; born++) {
         uint32_t known[LIMIT_GROUPS] = {0};
-        for (uint32_t child = born; child < LIMIT_GROUPS; child++) {
-            uint32_t parent = slot_parent(born, child);
-            struct state s = {.born = true, .group_count = born, .slots.groups = known[parent]};
-            assert_int_equal(state_next_child(&s, parent), child);
-            known[parent] = known[child] = child + 1;
+        for (uint32_t offshoot = born; offshoot < LIMIT_GROUPS; offshoot++) {
+            uint32_t origin = slot_origin(born, offshoot);
+            struct state s = {.born = true, .group_count = born, .slots.groups = known[origin]};
+            assert_int_equal(state_next_offshoot(&s, origin), offshoot);
+            known[origin] = known[offshoot] = offshoot + 1;
         }
     }
 }
 
-TEST(the_list_of_nodes_the_hold_and_the_loss_stay_in_the_parent)
+TEST(the_list_of_nodes_the_hold_and_the_loss_stay_in_the_origin)
 {
     static struct cluster c;
     struct cluster_nodes list = {.version = 1};

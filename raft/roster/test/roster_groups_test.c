@@ -9,7 +9,7 @@
 #include "raft/replica/replica_private.h"
 #include "raft/test/test_cluster.h"
 
-enum { SEED_INDEX = 500, SEED_COUNT = 77, CHILD = 1 };
+enum { SEED_INDEX = 500, SEED_COUNT = 77, OFFSHOOT = 1 };
 
 static struct test_cluster cluster;
 static struct cluster_nodes list;
@@ -63,29 +63,29 @@ static int close_placed_cluster(void **state)
     return 0;
 }
 
-static void seed_child(unsigned node_id)
+static void seed_offshoot(unsigned node_id)
 {
     struct replica_seed seed = {
         .at.index = SEED_INDEX, .voters = {1, 2, 3}, .n_voters = 3, .campaigns = true};
     buf_append_be64(&seed.snapshot, SEED_COUNT);
     buf_append_be64(&seed.snapshot, 0);
     buf_append_be64(&seed.snapshot, TEST_SNAPSHOT_END);
-    assert_true(roster_wants_seed(roster_of(node_id), CHILD, seed.voters, seed.n_voters));
-    roster_seed(roster_of(node_id), CHILD, &seed);
+    assert_true(roster_wants_seed(roster_of(node_id), OFFSHOOT, seed.voters, seed.n_voters));
+    roster_seed(roster_of(node_id), OFFSHOOT, &seed);
 }
 
-static void count_child(void)
+static void count_offshoot(void)
 {
-    list.placement.replica_sets[CHILD] = list.placement.replica_sets[0];
-    list.placement.replica_sets[CHILD].moving = true;
+    list.placement.replica_sets[OFFSHOOT] = list.placement.replica_sets[0];
+    list.placement.replica_sets[OFFSHOOT].moving = true;
     list.placement.n_replica_sets++;
     publish_list(1);
 }
 
-static bool has_folder_of_child(unsigned node_id)
+static bool has_folder_of_offshoot(unsigned node_id)
 {
     char path[256];
-    snprintf(path, sizeof path, "%s/group-%d", cluster.nodes[node_id - 1].dir, CHILD);
+    snprintf(path, sizeof path, "%s/group-%d", cluster.nodes[node_id - 1].dir, OFFSHOOT);
     return access(path, F_OK) == 0;
 }
 
@@ -99,18 +99,19 @@ static struct log_floor settled_floor(uint32_t group)
     return survey.groups[group].settled;
 }
 
-TEST_WITH(one_seed_is_enough_for_a_child_that_the_list_has_counted, open_placed_cluster, close_placed_cluster)
+TEST_WITH(
+    one_seed_is_enough_for_an_offshoot_that_the_list_has_counted, open_placed_cluster, close_placed_cluster)
 {
-    seed_child(2);
+    seed_offshoot(2);
     TEST_WAIT(&cluster, roster_slot_map(roster_of(1)).groups == 2);
-    assert_null(raft_host_replica(cluster.nodes[0].host, CHILD)); /* no message opens a replica */
-    count_child();
-    TEST_WAIT(&cluster, test_leader(&cluster, CHILD) != NULL);
-    test_propose(&cluster, CHILD, 3, 8);
-    TEST_WAIT(&cluster, test_applied(&cluster, CHILD, SEED_COUNT + 3));
-    assert_true(cluster.nodes[0].groups[CHILD].last_index > SEED_INDEX);
-    assert_false(roster_wants_seed(roster_of(1), CHILD, list.placement.replica_sets[0].nodes, 3));
-    TEST_WAIT(&cluster, settled_floor(CHILD).index > SEED_INDEX);
+    assert_null(raft_host_replica(cluster.nodes[0].host, OFFSHOOT)); /* no message opens a replica */
+    count_offshoot();
+    TEST_WAIT(&cluster, test_leader(&cluster, OFFSHOOT) != NULL);
+    test_propose(&cluster, OFFSHOOT, 3, 8);
+    TEST_WAIT(&cluster, test_applied(&cluster, OFFSHOOT, SEED_COUNT + 3));
+    assert_true(cluster.nodes[0].groups[OFFSHOOT].last_index > SEED_INDEX);
+    assert_false(roster_wants_seed(roster_of(1), OFFSHOOT, list.placement.replica_sets[0].nodes, 3));
+    TEST_WAIT(&cluster, settled_floor(OFFSHOOT).index > SEED_INDEX);
 }
 
 static const char *full_folder; /* its disk has 1 MiB left; NULL: none */
@@ -125,12 +126,12 @@ enum status __wrap_data_dir_free_bytes(const struct data_dir *d, uint64_t *out)
 
 static bool split_is_due(struct roster *r)
 {
-    uint32_t child;
-    return roster_split_is_due(r, 0, &child) != NULL;
+    uint32_t offshoot;
+    return roster_split_is_due(r, 0, &offshoot) != NULL;
 }
 
 /* After a recovery, a group can have a leader although most of its voters still catch up. */
-TEST_WITH(a_split_waits_until_its_child_can_elect_a_leader, open_placed_cluster, close_placed_cluster)
+TEST_WITH(a_split_waits_until_its_offshoot_can_elect_a_leader, open_placed_cluster, close_placed_cluster)
 {
     list.placement.groups_wanted = 2;
     list.placement.splitting = true;
@@ -149,19 +150,19 @@ TEST_WITH(a_new_replica_waits_for_room_on_the_disk, open_placed_cluster, close_p
     struct test_node *third = &cluster.nodes[2];
     full_folder = third->dir;
     for (unsigned id = 1; id <= TEST_NODES; id++) {
-        seed_child(id);
+        seed_offshoot(id);
     }
-    count_child();
-    TEST_WAIT(&cluster, test_leader(&cluster, CHILD) != NULL);
-    assert_false(has_folder_of_child(3));
+    count_offshoot();
+    TEST_WAIT(&cluster, test_leader(&cluster, OFFSHOOT) != NULL);
+    assert_false(has_folder_of_offshoot(3));
     TEST_WAIT(&cluster, roster_of(3)->disk_low);
     test_node_close(third);
     test_node_open(third);
-    assert_false(has_folder_of_child(3));
+    assert_false(has_folder_of_offshoot(3));
     assert_non_null(raft_host_replica(third->host, 0));
 
     full_folder = NULL;
-    TEST_WAIT(&cluster, test_applied(&cluster, CHILD, SEED_COUNT) && !roster_of(3)->disk_low);
+    TEST_WAIT(&cluster, test_applied(&cluster, OFFSHOOT, SEED_COUNT) && !roster_of(3)->disk_low);
     assert_int_equal(test_standing(third), STANDING_VOTER);
 }
 
@@ -170,22 +171,23 @@ TEST_WITH(a_node_keeps_its_vote_after_it_has_dropped_a_replica_but_not_after_it_
 {
     struct test_node *third = &cluster.nodes[2];
     for (unsigned id = 1; id <= TEST_NODES; id++) {
-        seed_child(id);
+        seed_offshoot(id);
     }
-    count_child();
-    TEST_WAIT(&cluster, settled_floor(CHILD).index != 0);
+    count_offshoot();
+    TEST_WAIT(&cluster, settled_floor(OFFSHOOT).index != 0);
     test_node_close(third);
     test_node_open(third);
     assert_int_equal(test_standing(third), STANDING_VOTER);
     TEST_WAIT(&cluster, roster_find_peer(roster_of(1), 3)->seen.position.entries > SEED_INDEX ||
                             (roster_greet_soon(roster_of(1), 3), false));
 
-    list.placement.replica_sets[CHILD] = (struct replica_set){.nodes = {1, 2}, .n_voters = 2, .n_nodes = 2};
+    list.placement.replica_sets[OFFSHOOT] =
+        (struct replica_set){.nodes = {1, 2}, .n_voters = 2, .n_nodes = 2};
     publish_list(1);
-    TEST_WAIT(&cluster, !has_folder_of_child(3));
-    assert_null(raft_host_replica(third->host, CHILD));
-    TEST_WAIT(&cluster, test_leader(&cluster, CHILD) != NULL &&
-                            raft_host_leader(third->host, CHILD) == test_leader(&cluster, CHILD)->id);
+    TEST_WAIT(&cluster, !has_folder_of_offshoot(3));
+    assert_null(raft_host_replica(third->host, OFFSHOOT));
+    TEST_WAIT(&cluster, test_leader(&cluster, OFFSHOOT) != NULL &&
+                            raft_host_leader(third->host, OFFSHOOT) == test_leader(&cluster, OFFSHOOT)->id);
     test_node_close(third);
     test_node_open(third);
     TEST_WAIT(&cluster, roster_find_peer(roster_of(3), 1)->answered);
@@ -202,18 +204,19 @@ TEST_WITH(a_node_keeps_its_vote_after_it_has_dropped_a_replica_but_not_after_it_
     TEST_WAIT(&cluster, test_standing(third) == STANDING_VOTER);
 }
 
-TEST_WITH(a_child_without_a_log_keeps_its_vote_across_a_restart, open_placed_cluster, close_placed_cluster)
+TEST_WITH(
+    an_offshoot_without_a_log_keeps_its_vote_across_a_restart, open_placed_cluster, close_placed_cluster)
 {
     struct test_node *third = &cluster.nodes[2];
-    struct raft_io *io = raft_host_open_replica(third->host, CHILD)->raft.io;
+    struct raft_io *io = raft_host_open_replica(third->host, OFFSHOOT)->raft.io;
     assert_true(io->set_term(io, 7) == 0 && io->set_vote(io, 2) == 0);
     test_node_close(third);
     test_node_open(third);
-    assert_null(raft_host_replica(third->host, CHILD));
-    seed_child(3);
-    TEST_WAIT(&cluster, raft_host_replica(third->host, CHILD) != NULL &&
-                            raft_last_index(&raft_host_replica(third->host, CHILD)->raft) == SEED_INDEX);
-    const struct raft *raft = &raft_host_replica(third->host, CHILD)->raft;
+    assert_null(raft_host_replica(third->host, OFFSHOOT));
+    seed_offshoot(3);
+    TEST_WAIT(&cluster, raft_host_replica(third->host, OFFSHOOT) != NULL &&
+                            raft_last_index(&raft_host_replica(third->host, OFFSHOOT)->raft) == SEED_INDEX);
+    const struct raft *raft = &raft_host_replica(third->host, OFFSHOOT)->raft;
     assert_true(raft->current_term == 7 && raft->voted_for == 2);
 }
 
@@ -366,30 +369,30 @@ TEST_WITH(a_late_list_deletes_no_replica_that_a_newer_list_has_brought_back, ope
     close_placed_cluster)
 {
     static struct cluster_nodes late;
-    struct replica_set *set = &list.placement.replica_sets[CHILD];
+    struct replica_set *set = &list.placement.replica_sets[OFFSHOOT];
     for (unsigned id = 1; id <= 2; id++) {
         struct replica_seed seed = {.at.index = SEED_INDEX, .voters = {1, 2}, .n_voters = 2};
         buf_append_be64(&seed.snapshot, SEED_COUNT);
         buf_append_be64(&seed.snapshot, 0);
         buf_append_be64(&seed.snapshot, TEST_SNAPSHOT_END);
-        roster_seed(roster_of(id), CHILD, &seed);
+        roster_seed(roster_of(id), OFFSHOOT, &seed);
     }
     *set = (struct replica_set){.nodes = {1, 2, 3}, .n_voters = 2, .n_nodes = 3, .moving = true};
     list.placement.n_replica_sets++;
     publish_list(1);
-    TEST_WAIT(&cluster, test_leader(&cluster, CHILD) != NULL && has_folder_of_child(3));
+    TEST_WAIT(&cluster, test_leader(&cluster, OFFSHOOT) != NULL && has_folder_of_offshoot(3));
 
     late = list;
     late.version++;
-    late.placement.replica_sets[CHILD].n_nodes = 2;
+    late.placement.replica_sets[OFFSHOOT].n_nodes = 2;
     set->n_voters = 3;
     list.version = late.version;
     publish_list(1);
-    TEST_WAIT(&cluster, version_that_added_servers(3, CHILD) == list.version);
+    TEST_WAIT(&cluster, version_that_added_servers(3, OFFSHOOT) == list.version);
     roster_of(3)->copy.members.version = late.version - 1; /* as if both lists were still on their way */
     roster_set_nodes(roster_of(3), &late, 1);
     raft_host_poll(cluster.nodes[2].host);
-    assert_non_null(roster_of(3)->config.replicas[CHILD]);
+    assert_non_null(roster_of(3)->config.replicas[OFFSHOOT]);
 }
 
 static enum replica_vote vote_after_list(struct test_node *node)

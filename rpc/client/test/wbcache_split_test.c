@@ -243,7 +243,7 @@ TEST(list_of_the_quarantine_begins_its_group_again_after_a_split)
     end(&s, 4, 2, 2, 2);
 }
 
-TEST(retry_in_the_child_keeps_its_number_and_new_writes_get_a_new_session)
+TEST(retry_in_the_offshoot_keeps_its_number_and_new_writes_get_a_new_session)
 {
     struct splits s;
     open_with_one_group(&s);

@@ -217,10 +217,10 @@ static void explain_scaling_obstacle(const struct wbcache_status *status, char w
         }
     }
     if (why[0] == '\0' && p->groups < p->groups_wanted) {
-        uint32_t parent = slot_parent(p->groups_at_birth, p->groups);
-        const struct wbcache_group_details *leader = node_view_leader(status, parent);
+        uint32_t origin = slot_origin(p->groups_at_birth, p->groups);
+        const struct wbcache_group_details *leader = node_view_leader(status, origin);
         if (leader != NULL && leader->split_waits_for[0] != '\0') {
-            snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " cannot split: %s", parent,
+            snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " cannot split: %s", origin,
                 leader->split_waits_for);
         }
     }

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/group/requests/operation.h"
+#include "node/group/requests/native/operation.h"
 #include "proto/test/test.h"
 
 enum { NOW_MS = 10000, OTHER_TYPE = 9 };

@@ -1,5 +1,5 @@
 /* A message of a round that is accepted names a kind and groups that exist, and has only one encoding. */
-#include "node/group/requests/round_message.h"
+#include "node/group/requests/rounds/round_message.h"
 #include "proto/base/check.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "flush/pg/test/test_database.h"
-#include "node/group/requests/column_text.h"
+#include "node/group/requests/rows/column_text.h"
 #include "proto/maps/key_spelling.h"
 #include "proto/maps/sums.h"
 #include "proto/test/maps_test_draft.h"

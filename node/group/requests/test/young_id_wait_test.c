@@ -1,5 +1,5 @@
 /* Which writes count as fresh when the flush reaches another server. */
-#include "node/group/requests/young_id_wait.h"
+#include "node/group/requests/waits/young_id_wait.h"
 
 #include "node/group/database/change_watch.h"
 #include "proto/test/test.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/group/requests/cursors.h"
+#include "node/group/requests/listing/cursors.h"
 #include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/glob.h"
 #include "node/redis_port/commands/local/local.h"

@@ -24,7 +24,7 @@ static const char *address_of(const Wbrpc__TopologyReply *reply, uint64_t id)
 void route_grow(struct route *r, uint32_t group_count)
 {
     for (; r->group_count < group_count && group_count <= LIMIT_GROUPS; r->group_count++) {
-        r->leaders[r->group_count] = r->leaders[slot_parent(r->groups_at_birth, r->group_count)];
+        r->leaders[r->group_count] = r->leaders[slot_origin(r->groups_at_birth, r->group_count)];
     }
 }
 
