@@ -175,6 +175,14 @@ def check_first_counter(project):
     assert "[{'views': 143}]" in output
 
 
+def check_readme_package(project):
+    """README's lines for the package, on the demo table, whose user 42 has 3 visits."""
+    code = dict(manual.blocks("../../README"))["py"]
+    code = "import os\n" + code.replace('"redis://localhost:6379"', 'os.environ["WBCACHE_URL"]')
+    code += 'print(cache.counts(["user:42"], ["visits"]))'
+    assert "[{'visits': 4}]" in project.run("wbdev --free-ports --demo -- python3 -c " + shlex.quote(code))
+
+
 def check_schema_files(project):
     """The dumps of the mapped database have nothing of the cache, and structure.sql loads."""
     before = (project.folder / "db/schema.rb").read_text()
@@ -230,6 +238,7 @@ def follow_guide(project, cluster, guide, rounds):
     project.follow(sections.pop(""))
     if guide == "django":
         check_first_counter(project)
+        check_readme_package(project)
     count, test = sections.pop("Count"), sections.pop("Test")
     prints = GUIDES[guide].prints
     output = project.follow(count)
