@@ -77,6 +77,13 @@ target_compile_definitions(upgrade_test PRIVATE WBNODE_NEXT="$<TARGET_FILE:wbnod
 add_dependencies(upgrade_test wbnode_next)
 set_tests_properties(upgrade_test PROPERTIES SKIP_RETURN_CODE 77)
 wb_scenario(upgrade watch_upgrade cluster_tables)
+set(every_write ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/every_write.py ${CMAKE_BINARY_DIR})
+add_test(NAME every_write_test COMMAND ${every_write} --groups 3)
+add_test(NAME every_write_one_group_test COMMAND ${every_write} --groups 1)
+add_test(NAME every_write_flushing_test COMMAND ${every_write} --groups 3 --flushing)
+set_tests_properties(every_write_test every_write_one_group_test every_write_flushing_test
+                     PROPERTIES LABELS cluster SKIP_RETURN_CODE 77 COST 30)
+wb_long(every_write_one_group_test every_write_flushing_test)
 
 wb_scenario(database bad_rows cluster_operator cluster_filler)
 wb_scenario(database bad_rows_kill cluster_operator)
