@@ -16,11 +16,14 @@ endforeach()
 add_test(NAME released_client_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_client_test e2f8019)
 add_test(NAME released_client_long_test
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_client_test e90f6bc ea859f7 ecedc5d f1b3e00)
+add_test(NAME released_interface_test
+         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_interface_test e2f8019)
 add_test(NAME released_scale_test
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_scale_test
                  $<TARGET_FILE:wbcache> ${CMAKE_C_COMPILER})
 add_test(NAME administrator_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/administrator_test)
 set_tests_properties(${data_tests} released_client_test released_client_long_test released_scale_test
-                     administrator_test PROPERTIES LABELS cluster SKIP_RETURN_CODE 77 COST 90
+                     released_interface_test administrator_test
+                     PROPERTIES LABELS cluster SKIP_RETURN_CODE 77 COST 90
                      ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
 wb_long(released_client_long_test released_scale_test)
