@@ -588,6 +588,26 @@ DROPPED_TEST(erasing_a_key_reaches_the_quarantine_and_the_records)
     sql(a, jobs, "2 2 2 2 2 2");
 }
 
+/* The child's write does not name the job, so neither does its record. */
+DROPPED_TEST(erasing_a_parent_leaves_no_record_of_the_refused_write_of_a_child)
+{
+    struct app *a = *state;
+    app_change(a, JOBS "CREATE TABLE task (id int PRIMARY KEY, job int REFERENCES job ON DELETE CASCADE,"
+                       " note text CHECK (note = '')); INSERT INTO task VALUES (1, 1), (2, 2), (3, 3);"
+                       "SELECT wb.map('task:<id>', 'task', fields => '{job, note}');" MAP_JOBS(""));
+    for (unsigned id = 1; id <= 3; id++) {
+        cache(a, TEXT("HSET task:%u note secret", id), "1");
+    }
+    wbclient(a, WORDS("erase", "job:1"), 0);
+    sql(a, "SELECT count(*) FROM wb.dropped", "0");
+    app_change(a, MAP_JOBS(", deletes => false, replaces => true"));
+    wbclient(a, WORDS("erase", "job:2"), 5);
+    assert_non_null(strstr(a->answer, "job:2 still exists"));
+    wbclient(a, WORDS("quarantine", "drop", "--all", "--yes"), 0);
+    all_flushed(a);
+    sql(a, "SELECT key FROM wb.dropped", "task:3");
+}
+
 static void *erase_job(void *data)
 {
     static char output[1024];

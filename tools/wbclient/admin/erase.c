@@ -17,6 +17,10 @@ struct erasure {
     size_t n;
     struct maps *maps;
     uint64_t started_ms;
+    /* The keys, each owned, that were seen in the quarantine. A record has only the fields that were written,
+     * so that of a child need not name its parent. */
+    struct wbcache_key *refused;
+    size_t n_refused;
 };
 
 /* ---- What belongs to a key. wb.dropped_erase has the same rule. ---- */
@@ -104,7 +108,7 @@ static int erase_key(struct session *s, struct bytes key)
     return code == WBCACHE_OK ? wbcache_del(s->cache, key.data, key.len, &existed) : code;
 }
 
-static int erase_keys(struct session *s, const struct erasure *e)
+static int erase_keys(struct session *s, struct erasure *e)
 {
     int code = WBCACHE_OK;
     for (size_t i = 0; i < e->n && code == WBCACHE_OK; i++) {
@@ -115,15 +119,12 @@ static int erase_keys(struct session *s, const struct erasure *e)
     return erase_check(s, code);
 }
 
-/* Drop the selected rows of the quarantine, and set *@found to their number. Dropping a refused delete would
- * bring its row back. So while there is one, the rows are only retried. */
-static int erase_refused_rows(struct session *s, const struct erasure *e, size_t *found)
+/* Append the selected rows of the quarantine to e->refused, and say whether one of them is a delete. */
+static int erasure_find_refused_rows(struct session *s, struct erasure *e, bool *has_delete)
 {
-    struct wbcache_key *keys = NULL;
     struct wbcache_quarantine list = {.values = true, .count = 1000};
     int result = EXIT_DONE;
-    bool has_delete = false;
-    *found = 0;
+    *has_delete = false;
     while (!list.done && result == EXIT_DONE) {
         /* Taken before the request, so that an older refusal never seems to be of this command's time. */
         const uint64_t running_ms = session_now_ms() - e->started_ms;
@@ -133,31 +134,45 @@ static int erase_refused_rows(struct session *s, const struct erasure *e, size_t
             if (!erasure_selects(e, row)) {
                 continue;
             }
-            has_delete = has_delete || row->deleted;
+            *has_delete = *has_delete || row->deleted;
             if (row->deleted && row->refused_version == row->version && row->refused_ms < running_ms) {
                 result = session_fail(s, WBCACHE_QUARANTINED,
                     "erase: PostgreSQL refuses a delete; remove the cause, and repeat the command: %s",
                     row->message);
             }
-            keys = xrealloc(keys, (*found + 1) * sizeof *keys);
-            keys[(*found)++] =
+            e->refused = xrealloc(e->refused, (e->n_refused + 1) * sizeof *e->refused);
+            e->refused[e->n_refused++] =
                 (struct wbcache_key){memcpy(xmalloc(row->key_len + 1), row->key, row->key_len), row->key_len};
         }
     }
-    if (result == EXIT_DONE && has_delete) {
-        result = erase_check(s, wbcache_quarantine_retry(s->cache, keys, *found, NULL));
-    } else if (result == EXIT_DONE && *found > 0) {
-        result = erase_check(s, wbcache_quarantine_drop(s->cache, keys, *found, NULL));
-    }
-    for (size_t i = 0; i < *found; i++) {
-        free((void *)(uintptr_t)keys[i].key);
-    }
-    free(keys);
     return result;
 }
 
+/* Runs before the deletes, whose cascades turn the refused writes of children into records. */
+static int erase_note_refused_rows(struct session *s, struct erasure *e)
+{
+    bool has_delete;
+    int result = erase_check(s, wbcache_flush(s->cache));
+    return result == EXIT_DONE ? erasure_find_refused_rows(s, e, &has_delete) : result;
+}
+
+/* Drop the selected rows of the quarantine, and set *@found to their number. Dropping a refused delete would
+ * bring its row back. So while there is one, the rows are only retried. */
+static int erase_refused_rows(struct session *s, struct erasure *e, size_t *found)
+{
+    const size_t first = e->n_refused;
+    bool has_delete;
+    int result = erasure_find_refused_rows(s, e, &has_delete);
+    *found = e->n_refused - first;
+    if (result != EXIT_DONE || *found == 0) {
+        return result;
+    }
+    return erase_check(s, has_delete ? wbcache_quarantine_retry(s->cache, e->refused + first, *found, NULL)
+                                     : wbcache_quarantine_drop(s->cache, e->refused + first, *found, NULL));
+}
+
 /* A flush can end in new records, which only the next flush stores. So it takes two rounds at least. */
-static int erase_quarantine(struct session *s, const struct erasure *e)
+static int erase_quarantine(struct session *s, struct erasure *e)
 {
     const uint64_t until_ms = session_now_ms() + s->deadline_ms;
     for (unsigned round = 0;; round++) {
@@ -177,17 +192,24 @@ static int erase_quarantine(struct session *s, const struct erasure *e)
     }
 }
 
-static int erase_records(struct session *s, const struct erasure *e)
+static int erase_records(struct session *s, struct erasure *e)
 {
     int code = WBCACHE_OK;
     for (size_t i = 0; i < e->n && code == WBCACHE_OK; i++) {
         code = wbcache_erase_records(s->cache, &(struct wbcache_key){e->keys[i].data, e->keys[i].len}, 1);
     }
+    for (size_t i = 0; i < e->n_refused && code == WBCACHE_OK; i++) {
+        /* The records of events and members name their parent, and there can be very many. */
+        const struct map *map = maps_find(e->maps, bytes_of(e->refused[i].key, e->refused[i].key_len));
+        if (map != NULL && !map->kind->appended && !map_allows(map, MAP_USE_MEMBERS)) {
+            code = wbcache_erase_records(s->cache, &e->refused[i], 1);
+        }
+    }
     return erase_check(s, code == WBCACHE_OK ? wbcache_flush(s->cache) : code);
 }
 
 /* Fail if a key still exists. Name the tables in which that cannot be seen. */
-static int erase_confirm(struct session *s, const struct erasure *e)
+static int erase_confirm(struct session *s, struct erasure *e)
 {
     for (size_t i = 0; i < e->n; i++) {
         const struct bytes key = e->keys[i];
@@ -208,7 +230,7 @@ static int erase_confirm(struct session *s, const struct erasure *e)
         }
         if (exists) {
             return session_fail(s, WBCACHE_CONDITION_FAILED,
-                "erase: key %zu still exists: %s, and repeat the command", i + 1,
+                "erase: %.*s still exists: %s, and repeat the command", (int)key.len, (const char *)key.data,
                 key_is_erasable(e->maps, key) ? "stop its writers" : "delete its row by SQL");
         }
     }
@@ -217,13 +239,17 @@ static int erase_confirm(struct session *s, const struct erasure *e)
 
 int command_erase(struct session *s, const struct bytes *args, size_t n)
 {
-    int (*const steps[])(struct session *, const struct erasure *) = {
-        erase_keys, erase_quarantine, erase_records, erase_confirm};
+    int (*const steps[])(struct session *, struct erasure *) = {
+        erase_note_refused_rows, erase_keys, erase_quarantine, erase_records, erase_confirm};
     struct erasure e = {.keys = args, .n = n, .started_ms = session_now_ms()};
     int result = erase_check(s, maps_fetch(s, &e.maps));
     for (size_t i = 0; i < sizeof steps / sizeof *steps && result == EXIT_DONE; i++) {
         result = steps[i](s, &e);
     }
+    for (size_t i = 0; i < e.n_refused; i++) {
+        free((void *)(uintptr_t)e.refused[i].key);
+    }
+    free(e.refused);
     maps_unref(e.maps);
     if (result == EXIT_DONE && s->json) {
         session_print_json(json_pack("{s:b}", "ok", 1));
