@@ -1,4 +1,4 @@
-// ioredis as docs/operate/tls.md shows it. Usage: tls.js HOST PORT KEY...; prints the values.
+// ioredis as tls.md and cluster-port.md show it. Usage: tls.js HOST PORT KEY...; prints the values.
 'use strict';
 const { readFileSync } = require('fs');
 const Redis = require('ioredis');
