@@ -133,7 +133,8 @@ TEST(released_steps_do_not_change)
         [6] = 0x30675bfee37dd610,
         [7] = 0x9d3d631c0deb5941,
         [8] = 0x9c280030ff68a370,
-        [9] = 0xea57c915fb0b94a0};
+        [9] = 0xea57c915fb0b94a0,
+        [10] = 0x39bda990147ab52b};
     enum { FIRST_UNRELEASED = sizeof hashes / sizeof hashes[0] };
     assert_true((int)FIRST_UNRELEASED >= (int)SCHEMA_VERSION);
     for (int version = SCHEMA_VERSION_BASE; version < FIRST_UNRELEASED; version++) {

@@ -11,18 +11,18 @@ END
 $$;
 ALTER TYPE wb.map_table ADD ATTRIBUTE is_referenced boolean, ADD ATTRIBUTE updates_cascade boolean,
     ADD ATTRIBUTE unique_columns int2[], ADD ATTRIBUTE cascaded_columns name[];
-\ir current/move_types.sql
-\ir current/start_table.sql
+\ir version_10/move_types.sql
+\ir version_10/start_table.sql
 ALTER TABLE wb.mapping ADD COLUMN sequence text[], ADD COLUMN max_age_ms int;
 COMMENT ON COLUMN wb.mapping.sequence IS 'Its schema and name; or table, or none. NULL: not chosen.';
 COMMENT ON COLUMN wb.mapping.max_age_ms IS 'Of the nodes'' copies, instead of triggers. NULL: none.';
 ALTER FUNCTION wb.map RENAME TO map_9;
-\ir current/functions.sql
+\ir version_10/functions.sql
 REVOKE EXECUTE ON FUNCTION wb.map FROM PUBLIC;
-\ir current/move_triggers.sql
+\ir version_10/move_triggers.sql
 ALTER TABLE wb.dropped ADD COLUMN evidence jsonb;
 COMMENT ON COLUMN wb.dropped.evidence IS 'For apply_dropped: what was known when the record was stored.';
-\ir current/own_dropped.sql
+\ir version_10/own_dropped.sql
 
 -- Give what is new to the owner of table meta. The roles that may flush get the new tables and views. Where
 -- functions are granted one by one, the roles that may flush, map, check or suggest get the new ones, except
