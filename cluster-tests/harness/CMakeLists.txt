@@ -65,7 +65,8 @@ target_link_options(wbnode_skewed PRIVATE LINKER:--wrap=clock_wall_ms)
 # A node whose disk can be held up.
 add_executable(wbnode_slow_disk ${CMAKE_SOURCE_DIR}/node/main.c slow_disk.c)
 target_link_libraries(wbnode_slow_disk PRIVATE node_shell)
-target_link_options(wbnode_slow_disk PRIVATE LINKER:--wrap=UvWriterInit,--wrap=UvOsIoSubmit)
+target_link_options(wbnode_slow_disk PRIVATE
+                    LINKER:--wrap=UvWriterInit,--wrap=UvOsIoSubmit,--wrap=data_dir_is_in_memory)
 
 # Changes of nodes, and a leader that dies in the middle of one.
 add_library(cluster_members STATIC members.c)

@@ -5,10 +5,19 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "raft/disk/data_dir.h"
+
+__typeof__(data_dir_is_in_memory) __real_data_dir_is_in_memory, __wrap_data_dir_is_in_memory;
 int __real_UvWriterInit(void *writer, void *loop, int fd, bool direct, bool async, unsigned n, char *errmsg);
 int __wrap_UvWriterInit(void *writer, void *loop, int fd, bool direct, bool async, unsigned n, char *errmsg);
 int __real_UvOsIoSubmit(aio_context_t context, long n, struct iocb **requests);
 int __wrap_UvOsIoSubmit(aio_context_t context, long n, struct iocb **requests);
+
+/* In a folder on tmpfs, the loop itself would write (raft/libraft/memory_append.c), and could not be held. */
+bool __wrap_data_dir_is_in_memory(const char *path)
+{
+    return getenv("WB_DISK_HOLD") == NULL && __real_data_dir_is_in_memory(path);
+}
 
 /* Without `async`, writes are submitted by the thread pool. */
 int __wrap_UvWriterInit(void *writer, void *loop, int fd, bool direct, bool async, unsigned n, char *errmsg)
