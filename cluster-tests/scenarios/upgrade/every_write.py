@@ -193,10 +193,10 @@ class Upgrade:
         assert not errors, errors
         return replies
 
-    def client(self, *words):
+    def client(self, *words, codes=(0,)):
         command = [self.cluster.build + "/wbclient", "--json", "--deadline", "120000", *words]
         run = subprocess.run(command, env=self.cluster.env, stdout=subprocess.PIPE, text=True)
-        assert run.returncode == 0, (words, run.stdout)
+        assert run.returncode in codes, (words, run.stdout)
         return [json.loads(line) for line in run.stdout.splitlines()]
 
     def replicas(self, field):
@@ -320,6 +320,8 @@ class Upgrade:
         wait_until(lambda: self.quarantine() == REFUSED_KEYS, "only the refused rows are in quarantine")
         for table in "refused", "wb.entry":
             self.cluster.sql.run(f"ALTER TABLE {table} DROP CONSTRAINT no_bad")
+        # A try that was under way when the constraint went can still be reported as refused.
+        self.client("quarantine", "retry", "--all", codes=(0, 7))
         self.client("quarantine", "retry", "--all")
         self.client("flush")
         differences = list(self.differences())
