@@ -42,7 +42,8 @@ static inline bool known_row_exists(const struct known_row *row)
 /* For a command that writes @key of @map. Unless @partial, it replaces or deletes the whole value. */
 struct known_row known_row_for_write(
     struct transaction *t, const struct map *map, struct bytes key, bool partial);
-/* For WB.ADD, which does not read the key. Also sets the *@type and *@expires_at_ms of the copy. */
+/* For WB.ADD, which does not read the key. Also sets the *@type and *@expires_at_ms of the copy.
+ * It never says ABSENT_ROW: the row is missing if it is not `blind`, and known_row_exists is false. */
 struct known_row known_row_for_addition(
     struct transaction *t, const struct map *map, struct bytes key, uint8_t *type, uint64_t *expires_at_ms);
 
