@@ -3,6 +3,7 @@
 
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster-tests/harness/program.h"
 #include "cluster-tests/harness/tables/watch_status.h"
@@ -257,6 +258,47 @@ APP_TEST(a_command_just_after_a_change_by_sql_wins)
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         for (unsigned tries = 1; !try_later_command(a, &commands[i]); tries++) {
             assert_in_range(tries, 1, 100);
+        }
+    }
+}
+
+struct write_after_insert {
+    const char *table, *command, *reply, *value;
+};
+
+/* False: a node was late, so nothing is promised. */
+static bool try_write_after_insert(struct app *a, const struct write_after_insert *w, unsigned id)
+{
+    watch_status_wait_heard(a->cluster);
+    uint64_t late_ms = sum_late_ms(a);
+    cache(a, TEXT("EXISTS %s:%u", w->table, id), "0");
+    sql(a, TEXT("INSERT INTO %s VALUES (%u, 'sql')", w->table, id), "");
+    cache(a, TEXT("%s %s:%u v cache", w->command, w->table, id), "*");
+    const bool has_reply = strcmp(a->answer, w->reply) == 0;
+    if (sum_late_ms(a) != late_ms) {
+        return false;
+    }
+    assert_true(has_reply);
+    flushed(a, TEXT("%s:%u", w->table, id));
+    sql(a, TEXT("SELECT v FROM %s WHERE id = %u", w->table, id), w->value);
+    return true;
+}
+
+APP_TEST(a_write_finds_the_row_that_sql_has_just_inserted_although_a_read_has_missed_it)
+{
+    static const struct write_after_insert writes[] = {
+        {"serial", "HSET", "0", "cache"}, {"fixed", "HSET", "0", "cache"}, {"plain", "HSETNX", "0", "sql"}};
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE serial (id serial PRIMARY KEY, v text); "
+        "CREATE TABLE fixed (id int PRIMARY KEY, v text); CREATE TABLE plain (LIKE fixed INCLUDING ALL); "
+        "SELECT wb.map('serial:<id>', 'serial', '{v}'); "
+        "SELECT wb.map('fixed:<id>', 'fixed', '{v}', creates => false, sequence => 'none'); "
+        "SELECT wb.map('plain:<id>', 'plain', '{v}', sequence => 'none')");
+    for (size_t i = 0; i < sizeof writes / sizeof *writes; i++) {
+        for (unsigned id = 1, on_time = 0; on_time < 5; id++) {
+            assert_in_range(id, 1, 100);
+            on_time += try_write_after_insert(a, &writes[i], id);
         }
     }
 }

@@ -573,8 +573,8 @@ static bool postpone_if_incomplete(struct evaluator *e, struct transaction *t, e
         request_order_postpone(e->order, t->request, REQUEST_WAIT_OVERLAY, &t->seen->readers);
     } else if (!type_wait_if_needed(&e->type_wait, t->request)) {
         return row_order_wait_after_function(e->entry->rounds, t) || age_wait_if_needed(&e->age_wait, t) ||
-               (!transaction_is_refused(t) && (young_id_wait_if_needed(&e->young_id_wait, t) ||
-                                                  watch_wait_if_needed(&e->watch_wait, t->request)));
+               (!transaction_is_refused(t) && young_id_wait_if_needed(&e->young_id_wait, t)) ||
+               watch_wait_if_needed(&e->watch_wait, t->request);
     }
     return true;
 }

@@ -103,6 +103,18 @@ static bool transaction_creates_key(struct transaction *t, struct bytes key)
     return t->context->state.level >= LEVEL_CREATED_KEYS && transaction_lookup(t, key)->state == KEY_ABSENT;
 }
 
+/* Call this if a write would be refused, or go to quarantine, in case SQL has just inserted the row of @key,
+ * which seems absent. The request then waits for the watch, unless it has itself loaded the row. */
+static void transaction_rely_on_absence(struct transaction *t, struct bytes key)
+{
+    const struct key_lookup *k = transaction_lookup(t, key);
+    const bool is_copy = k->pending == NULL && k->entry != NULL && !state_entry_dirty(k->entry);
+    const bool is_fresh = t->has_one_key && t->request->progress.loads > 0;
+    if (is_copy && !is_fresh && !map_has_max_age(transaction_map(t, key))) {
+        t->request->progress.relies_on_copy = true;
+    }
+}
+
 /* Check the write @row against its key's mapping, and against what is known of the key's row. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -110,7 +122,11 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         transaction_use_key(t, &row->key, false); /* a draft is checked by what it has read */
     }
     row->old = known_row_for_write(t, row->map, row->key, row_write_is_partial(row));
-    if (!row_write_check(row)) {
+    const bool accepted = row_write_check(row);
+    if (row->old.absence == ABSENT_ROW && (!accepted || (row->changed_columns & CHANGED_NEW) != 0)) {
+        transaction_rely_on_absence(t, row->key);
+    }
+    if (!accepted) {
         if (known_row_may_be_gone(t, row->key, &row->old)) {
             transaction_need_stored_row(t, row->key);
         }
@@ -333,6 +349,7 @@ void transaction_expect_absent(struct transaction *t, struct bytes key)
     struct transaction_write *w = write_set_find(&t->writes, key);
     if (w != NULL && w->made) {
         w->changed_columns |= CHANGED_MADE | CHANGED_NEW;
+        transaction_rely_on_absence(t, key);
     }
 }
 

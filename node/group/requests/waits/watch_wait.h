@@ -3,7 +3,7 @@
  * Example: SQL inserts a member, and a client then sends SREM. The copy still lacks the member, so nothing
  * would be written. To write the delete in any case would be wrong, too: its flush could remove a member that
  * SQL inserts after the SREM. So the request is evaluated again once the copies reflect all commits before
- * its arrival.
+ * its arrival. So is a write that goes by the cached absence of a row: see transaction_rely_on_absence.
  *
  * One *round* serves all requests that arrive before its question, so a pipeline waits once. A round is
  * given up if the watch is late, and no other begins until the watch has reached it. */
