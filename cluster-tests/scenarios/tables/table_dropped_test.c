@@ -599,6 +599,7 @@ DROPPED_TEST(erasing_a_parent_leaves_no_record_of_the_refused_write_of_a_child)
         cache(a, TEXT("HSET task:%u note secret", id), "1");
     }
     wbclient(a, WORDS("erase", "job:1"), 0);
+    assert_non_null(strstr(a->answer, "record of task:<id> that lacks the field job is removed only if"));
     sql(a, "SELECT count(*) FROM wb.dropped", "0");
     app_change(a, MAP_JOBS(", deletes => false, replaces => true"));
     wbclient(a, WORDS("erase", "job:2"), 5);

@@ -237,10 +237,43 @@ static int erase_confirm(struct session *s, struct erasure *e)
     return EXIT_DONE;
 }
 
+/* The field of @child that refers to @parent, if a record may lack it; else NULL. */
+static const struct map_field *find_optional_reference(const struct map *child, const struct map *parent)
+{
+    for (size_t i = 0; i < child->def->n_references && !child->kind->appended; i++) {
+        const Wbmap__Reference *link = child->def->references[i];
+        for (size_t k = 0; k < link->n_fields && link->parent == parent->def->id; k++) {
+            if (link->fields[k] >= child->n_keys && link->fields[k] < child->n_fields) {
+                return &child->fields[link->fields[k]];
+            }
+        }
+    }
+    return NULL;
+}
+
+/* A record has only the fields that were written, so nothing tells whose child an older one is of. */
+static int erase_name_unsearched_children(struct session *s, struct erasure *e)
+{
+    for (uint32_t m = 0; m < maps_count(e->maps); m++) {
+        const struct map *child = &e->maps->all[m];
+        const struct map_field *field = NULL;
+        for (size_t i = 0; i < e->n && field == NULL; i++) {
+            const struct map *parent = maps_find(e->maps, e->keys[i]);
+            field = parent != NULL ? find_optional_reference(child, parent) : NULL;
+        }
+        if (field != NULL) {
+            session_say(s,
+                "erase: an older record of %s that lacks the field %s is removed only if you name its key",
+                child->def->pattern, field->def->name);
+        }
+    }
+    return EXIT_DONE;
+}
+
 int command_erase(struct session *s, const struct bytes *args, size_t n)
 {
-    int (*const steps[])(struct session *, struct erasure *) = {
-        erase_note_refused_rows, erase_keys, erase_quarantine, erase_records, erase_confirm};
+    int (*const steps[])(struct session *, struct erasure *) = {erase_note_refused_rows, erase_keys,
+        erase_quarantine, erase_records, erase_confirm, erase_name_unsearched_children};
     struct erasure e = {.keys = args, .n = n, .started_ms = session_now_ms()};
     int result = erase_check(s, maps_fetch(s, &e.maps));
     for (size_t i = 0; i < sizeof steps / sizeof *steps && result == EXIT_DONE; i++) {
