@@ -442,6 +442,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
     if (maps_generation(maps) != maps_generation(g->state.maps)) {
         group_filter_uncover(g);
     }
+    invalidation_before_remapped(&group->invalidation, maps);
     collections_remap(&g->collections, maps);
     state_apply_maps(&g->state, maps);
     /* Reset the timers that belong to the old mappings. */

@@ -212,7 +212,7 @@ static void watch_count_lag(struct change_watch *w, const struct group_context *
     w->late_ms = change_watch_late_ms(w, groups->now_ms);
     w->counted_ms = groups->now_ms;
     if (w->any_undoubted && watch_still_owes_doubts(w)) {
-        w->known_ms = 1;
+        w->known_ms = 1; /* the age of the copies is unknown, so the lag is the clock's whole time */
         return;
     }
     /* When wb.map has removed the last trigger, the lag runs on until the copies of its table are checked. */

@@ -391,6 +391,13 @@ void invalidation_deinit(struct invalidation *inv)
 
 /* ---- Copies of earlier mappings, and of keys that have gone to an offshoot ---- */
 
+void invalidation_before_remapped(struct invalidation *inv, const struct maps *maps)
+{
+    if (refreshes_begin_for_a_table(inv->context->state.maps, maps)) {
+        sweep_for_dirty_rows(inv);
+    }
+}
+
 void invalidation_on_outdated(struct invalidation *inv)
 {
     copy_ages_forget(&inv->context->ages); /* with the loads that were planned for them */

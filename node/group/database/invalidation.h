@@ -57,6 +57,8 @@ void invalidation_before_copied(const struct invalidation *inv, struct bytes key
 /* Continue the invalidations that could not be completed at once. Call this after the turn's requests. */
 void invalidation_turn(struct invalidation *inv);
 
+/* @maps are about to replace the state's mappings. */
+void invalidation_before_remapped(struct invalidation *inv, const struct maps *maps);
 /* The mappings have changed, the database went back in time, or the group has split. */
 void invalidation_on_outdated(struct invalidation *inv);
 /* Drop some of the outdated copies: see state_entry_outdated. */

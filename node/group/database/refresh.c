@@ -112,15 +112,31 @@ static bool read_loads_anyway(const struct group_context *g, const struct map *m
     return !map_allows(map, MAP_USE_MEMBERS) && (w != NULL ? w->blind : state_entry_blind(e));
 }
 
+static bool map_is_refreshed(const struct map *map)
+{
+    return map->kind->read_back && map->def->broken == NULL && !map_has_max_age(map);
+}
+
+bool refreshes_begin_for_a_table(const struct maps *from, const struct maps *to)
+{
+    for (uint32_t i = 0; i < maps_count(from); i++) {
+        for (uint32_t k = 0; k < maps_count(to) && !map_is_refreshed(&from->all[i]); k++) {
+            if (map_is_refreshed(&to->all[k]) &&
+                strcmp(from->all[i].def->pattern, to->all[k].def->pattern) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* NULL if the row of @key cannot be loaded, or has a maximum age instead. The key of a collection, which is
  * dirty if it was written before its mapping, has no row. */
 static const struct map *readable_map(const struct group_context *g, struct bytes key)
 {
     const struct map *map = maps_find(g->state.maps, key);
-    return map != NULL && map->kind->read_back && map->def->broken == NULL && !map_has_max_age(map) &&
-                   maps_find_collection(g->state.maps, key) == NULL
-               ? map
-               : NULL;
+    return map != NULL && map_is_refreshed(map) && maps_find_collection(g->state.maps, key) == NULL ? map
+                                                                                                    : NULL;
 }
 
 void refreshes_add(struct group_context *g, struct bytes key, uint64_t heard_ms)

@@ -15,6 +15,7 @@
 #include "proto/base/list.h"
 
 struct group_context;
+struct maps;
 
 struct refreshes {
     struct hash_table by_key;
@@ -27,6 +28,8 @@ void refreshes_deinit(struct refreshes *r);
 /* Refresh @key, if this node leads and watches, and the key is a mapped row with unflushed writes. The copy
  * reflects all commits up to @heard_ms (change_watch.h). */
 void refreshes_add(struct group_context *g, struct bytes key, uint64_t heard_ms);
+/* Is a table refreshed with the mappings @to, whose changes were ignored with @from? Each may be NULL. */
+bool refreshes_begin_for_a_table(const struct maps *from, const struct maps *to);
 /* A load of @key has been merged into its dirty copy, or has equalled it. */
 void refreshes_on_merged(struct group_context *g, struct bytes key);
 /* That merge has changed the copy. The collection of @key, if any, must follow before the lag may fall. */

@@ -581,6 +581,22 @@ TABLES_TEST(new_triggers_are_trusted_only_after_the_refresh_of_dirty_rows, {PAGE
     end_switch(f, &host);
 }
 
+/* In an outage, a write may build on the copy before its reload, which then no longer holds up reads. */
+TABLES_TEST(
+    the_lag_includes_dirty_rows_whose_changes_were_reported_before_the_new_triggers_were_known, {PAGES})
+{
+    struct group_host host;
+    begin_switch(f, &host, (struct test_table[]){{WATCHED_PAGES}, {0}});
+    const uint64_t reported_ms = f->now_ms;
+    group_invalidate_key(f->group, bytes_from_text("page:7"));
+    fixture_pass(f, 10);
+    tables_adopt(f);
+    assert_true(invalidation_heard_ms(&f->group->invalidation) <= reported_ms);
+    answer_all_loads(f);
+    assert_true(invalidation_heard_ms(&f->group->invalidation) == UINT64_MAX);
+    end_switch(f, &host);
+}
+
 TABLES_TEST(new_triggers_do_not_let_an_old_copy_pass_on_what_was_set_once,
     {.prefix = "page:", .fields = "@title2 +views3", .max_age_ms = MAX_AGE_MS})
 {
