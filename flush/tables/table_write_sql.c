@@ -526,7 +526,8 @@ char *table_write_sums_sql(const struct map *map, const char *schema, bool creat
 
 /* No column is returned, so the role needs no right to read the table. The rows are inserted one by one, in
  * the order of the arrays. So a setting can carry the number of each row to RETURNING, which tells the
- * skipped ones apart. */
+ * skipped ones apart. If duplicates are discarded, one that a trigger has skipped is recorded as a duplicate,
+ * too. */
 char *table_write_append_sql(const struct map *map, const char *schema)
 {
     const Wbmap__Map *def = map->def;

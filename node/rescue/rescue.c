@@ -508,7 +508,8 @@ static int rescue_attempt(const struct rescue_config *config, struct servers *se
     memset(r->locks, -1, sizeof r->locks);
     snprintf(r->file_path, sizeof r->file_path, "%s/not-written.jsonl", config->folders[0]);
     /* In a rescue every key is due at once, and the leader does nothing but flush. The quarantine is not
-     * retried by time, but in rounds: see rescue_check_progress. */
+     * retried by time, but in rounds: see rescue_check_progress. So an orphan normally ends in the file,
+     * even if its mapping has `discards`. */
     r->group = config->group;
     r->group.flush_only = true;
     r->group.quarantine_retry_min_ms = r->group.quarantine_retry_max_ms = UINT_MAX;

@@ -58,7 +58,7 @@ struct collection {
     struct collection_large *large; /* owned; NULL: it is mapped */
     enum collection_state state;
     struct value *value; /* a reference; NULL: no members */
-    uint64_t version;    /* rises with each change of any collection */
+    uint64_t version;    /* rises with each change or load of any collection, so a reload aborts a WATCH */
     uint64_t seq;        /* proposals up to this one may have rows of the collection */
     /* If a follower has begun the load: the database's last batch at the first page, and UINT64_MAX until
      * then. The follower may apply the writes of such a batch only later, over what others have made of its

@@ -139,7 +139,7 @@ void transaction_rely_on_type(struct transaction *t);
 const struct map *transaction_map(const struct transaction *t, struct bytes key);
 
 /* The time by which keys expire: the leader's log timestamp, in milliseconds since 1970. It never goes
- * back. */
+ * back, and stands still while a function runs: a short TTL may end before the script that has set it. */
 uint64_t transaction_now_ms(const struct transaction *t);
 /* The work so far, in bytes read or written. A group limits the work of one turn. Reads and writes are
  * counted automatically; the function adds its other work, such as the time of a script. */
