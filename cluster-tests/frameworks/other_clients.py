@@ -11,10 +11,10 @@ from servers import HERE, PATIENCE_S
 NETTY = ("buffer", "codec", "codec-redis", "common", "resolver", "transport")
 
 
-def output_of(*words, **environment):
+def output_of(*words, timeout=3 * PATIENCE_S, **environment):
     assert shutil.which(words[0]), "%s is not installed: run tools/install-deps --long-tests" % words[0]
     return subprocess.check_output(words, env=dict(os.environ, **environment), text=True,
-                                   timeout=3 * PATIENCE_S).strip()
+                                   timeout=timeout).strip()
 
 
 def mode_of_redis_py(address):
@@ -37,7 +37,9 @@ def check_modes(plain_address, cluster_address, node_modules):
 
 
 def check_compiled(folder, addresses):
-    print(output_of("go", "run", HERE / "clients/clients.go", *addresses, GO111MODULE="off", CGO_ENABLED="0",
-                    GOPATH="/usr/share/gocode", GOCACHE=folder / "go-cache"))
+    # The build compiles Go's standard library, too, which takes minutes on a busy machine.
+    output_of("go", "build", "-o", folder / "go-clients", HERE / "clients/clients.go", timeout=None,
+              GO111MODULE="off", CGO_ENABLED="0", GOPATH="/usr/share/gocode", GOCACHE=folder / "go-cache")
+    print(output_of(folder / "go-clients", *addresses))
     jars = ":".join("/usr/share/java/netty-%s.jar" % name for name in NETTY)
     print(output_of("java", "-cp", jars, HERE / "clients/NettyClient.java", *addresses))
