@@ -190,7 +190,6 @@ struct sim_config {
     X(mappings, "generations of the mappings")                                                               \
     X(rows_expired, "mapped rows expired")                                                                   \
     X(rows_refused, "mapped rows refused")                                                                   \
-    X(rows_taken, "of them, because SQL had inserted their key")                                             \
     X(rows_cascaded, "rows changed by a cascade")                                                            \
     X(round_messages, "messages of rounds that have arrived")                                                \
     X(member_pages, "pages of members loaded")                                                               \
@@ -322,6 +321,7 @@ struct sim_config {
  * test/seeds.txt has a seed for each. */
 #define SIM_RARE_COUNTS(X)                                                                                   \
     X(rows_passed, "rows that arrived while others stayed locked")                                           \
+    X(rows_taken, "new rows that were refused because SQL had inserted their key")                           \
     X(moves_locked, "rows that were locked just as they moved to another parent")                            \
     X(increments_adopted, "keys of only increments that a new mapping added to their rows")                  \
     X(deeper_rewinds, "rows that still waited for one rewind when another reached further back")             \
