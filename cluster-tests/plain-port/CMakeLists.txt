@@ -23,6 +23,7 @@ wb_plain_port_test(millions millions)
 wb_plain_port_test(memory memory)
 wb_plain_port_test(upgrade upgrade)
 wb_long(plain_one_group_long_test plain_three_groups_long_test plain_limits_long_test plain_memory_test
-        plain_large_long_test plain_large_writes_long_test plain_millions_test plain_upgrade_test)
+        plain_large_long_test plain_large_writes_long_test plain_millions_test plain_upgrade_test
+        plain_large_whole_test)
 wb_timed(plain_one_group_test plain_limits_test plain_large_writes_long_test plain_memory_test
          plain_millions_test)

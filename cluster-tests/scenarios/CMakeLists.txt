@@ -157,6 +157,7 @@ wb_long(events_memory_test)
 foreach(name additions_time_travel all_killed failover table_constraints table_restore table_under_fire)
   wb_variant(${name}_groups ${name} ARGS --groups 3)
 endforeach()
+wb_long(table_constraints_groups_test)
 
 wb_longer(additions_database --rounds 100000 --seconds 30)
 wb_longer(additions_once --rounds 50)
