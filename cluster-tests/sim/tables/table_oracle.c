@@ -563,11 +563,9 @@ void oracle_check_commit(struct table_oracle *o, const struct fake_commit *commi
             got.rows.all[row].exists && fake_row_parent(o->schema, row, &got.rows.all[row]) < 0) {
             free_parts = PART_ALL;
         }
-        /* A paused group lets an undelete pass a cascade. Its reply is the same in both orders. */
-        const bool undeletes_at_once = o->sim->has_skipped_waits && f->before->all[row].hidden;
         /* A command is no move if the row has got its parent only later. */
-        if (follows_cascade[row] && (!wanted.rows.all[row].exists || undeletes_at_once ||
-                                        o->rows[row].linked_us > oracle_pending_since_us(o, row))) {
+        if (follows_cascade[row] &&
+            (!wanted.rows.all[row].exists || o->rows[row].linked_us > oracle_pending_since_us(o, row))) {
             free_parts = PART_ALL; /* its own batch, which may insert it again, is judged later */
         }
         if (f->cascaded[row] && o->rows[row].refused_index > o->sim->db.content.notes.through[row]) {

@@ -647,6 +647,17 @@ CASCADE_TEST(a_move_waits_for_a_delete_in_another_group)
     pair_deinit();
 }
 
+CASCADE_TEST(also_if_its_own_group_is_paused)
+{
+    struct call del;
+    pair_begin_cascade(f, &del);
+    pair.other.group->context.state.control.paused = true;
+    run_pair();
+    assert_move_follows_cascade();
+    assert_int_equal(pair.other.group->context.skipped_waits, 0);
+    pair_deinit();
+}
+
 CASCADE_TEST(also_under_a_leader_that_has_not_seen_the_guard)
 {
     struct call del;

@@ -121,7 +121,7 @@ void cascade_guards_turn(struct cascade_guards *c)
     struct group_context *g = c->queue->context;
     list_for_each (it, next, &c->raised) {
         struct cascade_guard *guard = list_entry(it, struct cascade_guard, link);
-        if (g->now_ms >= guard->renewed_ms + ROUND_LATE_MS || round_work_is_stopped(g)) {
+        if (g->now_ms >= guard->renewed_ms + ROUND_LATE_MS) {
             g->skipped_waits++;
             list_remove(&guard->link);
             free(guard);

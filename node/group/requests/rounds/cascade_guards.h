@@ -5,7 +5,8 @@
  *
  * So such a round has a *guard*. Each group raises the guard before it flushes, and lowers it when it has
  * done its part in the asker's next ROUND_REFLECT. Meanwhile *moves* wait: writes that change a foreign key
- * by which a cascade can reach their row. Other writes do not wait.
+ * by which a cascade can reach their row. Other writes do not wait. A group whose own flush is stopped keeps
+ * its guards, too, since the asker's cascade still reaches the group's rows.
  *
  * A stream of deletes must not starve the moves. So while moves wait, a guard is raised only if its number is
  * below that of a raised one. A guard thus waits only for lower numbers, which rules out a deadlock. */
