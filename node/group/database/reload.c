@@ -124,8 +124,9 @@ static bool find_unloaded_row(const struct map *map, const struct load *load, co
         const struct sum *sum = sums_find(&u->sums, field->bit);
         /* The copy includes the increments, also those of a column that is no counter any more. */
         bool counts = field->merge->adds || (sum != NULL && sum_adds(sum));
-        bool from_copy =
-            (u->changed_columns & CHANGED_MADE) != 0 && !counts && !field_is_stale(field, u->stale_fields);
+        /* As in the flush, a bound replaces the copy, which may have that of a write that missed the row. */
+        bool from_copy = (u->changed_columns & CHANGED_MADE) != 0 && !counts && sum == NULL &&
+                         !field_is_stale(field, u->stale_fields);
         if (i < map->n_keys || from_copy) {
             texts[i] = ours[i];
         } else if (is_null || (merge_compares(field->merge) && sum != NULL && !counts &&

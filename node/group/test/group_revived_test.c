@@ -165,3 +165,23 @@ REVIVED_TEST(a_new_row_is_read_without_a_load)
     update_now(f, "set user:1 name Bo", STATUS_OK, NULL);
     assert_row(f, "user:1", "id=1 name=Bo");
 }
+
+TABLES_TEST(a_string_that_comes_back_lacks_the_bound_of_a_flushed_addition_that_has_missed_it,
+    {.prefix = "best:", .fields = "^n2", .is_string = true, .deletes_softly = true})
+{
+    struct call c;
+    update_now(f, "add best:1 n 5", STATUS_OK, NULL);
+    assert_sends(f, "best:1 made bare n>=5;");
+    settle_batches(f);
+    f->group->context.table_away_until_ms[0] = UINT64_MAX;
+    call_init_update(&c, "del best:1");
+    c.operations[0].kind = OPERATION_SET;
+    c.operations[0].value = bytes_from_text("2");
+    call_submit(f, &c);
+    call_end(f, &c, STATUS_OK, NULL);
+    f->group->context.table_away_until_ms[0] = 0;
+    call_begin(f, &c, "get best:1");
+    loader_answer_null(f, true);
+    call_end(f, &c, STATUS_OK, "2");
+    assert_sends(f, "best:1 made n>=2;");
+}
