@@ -20,9 +20,10 @@ TOOL = Path(__file__).resolve().parents[2] / "tools/cluster"
 CONNECTIONS = 24  # A command that waits holds up the later ones of its connection.
 # For this time after a failed load, a leader takes the table to be away. No status shows when that ends.
 TABLE_AWAY_S = 1.0  # TABLE_AWAY_MS in node/group/database/read_through.c
+TIMEOUT_MS = 20000
 SETTINGS = ["allow_flushdb=true", "flush.age_ms=3600000", "flush.age_max_ms=3600000", "flush.retry_min_ms=1",
             "flush.retry_max_ms=50", "raft.spread_stable_ms=0", "raft.election_timeout_ms=2000",
-            "redis.request_timeout_ms=20000"]
+            f"redis.request_timeout_ms={TIMEOUT_MS}"]
 
 
 def wait_until(is_done: Callable[[], bool], what: str) -> None:

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 sys.dont_write_bytecode = True
 
-from cluster import Cluster, private_cluster  # noqa: E402
+from cluster import TIMEOUT_MS, Cluster, private_cluster  # noqa: E402
 
 COPIES = 4  # of a scenario with several keys, so that the keys fall into different groups
 ALSO_PIPED = ("swaps", "children_return_with_their_parent")  # into wbclient
@@ -408,8 +408,8 @@ def send_steps(cluster: Cluster, steps: list[str], way: str) -> list[str]:
     commands = [tuple(step.partition(" -> ")[0].split()) for step in steps]
     if way == "wbclient":
         lines = "".join(" ".join([verb.lower(), *words]) + "\n" for verb, *words in commands)
-        subprocess.run([cluster.build + "/wbclient"], env=cluster.env, input=lines, text=True, check=True,
-                       stdout=subprocess.DEVNULL)
+        subprocess.run([cluster.build + "/wbclient", "--deadline", str(TIMEOUT_MS)], env=cluster.env,
+                       input=lines, text=True, check=True, stdout=subprocess.DEVNULL)
         return []
     replies = cluster.call(commands) if way == "pipeline" else [cluster.call([c])[0] for c in commands]
     return [f"{step}, but the reply is {reply}" for step, reply in zip(steps, replies)

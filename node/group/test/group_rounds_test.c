@@ -327,26 +327,69 @@ CASCADE_TEST(only_one_round_retries_an_old_orphan)
     call_end(f, &del, STATUS_OK, NULL);
 }
 
-CASCADE_TEST(nor_does_a_second_round_retry_an_old_orphan_of_another_group)
+/* The round of this delete retries the other group's @orphan, unless that is NULL. */
+static void pair_delete(struct fixture *f, const char *key, const char *orphan)
 {
     struct call del;
+    char text[32];
+    snprintf(text, sizeof text, "del %s", key);
+    call_update(f, &del, text);
+    run_pair();
+    assert_int_equal(pair.other.sent_n, orphan != NULL);
+    while (pair.other.sent_n > 0) { /* the first time, that group has a round of its own, too */
+        assert_int_equal(del.r.progress.state, REQUEST_WAIT_DATABASE);
+        refuse_orphan(&pair.other, orphan);
+        run_pair();
+    }
+    snprintf(text, sizeof text, "%s deleted;", key);
+    assert_flushes_at_once(f, text);
+    run_pair();
+    call_end(f, &del, STATUS_OK, NULL);
+}
+
+/* The other group has a new child, post:2, whose parent user:9 is missing. */
+static void pair_settle_orphan(struct fixture *f)
+{
+    pair_init(f, 0);
+    load_row(f, "user:3", "name Al");
+    load_row(&pair.other, "post:2", NULL);
+    update_now(&pair.other, "set post:2 user 9", STATUS_OK, NULL);
+    assert_sends(&pair.other, "post:1 user=2;post:2 made user=9;");
+    fixture_pass(&pair.other, 600);
+    refuse_orphan(&pair.other, "post:2");
+    pair_delete(f, "user:1", "post:2");
+    pair_delete(f, "user:3", NULL);
+}
+
+CASCADE_TEST(nor_does_a_second_round_retry_an_old_orphan_of_another_group)
+{
+    pair_settle_orphan(f);
+    pair_deinit();
+}
+
+/* The pipeline was: HSET user:9, HSET post:2 user 9, DEL user:9. Its first command has come late. */
+TABLES_TEST(but_the_delete_of_a_new_parent_does, {USERS, .is_referenced = true}, {POSTS})
+{
+    pair_settle_orphan(f);
+    load_row(f, "user:9", NULL);
+    update_now(f, "set user:9 name Bo", STATUS_OK, NULL);
+    assert_sends(f, "user:9 made name=Bo;");
+    settle_batches(f);
+    load_row(f, "user:9", "name Bo");
+    pair_delete(f, "user:9", "post:2");
+    pair_deinit();
+}
+
+/* The new parent may come late in a third group. The cascade from the old one would delete the child. */
+CASCADE_TEST(and_each_round_retries_a_refused_move)
+{
     pair_init(f, 0);
     load_row(f, "user:3", "name Al");
     assert_sends(&pair.other, "post:1 user=2;");
     fixture_pass(&pair.other, 600);
     refuse_orphan(&pair.other, "post:1");
-    call_update(f, &del, "del user:1");
-    run_pair();
-    refuse_orphan(&pair.other, "post:1");
-    run_pair();
-    assert_flushes_at_once(f, "user:1 deleted;");
-    run_pair();
-    call_end(f, &del, STATUS_OK, NULL);
-    call_update(f, &del, "del user:3");
-    run_pair();
-    assert_flushes_at_once(f, "user:3 deleted;");
-    run_pair();
-    call_end(f, &del, STATUS_OK, NULL);
+    pair_delete(f, "user:3", "post:1");
+    pair_delete(f, "user:1", "post:1");
     pair_deinit();
 }
 

@@ -38,8 +38,8 @@ static inline void answer_load(struct fixture *f, const char *fields)
     run(f);
 }
 
-/* The database refuses @key in the batch in flight, as an orphan. */
-static inline void refuse_orphan(struct fixture *f, const char *key)
+/* The database refuses @key in the batch in flight. */
+static inline void refuse_row(struct fixture *f, const char *key, const char *sqlstate)
 {
     assert_int_equal(f->sent_n, 1);
     if (!f->sent[0].isolate) {
@@ -47,12 +47,18 @@ static inline void refuse_orphan(struct fixture *f, const char *key)
         run(f);
         assert_true(f->sent_n == 1 && f->sent[0].isolate);
     }
-    db_isolated(f, f->sent[0].id,
-        &(struct flush_fault){.key = bytes_from_text(key), .sqlstate = "23503", .message = "no"}, 1);
+    struct flush_fault fault = {.key = bytes_from_text(key), .message = "no"};
+    snprintf(fault.sqlstate, sizeof fault.sqlstate, "%s", sqlstate);
+    db_isolated(f, f->sent[0].id, &fault, 1);
     fixture_commit(f, UINT32_MAX);
     db_committed(f, f->sent[0].id);
     flush_batch_deinit(&f->sent[--f->sent_n]);
     fixture_commit(f, UINT32_MAX);
+}
+
+static inline void refuse_orphan(struct fixture *f, const char *key)
+{
+    refuse_row(f, key, SQLSTATE_ORPHAN);
 }
 
 static inline void change_leader(struct fixture *f)

@@ -133,7 +133,9 @@ static void answer_round_question(
     }
     const uint64_t left = q->work.left, progress_ms = q->work.progress_ms;
     m.answerer = g->config.group;
+    q->work.is_thorough = q->work.is_thorough || m.is_thorough;
     m.answer = advance_question(f, q, watch);
+    m.is_thorough = q->work.is_thorough;
     if (m.answer == ROUND_GOES_ON) {
         if (left != 0 && (q->work.left != left || q->work.progress_ms != progress_ms)) {
             send_message(f, q->node_id, &m);
@@ -175,6 +177,7 @@ void flush_rounds_on_message(struct flush_rounds *f, uint64_t node_id, const str
         if (m->answer != ROUND_GOES_ON && round->answers[m->answerer] == ROUND_NO_ANSWER) {
             round->answers[m->answerer] = (uint8_t)m->answer;
             round->refused += m->refused;
+            round->own.is_thorough = round->own.is_thorough || m->is_thorough;
         }
     } else if (m->answer == ROUND_NO_ANSWER && (m->kind == ROUND_REFLECT || m->asker != g->config.group)) {
         take_question(f, node_id, m);
@@ -339,6 +342,11 @@ static void round_begin(struct flush_rounds *f, enum round_kind kind)
     round->own = round_work_begin(g);
     round->last_request = f->order->queue->last_number;
     round_begin_pass(g, round, 0);
+    if (kind == ROUND_FLUSH && f->wants_thorough_round) {
+        round->own.is_thorough = true;
+        f->wants_thorough_round = false;
+        memset(f->new_parents, false, sizeof f->new_parents);
+    }
     if (kind == ROUND_CASCADES) {
         round->flushed = true;
         round->answers[g->config.group] = ROUND_DONE;
@@ -452,6 +460,7 @@ static void round_advance(struct flush_rounds *f, enum round_kind kind)
                 .asker = g->config.group,
                 .token = round_token(f, kind),
                 .pass = round->own.pass.number,
+                .is_thorough = round->own.is_thorough,
                 .is_owed = f->owed_round != 0 ? 1 : 0,
                 .guard = round->guard});
     }
@@ -500,8 +509,11 @@ void flush_rounds_turn(struct flush_rounds *f, struct change_watch *watch)
 
 void flush_rounds_init(struct flush_rounds *f, struct request_order *order, struct flush_waiters *waiters)
 {
-    *f = (struct flush_rounds){
-        .order = order, .flush_waiters = waiters, .owed_round = 1, .owed_reflection = 1};
+    *f = (struct flush_rounds){.order = order,
+        .flush_waiters = waiters,
+        .owed_round = 1,
+        .owed_reflection = 1,
+        .wants_thorough_round = true};
     cascade_guards_init(&f->guards, order->queue);
     waiters->retries_refused = retry_refused_rows;
     list_init(&f->questions);
@@ -524,5 +536,6 @@ void flush_rounds_on_leader_ended(struct flush_rounds *f)
     f->owed_reflection = f->of[ROUND_REFLECT].begun + 1;
     f->ended_with_stop = false;
     f->knows_guards = false;
+    f->wants_thorough_round = true;
     cascade_guards_clear(&f->guards);
 }

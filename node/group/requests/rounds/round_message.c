@@ -1,8 +1,10 @@
 #include "node/group/requests/rounds/round_message.h"
 
+enum { THOROUGH_BIT = 0x80 }; /* in the byte of the kind */
+
 struct bytes round_message_encode(const struct round_message *m, uint8_t room[ROUND_MESSAGE_BYTES])
 {
-    room[0] = (uint8_t)m->kind;
+    room[0] = (uint8_t)((unsigned)m->kind | (m->is_thorough ? THOROUGH_BIT : 0));
     room[1] = (uint8_t)m->answer;
     store_be32(room + 2, m->asker);
     store_be32(room + 6, m->answerer);
@@ -17,11 +19,12 @@ struct bytes round_message_encode(const struct round_message *m, uint8_t room[RO
 
 bool round_message_decode(struct bytes encoded, struct round_message *out)
 {
-    if (encoded.len != ROUND_MESSAGE_BYTES || encoded.data[0] >= ROUND_KINDS ||
+    if (encoded.len != ROUND_MESSAGE_BYTES || (encoded.data[0] & ~THOROUGH_BIT) >= ROUND_KINDS ||
         encoded.data[1] > ROUND_HELD) {
         return false;
     }
-    *out = (struct round_message){.kind = encoded.data[0],
+    *out = (struct round_message){.kind = encoded.data[0] & ~THOROUGH_BIT,
+        .is_thorough = (encoded.data[0] & THOROUGH_BIT) != 0,
         .answer = encoded.data[1],
         .asker = load_be32(encoded.data + 2),
         .answerer = load_be32(encoded.data + 6),

@@ -13,7 +13,7 @@ enum {
     /* A refused row is left to the periodic retries once it is this old, and was tried this often. */
     HOPEFUL_AGE_MS = 10000,
     HOPEFUL_ATTEMPTS = 3,
-    PIPELINE_SKEW_MS = 500, /* an earlier command of a pipeline may reach its group this much later */
+    PIPELINE_SKEW_MS = 500, /* an earlier command of a pipeline often reaches its group this much later */
     LOOK_AGAIN_MS = 50,
 };
 
@@ -75,13 +75,34 @@ void round_work_settle(struct group_context *g, const struct round_work *w)
 static bool refusal_is_hopeful(
     const struct group_context *g, const struct state_quarantine *q, const struct round_work *w)
 {
-    if (q->dirty_stamp_ms + PIPELINE_SKEW_MS < g->settled_stamp_ms &&
+    if (!w->is_thorough && q->dirty_stamp_ms + PIPELINE_SKEW_MS < g->settled_stamp_ms &&
         g->state.rewinds.stamp_ms < g->settled_stamp_ms &&
         state_entry_written(&g->state, q->entry) <= g->settled_index) {
         return false;
     }
     return q->dirty_stamp_ms + HOPEFUL_AGE_MS > w->stamp_ms || q->attempts < HOPEFUL_ATTEMPTS ||
            q->refused_stamp_ms >= w->stamp_ms;
+}
+
+/* May @e move a stored row to another parent, or change its unique values? */
+static bool entry_may_relink_row(const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    const uint64_t changed = row->changed | row->batched;
+    const bool is_new = state_entry_is_event(e) || ((changed & CHANGED_MADE) != 0 && e->pin->had_no_row);
+    return !is_new && (state_entry_may_move(e) || (e->has_value && (changed & row->map->unique_bits) != 0));
+}
+
+static bool refusals_need_thorough_round(const struct group_context *g, const struct round_work *w)
+{
+    list_for_each (it, next, &g->state.quarantine.rows) {
+        const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        if (q->dirty_stamp_ms + HOPEFUL_AGE_MS > w->stamp_ms && refusal_concerns_work(q, w) &&
+            entry_may_relink_row(q->entry)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Count the rows that may only have overtaken another. With @retries, count only those that the pass has not
@@ -236,6 +257,7 @@ enum round_answer round_work_flush(struct group_context *g, struct round_work *w
         INVARIANT(passed >= w->index && g->state.aside.n > 0 && "only rows that are set aside remain");
         note_cut_short(g, w);
     }
+    w->is_thorough = w->is_thorough || refusals_need_thorough_round(g, w);
     if (move_is_set_aside(g, w)) {
         return round_work_holds_move(g) ? ROUND_HELD : ROUND_STOPPED;
     }

@@ -2,7 +2,14 @@
  *
  * The groups flush at the same time, so a row can be refused only because it has overtaken another: a child
  * its parent, or an insert the write that frees its unique value. A ROUND_FLUSH therefore has *passes*. In
- * the first, each group flushes. In each later one, it tries such rows once more. */
+ * the first, each group flushes. In each later one, it tries such rows once more.
+ *
+ * A stream of orphans must not slow all rounds, so a round normally leaves out the rows that an earlier round
+ * has *settled*. But the command of a pipeline that such a row needs can reach its group after that round.
+ * So a round is *thorough*, and tries the settled rows, too, if the wrong order could become final:
+ *
+ *   - A group has a refused change of a unique value or of a foreign key, in a row that may exist.
+ *   - The waiting command uses a row in quarantine, or a new parent (row_order.c). */
 #ifndef WB_NODE_ROUND_WORK_H
 #define WB_NODE_ROUND_WORK_H
 
@@ -27,7 +34,7 @@ struct round_work {
     uint64_t index;              /* the flushed index that it needs; 0: that proposal has not applied yet */
     uint64_t left;               /* a measure of what remains, which changes with each progress */
     uint64_t progress_ms;
-    bool is_cut_short;
+    bool is_cut_short, is_thorough;
     bool awaits_deletes; /* also those that are set aside for their order, which may be a ROUND_FLUSH */
     struct round_pass {
         uint32_t number;        /* from 0 */
@@ -45,8 +52,7 @@ struct round_work round_work_begin(struct group_context *g);
 void round_work_begin_pass(const struct group_context *g, struct round_work *w, uint32_t number);
 /* Go on with the present pass. The caller makes the writes up to w->index due. */
 enum round_answer round_work_flush(struct group_context *g, struct round_work *w);
-/* The ROUND_FLUSH of @w has ended in all groups. The rows that it has left in quarantine have overtaken no
- * other, so later rounds do not try them again. */
+/* The ROUND_FLUSH of @w has ended in all groups. Settle the rows that it has left in quarantine. */
 void round_work_settle(struct group_context *g, const struct round_work *w);
 /* May a move of @g wait for a round, because its transaction has a delete that can cascade? */
 bool round_work_holds_move(const struct group_context *g);

@@ -33,6 +33,41 @@ static bool wait_for_earlier_writes(struct flush_rounds *f, struct group_request
     return round->ended < r->progress.round && flush_rounds_wait(f, ROUND_FLUSH, r);
 }
 
+static bool *find_new_parent(struct flush_rounds *f, struct bytes key)
+{
+    return &f->new_parents[bytes_hash(key, 0) % NEW_PARENT_SLOTS];
+}
+
+/* Note @w if it may give refused children what they reference. */
+static void note_new_parent(struct flush_rounds *f, struct transaction *t, const struct transaction_write *w)
+{
+    const struct map *map = transaction_map(t, w->key);
+    if (map == NULL || !map->def->is_referenced || w->value == NULL) {
+        return;
+    }
+    const bool may_insert = (w->changed_columns & CHANGED_BARE) != 0 &&
+                            !state_entry_present(transaction_lookup(t, w->key)->entry);
+    const uint64_t bits = CHANGED_MADE | (map->def->updates_cascade ? map->unique_bits : 0);
+    if (may_insert || (w->changed_columns & bits) != 0) {
+        *find_new_parent(f, w->key) = true;
+    }
+}
+
+/* The request of @t needs a round because of its @key. Give it a thorough one (round_work.h) if refused rows
+ * may have overtaken that key's last write, or if that write is refused itself. */
+static void demand_thorough_round(struct flush_rounds *f, struct transaction *t, struct bytes key)
+{
+    struct request_progress *p = &t->request->progress;
+    const struct map *map = transaction_map(t, key);
+    const struct state_entry *e = transaction_lookup(t, key)->entry;
+    if (map != NULL && !p->has_thorough_round &&
+        ((e != NULL && state_entry_quarantine(e) != NULL) ||
+            (map->def->is_referenced && *find_new_parent(f, key)))) {
+        p->has_thorough_round = f->wants_thorough_round = true;
+        p->round = f->of[ROUND_FLUSH].begun + 1;
+    }
+}
+
 /* Another client has made a row since the round of @r began. If that round has ended, take the next one. */
 static bool renew_ended_round(const struct flush_rounds *f, struct group_request *r)
 {
@@ -57,6 +92,7 @@ bool row_order_wait_before_expiry(struct flush_rounds *f, struct transaction *t)
         const struct map *map = transaction_map(t, request_key(r, i));
         if (map_has_dependents(map) && key_must_expire(transaction_lookup(t, request_key(r, i)))) {
             waits = true;
+            demand_thorough_round(f, t, request_key(r, i));
             r->progress.cascades =
                 r->progress.cascades || (group_guards_cascades(t->context) && map_starts_cascades(map));
         }
@@ -168,8 +204,9 @@ static void check_revived_copies(struct transaction *t)
     }
 }
 
-static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r)
+static bool wait_for_stored_rows(struct flush_rounds *f, struct transaction *t)
 {
+    struct group_request *r = t->request;
     struct group_context *g = f->order->context;
     const enum row_need need = r->progress.row_need;
     const bool flushes = flush_rounds_work(f, ROUND_FLUSH),
@@ -187,6 +224,9 @@ static bool wait_for_stored_rows(struct flush_rounds *f, struct group_request *r
         return false;
     }
     r->progress.row_waits++;
+    for (uint32_t i = 0; i < r->n; i++) {
+        demand_thorough_round(f, t, request_key(r, i));
+    }
     if (!flushes || !wait_for_earlier_writes(f, r, false)) {
         r->progress.row_loads++;
         r->progress.loads_rows = true;
@@ -214,7 +254,7 @@ bool row_order_wait_after_function(struct flush_rounds *f, struct transaction *t
         return true;
     }
     check_revived_copies(t);
-    return wait_for_stored_rows(f, t->request);
+    return wait_for_stored_rows(f, t);
 }
 
 /* ---- Writes that do not commute ---- */
@@ -441,6 +481,9 @@ static bool write_must_wait(struct flush_rounds *f, struct transaction *t, const
     if (needs_its_flush && write_revives_unborn_row(t, map, w)) {
         renew_ended_round(f, r);
     }
+    if (needs_its_flush || reorders) {
+        demand_thorough_round(f, t, w->key);
+    }
     if (request_order_wait_for_related(f->order, r, map, needs_its_flush) ||
         ((needs_its_flush || reorders) &&
             wait_for_earlier_writes(f, r, !needs_its_flush && write_takes_free_values(f, t, map, w)))) {
@@ -502,6 +545,7 @@ void row_order_note_writes(struct flush_rounds *f, struct transaction *t)
     }
     for (uint32_t i = 0; t->context->state.maps->any_ordered && i < t->writes.n; i++) {
         note_freed_values(f, t, &t->writes.all[i]);
+        note_new_parent(f, t, &t->writes.all[i]);
         t->writes.all[i].revived_copy = write_leaves_revived_copy(t, &t->writes.all[i]);
     }
     INVARIANT(
