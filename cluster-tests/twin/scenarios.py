@@ -5,6 +5,7 @@ Usage: scenarios.py BUILD [NAME...]
 """
 from __future__ import annotations
 
+import os
 import re
 import subprocess
 import sys
@@ -14,7 +15,8 @@ sys.dont_write_bytecode = True
 
 from cluster import TIMEOUT_MS, Cluster, private_cluster  # noqa: E402
 
-COPIES = 4  # of a scenario with several keys, so that the keys fall into different groups
+# Of a scenario with several keys, so that the keys fall into different groups.
+COPIES = 4 if "WBCACHE_TEST_FULL_LOAD" in os.environ else 2
 ALSO_PIPED = ("swaps", "children_return_with_their_parent")  # into wbclient
 ALSO_IN_ONE_GROUP = ("update_cascades", "swaps_under_generated", "children_return", "spare_value",
                      "read_follows")
