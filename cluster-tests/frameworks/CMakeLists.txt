@@ -11,7 +11,7 @@ foreach(guide django rails nodejs spring go)
              COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/guides.py ${CMAKE_BINARY_DIR} ${guide})
     set_tests_properties(${guide}_guide_test PROPERTIES LABELS cluster COST 20)
 endforeach()
-wb_long(spring_guide_test go_guide_test)
+wb_long(rails_guide_test nodejs_guide_test spring_guide_test go_guide_test)
 
 add_test(NAME guide_faults_long_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/guide_faults.py ${CMAKE_BINARY_DIR})

@@ -23,7 +23,7 @@ import manual  # noqa: E402
 from run import require  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
-PATIENCE_S = 600
+PATIENCE_S = 1500  # Go compiles its libraries first, beside other tests
 
 # The guides' commands that would change the machine, or take any version, and what runs in their place.
 REPLACED = {

@@ -26,4 +26,4 @@ set_tests_properties(${data_tests} released_client_test released_client_long_tes
                      released_interface_test administrator_test
                      PROPERTIES LABELS cluster SKIP_RETURN_CODE 77 COST 90
                      ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
-wb_long(released_client_long_test released_scale_test released_interface_test)
+wb_long(released_client_test released_client_long_test released_scale_test released_interface_test)

@@ -66,7 +66,9 @@ if(BUILD_TESTING)
   set_tests_properties(sim_defects_test sim_defects_long_test PROPERTIES LABELS "simulator;defects")
   set_tests_properties(wbsim_minutes_of_outages PROPERTIES LABELS cluster)
   set_tests_properties(sim_test sim_defects_test sim_defects_long_test PROPERTIES COST 60)
-  wb_long(sim_defects_long_test wbsim_minutes_of_outages)
+  # They compute for minutes, and can get a tenth of a core beside the servers of other tests.
+  set_tests_properties(sim_test sim_defects_test sim_defects_long_test PROPERTIES TIMEOUT 3600)
+  wb_long(sim_defects_test sim_defects_long_test wbsim_minutes_of_outages)
 
   function(wb_sim_seeds NAME)
     add_test(NAME ${NAME} COMMAND wbsim ${ARGN})
