@@ -302,7 +302,7 @@ struct group_request {
         uint32_t row_waits;       /* how often `row_need` has made it wait, for a flush or for a load */
         bool holds_answer;        /* its answer waits for the flush of its writes */
         bool cascades, moves;     /* by its writes: see cascade_guards.h */
-        bool has_thorough_round;  /* it has asked for one: see round_work.h */
+        bool has_thorough_round;  /* `round` is thorough: see round_work.h */
         uint64_t round;           /* the ROUND_FLUSH that it needs; 0: none so far */
         uint64_t deleted_table;   /* with holds_answer: the id of the only mapping that it has deleted from */
         uint64_t flush_index;     /* WAIT_FLUSH: the flushed index that it waits for */

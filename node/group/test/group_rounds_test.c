@@ -367,16 +367,51 @@ CASCADE_TEST(nor_does_a_second_round_retry_an_old_orphan_of_another_group)
     pair_deinit();
 }
 
-/* The pipeline was: HSET user:9, HSET post:2 user 9, DEL user:9. Its first command has come late. */
-TABLES_TEST(but_the_delete_of_a_new_parent_does, {USERS, .is_referenced = true}, {POSTS})
+/* The pipeline was: HSET user:9, HSET post:2 user 9. Its first command comes late. */
+static void pair_store_late_parent(struct fixture *f)
 {
     pair_settle_orphan(f);
+    load_row(f, "user:4", "name Cy");
     load_row(f, "user:9", NULL);
     update_now(f, "set user:9 name Bo", STATUS_OK, NULL);
     assert_sends(f, "user:9 made name=Bo;");
     settle_batches(f);
     load_row(f, "user:9", "name Bo");
+}
+
+#define PARENT_TEST(name) TABLES_TEST(name, {USERS, .is_referenced = true, .expires = true}, {POSTS})
+
+PARENT_TEST(but_the_delete_of_a_new_parent_does)
+{
+    pair_store_late_parent(f);
+    pair_delete(f, "user:4", NULL);
     pair_delete(f, "user:9", "post:2");
+    pair_deinit();
+}
+
+PARENT_TEST(also_under_a_leader_that_has_not_seen_the_parent_come)
+{
+    pair_settle_orphan(f);
+    change_leader(f);
+    load_row(f, "user:9", "name Bo");
+    pair_delete(f, "user:9", "post:2");
+    pair_deinit();
+}
+
+/* The expiry asks for no round if that of another command has passed its time. */
+PARENT_TEST(and_so_does_the_next_round_if_a_new_parent_expires_soon)
+{
+    struct call call;
+    pair_store_late_parent(f);
+    call_init_update(&call, "del user:9");
+    call.operations[0].kind = OPERATION_EXPIRE;
+    call.operations[0].expires = call.operations[0].expire_relative = true;
+    call.operations[0].expire_ms = 1000;
+    call_submit(f, &call);
+    call_end(f, &call, STATUS_OK, NULL);
+    assert_sends(f, "user:9 expiry;");
+    settle_batches(f);
+    pair_delete(f, "user:4", "post:2");
     pair_deinit();
 }
 
@@ -390,6 +425,7 @@ CASCADE_TEST(and_each_round_retries_a_refused_move)
     refuse_orphan(&pair.other, "post:1");
     pair_delete(f, "user:3", "post:1");
     pair_delete(f, "user:1", "post:1");
+    assert_true(f->group->rounds.of[ROUND_FLUSH].own.is_thorough); /* the move may wait for a settled row */
     pair_deinit();
 }
 

@@ -263,16 +263,17 @@ TABLES_TEST(a_pipeline_shares_its_round_until_a_value_changes_hands_or_a_row_cha
     group_on_leader_ended(f->group);
 }
 
-/* An earlier command of the pipeline frees the spare value, but reaches another group late. */
-TABLES_TEST(a_second_change_of_a_unique_column_retries_the_first_one_after_other_rounds, {HANDLES})
+/* user:1 is @stored, or NULL. An earlier command of the pipeline frees the spare value, but reaches another
+ * group late, after the round of another client. */
+static void assert_second_change_retries_first(struct fixture *f, const char *stored, const char *first)
 {
     struct call take;
-    load_row(f, "user:1", "handle a");
     load_row(f, "user:2", "handle b");
+    load_row(f, "user:1", stored);
     call_update(f, &take, "set user:1 handle spare");
     run(f);
     call_end(f, &take, STATUS_OK, NULL);
-    assert_sends(f, "user:1 handle=spare;");
+    assert_sends(f, first);
     fixture_pass(f, 600);
     refuse_row(f, "user:1", SQLSTATE_DUPLICATE);
     call_update(f, &take, "set user:2 handle c");
@@ -284,11 +285,19 @@ TABLES_TEST(a_second_change_of_a_unique_column_retries_the_first_one_after_other
     call_update(f, &take, "set user:1 handle b");
     assert_flushes_at_once(f, "user:2 handle=c;");
     assert_false(take.done);
-    assert_string_equal(f->sent_rows, "user:1 handle=spare;");
-    settle_batches(f);
-    run(f);
+    assert_flushes_at_once(f, first);
     answer_load(f, "handle spare");
     call_end(f, &take, STATUS_OK, NULL);
+}
+
+TABLES_TEST(a_second_change_of_a_unique_column_retries_the_first_one_after_other_rounds, {HANDLES})
+{
+    assert_second_change_retries_first(f, "handle a", "user:1 handle=spare;");
+}
+
+TABLES_TEST(also_if_the_first_one_inserts_the_row, {HANDLES})
+{
+    assert_second_change_retries_first(f, NULL, "user:1 made handle=spare;");
 }
 
 TABLES_TEST(inserts_and_writes_that_keep_a_unique_value_do_not_wait, {HANDLES})

@@ -59,8 +59,8 @@ struct flush_rounds {
     bool knows_guards;    /* a ROUND_CASCADES has ended, so the guards of earlier leaders do not matter */
     uint64_t owed_round;  /* cascades wait for the ROUND_FLUSH with this number, or a later one; 0: no */
     bool ended_with_stop; /* the last ROUND_FLUSH got a ROUND_STOPPED */
-    bool wants_thorough_round; /* as the next ROUND_FLUSH; a new leader does, as it knows no new parents */
-    bool new_parents[NEW_PARENT_SLOTS]; /* by the hash of the key: written since the last such round began */
+    bool wants_thorough_round; /* the next ROUND_FLUSH; a new leader's first is, as it lacks new_parents */
+    bool new_parents[NEW_PARENT_SLOTS]; /* by the hash of the key: inserted since the last thorough round */
 };
 
 void flush_rounds_init(struct flush_rounds *f, struct request_order *order, struct flush_waiters *waiters);

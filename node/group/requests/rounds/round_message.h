@@ -14,7 +14,7 @@ struct round_message {
     uint32_t asker, answerer; /* groups */
     uint64_t token;           /* names the round among those of the asker and the kind */
     uint32_t pass;
-    bool is_thorough; /* the asker or the answerer needs that: see round_work.h */
+    bool is_thorough; /* the sender needs a thorough round: see round_work.h */
     union {
         /* In an answer: round_work_count_refused. UINT32_MAX: another leader has counted in the last pass. */
         uint32_t refused;

@@ -6,14 +6,11 @@
 #include "proto/base/check.h"
 
 enum {
-    OUTAGE_MS = 1000,     /* a shorter one is only a new connection */
-    WATCH_MAX_MS = 1000,  /* a watch that is later is not waited for */
-    WATCH_PAUSE_MS = 2,   /* limits what rounds cost the database */
-    LOCKED_MAX_MS = 1000, /* nor are rows that others keep locked for longer */
-    /* A refused row is left to the periodic retries once it is this old, and was tried this often. */
-    HOPEFUL_AGE_MS = 10000,
-    HOPEFUL_ATTEMPTS = 3,
-    PIPELINE_SKEW_MS = 500, /* an earlier command of a pipeline often reaches its group this much later */
+    OUTAGE_MS = 1000,       /* a shorter one is only a new connection */
+    WATCH_MAX_MS = 1000,    /* a watch that is later is not waited for */
+    WATCH_PAUSE_MS = 2,     /* limits what rounds cost the database */
+    LOCKED_MAX_MS = 1000,   /* nor are rows that others keep locked for longer */
+    PIPELINE_SKEW_MS = 500, /* younger rows are not settled: a pipeline may still bring what they need */
     LOOK_AGAIN_MS = 50,
 };
 

@@ -5,11 +5,12 @@
  * the first, each group flushes. In each later one, it tries such rows once more.
  *
  * A stream of orphans must not slow all rounds, so a round normally leaves out the rows that an earlier round
- * has *settled*. But the command of a pipeline that such a row needs can reach its group after that round.
+ * has *settled*. But a settled row may depend on a pipelined command that reaches its group only later.
  * So a round is *thorough*, and tries the settled rows, too, if the wrong order could become final:
  *
  *   - A group has a refused change of a unique value or of a foreign key, in a row that may exist.
- *   - The waiting command uses a row in quarantine, or a new parent (row_order.c). */
+ *   - The waiting command uses a row in quarantine, or a new parent; or a new parent expires soon.
+ *     row_order.c decides that. */
 #ifndef WB_NODE_ROUND_WORK_H
 #define WB_NODE_ROUND_WORK_H
 
@@ -18,6 +19,8 @@
 struct change_watch;
 
 enum { ROUND_LATE_MS = 3000 }; /* nothing waits for a round that has made no progress for this long */
+/* A refused row is left to the periodic retries once it is this old, and was tried this often. */
+enum { HOPEFUL_AGE_MS = 10000, HOPEFUL_ATTEMPTS = 3 };
 
 enum round_answer {
     ROUND_NO_ANSWER,

@@ -48,8 +48,10 @@ static void note_new_parent(struct flush_rounds *f, struct transaction *t, const
     const bool may_insert = (w->changed_columns & CHANGED_BARE) != 0 &&
                             !state_entry_present(transaction_lookup(t, w->key)->entry);
     const uint64_t bits = CHANGED_MADE | (map->def->updates_cascade ? map->unique_bits : 0);
-    if (may_insert || (w->changed_columns & bits) != 0) {
-        *find_new_parent(f, w->key) = true;
+    bool *is_new = find_new_parent(f, w->key);
+    *is_new = *is_new || may_insert || (w->changed_columns & bits) != 0;
+    if (*is_new && w->expires_at_ms != 0 && w->expires_at_ms < group_stamp(t->context) + HOPEFUL_AGE_MS) {
+        f->wants_thorough_round = true; /* the expiry may rely on the round of another command */
     }
 }
 
