@@ -134,7 +134,8 @@ long cluster_log_wait(struct cluster *c, unsigned node, long place, const char *
 /* From /proc; 0 when the process has ended. Any thread. */
 uint64_t process_cpu_ms(pid_t pid); /* user and system time */
 uint64_t process_resident_bytes(pid_t pid);
-uint64_t process_wakeups(pid_t pid); /* how often the main thread went to sleep */
+uint64_t process_peak_resident_bytes(pid_t pid); /* since its start */
+uint64_t process_wakeups(pid_t pid);             /* how often the main thread went to sleep */
 /* How long the main thread ran, and how long it waited for a processor. Zero when the kernel does not
  * tell. */
 struct process_times {

@@ -114,16 +114,26 @@ uint64_t process_resident_bytes(pid_t pid)
     return pages * (uint64_t)sysconf(_SC_PAGESIZE);
 }
 
-uint64_t process_wakeups(pid_t pid)
+/* Returns the number behind @label in the status of the process, or 0. */
+static uint64_t status_number(pid_t pid, const char *label)
 {
     char text[4096];
     uint64_t n = 0;
-    const char *line =
-        read_proc(pid, "status", text, sizeof text) ? strstr(text, "\nvoluntary_ctxt_switches:") : NULL;
-    if (line == NULL || sscanf(line, " voluntary_ctxt_switches: %" SCNu64, &n) != 1) {
+    const char *line = read_proc(pid, "status", text, sizeof text) ? strstr(text, label) : NULL;
+    if (line == NULL || sscanf(line + strlen(label), "%" SCNu64, &n) != 1) {
         return 0;
     }
     return n;
+}
+
+uint64_t process_peak_resident_bytes(pid_t pid)
+{
+    return status_number(pid, "\nVmHWM:") * 1024;
+}
+
+uint64_t process_wakeups(pid_t pid)
+{
+    return status_number(pid, "\nvoluntary_ctxt_switches:");
 }
 
 struct process_times process_times(pid_t pid)

@@ -29,7 +29,7 @@ enum {
     SAY_EVERY_MS = 10000,
     SMALL_KEYS = 100,
     MIB = 1024 * 1024,
-    PROGRAM_BYTES = 10 * MIB,
+    PROGRAM_BYTES = 20 * MIB, /* a node without keys has 17 to 20 MiB resident */
     REQUESTS_BYTES = 2 * MIB, /* twice what THREADS * PIPELINE requests of LARGE_VALUE_BYTES hold */
     LOAD_BYTES = 2 * MIB,     /* an answer of PostgreSQL with that many keys: libpq's buffer and its result */
 };
@@ -108,9 +108,7 @@ static void watch_sample(struct watch *w)
     struct cluster *c = w->cluster;
     uint64_t now_ms = clock_boot_ms();
     for (unsigned node = 1; node <= c->nodes; node++) {
-        uint64_t bytes = process_resident_bytes(c->pids[node]);
-        assert_true(bytes > 0);
-        w->resident[node] = bytes > w->resident[node] ? bytes : w->resident[node];
+        w->resident[node] = process_peak_resident_bytes(c->pids[node]);
     }
     if (now_ms - w->cache_asked_ms >= 1000) {
         w->cache_asked_ms = now_ms;
