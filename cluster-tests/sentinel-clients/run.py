@@ -147,7 +147,8 @@ def play(run, arguments):
         if all(sum(counter.views.values()) >= arguments.increments for counter in run.counters):
             return check_table(run)
         goal = min(sum(counter.views.values()) for counter in run.counters) + arguments.increments // 4
-        until("more increments", lambda: all(sum(c.views.values()) >= goal for c in run.counters))
+        while any(sum(counter.views.values()) < goal for counter in run.counters):
+            run.await_counting()  # fails if a client stops, however slow the machine is
 
 
 def main():
