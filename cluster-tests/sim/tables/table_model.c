@@ -135,7 +135,9 @@ static void view_write(struct table_view *v, const struct fake_schema *schema, c
     if (write_has_no_promise(v, t, s)) {
         view_doubt_row(v, schema, s->row);
     }
-    if (s->verb == SQL_INSERT && fake_tuple_is_visible(t, tuple)) {
+    /* map-times.md: a new life overwrites a row that has survived its expiry, even that of HSETNX. */
+    const bool overwrites = v->outlived[s->row] && !s->was_live;
+    if (s->verb == SQL_INSERT && fake_tuple_is_visible(t, tuple) && !overwrites) {
         v->taken[s->row] = v->violates[s->row] = true;
         return;
     }
@@ -143,7 +145,7 @@ static void view_write(struct table_view *v, const struct fake_schema *schema, c
         v->missed[s->row] = v->missed[s->row] || !s->finds_no_row;
         return;
     }
-    if (v->outlived[s->row] && !s->was_live) { /* map-times.md: the new life overwrites the row */
+    if (overwrites) {
         v->unknown[s->row] |= PART_COLUMNS | PART_EXPIRY;
     }
     if ((s->was_live || s->finds_no_row) && !tuple->exists) {
