@@ -135,9 +135,9 @@ static void view_write(struct table_view *v, const struct fake_schema *schema, c
     if (write_has_no_promise(v, t, s)) {
         view_doubt_row(v, schema, s->row);
     }
-    /* map-times.md: a new life overwrites a row that has survived its expiry, even that of HSETNX. */
-    const bool overwrites = v->outlived[s->row] && !s->was_live;
-    if (s->verb == SQL_INSERT && fake_tuple_is_visible(t, tuple) && !overwrites) {
+    /* The writes before an expiry may count as earlier than SQL's delete. Then they leave no row behind. */
+    const bool may_be_free = v->outlived[s->row] && v->reinserted[s->row];
+    if (s->verb == SQL_INSERT && fake_tuple_is_visible(t, tuple) && !may_be_free) {
         v->taken[s->row] = v->violates[s->row] = true;
         return;
     }
@@ -145,11 +145,14 @@ static void view_write(struct table_view *v, const struct fake_schema *schema, c
         v->missed[s->row] = v->missed[s->row] || !s->finds_no_row;
         return;
     }
-    if (overwrites) {
+    if (v->outlived[s->row] && !s->was_live) { /* map-times.md: the new life overwrites the row */
         v->unknown[s->row] |= PART_COLUMNS | PART_EXPIRY;
     }
     if ((s->was_live || s->finds_no_row) && !tuple->exists) {
         v->unknown[s->row] |= (uint8_t)columns_of_outdated_copy(t, s);
+    }
+    if (!tuple->exists) {
+        v->reinserted[s->row] = s->was_live;
     }
     v->overwritten[s->row] |= (uint8_t)(s->was_live ? s->parts & ~s->increments : PART_ALL);
     v->undeleted[s->row] = v->undeleted[s->row] || tuple->hidden;

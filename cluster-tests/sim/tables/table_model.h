@@ -65,10 +65,11 @@ struct table_view {
     uint8_t overwritten[FAKE_ROWS]; /* the parts that a statement has set, and not added to */
     bool cascaded[FAKE_ROWS];       /* a cascade has changed the row */
     bool undeleted[FAKE_ROWS];
-    bool outlived[FAKE_ROWS]; /* the row has survived an expiry */
-    bool missed[FAKE_ROWS];   /* a statement has not found the row */
-    bool taken[FAKE_ROWS];    /* SQL_INSERT was refused, and the later statements wait behind it */
-    bool violates[FAKE_ROWS]; /* PostgreSQL would have refused a statement */
+    bool reinserted[FAKE_ROWS]; /* by a statement whose command met the row before SQL deleted it */
+    bool outlived[FAKE_ROWS];   /* the row has survived an expiry */
+    bool missed[FAKE_ROWS];     /* a statement has not found the row */
+    bool taken[FAKE_ROWS];      /* SQL_INSERT was refused, and the later statements wait behind it */
+    bool violates[FAKE_ROWS];   /* PostgreSQL would have refused a statement */
 };
 
 /* The commands of a MULTI or script, or a single one. All their rows are of one family. */
